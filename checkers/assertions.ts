@@ -1,4 +1,4 @@
-/** assertions: no `always` inside a node was false, and no `unreachable` was reached. */
+/** The `assertions` checker: no `always` in a node was false, and no `unreachable` was reached. */
 import { assertionFailed, type FailedAssertion, totalsIn } from '../src/core/model/assertions.ts';
 import { fields } from '../src/core/data/fields.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
@@ -35,13 +35,13 @@ export function assertionFinding(
   { kind, message = '', node = 'a node', place, details }: Partial<FailedAssertion>,
   entries: readonly number[],
 ): Finding {
-  const what = kind === 'unreachable' ? 'was reached' : 'is false';
+  const problem = kind === 'unreachable' ? 'was reached' : 'is false';
   const where = `in ${node}${place === undefined ? '' : ` at ${place}`}`;
   return {
     type: 'violated',
     title: typeof message === 'string' ? messageTitle(message) : '',
     kind: 'safety',
-    summary: `${kind ?? 'always'} "${message}" ${what} ${where}${details ? `: ${details}` : ''}`,
+    summary: `${kind ?? 'always'} "${message}" ${problem} ${where}${details ? `: ${details}` : ''}`,
     entries,
   };
 }
@@ -56,11 +56,11 @@ function withoutViolation(marks: readonly Entry[]): Omit<CheckResult, 'checker' 
     };
   if (!Array.isArray(goals))
     return { verdict: valid, summary: 'no node reported an assertion', judged: 0 };
-  const wanted = goals.map(fields).filter(({ kind }) => kind !== 'always');
-  const met = wanted.filter(({ isMet }) => isMet === true).length;
-  const ofGoals = `; ${met} of ${wanted.length} that should sometimes hold did`;
+  const coverageGoals = goals.map(fields).filter(({ kind }) => kind !== 'always');
+  const met = coverageGoals.filter(({ isMet }) => isMet === true).length;
+  const ofGoals = `; ${met} of ${coverageGoals.length} that should sometimes hold did`;
   return {
     verdict: valid,
-    summary: `${counted(evaluated, 'assertion')} always held${wanted.length > 0 ? ofGoals : ''}`,
+    summary: `${counted(evaluated, 'assertion')} always held${coverageGoals.length > 0 ? ofGoals : ''}`,
   };
 }

@@ -1,5 +1,6 @@
 /**
- * Services validate requests with `assert`, log the error and respond with 4xx. Log lines have no
+ * Decides whether an assertion error in a node's log may be ordinary input validation: some
+ * services validate requests with `assert`, log the error and respond with 4xx. Log lines have no
  * times that would match them to requests, so this is decided for a node as a whole.
  */
 import type { Entry } from '../src/core/history/entry.ts';
@@ -12,8 +13,9 @@ import { fieldOf } from './availability/marks.ts';
 import { nodeExited } from './unexpected-exits.ts';
 
 /**
- * Whether the node survived, in a run with refused requests. 408 and 499 are timeouts. A 500 that
- * no fault explains is how a framework reports an assertion that the service did not catch.
+ * Whether the node never exited and some request got a 4xx other than the timeouts 408 and 499. It
+ * is false if there was a 500 that no fault explains, which is how a framework reports an uncaught
+ * assertion.
  */
 export function mayHaveRefused(input: CheckInput, marks: readonly Entry[], node: string): boolean {
   if (marks.some((mark) => mark.f === nodeExited && fieldOf(mark, 'node') === node)) return false;
@@ -24,7 +26,7 @@ export function mayHaveRefused(input: CheckInput, marks: readonly Entry[], node:
   return false;
 }
 
-/** A thread or a worker process can die without its node. */
+/** Whether the line reports an uncaught error. A thread or worker can die while its node lives. */
 export const reportsUncaught = (line: string): boolean =>
   /^Node\.js v\d|Exception in (thread|worker process)|\buncaught|\bunhandled|exception was never retrieved/i.test(
     line,

@@ -8,7 +8,7 @@ import { linearizable } from './linearizability/checker.ts';
 import { historyFrom } from './linearizability/histories.fixture.ts';
 import { makeChecker } from './registry.ts';
 
-/** One client's transactions: requests and answers. */
+/** One client's transactions: requests and responses. */
 const client = (...transactions: readonly (readonly [asked: unknown, answer: unknown])[]) =>
   transactions.flatMap(([asked, answer]): RecordedEntry[] => [
     { process: 0, type: 'invoke', f: 'txn', value: [asked] },
@@ -78,7 +78,7 @@ test.each([
       ],
     ),
   ],
-])('%s: a driver that answers 5n says 5, and this is %s', async (checker, verdict, entries) => {
+])('%s: a driver that returns 5n means 5, and this is %s', async (checker, verdict, entries) => {
   const options = checker === 'rw-register' ? { keys: 'linearizable' } : {};
   const result = await checkHistory(makeChecker({ checker, options }), entries);
   expect(result.verdict.verdict).toBe(verdict);

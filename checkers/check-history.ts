@@ -1,7 +1,4 @@
-/**
- * Checks a history in memory, which a test of your own system has recorded or which was read from a
- * file.
- */
+/** Runs a checker on a history in memory, which a user's test recorded or read from a file. */
 import type { Entry, History } from '../src/core/history/entry.ts';
 import { type Budget, defaultBudget, type OwnChecker } from '../src/core/seams/checker.ts';
 import { traceOf } from '../src/core/model/trace.ts';

@@ -1,9 +1,10 @@
 /**
- * Which violations can be reported while the history still grows: those that nothing which follows
- * can explain. Operations that are still open may take effect, as any of unknown outcome.
+ * Lists the checks that can run while the history is still growing. They report only violations
+ * that no later entry can explain. An operation that is still open counts as one of unknown
+ * outcome.
  *
- * A loss is often not among them: an element that is missing may only be late, or still be in the
- * queue. Checkers that are not listed judge only whole histories.
+ * A loss usually cannot be reported early, because a missing element may only be late or still be
+ * queued. Checkers that are not listed here judge only complete histories.
  */
 import type { Checker, CheckerSpec } from '../src/core/seams/checker.ts';
 import type { CheckResult, Finding } from '../src/core/findings/verdict.ts';
@@ -13,23 +14,23 @@ import { makeChecker } from './registry.ts';
 
 export interface EarlyCheck {
   readonly checker: Checker;
-  /** Whether the operations of each key can be judged by themselves. */
+  /** Whether the operations of each key can be judged separately. */
   readonly byKey: boolean;
   /** The violations that the result proves. */
   readonly violationsIn: (result: CheckResult) => readonly Finding[];
 }
 
-interface Early {
+interface EarlyRule {
   readonly byKey: boolean;
   /** Types of findings that only the end of a run proves. */
   readonly notYet?: (options: Options) => readonly string[];
-  /** Options in place of those of the run. */
+  /** Overrides for the run's options. */
   readonly options?: (options: Options) => Options;
 }
 
 type Options = Readonly<Record<string, unknown>>;
 
-const early: Readonly<Record<string, Early>> = {
+const earlyRules: Readonly<Record<string, EarlyRule>> = {
   linearizable: { byKey: true },
   'set-full': {
     byKey: true,
@@ -44,7 +45,7 @@ const early: Readonly<Record<string, Early>> = {
   },
   'unique-ids': { byKey: true },
   'total-queue': { byKey: true, notYet: () => ['lost-element'] },
-  // A holder may say later that it knew when its lock had ended, so only released locks count.
+  // A holder may report later that it knew when its lock expired, so only released locks count.
   lock: { byKey: true, options: () => ({ endsWith: 'session' }) },
   bank: { byKey: true },
   'session-guarantees': { byKey: true },
@@ -54,12 +55,12 @@ const early: Readonly<Record<string, Early>> = {
 
 /** Undefined for a check that needs the whole history. */
 export function earlyCheck({ checker: name, options = {} }: CheckerSpec): EarlyCheck | undefined {
-  const known = Object.hasOwn(early, name) ? early[name] : undefined;
-  if (known === undefined) return undefined;
-  const notYet = known.notYet?.(options) ?? [];
+  const rule = Object.hasOwn(earlyRules, name) ? earlyRules[name] : undefined;
+  if (rule === undefined) return undefined;
+  const notYet = rule.notYet?.(options) ?? [];
   return {
-    checker: makeChecker({ checker: name, options: { ...options, ...known.options?.(options) } }),
-    byKey: known.byKey,
+    checker: makeChecker({ checker: name, options: { ...options, ...rule.options?.(options) } }),
+    byKey: rule.byKey,
     violationsIn: ({ verdict, findings }) =>
       verdict.verdict === 'invalid'
         ? findings.filter(({ kind, type }) => kind === 'safety' && !notYet.includes(type))

@@ -1,4 +1,4 @@
-/** echo: every response has the value of its request. */
+/** The `echo` checker: every response has the value of its request. */
 import type { Operation } from '../src/core/history/operation.ts';
 import type { Claim, Judgement } from './claims/definition.ts';
 import { violation } from './claims/findings.ts';
@@ -19,16 +19,16 @@ export const echo: Claim = {
 };
 
 function judge(operations: readonly Operation[]): Judgement {
-  const answered = operations.filter(({ outcome }) => outcome === 'ok');
-  const findings = answered
+  const succeeded = operations.filter(({ outcome }) => outcome === 'ok');
+  const findings = succeeded
     .filter(
       (each) => atom(each.input) !== atom(each.output) && atom(each.input) !== atom(echoIn(each)),
     )
     .map((each) =>
       violation('wrong-echo', `${shown(each.input)} came back as ${shown(echoIn(each))}`, [each]),
     );
-  const figures = { echoes: answered.length };
-  return answered.length > 0
+  const figures = { echoes: succeeded.length };
+  return succeeded.length > 0
     ? { findings, figures }
     : { findings, figures, vacuous: 'no request got a response' };
 }

@@ -1,4 +1,4 @@
-/** The invariants of all patterns, as checkers of a run's traces. */
+/** Wraps the invariant of each pattern (`nodes/patterns`) as a checker of a run's traces. */
 import { patternNames, invariantsOf } from '../nodes/patterns/registry.ts';
 import { phaseProcess, type History } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
@@ -16,7 +16,7 @@ export { clueFinders } from '../nodes/patterns/registry.ts';
 export const invariantCheckers: readonly NamedChecker[] =
   invariantsOf(patternNames).map(invariantChecker);
 
-/** In trace time. Recovery begins when every fault is healed. */
+/** Returns when all faults were healed, which is the start of `recover`, in the traces' time. */
 function healedNs(history: History): TrueTimeNs | undefined {
   const mark = marksIn(history).find(
     ({ process, f }) => process === phaseProcess && f === 'recover',
@@ -40,18 +40,18 @@ function invariantChecker(invariant: Invariant): NamedChecker {
     },
   };
 
-  /** Those of all invariants that judge this run, from one pass over its traces. */
+  /** Judges all of the run's invariants in one pass over its traces, and caches the outcomes. */
   function outcomesOf({ trace, history, checkers = [name] }: CheckInput) {
-    const known = judged.get(trace);
-    if (known?.has(name) === true) return known;
+    const cached = outcomesByTrace.get(trace);
+    if (cached?.has(name) === true) return cached;
     const wanted = invariantsOf(patternNames).filter((each) => checkers.includes(each.name));
     const outcomes = judgeTraces(wanted, { trace, healedNs: () => healedNs(history) });
-    judged.set(trace, outcomes);
+    outcomesByTrace.set(trace, outcomes);
     return outcomes;
   }
 }
 
-const judged = new WeakMap<Trace, ReadonlyMap<string, InvariantOutcome>>();
+const outcomesByTrace = new WeakMap<Trace, ReadonlyMap<string, InvariantOutcome>>();
 
 function toResult(checker: string, judgement: Judgement): CheckResult {
   const { kind, summary } = judgement;

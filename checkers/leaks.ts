@@ -1,5 +1,5 @@
 /**
- * leaks: once no client sends requests, no node holds more than its limits allow.
+ * The `leaks` checker: once clients are idle, no node holds more resources than its limits allow.
  *
  * It reads the mark `nodes-hold`, which a run records after its final reads if the nodes report
  * what they hold. A leak loses no data, but it eventually crashes the node, so it counts as a

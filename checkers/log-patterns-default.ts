@@ -1,4 +1,4 @@
-/** The log lines that `log-patterns` reports without options, and how grave each one is. */
+/** The log lines that the `log-patterns` checker reports by default, and how severe each one is. */
 import type { InvalidKind } from '../src/core/findings/verdict.ts';
 
 /** Options such as `on-panic` and `panic=abort` do not match. */
@@ -46,7 +46,7 @@ export const isAssertionError = (line: string): boolean =>
 export const isPlainCrash = (line: string): boolean =>
   ![assertionFailed, assertionError, brokenState, /PANIC: {2}/].some((each) => each.test(line));
 
-/** Of the Go runtime and of the JVM. */
+/** Matches a crash of the Go runtime or of the JVM. */
 const runtimeCrash = /^fatal error: (?!.*out of memory)|A fatal error has been detected/;
 
 const brokenState =

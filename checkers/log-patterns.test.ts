@@ -81,7 +81,7 @@ describe('log-patterns', () => {
   });
 
   test.each([
-    // PostgreSQL refuses a session while it starts, or because of a user's mistake.
+    // PostgreSQL refuses a session while it starts, or because of a user's error.
     '2026-12-17 08:04:09.541 UTC [13164] FATAL:  the database system is starting up',
     '2026-12-17 08:04:09.541 UTC [13164] FATAL:  terminating connection due to administrator command',
     '2026-12-17 08:04:09.259 UTC [13011] LOG:  server process (PID 13141) was terminated by signal 9: Killed',
@@ -164,7 +164,7 @@ describe('log-patterns', () => {
     });
   });
 
-  test('patterns that are given take the place of the usual ones', () => {
+  test('custom patterns replace the default ones', () => {
     const options = { patterns: ['torn (page|block)'] };
     expect(checked(wrote('panic', 'a torn block'), options)).toMatchObject({
       summary: 'node n2 wrote on line 2 of stderr.log: a torn block',

@@ -1,20 +1,20 @@
 /**
- * log-patterns: no node logged a line that reports a crash: a panic, a failed assertion, or a
- * pattern from the options.
+ * The `log-patterns` checker: no node logged a line that reports a crash, such as a panic, a failed
+ * assertion or a pattern from the options.
  *
  * A match is a violation regardless of what clients saw, because the node itself reports a failure.
  * Its evidence is the node, the file and the line, not entries of the history. Colours and other
  * control sequences are removed before matching. The result has a finding for every different
  * message, however often others were logged before it.
  *
- * A node whose disk fails, is full or damaged may end itself with such a line, so its logs are only
- * judged by patterns from the options.
+ * A node whose disk fails, is full or is damaged may exit with such a line, so only patterns from
+ * the options apply to its logs.
  *
- * Between roles, a node logs the errors of those that it depends on, and may give up while they are
- * down. So there a `FATAL` line counts only for a replicated role; exits are judged anyway.
+ * In a system with roles, a node logs the errors of its dependencies, and may exit while they are
+ * down. So there a `FATAL` line counts only for a replicated role. Exits are judged separately.
  *
- * An `AssertionError` that a service caught to refuse a request is only a warning. So is the
- * panic of a service that its restart policy has restarted, unless it reports broken state.
+ * An `AssertionError` that a service caught to refuse a request is only a warning. So is the panic
+ * of a service that its restart policy has restarted, unless it reports broken state.
  *
  * Lines logged before the load are ignored: a server that cannot start because of a wrong option
  * proves nothing about its behaviour.
@@ -55,34 +55,33 @@ import type { NamedChecker } from './spec.ts';
 import { isCoveredExit } from './unexpected-exits.ts';
 
 /** `patterns`: case-insensitive regular expressions that replace the default ones. */
-export function logPatternsFrom(given: GivenOptions): NamedChecker {
-  const { patterns = defaultPatterns } = readOptions('log-patterns', given, {
+export function logPatternsFrom(options: GivenOptions): NamedChecker {
+  const { patterns = defaultPatterns } = readOptions('log-patterns', options, {
     patterns: expressions,
   });
   const spec = { checker: 'log-patterns' };
   return {
     name: 'log-patterns',
     description: `no node wrote a line like ${patterns.map(({ source }) => source).join(', ')}`,
-    spec: Object.keys(given).length === 0 ? spec : { ...spec, options: given },
+    spec: Object.keys(options).length === 0 ? spec : { ...spec, options },
     check(input) {
       const { history, logs } = input;
       if (logs === undefined) return noLogs;
-      const all = marksIn(history);
-      const marks = all.filter(({ process }) => process === phaseProcess);
-      const excused = given['patterns'] === undefined ? nodesWithBadDisks(all) : new Set();
+      const allMarks = marksIn(history);
+      const marks = allMarks.filter(({ process }) => process === phaseProcess);
+      const excused = options['patterns'] === undefined ? nodesWithBadDisks(allMarks) : new Set();
       const load = marks.find(({ f }) => f === 'load');
       // Histories of other tools have operations, but no marks.
-      const isOfOthers = marks.length === 0 && entryCount(history) > 0;
-      return load === undefined && !isOfOthers
-        ? neverLoaded
-        : resultOf(
-            logs().filter(({ node }) => !excused.has(node)),
-            patterns,
-            (log) => linesBefore(load, log),
-            (node) => mayGiveUp(marks, node),
-            (node) => mayHaveRefused(input, all, node),
-            (node) => marks.some((mark) => isCoveredExit(mark) && fieldOf(mark, 'node') === node),
-          );
+      const isForeignHistory = marks.length === 0 && entryCount(history) > 0;
+      if (load === undefined && !isForeignHistory) return neverLoaded;
+      const judgedLogs = logs().filter(({ node }) => !excused.has(node));
+      return judgeLogs(judgedLogs, patterns, {
+        linesBeforeLoad: (log) => linesBefore(load, log),
+        isGivingUpAllowed: (node) => mayGiveUp(marks, node),
+        mayHaveCaught: (node) => mayHaveRefused(input, allMarks, node),
+        wasRestarted: (node) =>
+          marks.some((mark) => isCoveredExit(mark) && fieldOf(mark, 'node') === node),
+      });
     },
   };
 }
@@ -99,6 +98,7 @@ const nodesWithBadDisks = (marks: readonly Entry[]): ReadonlySet<unknown> =>
       .flatMap((evidence) => Object.keys(evidence?.after ?? {})),
   );
 
+/** Whether the node may exit while a dependency is down, which holds for unreplicated roles. */
 function mayGiveUp(marks: readonly Entry[], node: string): boolean {
   const [role] = rolesIn(marks, [node]);
   return role?.replicated === false;
@@ -116,10 +116,10 @@ type LineCounts = Readonly<Record<string, Readonly<Record<string, unknown>> | un
 const toPattern = (source: string): RegExp => new RegExp(source, 'i');
 
 const expressions: OptionReader<readonly RegExp[]> = (checker, name, value) => {
-  const given: readonly unknown[] = Array.isArray(value) ? value : [value];
+  const sources: readonly unknown[] = Array.isArray(value) ? value : [value];
   try {
-    if (given.length > 0 && given.every((each) => typeof each === 'string'))
-      return given.map(toPattern);
+    if (sources.length > 0 && sources.every((each) => typeof each === 'string'))
+      return sources.map(toPattern);
   } catch {
     // An invalid expression gets the same error as a wrong type.
   }
@@ -138,13 +138,19 @@ const neverLoaded: CheckResult = {
   summary: 'the load never began, and logs are judged only from then on',
 };
 
-function resultOf(
+/** What the history shows about the nodes, as far as it excuses lines of their logs. */
+interface LogContext {
+  readonly linesBeforeLoad: (log: NodeLog) => number;
+  readonly isGivingUpAllowed: (node: string) => boolean;
+  /** Whether the node may have caught an assertion error to refuse a request. */
+  readonly mayHaveCaught: (node: string) => boolean;
+  readonly wasRestarted: (node: string) => boolean;
+}
+
+function judgeLogs(
   logs: readonly NodeLog[],
   patterns: readonly RegExp[],
-  skippedIn: (log: NodeLog) => number,
-  isGivingUpAllowed: (node: string) => boolean,
-  mayHaveCaught: (node: string) => boolean,
-  wasRestarted: (node: string) => boolean,
+  { linesBeforeLoad, isGivingUpAllowed, mayHaveCaught, wasRestarted }: LogContext,
 ): CheckResult {
   const figures = { lines: 0, linesMatched: 0 };
   const violations = findingList();
@@ -154,11 +160,11 @@ function resultOf(
     const isStackTrace = stackTraceFilter();
     const mayEnd = isGivingUpAllowed(log.node);
     const mayCrash = mayEnd && patterns === defaultPatterns && wasRestarted(log.node);
-    const own = findingList();
+    const nodeViolations = findingList();
     const assertions = findingList();
     let hasMatched = false;
     let hasUncaught = false;
-    for (const line of messagesIn(log, skippedIn(log))) {
+    for (const line of messagesIn(log, linesBeforeLoad(log))) {
       figures.lines += 1;
       hasUncaught ||= reportsUncaught(line.text);
       // A frame such as `zap.(*Logger).Panic(…)` belongs to the crash that was just reported.
@@ -170,11 +176,11 @@ function resultOf(
       figures.linesMatched += 1;
       const isCatchable = patterns === defaultPatterns && isAssertionError(line.text);
       if (mayCrash && isPlainCrash(line.text)) crashes.add(findingOf(log, line, kind));
-      else (isCatchable ? assertions : own).add(findingOf(log, line, kind));
+      else (isCatchable ? assertions : nodeViolations).add(findingOf(log, line, kind));
     }
     const isCaught = assertions.kept.length > 0 && !hasUncaught && mayHaveCaught(log.node);
-    for (const finding of assertions.kept) (isCaught ? warnings : own).add(finding);
-    for (const finding of own.kept.toSorted((a, b) => lineOf(a) - lineOf(b)))
+    for (const finding of assertions.kept) (isCaught ? warnings : nodeViolations).add(finding);
+    for (const finding of nodeViolations.kept.toSorted((a, b) => lineOf(a) - lineOf(b)))
       violations.add(finding);
   }
   const findings = sampleFindings(
@@ -184,21 +190,25 @@ function resultOf(
   const [first] = findings;
   const caught = [
     ...sampleFindings(warnings.kept, 0).map(asCaught),
-    ...sampleFindings(crashes.kept, 0).map(asCovered),
+    ...sampleFindings(crashes.kept, 0).map(asRestartedCrash),
   ];
+  const excusedAs = crashes.kept.length === 0 ? 'reports a crash' : 'is a violation';
+  const predicate = caught.length === 0 ? 'matches' : excusedAs;
   return {
     checker: 'log-patterns',
     verdict: first === undefined ? valid : invalid(first.kind as InvalidKind),
     summary:
-      first?.summary ??
-      `none of ${counted(figures.lines, 'line')} of nodes' logs ${caught.length === 0 ? 'matches' : crashes.kept.length === 0 ? 'reports a crash' : 'is a violation'}`,
+      first?.summary ?? `none of ${counted(figures.lines, 'line')} of nodes' logs ${predicate}`,
     findings: [...findings, ...caught],
     judged: figures.lines,
     figures,
   };
 }
 
-const asCovered = (finding: Finding): Finding => ({ ...asCaught(finding), type: 'logged-crash' });
+const asRestartedCrash = (finding: Finding): Finding => ({
+  ...asCaught(finding),
+  type: 'logged-crash',
+});
 
 /** Keeps the first findings, and one for each further message up to a limit. */
 function findingList(): { readonly kept: readonly Finding[]; add(found: Finding): void } {
@@ -223,11 +233,14 @@ const keyOf = ({ kind, title }: Finding): string => `${kind} ${title}`;
 interface LogLine {
   readonly number: number;
   readonly text: string;
-  /** The next line with words, if this one only announces a crash. */
+  /** The next line that contains letters, if this one only announces a crash. */
   readonly next?: string;
 }
 
-/** The lines after the first `skipped` that are not empty. An announcement waits for its sequel. */
+/**
+ * Yields the non-empty lines after the first `skipped`. A line that only announces a crash is
+ * yielded with the line that follows it.
+ */
 function* messagesIn({ lines }: NodeLog, skipped: number): Generator<LogLine, void> {
   let number = 0;
   let announcement: LogLine | undefined;
@@ -260,7 +273,7 @@ const findingOf = (
   details: { node, file, line: number, text },
 });
 
-/** Stands for the messages beyond the limit, so that a gate does not pass them unseen. */
+/** One finding for all messages beyond the limit, so that a CI gate cannot pass them unseen. */
 const tooMany = (kind: InvalidKind): Finding => ({
   type: 'log-pattern',
   title: 'too many different messages',

@@ -15,7 +15,7 @@ const answer = (node: number, ...named: readonly string[]): RecordedEntry[] => [
 const check = (...entries: readonly RecordedEntry[]) =>
   members.check(inputOf(entries, nodeIds(2)), defaultBudget);
 
-test('nodes that name all members in the end are right, whatever they answered before', async () => {
+test('nodes that name all members in the end are right, whatever they returned before', async () => {
   const result = await check(...answer(1), final, ...answer(1, 'n1', 'n2'));
   expect(result).toMatchObject({ verdict: { verdict: 'valid' } });
 });

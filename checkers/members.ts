@@ -1,8 +1,8 @@
 /**
- * members: at the end every node lists all nodes as members.
+ * The `members` checker: at the end, every node lists all nodes as members.
  *
- * It checks the last answers of the final reads. Nodes that agree may all be wrong, which the
- * checker `converged` does not detect. Answers under load are not checked.
+ * It checks the last results of the final reads, and none under load. Nodes that agree may all be
+ * wrong, which the checker `converged` does not detect.
  */
 import { phaseProcess } from '../src/core/history/entry.ts';
 import {
@@ -35,16 +35,16 @@ export const members: NamedChecker = {
         unknown('undecided'),
         'a node exited unexpectedly, so it is uncertain which nodes are members',
       );
-    const answers = finalAnswersIn(entries).flatMap((each) => each.answers);
-    if (answers.length === 0)
+    const results = finalAnswersIn(entries).flatMap((each) => each.answers);
+    if (results.length === 0)
       return resultOf(unknown('vacuous'), 'no node was asked for its members at the end');
-    const all = nodes.length > 0 ? nodes : answers.map(({ node }) => node);
+    const all = nodes.length > 0 ? nodes : results.map(({ node }) => node);
     const roles = rolesIn(entries, all);
-    const findings = answers.flatMap((answer) =>
-      findingsOf(answer, roles.find((role) => role.nodes.includes(answer.node))?.nodes ?? all),
+    const findings = results.flatMap((result) =>
+      findingsOf(result, roles.find((role) => role.nodes.includes(result.node))?.nodes ?? all),
     );
     return findings.length === 0
-      ? resultOf(valid, `all ${answers.length} nodes listed all members`)
+      ? resultOf(valid, `all ${results.length} nodes listed all members`)
       : resultOf(invalid('liveness'), findings[0]!.summary, findings);
   },
 };

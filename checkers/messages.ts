@@ -1,6 +1,7 @@
 /**
- * messages: the figures of a run whose messages dsp passed itself, and the share of its operations
- * that must succeed. Broadcasts are *stable* once no later read lacks them.
+ * The `messages` checker, for runs in which dsp itself routes the nodes' messages (Maelstrom's
+ * protocol). It reports message counts and latencies, and checks that enough operations succeeded.
+ * A broadcast is *stable* once no later read lacks it.
  */
 import { type History, phaseProcess } from '../src/core/history/entry.ts';
 import { eachEntry, marksIn } from '../src/core/history/entry-columns.ts';
@@ -26,12 +27,12 @@ import { kindWithoutSuccess, nodesWithoutSuccess, unreadTransactions } from './u
  * `everyKind`: each kind of operation must succeed once. `everyNode`: each node must serve a final
  * read, or any operation if the run has no final reads.
  */
-export function messagesFrom(given: GivenOptions): NamedChecker {
+export function messagesFrom(options: GivenOptions): NamedChecker {
   const {
     okShareMin = 0,
     stable = false,
     ...required
-  } = readOptions('messages', given, {
+  } = readOptions('messages', options, {
     okShareMin: aNumber,
     stable: yesOrNo,
     everyKind: yesOrNo,
@@ -40,7 +41,7 @@ export function messagesFrom(given: GivenOptions): NamedChecker {
   return {
     name: 'messages',
     description: 'counts the messages of each operation; enough of the operations succeeded',
-    spec: { checker: 'messages', options: given },
+    spec: { checker: 'messages', options },
     check({ history }, budget) {
       const marks = marksIn(history).filter(({ process }) => process === phaseProcess);
       const [load, counted] = ['load', messagesCounted].map((name) =>
@@ -61,7 +62,7 @@ export function messagesFrom(given: GivenOptions): NamedChecker {
         }),
         ...latency,
       };
-      const summary = sentenceOf(figures);
+      const summary = describeFigures(figures);
       const completed = operations.filter(
         ({ invokeIndex, completeIndex }) =>
           invokeIndex > (load?.index ?? Infinity) && completeIndex !== undefined,
@@ -119,7 +120,7 @@ function stableLatency(operations: readonly Operation[], ending: Ending, meter: 
   }
 }
 
-function sentenceOf(figures: Readonly<Partial<Record<string, number>>>): string {
+function describeFigures(figures: Readonly<Partial<Record<string, number>>>): string {
   const {
     messagesPerOperation,
     messagesPerOperationWithClients,
@@ -143,16 +144,16 @@ function sentenceOf(figures: Readonly<Partial<Record<string, number>>>): string 
 }
 
 function shortfallOf(operations: readonly Operation[], okShareMin: number): Finding | undefined {
-  const others = operations.filter(({ outcome }) => outcome !== 'ok');
-  const ok = operations.length - others.length;
+  const unsuccessful = operations.filter(({ outcome }) => outcome !== 'ok');
+  const ok = operations.length - unsuccessful.length;
   if (ok >= okShareMin * operations.length) return undefined;
   const wanted = okShareMin === 1 ? 'all' : `${Number((100 * okShareMin).toFixed(4))} %`;
   const errors = Object.fromEntries(
     Array.from(
-      Map.groupBy(others, ({ error, outcome }) => error ?? outcome),
+      Map.groupBy(unsuccessful, ({ error, outcome }) => error ?? outcome),
       ([error, same]) => [error, same.length],
     ),
   );
   const summary = `only ${share(ok, operations.length, 'operation')} succeeded, and ${wanted} must${mostOften(errors)}`;
-  return { ...note('unavailable', summary, others), kind: 'liveness' };
+  return { ...note('unavailable', summary, unsuccessful), kind: 'liveness' };
 }

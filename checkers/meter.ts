@@ -8,9 +8,9 @@ import type { Budget } from '../src/core/seams/checker.ts';
 export interface Meter {
   /** Counts work; periodically checks the time. */
   step(count?: number): void;
-  /** Called before a permanent array of that size is allocated. */
+  /** Charges the memory of an array that is kept. Call it before allocating. */
   take(bytes: number): void;
-  /** Called before a temporary array is allocated. */
+  /** Checks that a temporary array fits into the remaining memory, without charging it. */
   room(bytes: number): void;
   /** Describes the work that follows, for the message about where the budget ended. */
   stage(doing: string): void;
@@ -46,7 +46,7 @@ interface RunningMeter extends Meter {
 
 function step(this: RunningMeter, count = 1): void {
   this.steps += count;
-  if (this.steps < stepsPerLook) return;
+  if (this.steps < stepsPerClockCheck) return;
   this.steps = 0;
   if (performance.now() > this.deadlineMs) throw ended('time', this);
 }
@@ -62,14 +62,14 @@ function room(this: RunningMeter, bytes: number): void {
 
 function stage(this: RunningMeter, doing: string): void {
   this.doing = doing;
-  this.step(stepsPerLook);
+  this.step(stepsPerClockCheck);
 }
 
 const ended = (by: 'time' | 'memory', { doing }: RunningMeter): BudgetEnded =>
   new BudgetEnded(`the ${by} budget ended while ${doing}`);
 
 /** Reading the clock is slower than most steps. */
-const stepsPerLook = 4096;
+const stepsPerClockCheck = 4096;
 
 /**
  * Returns the results so far and as many more as the budget allows. Without any results so far, the

@@ -1,6 +1,6 @@
 /**
- * A checker together with its specification as plain data; a checker with a user's own functions
- * has none.
+ * A checker with its specification: the name and options from which another process can recreate
+ * it. A checker that has custom functions has no specification.
  */
 import type { Checker, CheckerSpec } from '../src/core/seams/checker.ts';
 

@@ -1,6 +1,6 @@
 /**
- * stats: every function that was tried succeeded at least once. It counts the outcomes of each: ok,
- * failed, and unknown.
+ * The `stats` checker: every function that was tried succeeded at least once. It counts the
+ * outcomes of each: ok, failed, and unknown.
  *
  * Stricter than `availability`, which requires one successful read and one successful change: here
  * a function that never succeeded leaves the verdict unknown, because everything that depends on it
@@ -17,7 +17,7 @@ export const stats: NamedChecker = {
   spec: { checker: 'stats' },
   check({ history }) {
     const { all, byFunction } = countOutcomes(eachOperation(history));
-    const never = [...byFunction].filter(([, { ok }]) => ok === 0).map(([f]) => f);
+    const neverSucceeded = [...byFunction].filter(([, { ok }]) => ok === 0).map(([f]) => f);
     const figures = Object.fromEntries(
       [...byFunction].flatMap(([f, { ok, fail, info }]) => [
         [`ok: ${f}`, ok],
@@ -26,15 +26,15 @@ export const stats: NamedChecker = {
       ]),
     );
     const counts = [...byFunction].map(([f, { ok, fail, info }]) => `${f} ${ok}/${fail}/${info}`);
+    const summaryOf = (): string => {
+      if (all.ok === 0) return 'no operation succeeded';
+      if (neverSucceeded.length > 0) return `no ${neverSucceeded.join(' and no ')} succeeded`;
+      return `ok/fail/info: ${counts.join(', ')}`;
+    };
     return {
       checker: 'stats',
-      verdict: all.ok === 0 || never.length > 0 ? unknown('vacuous') : valid,
-      summary:
-        all.ok === 0
-          ? 'no operation succeeded'
-          : never.length > 0
-            ? `no ${never.join(' and no ')} succeeded`
-            : `ok/fail/info: ${counts.join(', ')}`,
+      verdict: all.ok === 0 || neverSucceeded.length > 0 ? unknown('vacuous') : valid,
+      summary: summaryOf(),
       findings: [],
       figures,
     };

@@ -39,8 +39,9 @@ export function judgeTraces(
 }
 
 /**
- * `decided` gets each outcome once. `alone`: an event is damaged in such a way that this invariant
- * has to read the traces by itself.
+ * Starts a pass that feeds events to the invariants. `decided` is called once for each invariant.
+ * The outcome `alone` means that an event which the invariant reads is damaged, so it needs a
+ * separate pass.
  */
 export function openPass(
   invariants: readonly Invariant[],
@@ -48,15 +49,15 @@ export function openPass(
   decided: (invariant: Invariant, outcome: InvariantOutcome | 'alone') => void,
 ): TracePass {
   const run = { trace: trace.remains ?? trace, healedNs };
-  const byEvent = new Map<string, Set<Follower>>();
-  const open = new Set<Follower>();
+  const byEvent = new Map<string, Set<OpenInvariant>>();
+  const open = new Set<OpenInvariant>();
   for (const invariant of invariants) {
-    const follower: Follower = { invariant, judge: invariant.begin!(run), torn: undefined };
+    const follower: OpenInvariant = { invariant, judge: invariant.begin!(run), torn: undefined };
     open.add(follower);
     for (const name of invariant.reads)
       byEvent.set(name, (byEvent.get(name) ?? new Set()).add(follower));
   }
-  const decide = (follower: Follower, outcome: InvariantOutcome | 'alone') => {
+  const decide = (follower: OpenInvariant, outcome: InvariantOutcome | 'alone') => {
     open.delete(follower);
     for (const name of follower.invariant.reads) byEvent.get(name)!.delete(follower);
     decided(follower.invariant, outcome);
@@ -82,14 +83,14 @@ export function openPass(
 }
 
 /** An invariant that is not decided yet. */
-interface Follower {
+interface OpenInvariant {
   readonly invariant: Invariant;
   readonly judge: ReturnType<NonNullable<Invariant['begin']>>;
   /** Set where events are missing. */
   torn: TornTrace | undefined;
 }
 
-function afterError(follower: Follower, error: Error): Error | 'alone' | undefined {
+function afterError(follower: OpenInvariant, error: Error): Error | 'alone' | undefined {
   if (!(error instanceof TornTrace)) return error;
   if (error.kind !== undefined)
     return (follower.invariant.reads as readonly string[]).includes(error.kind)
@@ -104,12 +105,14 @@ function afterError(follower: Follower, error: Error): Error | 'alone' | undefin
  * becomes its outcome, so that other invariants are not affected.
  */
 function outcomeOf(
-  { invariant, judge, torn }: Follower,
+  { invariant, judge, torn }: OpenInvariant,
   event: Traced | undefined,
 ): InvariantOutcome | undefined {
   try {
     const judgement = event === undefined ? judge.atEnd() : judge.onEvent(event);
-    return judgement === undefined || torn === undefined || stands(judgement, invariant, torn)
+    return judgement === undefined ||
+      torn === undefined ||
+      holdsDespiteTear(judgement, invariant, torn)
       ? judgement
       : torn;
   } catch (thrown) {
@@ -125,12 +128,14 @@ function judgeAlone(invariant: Invariant, { trace, healedNs }: TracedRun): Invar
   } catch (thrown) {
     if (!(thrown instanceof TornTrace)) return thrown as Error;
     const judgement = trace.remains && judge(trace.remains);
-    return judgement !== undefined && stands(judgement, invariant, thrown) ? judgement : thrown;
+    return judgement !== undefined && holdsDespiteTear(judgement, invariant, thrown)
+      ? judgement
+      : thrown;
   }
 }
 
-/** Whether the rest of a torn trace is enough for this verdict. */
-const stands = (
+/** Whether a judgement is trustworthy although the trace is torn. */
+const holdsDespiteTear = (
   { kind }: Judgement,
   { provedByItsEvents }: Invariant,
   { isMaybeWhole }: TornTrace,

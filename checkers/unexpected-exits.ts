@@ -1,10 +1,10 @@
 /**
- * unexpected-exits: no node exited unless a nemesis killed it.
+ * The `unexpected-exits` checker: no node exited unless a nemesis killed it.
  *
- * It reads the marks `node-exited` that the run adds to the history when it notices an exit. A
- * crash by itself loses no data, so it counts as a violation of liveness; lost data and wrong
- * answers are found by other checkers. An exit that a restart policy covers is a warning; a node
- * that keeps exiting fails the check of recovery.
+ * It reads the `node-exited` marks that the run adds to the history when it notices an exit. A
+ * crash alone loses no data, so it counts as a violation of liveness; lost data and wrong results
+ * are found by other checkers. An exit that a restart policy covers is a warning. A node that keeps
+ * exiting fails the check of recovery.
  */
 import type { Checker } from '../src/core/seams/checker.ts';
 import { fields } from '../src/core/data/fields.ts';
@@ -15,16 +15,18 @@ import { type Finding, invalid, valid } from '../src/core/findings/verdict.ts';
 import { shortened } from '../src/core/text/visible-text.ts';
 import { counted } from './claims/shown.ts';
 
-/** The `f` of the mark, whose value is `{ node, how, error, outcome }`. */
+/** The `f` of the mark for an unexpected exit. Its value is `{ node, how, error, outcome }`. */
 export const nodeExited = 'node-exited';
-/** Marks with `{ node }`: it is ready again after an exit; it has turned out to be a job. */
+/** The `f` of the mark for a node that is ready again after an exit. Its value is `{ node }`. */
 export const nodeRecovered = 'node-recovered';
+/** The `f` of the mark for a node that turned out to be a job. Its value is `{ node }`. */
 export const jobFinished = 'job-finished';
 
+/** Whether the entry is an exit after which the node's restart policy restarted it. */
 export const isCoveredExit = ({ f, value }: Entry): boolean =>
   f === nodeExited && fields(value)['outcome'] === 'restarted';
 
-/** A node that exits by itself has given up or crashed: both are findings. */
+/** A node that exits unexpectedly has given up or crashed. Both are findings. */
 export const unexpectedExits: Checker = {
   name: 'unexpected-exits',
   description: 'no node exited unless a nemesis killed it',
@@ -71,12 +73,12 @@ function toFinding({ index, value }: Entry): Finding {
   };
 }
 
-const restartWarning = (alike: readonly Finding[]): Finding => ({
-  ...alike[0]!,
+const restartWarning = (exits: readonly Finding[]): Finding => ({
+  ...exits[0]!,
   type: 'restarted-exit',
   kind: 'note',
   warning: true,
-  summary: `the restart policy covered ${counted(alike.length, 'exit')}: ${alike[0]!.summary}`,
+  summary: `the restart policy covered ${counted(exits.length, 'exit')}: ${exits[0]!.summary}`,
 });
 
 const jobWarning = ({ index, value }: Entry): Finding => ({

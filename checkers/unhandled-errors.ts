@@ -1,8 +1,9 @@
 /**
- * unhandled-errors: operations that ended with errors that the client does not handle.
+ * The `unhandled-errors` checker lists operations that ended with errors that the client does not
+ * handle.
  *
- * Such an operation is `info`, which is safe, but may hide a mistake in the client. So each error
- * is reported as a note, not as a violation. Errors of the error registry are not reported.
+ * Such an operation is `info`, which is safe, but may hide a bug in the client. So each error is
+ * reported as a note, not as a violation. Errors from dsp's error registry are not reported.
  */
 import { isSessionErrorCode } from '../src/core/model/error-registry.ts';
 import { eachEntry } from '../src/core/history/entry-columns.ts';

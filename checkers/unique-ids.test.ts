@@ -69,7 +69,7 @@ describe('unique-ids', () => {
     );
   });
 
-  test('every small history is judged as comparing all answers judges it', async () => {
+  test('every small history is judged as by comparing all results', async () => {
     const ids = [0, '0', '', false, [0], [[0]], { a: 0 }, 0.5];
     const kinds: Kind[] = [
       ...ids.map((value): Kind => ({ f: 'generate', value, type: 'ok' })),
@@ -90,7 +90,7 @@ describe('unique-ids', () => {
     expect(Math.min(counts.valid, counts.invalid)).toBeGreaterThan(1000);
   });
 
-  test('a lost answer is ignored, and without any answer the verdict is unknown', async () => {
+  test('a lost response is ignored, and without any response the verdict is unknown', async () => {
     expect(await verdictOf('unique-ids', ['0 invoke generate', '0 info generate'])).toBe(
       'unknown (vacuous)',
     );

@@ -1,4 +1,4 @@
-/** unique-ids: no id is generated twice; if operations have keys, not twice for the same key. */
+/** The `unique-ids` checker: no id is generated twice. Each key, if any, is a separate sequence. */
 import type { Claim, Judgement } from './claims/definition.ts';
 import { addTo } from './claims/groups.ts';
 import type { Operation } from '../src/core/history/operation.ts';
@@ -21,7 +21,7 @@ export const uniqueIds: Claim = {
   },
 };
 
-/** Ids whose answers were lost are unknown, so they cannot count as duplicates. */
+/** Ids whose responses were lost are unknown, so they cannot count as duplicates. */
 function judge(operations: readonly Operation[]): Judgement {
   const owners = new Map<Atom, Operation[]>();
   for (const operation of operations) {
@@ -30,12 +30,16 @@ function judge(operations: readonly Operation[]): Judgement {
       throw unreadable(operation, operation.output, 'an id', operation.completeIndex);
     addTo(owners, atom(operation.output), operation);
   }
-  const findings = [...owners].filter(([, given]) => given.length > 1).map(toFinding);
+  const findings = [...owners].filter(([, sources]) => sources.length > 1).map(toFinding);
   const figures = { ids: owners.size, idsDuplicated: findings.length };
   if (owners.size > 1 || findings.length > 0) return { findings, figures };
   const vacuous = owners.size === 0 ? 'no id was generated' : 'only one id was generated';
   return { findings, figures, vacuous };
 }
 
-const toFinding = ([id, given]: [Atom, Operation[]]): Finding =>
-  violation('duplicate-id', `id ${describeAtom(id)} was generated ${given.length} times`, given);
+const toFinding = ([id, operations]: [Atom, Operation[]]): Finding =>
+  violation(
+    'duplicate-id',
+    `id ${describeAtom(id)} was generated ${operations.length} times`,
+    operations,
+  );

@@ -22,13 +22,13 @@ export function kindWithoutSuccess(operations: readonly Operation[]): string | u
 export function nodesWithoutSuccess(history: History, fromIndex: number): string | undefined {
   const isSelected = ({ process, index }: Entry) =>
     typeof process === 'number' && index > fromIndex;
-  const asked = new Set<string>();
+  const unserved = new Set<string>();
   const served = new Set<string>();
   for (const [invoke, completion] of pairsOf(eachEntry(history), isSelected)) {
     const node = completion?.node ?? invoke.node;
-    if (node !== undefined) (completion?.type === 'ok' ? served : asked).add(node);
+    if (node !== undefined) (completion?.type === 'ok' ? served : unserved).add(node);
   }
-  const nodes = [...asked].filter((node) => !served.has(node));
+  const nodes = [...unserved].filter((node) => !served.has(node));
   return nodes.length === 0 ? undefined : nodes.toSorted().join(', ');
 }
 

@@ -1,6 +1,7 @@
 /**
- * actions: no assertion in an action failed, and the workload itself is in order. An error in its
- * code, or an action that never succeeded, makes the run `unknown` and says nothing of the system.
+ * The `actions` checker: no assertion in an action failed, and the workload itself works. An error
+ * in the workload's code, or an action that never succeeded, makes the run `unknown`, because it
+ * says nothing about the system.
  */
 import { largestGroup } from '../../src/core/data/largest-group.ts';
 import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
@@ -17,7 +18,7 @@ import { serverErrors } from './server-errors.ts';
 import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { present } from '../../src/core/data/present.ts';
 
-/** `onlyErrors` is for an exploration, whose only operations are those of the warm-up. */
+/** The option `onlyErrors` is for an exploration, whose only operations are the warm-up's. */
 export function actionsFrom(options: GivenOptions): NamedChecker {
   const { checksNothing = false, onlyErrors = false } = readOptions('actions', options, {
     checksNothing: yesOrNo,
@@ -31,18 +32,20 @@ export function actionsFrom(options: GivenOptions): NamedChecker {
       const { history } = input;
       const marks = marksIn(history);
       const operations = actionsIn(eachEntry(history));
-      const kinds = Map.groupBy(operations, ({ action }) => action);
+      const byAction = Map.groupBy(operations, ({ action }) => action);
       const warnings = actionMarks(marks, 'workload-warning').map((mark) =>
         warning(mark, operations),
       );
       const result = resultOf('actions', [
         ...failedAssertions(marks, operations),
-        ...actionMarks(marks, 'workload-error').map(({ message }) => mistake(String(message))),
+        ...actionMarks(marks, 'workload-error').map(({ message }) =>
+          workloadError(String(message)),
+        ),
         ...(onlyErrors ? [] : serverErrors(marks, operations, input)),
         ...notInspected(marks),
-        ...(onlyErrors ? [] : [...kinds.values()].flatMap(neverSucceeded)),
+        ...(onlyErrors ? [] : [...byAction.values()].flatMap(neverSucceeded)),
         ...(checksNothing ? [{ verdict: unknown('vacuous'), summary: nothingChecked }] : []),
-        kinds.size === 0 && !onlyErrors
+        byAction.size === 0 && !onlyErrors
           ? { verdict: unknown('vacuous'), summary: 'there were no actions' }
           : {
               verdict: valid,
@@ -71,7 +74,7 @@ function notInspected(marks: readonly Entry[]): Part[] {
   }));
 }
 
-const mistake = (problem: string): Part => ({
+const workloadError = (problem: string): Part => ({
   verdict: unknown('check-failed'),
   summary: `error in the workload: ${problem}`,
 });
@@ -88,18 +91,23 @@ const warning = (
   entries: [operations.find((each) => each.id === id)?.index ?? index],
 });
 
-/** One that fails for a single client, before any load or fault, is more likely wrong itself. */
+/**
+ * An assertion that fails for a single client, before any load or fault, is probably a bug in the
+ * workload, so it is reported as one.
+ */
 function failedAssertions(marks: readonly Entry[], operations: readonly PerformedAction[]): Part[] {
   const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
   const failures = actionMarks(marks, 'assertion-failed');
   const byId = new Map(failures.length === 0 ? [] : operations.map((each) => [each.id, each]));
   const spans = stepSpans(marks);
-  const places = new Set<string>();
+  const reportedActions = new Set<string>();
   return failures.flatMap(({ action = '', id = 0, message, origin, index }): Part[] => {
     const where = origin === undefined ? '' : ` (${origin})`;
-    const said = `${message}${where}`;
+    const located = `${message}${where}`;
     if (load === undefined || index < load.index)
-      return [mistake(`an assertion in the action ${action} fails before any load: ${said}`)];
+      return [
+        workloadError(`an assertion in the action ${action} fails before any load: ${located}`),
+      ];
     const summary = `${action} ${id} failed an assertion: ${plainMessage(message)}${where}`;
     const finding: Finding = {
       type: 'assertion-failed',
@@ -110,8 +118,8 @@ function failedAssertions(marks: readonly Entry[], operations: readonly Performe
       entries: [byId.get(id)?.index ?? index],
       details: { action, id, message },
     };
-    const isNew = !places.has(action);
-    places.add(action);
+    const isNew = !reportedActions.has(action);
+    reportedActions.add(action);
     return [{ verdict: isNew ? invalid('safety') : valid, summary, findings: [finding] }];
   });
 }

@@ -1,13 +1,13 @@
-/** Compares the ids that took effect with the outcomes that clients saw. */
+/** Compares the ids of the actions that took effect with the outcomes that clients saw. */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { fullyWritten } from './read-backs.ts';
 
 export interface Effects {
-  /** Actions that are there more than once, with their counts. */
+  /** Actions that took effect more than once, with their counts. */
   readonly repeated: readonly (PerformedAction & { readonly count: number })[];
-  /** Actions that failed, and are there. */
+  /** Actions that failed but took effect. */
   readonly refused: readonly PerformedAction[];
-  /** Actions that were acknowledged, and are not. */
+  /** Actions that were acknowledged but did not take effect. */
   readonly missing: readonly PerformedAction[];
   /** Ids that no action had. */
   readonly foreign: readonly number[];
@@ -17,7 +17,10 @@ export interface Effects {
   readonly unknownFound: number;
 }
 
-/** Ids of other actions are ignored: several may write to one table. */
+/**
+ * `ids` are the ids that took effect. Ids of actions with another name are ignored, because several
+ * actions may write to one table.
+ */
 export function compareEffects(
   action: string,
   ids: readonly number[],
@@ -26,22 +29,22 @@ export function compareEffects(
 ): Effects {
   const counts = new Map<number, number>();
   for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
-  const own = operations.filter((each) => each.action === action);
+  const attempts = operations.filter((each) => each.action === action);
   const known = new Set(operations.map(({ id }) => id));
-  const ended = (outcome: PerformedAction['outcome']) =>
-    own.filter((each) => each.outcome === outcome);
-  const isThere = ({ id }: PerformedAction): boolean => counts.has(id);
+  const withOutcome = (outcome: PerformedAction['outcome']) =>
+    attempts.filter((each) => each.outcome === outcome);
+  const tookEffect = ({ id }: PerformedAction): boolean => counts.has(id);
   return {
-    repeated: own
+    repeated: attempts
       .filter(({ id }) => (counts.get(id) ?? 0) > 1)
       .map((each) => Object.assign({ count: counts.get(each.id)! }, each)),
-    refused: ended('fail').filter(isThere),
-    missing: [...ended('ok'), ...(coversReadBacks ? fullyWritten(own) : [])].filter(
-      (each) => !isThere(each),
+    refused: withOutcome('fail').filter(tookEffect),
+    missing: [...withOutcome('ok'), ...(coversReadBacks ? fullyWritten(attempts) : [])].filter(
+      (each) => !tookEffect(each),
     ),
     foreign: [...counts.keys()].filter((id) => !known.has(id)),
-    acknowledged: ended('ok').length,
-    unknown: ended('info').length,
-    unknownFound: ended('info').filter(isThere).length,
+    acknowledged: withOutcome('ok').length,
+    unknown: withOutcome('info').length,
+    unknownFound: withOutcome('info').filter(tookEffect).length,
   };
 }

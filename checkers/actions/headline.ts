@@ -1,28 +1,31 @@
-/** The message of a failed assertion for a headline: short, and without JSON. */
+/** Shortens the message of a failed assertion for a headline, and rewrites its JSON as prose. */
 import { shortened } from '../../src/core/text/visible-text.ts';
 
 const lengthMax = 80;
 
 /**
- * `found seat=4 and more` for `expected [], got [{"seat":4},{"se…`. It works on the text, because
- * the history has only that, and its JSON may be cut anywhere.
+ * Turns `expected [], got [{"seat":4},{"se…` into `found seat=4 and more`. It uses regular
+ * expressions because the history has only the message, whose JSON may be truncated anywhere.
  */
 export function plainMessage(message: unknown): string {
   const text = String(message);
+  // A list of rows that should be empty: show the first row, and whether more follow.
   const [, row, more] = /^expected \[\], got \[\{(.*?)(?:\}(,\{|,?…).*|\}\])?$/s.exec(text) ?? [];
   if (row !== undefined)
-    return `found ${shortened(plain(row), lengthMax - 20)}${more ? ' and more' : ''}`;
+    return `found ${shortened(withoutJsonSyntax(row), lengthMax - 20)}${more ? ' and more' : ''}`;
+  // A list of plain values that should be empty.
   const list = /^expected \[\], got \[(.*?)\]?$/s.exec(text)?.[1];
-  if (list !== undefined) return shortened(`found ${plain(list)}`, lengthMax / 2);
+  if (list !== undefined) return shortened(`found ${withoutJsonSyntax(list)}`, lengthMax / 2);
+  // Any other comparison, or a free-form message.
   const [, expected, got] = /^expected (.*?), got (.*)$/s.exec(text) ?? [];
-  const part = (json: string, max: number): string =>
-    shortened(/\{"|\[[[\]"\d-]/.test(json) ? plain(json) : json, max);
+  const shorten = (json: string, max: number): string =>
+    shortened(/\{"|\[[[\]"\d-]/.test(json) ? withoutJsonSyntax(json) : json, max);
   return expected === undefined
-    ? part(text, 1.5 * lengthMax)
-    : `expected ${part(expected, lengthMax / 2)}, got ${part(got!, lengthMax / 2)}`;
+    ? shorten(text, 1.5 * lengthMax)
+    : `expected ${shorten(expected, lengthMax / 2)}, got ${shorten(got!, lengthMax / 2)}`;
 }
 
-const marks: Readonly<Record<string, string>> = {
+const punctuation: Readonly<Record<string, string>> = {
   '[': '(',
   '{': '(',
   ']': ')',
@@ -30,9 +33,14 @@ const marks: Readonly<Record<string, string>> = {
   ',': ', ',
 };
 
-const plain = (json: string): string =>
+/**
+ * Unquotes strings, and turns `"key":` into `key=`, `[]` into `none` and brackets into parentheses.
+ */
+const withoutJsonSyntax = (json: string): string =>
   json.replaceAll(
     /"((?:[^"\\]|\\.)*)(?:"(:)?|$)|\[\]|[[\]{}]|,(?! )/g,
     (token: string, string?: string, colon?: string) =>
-      string === undefined ? (marks[token] ?? 'none') : `${string || "''"}${colon ? '=' : ''}`,
+      string === undefined
+        ? (punctuation[token] ?? 'none')
+        : `${string || "''"}${colon ? '=' : ''}`,
   );

@@ -8,23 +8,28 @@ import { shortened } from '../../src/core/text/visible-text.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 
 const samplesMax = 5;
-/** Logs are stamped at intervals, so a line may seem later than the response. */
+/** Log lines get their timestamps at intervals, so a line may seem later than the response. */
 const stampDelayNsMax = 250 * nsPerMs;
 
-/** The nearest to the cause first. Only PostgreSQL logs the errors of statements itself. */
-const errorForms = [
+/**
+ * Patterns of error lines, the closest to the root cause first. Only PostgreSQL logs the errors of
+ * statements itself.
+ */
+const errorPatterns = [
   /\b(?:ERROR|FATAL): {2}.+/,
   /\b\w*(?:SQL|Sql|Database|Operational|Integrity|Programming|Query|Reply)\w*(?:Error|Exception): .+|\bError \d{4}\b.+/,
   /\b\w*(?:Error|Exception)(?: \[\w+\])?: .+/,
 ];
 
-/** `db logged "ERROR: deadlock detected"`, if such a line accompanies most of the actions. */
+/**
+ * Returns `db logged "ERROR: deadlock detected"` if such a line accompanies most of the actions.
+ */
 export function loggedError(
   actions: readonly PerformedAction[],
   { logs, history }: CheckInput,
 ): string | undefined {
   const { originNs } = history.header;
-  const samples = actions.filter((_, at) => at % Math.ceil(actions.length / samplesMax) === 0);
+  const samples = actions.filter((_, i) => i % Math.ceil(actions.length / samplesMax) === 0);
   const lines = (logs?.() ?? []).flatMap(({ node, until }) =>
     samples.flatMap(({ id, callNs, returnNs }) =>
       [returnNs, returnNs + stampDelayNsMax]
@@ -33,13 +38,13 @@ export function loggedError(
         .map(({ text }) => ({ id, node, text: stripVTControlCharacters(text.slice(0, 1000)) })),
     ),
   );
-  for (const form of errorForms) {
+  for (const pattern of errorPatterns) {
     const errors = lines.flatMap(({ id, node, text }) =>
-      (form.exec(text) ?? []).map((error) => ({ id, node, error })),
+      (pattern.exec(text) ?? []).map((error) => ({ id, node, error })),
     );
-    const alike = largestGroup(errors, ({ error }) => messageTitle(error));
-    if (new Set(alike.map(({ id }) => id)).size * 2 <= samples.length) continue;
-    const { node, error } = alike[0]!;
+    const commonest = largestGroup(errors, ({ error }) => messageTitle(error));
+    if (new Set(commonest.map(({ id }) => id)).size * 2 <= samples.length) continue;
+    const { node, error } = commonest[0]!;
     return `${node} logged "${shortened(error.replaceAll(/\s+/g, ' '), 160)}"`;
   }
   return undefined;

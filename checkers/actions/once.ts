@@ -1,6 +1,7 @@
 /**
- * once: every action that succeeded took effect exactly once, one of unknown outcome at most once,
- * and one that failed never. Judges what the workload's `once` returned after healing.
+ * The `once` checker: an action that succeeded took effect exactly once, an action of unknown
+ * outcome at most once, and an action that failed never. It judges the ids that the workload's
+ * `once` inspection returned after healing.
  */
 import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
@@ -34,12 +35,15 @@ export const once: NamedChecker = {
       spans.length === 0
         ? results.map((mark) => judge(mark, operations))
         : judgeSteps(results, operations, spans);
-    const nothing = { verdict: unknown('vacuous'), summary: 'once has returned no result' };
-    return resultOf('once', parts.length > 0 ? parts : [nothing]);
+    const noResult = { verdict: unknown('vacuous'), summary: 'once has returned no result' };
+    return resultOf('once', parts.length > 0 ? parts : [noResult]);
   },
 };
 
-/** A sweep has a result after each step, which covers all actions until then. */
+/**
+ * A sweep records a result after each step, which covers all actions so far. Each violation is
+ * reported only the first time that it appears.
+ */
 function judgeSteps(
   results: readonly (Partial<ActionMarks['once']> & { readonly index: number })[],
   operations: readonly PerformedAction[],
@@ -50,7 +54,7 @@ function judgeSteps(
   return results.flatMap((mark) => {
     const before = operations.filter(({ index }) => index < mark.index);
     const part = judge(mark, before, (found) =>
-      inSteps(
+      assignToSteps(
         found.filter((each) => !reported.has(keyOf(each))),
         mark.index,
         spans,
@@ -63,23 +67,24 @@ function judgeSteps(
 }
 
 /**
- * A violation belongs to the step after which it showed, as when a kill loses older writes. But if
- * only actions of earlier faults were repeated, those faults caused a late retry.
+ * Assigns each violation to a step of the sweep. That is normally the step after which it appeared,
+ * as when a kill loses older writes. But if only actions of earlier steps were repeated, the faults
+ * of those steps caused a late retry.
  */
-function inSteps(
+function assignToSteps(
   found: readonly Finding[],
   markIndex: number,
   spans: readonly StepSpan[],
 ): Finding[] {
   const current = spanAt(spans, markIndex);
   const originOf = ({ entries }: Finding) => spanAt(spans.slice(1), entries[0]!);
-  const own = found.filter((each) => originOf(each) === current);
+  const fromCurrentStep = found.filter((each) => originOf(each) === current);
   const withStep = (each: Finding): Finding => {
-    const isLate = own.length === 0 && each.type !== 'acknowledged-but-lost';
+    const isLate = fromCurrentStep.length === 0 && each.type !== 'acknowledged-but-lost';
     const step = ((isLate ? originOf(each) : undefined) ?? current)?.id;
     return { ...each, ...present({ step }), details: { ...fields(each.details), markIndex } };
   };
-  return [...new Set([...own, ...found])].map(withStep);
+  return [...new Set([...fromCurrentStep, ...found])].map(withStep);
 }
 
 function judge(
@@ -91,7 +96,7 @@ function judge(
     return { verdict: unknown('torn'), summary: `the result of once.${action} is damaged` };
   const effects = compareEffects(action, ids as number[], operations, coversReadBacks);
   const { foreign, missing, refused, acknowledged } = effects;
-  // Then the list is not one of ids, and a repeat in it means nothing.
+  // The list holds something other than ids, so a duplicate in it means nothing.
   if (foreign.length > 0)
     return {
       verdict: unknown('check-failed'),
@@ -106,16 +111,16 @@ function judge(
   );
   const [first] = findings;
   if (first !== undefined) {
-    const all = findings.length > 1 ? `; ${grouped(findings.length)} violations in all` : '';
-    return { verdict: invalid('safety'), summary: first.summary + all, findings };
+    const total = findings.length > 1 ? `; ${grouped(findings.length)} violations in all` : '';
+    return { verdict: invalid('safety'), summary: first.summary + total, findings };
   }
   if (unfinished !== undefined && missing.length + refused.length > 0) {
-    const why =
+    const reason =
       unfinished === 'catching-up'
         ? 'others were still arriving: raise --recovery-bound-seconds'
         : 'the run did not wait for them';
-    const what = missing.length > 0 ? 'taken effect' : 'been undone';
-    const summary = `${grouped(missing.length || refused.length)} of ${action} had not yet ${what}, and ${why}`;
+    const expected = missing.length > 0 ? 'taken effect' : 'been undone';
+    const summary = `${grouped(missing.length || refused.length)} of ${action} had not yet ${expected}, and ${reason}`;
     return { verdict: unknown('undecided'), summary };
   }
   if (acknowledged === 0) return { verdict: unknown('vacuous'), summary: `no ${action} succeeded` };
@@ -150,12 +155,12 @@ const finding = (
   type: string,
   { action, id, index }: PerformedAction,
   count: number,
-  what: string,
+  problem: string,
 ): Finding => ({
   type,
   title: action,
   kind: 'safety',
-  summary: `${action} ${id} ${what}`,
+  summary: `${action} ${id} ${problem}`,
   entries: [index],
   details: { action, id, count },
 });

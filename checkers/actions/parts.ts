@@ -15,16 +15,16 @@ export interface Part {
 }
 
 const findingsMax = 20;
-/** Each step of a sweep keeps its own, or it would seem to have passed. */
+/** The limit is per step of a sweep, because a step without findings would seem to have passed. */
 const findingsPerStepMax = 3;
 const summariesMax = 3;
 
-/** The summary is that of the parts with the worst verdict. */
+/** Combines the verdicts. The summary comes from the parts with the worst verdict. */
 export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
   const verdict = combine(parts.map((part) => part.verdict));
   const worst = parts.filter((part) => describeVerdict(part.verdict) === describeVerdict(verdict));
   const summaries = [...new Set(worst.map(({ summary }) => summary))];
-  // That of a violation is a headline, and the findings list the others.
+  // A violation's summary is a headline, so keep only one. The findings list the others.
   if (verdict.verdict === 'invalid') summaries.splice(1);
   const more = summaries.length - summariesMax;
   const bySteps = Map.groupBy(

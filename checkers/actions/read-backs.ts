@@ -8,7 +8,7 @@
 import type { Key } from '../../src/core/history/entry.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 
-/** `actions` all have the same name. */
+/** Returns the actions of unknown outcome that sent all their writes. All have the same name. */
 export function fullyWritten(actions: readonly PerformedAction[]): PerformedAction[] {
   const candidates = actions.filter(({ outcome, readBack }) => outcome === 'info' && readBack);
   if (candidates.length === 0) return [];
@@ -18,7 +18,7 @@ export function fullyWritten(actions: readonly PerformedAction[]): PerformedActi
     const routes = writesIn(requests).map((request) => routeOf(request, key));
     for (const length of routes.keys()) incomplete.add(routes.slice(0, length).join('\n'));
     if (outcome === 'ok') complete.add(routes.join('\n'));
-    // The service may decline what it has accepted, so only the read tells the outcome.
+    // The service may later decline a write that it accepted, so only the read shows the outcome.
     if (outcome === 'fail' && writesIn(requests).every((request) => / → 2\d\d$/.test(request)))
       incomplete.add(routes.join('\n'));
   }
@@ -36,6 +36,6 @@ export const routeOf = (request: string, key?: Key): string =>
     .split(' → ')[0]!
     .replaceAll(/(?<=[/=])[^/?&=]+/g, (part) => (/\d/.test(part) || part === key ? '_' : part));
 
-/** Without the requests of a duplicate, which begin with `again`. */
+/** Leaves out reads, and the requests of a duplicate, which begin with `again`. */
 const writesIn = (requests: readonly string[]): readonly string[] =>
   requests.filter((request) => !/^(GET|again) /.test(request));

@@ -1,6 +1,6 @@
 /**
- * Server errors that no fault explains. They break no promise, so they are warnings. If most
- * actions end with one or get no response, the run has tested little and is `unknown`.
+ * Reports server errors that no fault explains. They violate no guarantee, so they are warnings. If
+ * most actions get a server error or no response, the run has tested little and is `unknown`.
  */
 import { largestGroup } from '../../src/core/data/largest-group.ts';
 import { type Finding, unknown, valid } from '../../src/core/findings/verdict.ts';
@@ -22,7 +22,7 @@ interface ServerError {
   readonly body: string;
 }
 
-/** Fewer failures may be a majority by chance if faults leave little calm time. */
+/** If faults leave little calm time, fewer failures than this may be a majority by chance. */
 const failuresMin = 10;
 const entriesMax = 20;
 
@@ -37,13 +37,13 @@ export function serverErrors(
   const byId = new Map(calm.map((action) => [action.id, action]));
   const errors = recorded.flatMap(({ id = -1, request = '', status = 0, body = '' }) => {
     const action = byId.get(id);
-    // GraphQL reports ordinary refusals as errors too. An action that handles one expects it.
+    // GraphQL also reports ordinary refusals as errors. An action that handles one expects it.
     if (action === undefined || (status < 500 && !endedWithStatus(action))) return [];
     return [{ action, request, status, body }];
   });
   const findings = [...Map.groupBy(errors, ({ action, status }) => `${action.action} ${status}`)]
     .toSorted(([, a], [, b]) => b.length - a.length)
-    .map(([title, alike]) => warningOf(title, alike, calm, input));
+    .map(([title, group]) => warningOf(title, group, calm, input));
   const failed = new Set([
     ...errors.map(({ action }) => action).filter(endedWithStatus),
     ...calm.filter(gotNoResponse),
@@ -56,7 +56,9 @@ export function serverErrors(
   return [{ verdict: unknown('vacuous'), summary, findings }];
 }
 
-/** Not a warning, because a correct server may close an idle connection as a request arrives. */
+/**
+ * This alone is not a warning: a correct server may close an idle connection as a request arrives.
+ */
 const gotNoResponse = ({ outcome, requests }: PerformedAction): boolean =>
   outcome !== 'ok' && /→ (reset|no reply)$/.test(requests.at(-1) ?? '');
 
@@ -70,12 +72,12 @@ function warningOf(
 ): Finding {
   const typical = largestGroup(errors, ({ body }) => messageTitle(body));
   const { action, request, status, body } = typical[0]!;
-  const hit = [...new Set(errors.map((each) => each.action))];
-  const all = calm.filter((each) => each.action === action.action).length;
-  const what = status < 500 ? `errors in a ${status}` : status;
+  const affected = [...new Set(errors.map((each) => each.action))];
+  const attempts = calm.filter((each) => each.action === action.action).length;
+  const problem = status < 500 ? `errors in a ${status}` : status;
   // The title of an error page often repeats the status.
-  const text = body.startsWith(`${status} `) ? body : `${status} ${body}`;
-  const example = `${request} → ${shortened(text, 100)}`.trimEnd();
+  const response = body.startsWith(`${status} `) ? body : `${status} ${body}`;
+  const example = `${request} → ${shortened(response, 100)}`.trimEnd();
   const logged = loggedError(
     typical.map((each) => each.action),
     input,
@@ -85,7 +87,7 @@ function warningOf(
     title,
     kind: 'note',
     warning: true,
-    summary: `${action.action} got ${what} in ${grouped(hit.length)} of ${grouped(all)} attempts with no fault on their path: ${example}${logged === undefined ? '' : `; ${logged}`}`,
-    entries: hit.slice(0, entriesMax).map(({ index }) => index),
+    summary: `${action.action} got ${problem} in ${grouped(affected.length)} of ${grouped(attempts)} attempts with no fault on their path: ${example}${logged === undefined ? '' : `; ${logged}`}`,
+    entries: affected.slice(0, entriesMax).map(({ index }) => index),
   };
 }

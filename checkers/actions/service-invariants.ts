@@ -1,4 +1,4 @@
-/** service-invariants: the assertions of a workload's `invariants` held. */
+/** The `service-invariants` checker: the assertions in a workload's `invariants` held. */
 import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
@@ -18,7 +18,7 @@ export const serviceInvariants: NamedChecker = {
     const operations = actionsIn(eachEntry(history));
     const marks = actionMarks(marksIn(history), 'invariant');
     const spans = stepSpans(marksIn(history));
-    const parts = (spans.length === 0 ? marks : decisive(marks)).map((mark) => {
+    const parts = (spans.length === 0 ? marks : mergeSweepResults(marks)).map((mark) => {
       const from = spanAt(spans, mark.index)?.from ?? 0;
       return judge(
         mark,
@@ -37,10 +37,11 @@ export const serviceInvariants: NamedChecker = {
 type Result = Partial<ActionMarks['invariant']> & { readonly index: number };
 
 /**
- * A sweep checks each invariant after every step. One that stays broken counts only in the step
- * that broke it, and a fault may leave no chance to check it under load.
+ * Reduces the results of a sweep, which checks each invariant after every step. An invariant that
+ * stays broken counts only in the step that broke it. Passes are summed over all steps, because a
+ * fault may leave no chance to check under load.
  */
-function decisive(results: readonly Result[]): Result[] {
+function mergeSweepResults(results: readonly Result[]): Result[] {
   const broken = new Set<string | undefined>();
   const failures = results.filter(({ name, failure, underLoad, unfinished }) => {
     const isNew = failure && !broken.has(name);
@@ -52,9 +53,9 @@ function decisive(results: readonly Result[]): Result[] {
     results.filter(({ failure }) => !failure),
     ({ name, underLoad }) => `${underLoad} ${name}`,
   );
-  const total = (sum: Result, { times }: Result): Result =>
+  const addTimes = (sum: Result, { times }: Result): Result =>
     times === undefined ? sum : { ...sum, times: times + (sum.times ?? 0) };
-  return [...failures, ...held.values().map((alike) => alike.reduce(total))];
+  return [...failures, ...held.values().map((group) => group.reduce(addTimes))];
 }
 
 function judge(mark: Result, operations: readonly PerformedAction[]): Part {

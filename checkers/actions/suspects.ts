@@ -1,13 +1,13 @@
 /**
- * The actions to show for a broken invariant. dsp cannot know which ones broke it, but the rows
- * that an assertion rejects usually contain their key or their ids.
+ * Picks the actions to show for a broken invariant. dsp cannot know which ones broke it, but the
+ * rows that the assertion rejected usually contain their keys or ids.
  */
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { accessOf } from '../../src/core/wire/access.ts';
 
 const suspectsMax = 4;
 
-/** `isRecent`: the invariant held a moment earlier, so the latest actions come first. */
+/** `isRecent` means that the invariant held a moment earlier, so later actions are preferred. */
 export function suspectsOf(
   rows: readonly (readonly unknown[])[],
   operations: readonly PerformedAction[],
@@ -15,12 +15,12 @@ export function suspectsOf(
 ): readonly PerformedAction[] {
   const writes = operations.filter(mayHaveWritten);
   const byKey = Map.groupBy(writes, ({ key }) => String(key));
-  // A small number may be a key or an id. All rows together show what their first column holds.
+  // A small number may be a key or an id. The first column holds keys if it does in every row.
   const isKeyFirst = rows.every(([value]) => byKey.has(String(value)));
   const groups = rows
     .map((row) => suspectsIn(row, { writes, byKey, isKeyFirst, isRecent }))
     .filter((group) => group.length > 0);
-  // Queries return rows in any order, and the fewest faults precede the earliest.
+  // Queries return rows in any order. Take the earliest group, which the fewest faults precede.
   return groups.toSorted((a, b) => a[0]!.index - b[0]!.index)[0] ?? [];
 }
 
@@ -31,6 +31,10 @@ interface Candidates {
   readonly isRecent: boolean;
 }
 
+/**
+ * Prefers concurrent actions whose ids are in the row, then the action whose id is its first
+ * column, then concurrent writes to a key in the row.
+ */
 function suspectsIn(
   row: readonly unknown[],
   { writes, byKey, isKeyFirst, isRecent }: Candidates,
@@ -42,12 +46,14 @@ function suspectsIn(
   if (namedTogether !== undefined) return namedTogether;
   const withId = named.find(({ id }) => id === row[0]);
   if (!isKeyFirst && withId !== undefined) return [withId];
-  const onKey = row.map((key) => byKey.get(String(key))).find((own) => own !== undefined);
+  const onKey = row
+    .map((key) => byKey.get(String(key)))
+    .find((keyWrites) => keyWrites !== undefined);
   if (onKey === undefined) return named.slice(0, 1);
   const succeeded = onKey.filter(({ outcome }) => outcome === 'ok');
-  const race = [succeeded, onKey].map((each) => overlapping(each, isRecent));
-  // The last writes of a key are those that its state should reflect.
-  return race.find((group) => group.length > 0) ?? onKey.slice(-suspectsMax).toReversed();
+  const races = [succeeded, onKey].map((each) => overlapping(each, isRecent));
+  // Without a race, blame the key's last writes, which its state should reflect.
+  return races.find((group) => group.length > 0) ?? onKey.slice(-suspectsMax).toReversed();
 }
 
 export const mayHaveWritten = ({
@@ -58,7 +64,7 @@ export const mayHaveWritten = ({
   (requests.length === 0 ||
     requests.some((line) => accessOf('http', line.replace(/^again.*?: /, '')).kind !== 'read'));
 
-/** The first or last group of actions that began before an earlier one of them had ended. */
+/** Returns the first (or `last`) group of two or more actions that overlap in time. */
 function overlapping(actions: readonly PerformedAction[], last: boolean): PerformedAction[] {
   const groups: PerformedAction[][] = [];
   let endNs = -Infinity;

@@ -1,4 +1,6 @@
-/** Selects the actions of the load whose failure no fault could explain. */
+/**
+ * Selects the actions of the load that no fault can have disturbed, so a failure is unexplained.
+ */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import { shutdownsIn } from '../../src/core/faults/restarts.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
@@ -19,8 +21,8 @@ interface Period {
 const aftermathNs = nsPerSecond;
 
 /**
- * A fault lasts, for each action and node, until a second after that action has succeeded there
- * again, which covers a slow start and an open circuit breaker.
+ * For each action name and node, a fault counts until a second after that action has succeeded
+ * there again. That covers a slow start and an open circuit breaker.
  */
 export function undisturbedActions(
   actions: readonly PerformedAction[],
@@ -34,10 +36,10 @@ export function undisturbedActions(
     .flatMap(([node, atNode]) => {
       const { faults, withUpgrades } = faultsOnPath(node, marks, input);
       const kinds = Map.groupBy(atNode, ({ action }) => action);
-      return [...kinds.values()].flatMap((alike) =>
-        outside(faults, alike)
+      return [...kinds.values()].flatMap((sameName) =>
+        outsideFaults(faults, sameName)
           .filter((each) => !isUnavailable(each))
-          .concat(outside(withUpgrades, alike).filter(isUnavailable)),
+          .concat(outsideFaults(withUpgrades, sameName).filter(isUnavailable)),
       );
     })
     .filter((action) => !wasResetBySimulator(action, input))
@@ -55,12 +57,12 @@ const wasResetBySimulator = (
       from === clientsHost && to === node && atNs >= callNs && atNs <= returnNs,
   );
 
-/** Whether it failed as requests do while their instance restarts. */
+/** Whether the action failed the way that requests do while their instance restarts. */
 const isUnavailable = ({ requests }: PerformedAction): boolean =>
   requests.some((request) => /→ (50[234]|reset|no reply)$/.test(request));
 
-/** Both lists are in the order of their starts. */
-function outside(
+/** Returns the actions that overlap no fault or its aftermath. Both lists are sorted by start. */
+function outsideFaults(
   faults: readonly Period[],
   actions: readonly PerformedAction[],
 ): PerformedAction[] {
@@ -71,15 +73,18 @@ function outside(
     return (latestNs = Math.max(latestNs, (next?.returnNs ?? Infinity) + aftermathNs));
   });
   return actions.filter(({ callNs, returnNs }) => {
-    const begun = firstWhere(0, faults.length, (i) => faults[i]!.fromNs > returnNs);
-    return begun === 0 || callNs >= calmFromNs[begun - 1]!;
+    const startedFaults = firstWhere(0, faults.length, (i) => faults[i]!.fromNs > returnNs);
+    return startedFaults === 0 || callNs >= calmFromNs[startedFaults - 1]!;
   });
 }
 
 /**
+ * Returns the periods in which a fault may have disturbed requests to `node`.
+ *
  * Another instance that is paused, killed or cut off may hold a lock, so its faults count. Its
- * orderly restart does not: that is a deployment, which the remaining instances must survive.
- * Nor does an upgrade of the node's role, whose migration must not break the old version.
+ * graceful restart does not count: that is a deployment, which the remaining instances must
+ * survive. An upgrade of the node's role counts only in `withUpgrades`, because its migration must
+ * not break the old version.
  */
 function faultsOnPath(
   node: string,
@@ -90,7 +95,7 @@ function faultsOnPath(
   const isSibling = (host: string): boolean =>
     host !== node && role?.replicated === false && role.nodes.includes(host);
   const shutdowns = shutdownsIn(marks);
-  const rolls = new Set<number | undefined>(shutdowns.map(({ index }) => index));
+  const shutdownIndexes = new Set<number | undefined>(shutdowns.map(({ index }) => index));
   const restarts = shutdowns
     .filter((each) => !isSibling(each.node) || each.endedBy !== 'itself')
     .map(({ atNs, tookMs }) => {
@@ -101,7 +106,7 @@ function faultsOnPath(
     .filter(({ from }) => from !== clientsHost && !isSibling(from))
     .map(({ atNs }) => ({ fromNs: atNs, toNs: atNs }));
   const others = disturbancesIn(marks, nodes).filter(
-    ({ source }) => !rolls.has(source?.start.completion?.index),
+    ({ source }) => !shutdownIndexes.has(source?.start.completion?.index),
   );
   const upgrades = new Set<Period>(
     others.filter(

@@ -1,9 +1,10 @@
 /**
- * Classifies errors as answers of a working system, or as silence.
+ * Classifies errors by whether they show that the system works.
  *
- * A refusal in the words of the system or its client, such as `held by another client`, is an
- * answer. A code of the error registry, such as `no-leader`, means that the system could not serve
- * the request. So does the system error of a connection, which many clients pass on unchanged.
+ * A refusal is an error that the system or its client chose, such as `held by another client`, so
+ * it is a response of a working system. A code from dsp's error registry, such as `no-leader`,
+ * means that the system could not serve the request. So does a connection's system error, which
+ * many clients pass on unchanged.
  */
 import { refusedHalfway } from '../../src/core/model/action-marks.ts';
 import { isRegisteredError } from '../../src/core/model/error-registry.ts';
@@ -19,6 +20,7 @@ export const isRefusal = ({ type, error }: Outcome): boolean =>
     ? !isRegisteredError(error) && !connectionError.test(error ?? '')
     : type === 'info' && error?.endsWith(refusedHalfway) === true;
 
+/** Whether the system responded, with a success or a refusal. */
 export const isAnswer = (outcome: Outcome): boolean => outcome.type === 'ok' || isRefusal(outcome);
 
 /**

@@ -1,6 +1,6 @@
 /**
- * What a system did before it was asked to recover: which kinds of operation worked, and which
- * errors are part of its normal behaviour. The run and the checker feed it the same entries.
+ * Records how a system behaved before the `recover` phase: which kinds of operation worked, and
+ * which errors are normal for it. The live run and the checker feed it the same entries.
  */
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { isRefusal, isUnclassifiedError, isWorkloadRefusal } from './answers.ts';
@@ -9,15 +9,17 @@ import { kindOf } from './kinds.ts';
 interface KindRecord {
   workedInWarmUp: boolean;
   workedUnderLoad: boolean;
-  /** Its unusual failures since the first fault; undefined once it has succeeded since then. */
+  /**
+   * The number of abnormal failures since the first fault; undefined after a success since then.
+   */
   failuresSinceFault: number | undefined;
-  /** The nodes at which it succeeded under load before the first fault. */
+  /** The nodes at which this kind succeeded under load before the first fault. */
   readonly servedAt: Set<string | undefined>;
-  /** Its errors under load before the first fault, with the nodes that returned each. */
+  /** The errors under load before the first fault, with the nodes that returned each. */
   readonly errors: Map<string, Set<string | undefined>>;
 }
 
-/** Bounds memory where every error has its own text. */
+/** Bounds memory if every error has a different message. */
 const errorsMax = 1000;
 
 export class Baseline {
@@ -68,8 +70,8 @@ export class Baseline {
   }
 
   /**
-   * Whether the healthy system fails this kind in this way too: with a refusal, or with the error
-   * of a node that does not serve the kind, as a replica does not serve writes.
+   * Whether the healthy system also returned this error for this kind: either as a refusal, or from
+   * a node that does not serve the kind, as a replica does not serve writes.
    */
   isUsual(failure: Entry): boolean {
     if (isWorkloadRefusal(failure)) return true;
@@ -98,8 +100,8 @@ export class Baseline {
 }
 
 /**
- * Messages name keys, amounts and addresses, which differ from one operation to the next. An error
- * that is only a number is a code, such as `40001` or `503`.
+ * Masks the keys, amounts and addresses in a message, which differ between operations. An error
+ * that is only a number is a code, such as `40001` or `503`, and is kept.
  */
 const withoutNumbers = ({ error = '' }: Entry): string =>
   /^(?:unexpected: |HTTP |status )*\d+$/i.test(error)

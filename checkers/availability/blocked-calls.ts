@@ -1,4 +1,4 @@
-/** A note on calls out of the cluster that dsp blocked: the code behind them was not tested. */
+/** Adds a note if dsp blocked calls out of the cluster: the code behind them was not tested. */
 import {
   type BlockedCall,
   callsBlocked,

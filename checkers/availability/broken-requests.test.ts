@@ -39,7 +39,7 @@ test.each([
   ['in flight at the signal', 95, 150, {}],
   ['accepted after it', 110, 150, {}],
   ['a read', 95, 150, { type: 'fail', error: 'read-unanswered' }],
-])('a request without an answer is broken: %s', (_, fromMs, toMs, completion) => {
+])('a request without a response is broken: %s', (_, fromMs, toMs, completion) => {
   expect(summaryOf(fromMs, toMs, completion)).toBe(
     '1 restart broke 1 request; 1 ended with exit code 0 within 50 ms',
   );

@@ -1,7 +1,7 @@
 /**
- * Counts the requests that `restart` broke: those that a node had when it got its signal, or
- * accepted afterwards, and never answered. It is a note, because clients of any system must expect
- * a request without an answer.
+ * Counts the requests that the `restart` nemesis broke: a node was handling them when it got its
+ * signal, or accepted them afterwards, and never responded. This is only a note, because clients of
+ * any system must expect to get no response.
  */
 import { type Entry, type History, nemesisProcess } from '../../src/core/history/entry.ts';
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
@@ -14,7 +14,9 @@ import { counted } from '../claims/shown.ts';
 import { isAnswer } from './answers.ts';
 import { disturbancesIn } from './disturbances.ts';
 
-/** One note, or none if no node was restarted. `marks` are the entries of nemeses and phases. */
+/**
+ * Returns one note, or none if no node restarted. `marks` are the entries of nemeses and phases.
+ */
 export function brokenRequestNotes(
   marks: readonly Entry[],
   history: History,
@@ -23,22 +25,25 @@ export function brokenRequestNotes(
   const shutdowns = shutdownsIn(marks);
   if (shutdowns.length === 0) return [];
   const broken = brokenBy(shutdowns, history);
-  const own = new Set(marks.filter(({ process }) => process === restart).map(({ index }) => index));
-  const others = disturbancesIn(marks, nodes).filter(
-    (each) => !own.has(each.index) && !each.source?.miss,
+  const restartIndexes = new Set(
+    marks.filter(({ process }) => process === restart).map(({ index }) => index),
   );
-  const doubtful = broken.filter(([invoke, completion]) =>
-    others.some(({ fromNs, toNs }) => fromNs <= completion.timeNs && invoke.timeNs <= toNs),
+  const otherFaults = disturbancesIn(marks, nodes).filter(
+    (each) => !restartIndexes.has(each.index) && !each.source?.miss,
+  );
+  const duringOtherFaults = broken.filter(([invoke, completion]) =>
+    otherFaults.some(({ fromNs, toNs }) => fromNs <= completion.timeNs && invoke.timeNs <= toNs),
   ).length;
   const count = broken.length === 0 ? 'no request' : counted(broken.length, 'request');
-  const caveat = doubtful === 0 ? '' : ` (${grouped(doubtful)} of them during another fault)`;
+  const caveat =
+    duringOtherFaults === 0 ? '' : ` (${grouped(duringOtherFaults)} of them during another fault)`;
   return [
     {
       type: 'broken-requests',
       kind: 'note',
-      summary: `${counted(shutdowns.length, 'restart')} broke ${count}${caveat}; ${endings(shutdowns)}`,
+      summary: `${counted(shutdowns.length, 'restart')} broke ${count}${caveat}; ${describeShutdowns(shutdowns)}`,
       entries: broken.slice(0, entriesMax).map(([invoke]) => invoke.index),
-      details: { restarts: shutdowns.length, broken: broken.length, duringOtherFaults: doubtful },
+      details: { restarts: shutdowns.length, broken: broken.length, duringOtherFaults },
     },
   ];
 }
@@ -50,7 +55,7 @@ function brokenBy(shutdowns: readonly RecordedShutdown[], history: History) {
   const byNode = Map.groupBy(shutdowns, ({ node }) => node);
   const broken: (readonly [invoke: Entry, completion: Entry])[] = [];
   for (const [invoke, completion] of pairsOf(eachEntry(history))) {
-    if (completion?.node === undefined || !isUnanswered(completion)) continue;
+    if (completion?.node === undefined || !gotNoResponse(completion)) continue;
     const wasAccepted = ({ atNs, listenedMs }: RecordedShutdown): boolean => {
       const signalNs = atNs - history.header.originNs;
       return invoke.timeNs <= signalNs + listenedMs * nsPerMs && completion.timeNs >= signalNs;
@@ -60,19 +65,21 @@ function brokenBy(shutdowns: readonly RecordedShutdown[], history: History) {
   return broken;
 }
 
-/** A status such as 503 is an answer, and a request that was never sent is not broken. */
-function isUnanswered(completion: Entry): boolean {
+/** A status such as 503 is a response, and a request that was never sent is not broken. */
+function gotNoResponse(completion: Entry): boolean {
   const { type, error = '' } = completion;
-  if (isAnswer(completion) || answered.test(error) || /\bECONNREFUSED\b/.test(error)) return false;
+  if (isAnswer(completion) || errorWithResponse.test(error) || /\bECONNREFUSED\b/.test(error))
+    return false;
   return type === 'info' || /^read-unanswered|\b(?:ECONNRESET|EPIPE|ETIMEDOUT)\b/.test(error);
 }
 
-/** Errors of dsp's clients and of actions, and what clients of users commonly throw. */
-const answered = /^(?:node-failed|bad-answer|assertion failed)$|\b(?:HTTP|status) \d{3}\b/i;
+/** Matches the errors of dsp's clients and actions, and those that custom clients often throw. */
+const errorWithResponse =
+  /^(?:node-failed|bad-answer|assertion failed)$|\b(?:HTTP|status) \d{3}\b/i;
 
 /** `4 ended with exit code 0 within 35 ms, 1 was killed after the grace period of 5 s` */
-function endings(shutdowns: readonly RecordedShutdown[]): string {
-  return Array.from(Map.groupBy(shutdowns, endingOf), ([ending, same]) => {
+function describeShutdowns(shutdowns: readonly RecordedShutdown[]): string {
+  return Array.from(Map.groupBy(shutdowns, describeEnding), ([ending, same]) => {
     const slowestMs = same.reduce((most, { tookMs }) => Math.max(most, tookMs), 0);
     const time = same[0]!.endedBy === 'itself' ? ` within ${grouped(slowestMs)} ms` : '';
     const orphans = same.some((each) => each.orphans)
@@ -85,7 +92,7 @@ function endings(shutdowns: readonly RecordedShutdown[]): string {
   }).join(', ');
 }
 
-function endingOf({ endedBy, how, graceSeconds }: RecordedShutdown): string {
+function describeEnding({ endedBy, how, graceSeconds }: RecordedShutdown): string {
   if (endedBy === 'grace-period')
     return `ended by SIGKILL after the grace period of ${graceSeconds} s`;
   if (endedBy === 'other-fault') return 'ended by another fault';

@@ -86,7 +86,7 @@ describe('vacuity', () => {
       expect(await verdict(asked, struck(unknown), known)).toBe('valid');
     });
 
-    test('faults of other nodes in its place are not', async () => {
+    test('faults of other nodes instead are not', async () => {
       const result = await check(asked, struck(unknown), struck(unknown));
       expect(result).toMatchObject({ verdict: { verdict: 'unknown', reason: 'vacuous' } });
       expect(result.summary).toContain(
@@ -190,7 +190,7 @@ describe('clients that are refused after healing', () => {
   const recovering = (...tries: readonly RecordedEntry[][]) => [...recover, ...tries.flat()];
   const acquired = client(0, 'acquire', 'ok');
 
-  test('have the answer of a healthy lock, which another client holds', async () => {
+  test('get the response of a healthy lock, which another client holds', async () => {
     const load = [...acquired, ...refusals(1, 'held')];
     const result = await check(load, recovering(acquired, refusals(1, 'held', 3)), finalReads(1));
     expect(result).toMatchObject({
@@ -264,7 +264,7 @@ describe('settling after recovery', () => {
     expect(result.summary).toContain('the cluster had been settled for 2 s when it was read last');
   });
 
-  test('that never ends while every node answers is a violation of liveness', async () => {
+  test('that never ends while every node responds is a violation of liveness', async () => {
     const leaders = { n1: 'n1', n2: 'n2', n3: 'n2', n4: null };
     const mark = phase('not-settled', { leaders, silent: [] });
     const summary =
@@ -275,7 +275,7 @@ describe('settling after recovery', () => {
     });
   });
 
-  test('that never ends because a node does not answer is unknown', async () => {
+  test('that never ends because a node does not respond is unknown', async () => {
     const mark = phase('not-settled', { leaders: { n1: 'n1' }, silent: ['n2'] });
     const result = await check(before, mark, phase('done'));
     expect(result).toMatchObject({ verdict: { verdict: 'unknown', reason: 'undecided' } });
@@ -300,7 +300,7 @@ describe('settling at the start', () => {
       phase('done'),
     );
 
-  test('that never ends while every node answers is a violation of liveness', async () => {
+  test('that never ends while every node responds is a violation of liveness', async () => {
     const summary =
       'the cluster did not settle within 20 s of its start, without any fault: n1 followed no leader';
     expect(await neverSettled([])).toMatchObject({
@@ -309,7 +309,7 @@ describe('settling at the start', () => {
     });
   });
 
-  test('that never ends because a node does not answer is unknown', async () => {
+  test('that never ends because a node does not respond is unknown', async () => {
     expect(await neverSettled(['n2'])).toMatchObject({
       verdict: { verdict: 'unknown', reason: 'undecided' },
     });

@@ -3,9 +3,9 @@
  * and did it work again after healing?
  *
  * It does not check single operations. The verdict is `invalid (liveness)` when clients did not
- * recover or the cluster did not settle in time, and `unknown (vacuous)` when too little succeeded,
- * or when there was a nemesis but none of its faults was in force while an operation was open: a
- * fault without effect passes every test.
+ * recover or the cluster did not settle in time. It is `unknown (vacuous)` when too little
+ * succeeded, or when no fault was active while an operation was open, because any system survives a
+ * fault that has no effect.
  */
 import { actionMarks } from '../../src/core/model/action-marks.ts';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
@@ -48,7 +48,7 @@ export const availability: NamedChecker = {
     const kept = keptConnection(marks, history);
     const nothingWorked = counts.all.ok === 0;
     const isWorkloadBroken = actionMarks(marks, 'workload-error').length > 0;
-    const emptiness = nothingWorked
+    const vacuousReason = nothingWorked
       ? `no operation ever succeeded${mostOften(counts.errors)}`
       : (vacuityOf(counts, isSweep ? undefined : faults) ??
         tooFewSuccesses(marks, history) ??
@@ -58,30 +58,30 @@ export const availability: NamedChecker = {
     const liveness = livenessOf({
       // If nothing ever worked, the client is more likely at fault than the system.
       ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls, kept }),
-      isVacuous: emptiness !== undefined,
+      isVacuous: vacuousReason !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
     const notes = [...failoverNotes(marks, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
-    const broken = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
+    const requestNotes = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
     const soldOut = recovery.kind === 'recovered' && recovery.note ? [recovery.note] : [];
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [
       ...liveness.problems,
       isSettled ? undefined : settlement?.summary,
-      emptiness,
+      vacuousReason,
     ].filter((problem) => problem !== undefined);
-    const good = [
+    const successes = [
       ...notes.map(({ summary }) => summary),
       stalls?.summary,
       recovery.kind === 'not-recovered' ? undefined : recovery.summary,
       settlement?.summary,
     ];
-    // The good parts would only distract from the problems.
-    const parts = [...(problems.length > 0 ? problems : good), shareOf(counts.all)];
+    // If there are problems, the summary leaves out what went well.
+    const parts = [...(problems.length > 0 ? problems : successes), describeOutcomes(counts.all)];
     return {
       checker: 'availability',
       verdict: combine([
-        emptiness === undefined ? valid : unknown('vacuous'),
+        vacuousReason === undefined ? valid : unknown('vacuous'),
         liveness.verdict,
         settlement?.verdict ?? valid,
       ]),
@@ -89,7 +89,7 @@ export const availability: NamedChecker = {
       findings: [
         ...liveness.findings,
         ...(settlement?.findings ?? []),
-        ...broken,
+        ...requestNotes,
         ...soldOut,
         ...notes,
       ],
@@ -98,7 +98,7 @@ export const availability: NamedChecker = {
   },
 };
 
-const shareOf = ({ ok, fail, info }: OutcomeCounts): string =>
+const describeOutcomes = ({ ok, fail, info }: OutcomeCounts): string =>
   `${share(ok, ok + fail + info, 'operation')} succeeded, ${grouped(fail)} failed, ${grouped(info)} are unknown`;
 
 function figuresOf(counts: Counts, faults: FaultsInForce): Record<string, number> {

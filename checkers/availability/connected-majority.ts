@@ -1,12 +1,11 @@
-/** Finds nodes that were certainly up and connected with each other, as far as faults decide it. */
+/** Finds a majority of nodes that the faults certainly left up and connected to each other. */
 import { clientsHost, majorityOf } from '../../src/core/model/ids.ts';
 import type { Disturbance } from './disturbances.ts';
 
 /**
- * A majority of the nodes that none of these faults has touched, nor any link between them or from
- * the clients to them. Undefined if none is found. Among nodes that cannot all reach each other,
- * the one with the most cut links is left out first, so a majority may be missed, but a reported
- * one always exists.
+ * Returns a majority in which no fault touched a node, a link between two nodes or a link from the
+ * clients, or undefined if none is found. The search is greedy: it drops the node with the most cut
+ * links first. It may therefore miss a majority, but one that it returns always exists.
  */
 export function connectedMajority(
   nodes: readonly string[],
@@ -15,13 +14,13 @@ export function connectedMajority(
   const affected = affectedBy(disturbances);
   if (affected === undefined) return undefined;
   const { touched, isCut } = affected;
-  let left = nodes.filter((node) => !touched.has(node) && !isCut(clientsHost, node));
-  while (left.length >= majorityOf(nodes.length)) {
-    const cuts = left.map((node) => left.filter((other) => isCut(node, other)).length);
+  let candidates = nodes.filter((node) => !touched.has(node) && !isCut(clientsHost, node));
+  while (candidates.length >= majorityOf(nodes.length)) {
+    const cuts = candidates.map((node) => candidates.filter((other) => isCut(node, other)).length);
     const most = Math.max(...cuts);
-    if (most === 0) return left;
+    if (most === 0) return candidates;
     const worst = cuts.lastIndexOf(most);
-    left = left.toSpliced(worst, 1);
+    candidates = candidates.toSpliced(worst, 1);
   }
   return undefined;
 }
@@ -33,7 +32,7 @@ interface Affected {
   readonly isCut: (a: string, b: string) => boolean;
 }
 
-/** What these faults affect together; undefined if that is unknown for any of them. */
+/** Returns all that the faults affect, or undefined if that is unknown for any of them. */
 export function affectedBy(
   disturbances: readonly Pick<Disturbance, 'touched'>[],
 ): Affected | undefined {

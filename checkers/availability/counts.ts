@@ -1,4 +1,4 @@
-/** How many operations succeeded, failed or are unknown, per function and per client. */
+/** Counts the operations that succeeded, failed or are unknown, per function and per client. */
 import type { Entry, ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 
@@ -16,23 +16,23 @@ export interface Counts {
 }
 
 export function countOutcomes(operations: Iterable<Operation>): Counts {
-  const all = nothing();
+  const all = zeroCounts();
   const byFunction = new Map<string, OutcomeCounts>();
   const byProcess = new Map<ProcessId, OutcomeCounts>();
   const errors: Record<string, number> = {};
   for (const { f, process, outcome, error } of operations) {
     all[outcome]++;
     if (error !== undefined) errors[error] = (errors[error] ?? 0) + 1;
-    at(byFunction, f)[outcome]++;
-    at(byProcess, process)[outcome]++;
+    countsFor(byFunction, f)[outcome]++;
+    countsFor(byProcess, process)[outcome]++;
   }
   return { all, byFunction, byProcess, errors };
 }
 
-const nothing = (): OutcomeCounts => ({ ok: 0, fail: 0, info: 0 });
+const zeroCounts = (): OutcomeCounts => ({ ok: 0, fail: 0, info: 0 });
 
-function at<Name>(counts: Map<Name, OutcomeCounts>, name: Name): OutcomeCounts {
-  const known = counts.get(name) ?? nothing();
+function countsFor<Name>(counts: Map<Name, OutcomeCounts>, name: Name): OutcomeCounts {
+  const known = counts.get(name) ?? zeroCounts();
   counts.set(name, known);
   return known;
 }
@@ -43,7 +43,7 @@ export function countErrors(entries: readonly Entry[]): Readonly<Record<string, 
   return Object.fromEntries(Array.from(groups, ([error, each]) => [error, each.length]));
 }
 
-/** The most frequent error is the best hint at the cause. */
+/** Returns a suffix that names the most frequent error, which is the best hint at the cause. */
 export function mostOften(errors: Readonly<Record<string, number>>): string {
   const [most] = Object.entries(errors).toSorted(([, a], [, b]) => b - a);
   return most === undefined ? '' : ` (mostly: ${most[0]})`;

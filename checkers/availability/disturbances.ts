@@ -1,9 +1,9 @@
 /**
- * Which nodes and links each fault may have affected, and when, according to its nemesis's records.
+ * Works out which nodes and links each fault or unexpected exit may have affected, and when.
  *
- * This is an upper bound, for claims that need nodes on which no fault can have had any effect: a
- * fault counts from its start until it is proved to be undone, for every node and link that its
- * evidence names.
+ * This is an upper bound, for checks that need nodes which no fault can have affected. A fault
+ * counts from its start until it is proved to be undone, for every node and link that its nemesis
+ * recorded as evidence.
  */
 import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
@@ -16,9 +16,7 @@ import { fieldOf } from './marks.ts';
 export interface Disturbance {
   /** The entry of the history that started it. */
   readonly index: number;
-  /**
-   * For example `partition deaf-leader` or `kill minority`; `exit` for a node that ended by itself.
-   */
+  /** For example `partition deaf-leader` or `kill minority`; `exit` for an unexpected exit. */
   readonly what: string;
   readonly fromNs: number;
   /** Infinite for a fault that was never proved to be undone. */
@@ -36,7 +34,7 @@ export interface Disturbance {
   readonly source?: Fault;
 }
 
-/** In the order of their starts. `marks` are the entries of nemeses and phases. */
+/** Sorted by start time. `marks` are the entries of nemeses and phases. */
 export function disturbancesIn(
   marks: readonly Entry[],
   nodes: readonly string[],
@@ -62,11 +60,11 @@ export function disturbancesIn(
 
 /** For each exit that a restart policy covered, when its node was ready again. */
 function recoveryTimes(marks: readonly Entry[]): ReadonlyMap<Entry, number | undefined> {
-  const next = new Map<unknown, number>();
+  const nextRecoveryNs = new Map<unknown, number>();
   const times = new Map<Entry, number | undefined>();
   for (const mark of marks.toReversed()) {
-    if (mark.f === nodeRecovered) next.set(fieldOf(mark, 'node'), mark.timeNs);
-    if (isCoveredExit(mark)) times.set(mark, next.get(fieldOf(mark, 'node')));
+    if (mark.f === nodeRecovered) nextRecoveryNs.set(fieldOf(mark, 'node'), mark.timeNs);
+    if (isCoveredExit(mark)) times.set(mark, nextRecoveryNs.get(fieldOf(mark, 'node')));
   }
   return times;
 }
@@ -89,8 +87,8 @@ function disturbanceOf(fault: Fault, nodes: readonly string[]): Disturbance {
 }
 
 /**
- * Links wherever they are named, and nodes with a state in the evidence: `{ after: { n1: 'dead' }
- * }`.
+ * Collects the links that the evidence names anywhere, and the nodes that are keys in it, as in `{
+ * after: { n1: 'dead' } }`.
  */
 function namedIn(evidence: unknown, nodes: readonly string[]): ReadonlySet<string> | undefined {
   const found = new Set<string>();

@@ -15,23 +15,25 @@ import { type Disturbance, disturbancesIn } from './disturbances.ts';
 import { fieldOf } from './marks.ts';
 import { rolesIn } from './roles.ts';
 
-/** The `f` of the mark, whose value is `{ from, to, port }`. */
+/**
+ * The `f` of the mark for a connection to an undeclared port. Its value is `{ from, to, port }`.
+ */
 export const undeclaredPort = 'undeclared-port';
 
-/** The mark of a role that listens and has no links, with `role` and `ports`. */
+/** The `f` of the mark for a role that listens but has no links. Its value is `{ role, ports }`. */
 export const unlinkedRole = 'unlinked-role';
 
 /** `marks` are the entries of nemeses and phases. */
 export function failoverNotes(marks: readonly Entry[], nodes: readonly string[]): Finding[] {
   const faults = disturbancesIn(marks, nodes);
   const roles = rolesIn(marks, nodes);
-  // Among other roles, a single database has no replacement.
+  // In a system with several roles, a single database node has no replacement.
   const groups = roles.filter(
     (role) => role.replicated && (role.nodes.length > 1 || roles.length === 1),
   );
   return [
     ...groups.flatMap((role) => unreplacedLeader(marks, faults, role.nodes)),
-    ...portsSought(marks),
+    ...undeclaredPortNotes(marks),
     ...marks
       .filter(({ process, f }) => process === phaseProcess && f === unlinkedRole)
       .map(unlinkedWarning),
@@ -48,12 +50,14 @@ function unreplacedLeader(
   nodes: readonly string[],
 ): Finding[] {
   const end = marks.findLast(({ process, f }) => process === phaseProcess && f === 'final-reads');
-  const last = end && fieldOf(end, 'leader');
-  const known = faults.flatMap(({ leader }) => leader ?? []).filter((each) => nodes.includes(each));
-  const [leader] = known;
-  if (leader === undefined || known.some((each) => each !== last)) return [];
+  const finalLeader = end && fieldOf(end, 'leader');
+  const leaders = faults
+    .flatMap(({ leader }) => leader ?? [])
+    .filter((each) => nodes.includes(each));
+  const [leader] = leaders;
+  if (leader === undefined || leaders.some((each) => each !== finalLeader)) return [];
   const losses = faults.filter(
-    (fault) => secondsOf(fault) >= lossSecondsMin && isLoss(fault, leader, nodes),
+    (fault) => secondsOf(fault) >= lossSecondsMin && isolatesLeader(fault, leader, nodes),
   );
   if (losses.length === 0) return [];
   const seconds = Math.max(...losses.map(secondsOf));
@@ -67,7 +71,7 @@ function unreplacedLeader(
 const secondsOf = ({ fromNs, toNs }: Disturbance): number => (toNs - fromNs) / nsPerSecond;
 
 /** Whether the leader was down, or was cut off from a majority in either direction. */
-function isLoss(fault: Disturbance, leader: string, nodes: readonly string[]): boolean {
+function isolatesLeader(fault: Disturbance, leader: string, nodes: readonly string[]): boolean {
   const { what, touched, source } = fault;
   if (touched === undefined) return false;
   if (/^(?:kill|pause|vanish)\b/.test(what)) return touched.has(leader);
@@ -78,7 +82,7 @@ function isLoss(fault: Disturbance, leader: string, nodes: readonly string[]): b
   return reached.length < majorityOf(nodes.length);
 }
 
-const portsSought = (marks: readonly Entry[]): Finding[] =>
+const undeclaredPortNotes = (marks: readonly Entry[]): Finding[] =>
   marks
     .filter(({ process, f }) => process === phaseProcess && f === undeclaredPort)
     .map((mark) => {

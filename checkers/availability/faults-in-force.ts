@@ -1,8 +1,9 @@
 /**
- * Whether a fault was in force while a client waited for an answer. Only a fault whose start is
- * `ok` is known to have been in force, from there to the beginning of its healing. A fault that
- * strikes one node after the other says in its evidence that it was in force during its start, too.
- * A fault that hit nothing does not count.
+ * Counts the faults that were active while a client waited for a response.
+ *
+ * A fault is known to be active only from the `ok` of its start until its healing begins. A fault
+ * that hits one node after another is also active during its start, and says so in its evidence. A
+ * fault that hit nothing does not count.
  */
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
 import { type Fault, faultTimeline } from '../../src/core/faults/timeline.ts';
@@ -13,16 +14,16 @@ import { present } from '../../src/core/data/present.ts';
 import { type IdleNemesis, idleNemeses } from './idle-nemeses.ts';
 
 export interface FaultsInForce {
-  /** The families that the run was made with. */
+  /** The fault families that the run was configured with. */
   readonly nemeses: readonly string[];
-  /** Starts that were requested from a nemesis. */
+  /** The number of starts that were requested from a nemesis. */
   readonly planned: number;
   readonly installed: number;
-  /** Why the first one that could not be installed was not. */
+  /** The reason for the first fault that could not be installed. */
   readonly skippedWhy?: string;
-  /** Of the installed ones, those that hit something. */
+  /** The number of installed faults that hit something. */
   readonly effective: number;
-  /** Of those, the ones during which a client's operation was open. */
+  /** The number of effective faults during which a client's operation was open. */
   readonly met: number;
   readonly idle: readonly IdleNemesis[];
   /** Nemeses whose options target the leader, and whose faults are not known to have hit it. */
@@ -45,23 +46,26 @@ export function faultsInForce(
   const heals = marks.filter(({ process, f }) => process === phaseProcess && f === 'heal');
   const effective = faults.filter(({ miss }) => miss === undefined);
   const spans = spansOf(effective, heals);
-  const asked = askedFor(marks);
+  const requested = requestedNemeses(marks);
   const skippedWhy = starts.map(({ type, value }) =>
     type === 'fail' ? evidenceOf(value).why : undefined,
   );
   return {
     ...present({ skippedWhy: skippedWhy.find((why) => why !== undefined) }),
-    nemeses: asked.nemeses,
+    nemeses: requested.nemeses,
     planned: faults.length,
     installed: spansOf(faults, heals).length,
     effective: spans.length,
-    met: spans.length - unmet(spans, operations).length,
+    met: spans.length - spansWithoutOperations(spans, operations).length,
     idle: idleNemeses(starts, missedFaults(marks)),
-    leaderMissed: asked.leaderAskedBy.flatMap((nemesis) => leaderMissedBy(nemesis, faults)),
+    leaderMissed: requested.leaderAskedBy.flatMap((nemesis) => leaderMissedBy(nemesis, faults)),
   };
 }
 
-function unmet(spans: readonly Span[], operations: Iterable<Operation>): readonly Span[] {
+function spansWithoutOperations(
+  spans: readonly Span[],
+  operations: Iterable<Operation>,
+): readonly Span[] {
   let left = spans;
   for (const operation of operations) {
     if (left.length === 0) break;
@@ -71,8 +75,8 @@ function unmet(spans: readonly Span[], operations: Iterable<Operation>): readonl
   return left;
 }
 
-/** From the mark of the load, which only histories of dsp have. */
-function askedFor(entries: readonly Entry[]) {
+/** Reads the requested nemeses from the `load` mark, which only dsp's histories have. */
+function requestedNemeses(entries: readonly Entry[]) {
   const load = entries.find(({ process, f }) => process === phaseProcess && f === 'load');
   const value = (load?.value ?? {}) as Readonly<Record<string, unknown>>;
   const names = (field: string): readonly string[] => {
@@ -83,9 +87,9 @@ function askedFor(entries: readonly Entry[]) {
 }
 
 function leaderMissedBy(nemesis: string, faults: readonly Fault[]): LeaderMissed[] {
-  const own = faults.filter(({ family }) => family === nemesis);
-  if (own.some((each) => each.outcome === 'installed' && each.evidence.hitsLeader)) return [];
-  const leaderUnknown = own.filter(({ evidence }) => evidence.hitsLeader === false).length;
+  const ofNemesis = faults.filter(({ family }) => family === nemesis);
+  if (ofNemesis.some((each) => each.outcome === 'installed' && each.evidence.hitsLeader)) return [];
+  const leaderUnknown = ofNemesis.filter(({ evidence }) => evidence.hitsLeader === false).length;
   return [{ nemesis, leaderUnknown }];
 }
 

@@ -1,10 +1,10 @@
 /**
- * Nemeses none of whose faults took effect. If other faults did, that is only a note: a stateless
- * service has no disk to hit, and a single node has no peers.
+ * Finds idle nemeses: those none of whose faults took effect. If other faults did, that is only a
+ * note, because a stateless service has no disk to hit and a single node has no peers.
  *
- * The exception is a data folder that a real server never writes to. It may keep its data
- * elsewhere, out of reach of the fault, so a durability bug would pass. The links have no such
- * gap: members have no other way to each other.
+ * The exception is a data folder that a real server never writes to. The server may keep its data
+ * elsewhere, out of the fault's reach, so a durability bug would pass. Links have no such gap,
+ * because members have no other route to each other.
  */
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
 import type { Miss } from '../../src/core/faults/fault-effect.ts';
@@ -15,7 +15,7 @@ export interface IdleNemesis {
   readonly nemesis: string;
   /** The entries that complete the starts of its faults. */
   readonly entries: readonly number[];
-  /** Why its last fault that was measured hit nothing; absent if none was. */
+  /** Why its last measured fault hit nothing; undefined if none was measured. */
   readonly miss: Miss | undefined;
   readonly skippedWhy: string | undefined;
 }
@@ -27,12 +27,14 @@ export function idleNemeses(
 ): IdleNemesis[] {
   const completions = starts.filter(({ type }) => type !== 'invoke');
   return [...Map.groupBy(completions, ({ process }) => String(process).replace('nemesis:', ''))]
-    .filter(([, own]) => own.every(({ type, index }) => type !== 'ok' || missed.has(index)))
-    .map(([nemesis, own]) => ({
+    .filter(([, results]) => results.every(({ type, index }) => type !== 'ok' || missed.has(index)))
+    .map(([nemesis, results]) => ({
       nemesis,
-      entries: own.map(({ index }) => index),
-      miss: own.map(({ index }) => missed.get(index)).findLast((miss) => miss !== undefined),
-      skippedWhy: own.map(({ value }) => evidenceOf(value).why).find((why) => why !== undefined),
+      entries: results.map(({ index }) => index),
+      miss: results.map(({ index }) => missed.get(index)).findLast((miss) => miss !== undefined),
+      skippedWhy: results
+        .map(({ value }) => evidenceOf(value).why)
+        .find((why) => why !== undefined),
     }))
     .toSorted((a, b) => (a.nemesis < b.nemesis ? -1 : 1));
 }

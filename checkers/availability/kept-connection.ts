@@ -22,18 +22,21 @@ const secondsMin = 2;
 /** A pool may drop a connection only after a few errors. */
 const refusalsMin = 10;
 
-/** A violation if it outlasted the recovery bound and clients still failed, or else a warning. */
+/**
+ * Returns a violation if the connection outlasted the recovery bound and clients still failed.
+ * Otherwise the finding is a warning.
+ */
 export function keptConnection(
   marks: readonly Entry[],
   history: HistoryEntries,
 ): Finding | undefined {
-  const own = marks.filter(({ process }) => process === nemesisProcess('failover'));
-  const stop = own.findLast(({ f, type }) => f === 'stop' && type === 'ok');
+  const failovers = marks.filter(({ process }) => process === nemesisProcess('failover'));
+  const stop = failovers.findLast(({ f, type }) => f === 'stop' && type === 'ok');
   const { from, to, seconds, refusals } = fields(evidenceOf(stop?.value)['kept']);
   if (typeof seconds !== 'number' || seconds < secondsMin) return undefined;
   const recover = marks.find(({ process, f }) => process === phaseProcess && f === 'recover');
   const bound = (recover && numberIn(recover, 'boundSeconds')) ?? Infinity;
-  const { index, timeNs } = own[0]!;
+  const { index, timeNs } = failovers[0]!;
   const failure = eachEntry(history, index, stop!.index)
     .filter((each) => isClient(each.process) && each.timeNs > timeNs + bound * nsPerSecond)
     .find((each) => each.type !== 'invoke' && !isAnswer(each));

@@ -4,7 +4,7 @@
  */
 import type { Entry } from '../../src/core/history/entry.ts';
 
-/** The operation's function. Transactions that only read are a kind of their own. */
+/** An operation's kind is its function, except that read-only transactions are a separate kind. */
 export const kindOf = ({ f, value }: Pick<Entry, 'f' | 'value'>): string =>
   f === 'txn' && Array.isArray(value) && value.every(isReadStep) ? readOnlyTransaction : f;
 

@@ -3,9 +3,11 @@ import type { Entry } from '../../src/core/history/entry.ts';
 import { shownList } from '../claims/shown.ts';
 
 /**
- * `disk full at n3 (clients 52, 59)`, the most frequent error first. `failures` has the last
- * completion of each client thread; `nodes` the node that each thread used last, for operations
- * whose connection could not be opened. It comes from a mark and may have any shape.
+ * Returns, for example, `disk full at n3 (clients 52, 59)`, with the most frequent error first.
+ *
+ * `failures` has the last completion of each client thread. `nodes` has the node that each thread
+ * used last, for operations whose connection could not be opened; it comes from a mark and may have
+ * any shape.
  */
 export function lastFailures(failures: ReadonlyMap<number, Entry>, nodes: unknown): string {
   const nodeOf = ([thread, { node }]: readonly [number, Entry]): unknown =>
@@ -13,19 +15,19 @@ export function lastFailures(failures: ReadonlyMap<number, Entry>, nodes: unknow
   const groups = [...Map.groupBy(failures, ([, entry]) => errorOf(entry))]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([error, each]) => {
-      const at = [...new Set(each.map(nodeOf))].filter((node) => typeof node === 'string');
+      const failedNodes = [...new Set(each.map(nodeOf))].filter((node) => typeof node === 'string');
       const clients = each.map(([, { process }]) => process).toSorted((a, b) => +a - +b);
-      return `${error}${placeOf(at.toSorted())} (client${clients.length === 1 ? '' : 's'} ${shownList(clients)})`;
+      return `${error}${describeNodes(failedNodes.toSorted())} (client${clients.length === 1 ? '' : 's'} ${shownList(clients)})`;
     });
   const more = groups.length - groupsMax;
   return [...groups.slice(0, groupsMax), ...(more > 0 ? [`${more} other errors`] : [])].join('; ');
 }
 
-/** Without the registry's word for an error of the user's own client, or of any failed read. */
+/** Strips the prefix that dsp adds to an error of a custom client or of a failed read. */
 const errorOf = ({ error, type }: Entry): string =>
   (error ?? type).replace(/^(?:unexpected|read-unanswered): /, '');
 
-function placeOf(nodes: readonly string[]): string {
+function describeNodes(nodes: readonly string[]): string {
   if (nodes.length === 0) return '';
   return ` at ${nodes.length > nodesMax ? `${nodes.length} nodes` : nodes.join(', ')}`;
 }

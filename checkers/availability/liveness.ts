@@ -1,4 +1,7 @@
-/** Combines recovery and stalls, without blaming the system for the user's timeout or load. */
+/**
+ * Combines recovery, stalls and kept connections into one liveness verdict. The verdict is
+ * `unknown` instead of `invalid` if too short a timeout or too high a load explains the failures.
+ */
 import {
   type Finding,
   invalid,
@@ -27,7 +30,7 @@ export interface Liveness {
 }
 
 export function livenessOf({ kept, ...evidence }: LivenessEvidence): Liveness {
-  const others = ofRecoveryAndStalls(evidence);
+  const others = judgeRecoveryAndStalls(evidence);
   if (kept === undefined) return others;
   if (kept.kind === 'note') return { ...others, findings: [...others.findings, kept] };
   return {
@@ -37,7 +40,7 @@ export function livenessOf({ kept, ...evidence }: LivenessEvidence): Liveness {
   };
 }
 
-function ofRecoveryAndStalls({
+function judgeRecoveryAndStalls({
   recovery,
   stalls,
   isVacuous,

@@ -22,7 +22,7 @@ interface Outage {
   failures: number;
 }
 
-/** Undefined if there was none, or if the load's mark does not ask for this check. */
+/** Describes the outage. Returns undefined if there was none, or the `load` mark does not ask. */
 export function longOutage(marks: readonly Entry[], history: HistoryEntries): string | undefined {
   const [load, heal] = ['load', 'heal'].map((name) =>
     marks.find(({ process, f }) => process === phaseProcess && f === name),
@@ -34,7 +34,7 @@ export function longOutage(marks: readonly Entry[], history: HistoryEntries): st
     );
   // A cache may serve reads throughout.
   const hasWrites = results().some(isWrite);
-  const outage = longest(hasWrites ? results().filter(isWrite) : results(), load.timeNs);
+  const outage = longestOutage(hasWrites ? results().filter(isWrite) : results(), load.timeNs);
   const { fromNs, toNs, failures } = outage;
   const loadNs = heal.timeNs - load.timeNs;
   if (failures < failuresMin || toNs - fromNs < Math.max(outageNsMin, loadShareMin * loadNs))
@@ -43,11 +43,12 @@ export function longOutage(marks: readonly Entry[], history: HistoryEntries): st
     ({ outcome, start, healedNs }) =>
       outcome !== 'skipped' && healedNs > fromNs && start.invoke.timeNs < toNs,
   );
+  // It counts only if a nemesis hit again during the outage.
   if (new Set(faults.map(({ family }) => family)).size === faults.length) return undefined;
   return `no ${hasWrites ? 'write' : 'operation'} succeeded between the faults for ${secondsOf(toNs - fromNs)} of the load's ${secondsOf(loadNs)}: raise --calm-seconds, or use fewer nemeses`;
 }
 
-function longest(results: Iterable<Entry>, startNs: number): Outage {
+function longestOutage(results: Iterable<Entry>, startNs: number): Outage {
   let current: Outage = { fromNs: startNs, toNs: startNs, failures: 0 };
   let found = current;
   for (const result of results) {

@@ -95,7 +95,7 @@ test('a kind that never worked is not asked for', async () => {
   expect(await verdict(run({ trials }))).toBe('valid');
 });
 
-test('a client without any answer has not recovered', async () => {
+test('a client without any response has not recovered', async () => {
   const result = await check(
     run({ trials: [served(0), client(1, 'read', 'fail', 'not-connected')] }),
   );

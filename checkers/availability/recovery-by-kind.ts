@@ -1,10 +1,11 @@
 /**
- * Judges recovery from trials of every kind of operation (see `recovery-progress.ts`).
+ * Judges recovery in runs whose clients retry every kind of operation after healing (see
+ * `recovery-progress.ts`).
  *
- * A client that got no answer for a kind has not recovered. Neither has a system that refuses a
- * kind for every client with an error that is new, such as `read-only`. Other refusals prove
- * nothing either way: a usual one may hide an outage or be chance, and in a workload with rules of
- * its own a new one may be right, which `sold-out.ts` decides.
+ * A client that got no response for a kind has not recovered. Neither has a system that refuses a
+ * kind for every client with a new error, such as `read-only`. Other refusals prove nothing either
+ * way. A refusal that also occurred before the faults may be chance or may hide an outage. A new
+ * one may be correct under the workload's business rules, which `sold-out.ts` decides.
  */
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
@@ -25,17 +26,20 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
   for (const entry of eachEntry(history, 0, begin.index)) baseline.note(entry);
   if (!baseline.hasAnyWorked) return { kind: 'unproven', summary: nothingWorkedUnderLoad };
   const progress = new RecoveryProgress(baseline, threads);
+  // Set for a workload whose business rules may refuse an operation for good, as when sold out.
   const refusalsMayLast = fieldOf(begin, 'refusalsMayLast') === true;
   for (const entry of refusalsMayLast ? withoutStrayLosses(phase) : tried) progress.note(entry);
   const isOutage = (failure: Entry, thread: number): boolean => {
     if (!progress.isAnswered(thread)) return true;
     if (baseline.isUsual(failure)) return false;
-    return !isRefusal(failure) || !(refusalsMayLast || progress.hasSucceeded(kindOf(failure)));
+    if (!isRefusal(failure)) return true;
+    // A new refusal is an outage only if no client gets through and no business rule explains it.
+    return !refusalsMayLast && !progress.hasSucceeded(kindOf(failure));
   };
   const failures = Array.from({ length: threads }, (_, thread) => progress.failuresOf(thread));
   const outages = new Map(
-    failures.flatMap((own, thread) => {
-      const outage = own.find((failure) => isOutage(failure, thread));
+    failures.flatMap((ofThread, thread) => {
+      const outage = ofThread.find((failure) => isOutage(failure, thread));
       return outage === undefined ? [] : [[thread, outage] as const];
     }),
   );
@@ -59,10 +63,10 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
       kind: 'recovered',
       summary: `all ${clientsIn(phase)} clients worked again${within} after healing`,
     };
-  const refused = failures.filter((own) => own.length > 0).length;
-  const what = `${refused} of ${clientsIn(phase)} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}`;
+  const refused = failures.filter((ofThread) => ofThread.length > 0).length;
+  const problem = `${refused} of ${clientsIn(phase)} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}`;
   if (refusalsMayLast && isSoldOut(refusals, history)) {
-    const summary = `${what}; that began without a fault, as when stock runs out`;
+    const summary = `${problem}; that began without a fault, as when stock runs out`;
     const entries = invocationsOf(refusals, tried).slice(0, entriesMax);
     return {
       kind: 'recovered',
@@ -73,13 +77,14 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
   const advice = refusalsMayLast ? ' (if the load used up its data, seed more)' : '';
   return {
     kind: 'unproven',
-    summary: `${what}, so it is unknown whether the system recovered${advice}`,
+    summary: `${problem}, so it is unknown whether the system recovered${advice}`,
   };
 }
 
 /**
- * A client that is refused keeps trying until the bound, and on an unreliable network its very last
- * attempts may be lost. That is not an outage.
+ * Drops up to `strayLossesMax` lost attempts after each refusal. A refused client keeps trying
+ * until the bound, and on an unreliable network its last attempts may be lost. That is not an
+ * outage.
  */
 function withoutStrayLosses({ tried, threads }: RecoveryPhase): readonly Entry[] {
   const excused = new Map<string, number>();
@@ -94,6 +99,7 @@ function withoutStrayLosses({ tried, threads }: RecoveryPhase): readonly Entry[]
 
 const strayLossesMax = 2;
 
+/** Whether the clients that retried one at a time, after the others had stopped, all recovered. */
 function servedSingleClients(
   { threads, tried, drain }: RecoveryPhase,
   baseline: Baseline,
@@ -116,13 +122,13 @@ function notRecovered(
   const threads = clientsIn(phase);
   const failures = [...outages.values()];
   const clients = `${outages.size} of ${threads} clients`;
-  const what = outages.keys().every((thread) => progress.isAnswered(thread))
+  const problem = outages.keys().every((thread) => progress.isAnswered(thread))
     ? `no ${kindsIn(failures, 'or')} succeeded for ${clients}`
     : `${clients} could not work again`;
   return {
     type: 'not-recovered',
     kind: 'liveness',
-    summary: `${what}${within} after healing: ${lastFailures(outages, failedAt)}`,
+    summary: `${problem}${within} after healing: ${lastFailures(outages, failedAt)}`,
     entries: invocationsOf(failures, tried).slice(0, entriesMax),
     details: {
       threads,
@@ -132,7 +138,7 @@ function notRecovered(
   };
 }
 
-/** In a sweep, only one client for each instance tries. */
+/** Returns the number of clients that retried. In a sweep it is one for each instance. */
 const clientsIn = ({ begin, threads }: RecoveryPhase): number =>
   wholeNumberIn(begin, 'clients') ?? threads;
 

@@ -1,4 +1,4 @@
-/** The phase after healing, and the result of judging it. */
+/** Types for the `recover` phase, which follows healing, and for the result of judging it. */
 import type { Entry } from '../../src/core/history/entry.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 
@@ -6,10 +6,12 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 export const draining = 'draining';
 
 export interface RecoveryPhase {
-  /** The mark that began it. */
+  /** The mark that started the phase. */
   readonly begin: Entry;
   readonly threads: number;
+  /** The bound as words for a summary, such as ` within 30 s`; empty if there is none. */
   readonly within: string;
+  /** The clients' entries during the phase. */
   readonly tried: readonly Entry[];
   /** The attempts of single clients after the bound. */
   readonly drain?: { readonly threads: readonly number[]; readonly tried: readonly Entry[] };
@@ -20,7 +22,7 @@ export interface RecoveryPhase {
 export type Recovery =
   | { readonly kind: 'not-judged'; readonly summary: string }
   | { readonly kind: 'recovered'; readonly summary: string; readonly note?: Finding }
-  /** Clients were answered, but nothing proves that the system works. */
+  /** Clients got responses, but nothing proves that the system works. */
   | { readonly kind: 'unproven'; readonly summary: string }
   | {
       readonly kind: 'not-recovered';

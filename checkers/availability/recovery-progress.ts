@@ -1,10 +1,10 @@
 /**
- * What each client thread still has to show after healing. The run retries until nothing is
- * missing, and the checker reports what was still missing at the bound.
+ * Tracks which operations each client thread still needs in order to count as recovered. The run
+ * retries until nothing is missing, and the checker reports what was still missing at the bound.
  *
  * Every kind of operation that worked before must succeed again for some client, and every client
- * needs a success or a usual error for each such kind. A success for every client would be too
- * much: a replica refuses writes, and after a failover other clients talk to a replica.
+ * needs a success or a normal error for each such kind. Requiring a success from every client would
+ * be too strict: a replica refuses writes, and a failover changes which clients talk to a replica.
  */
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { isAnswer } from './answers.ts';
@@ -12,7 +12,7 @@ import type { Baseline } from './baseline.ts';
 import { kindOf } from './kinds.ts';
 
 interface ThreadProgress {
-  /** Whether the system has answered any of its operations. */
+  /** Whether the system has responded to any of the thread's operations. */
   isAnswered: boolean;
   /** By kind: a success if there was one, otherwise the latest failure. */
   readonly results: Map<string, Entry>;
@@ -55,7 +55,7 @@ export class RecoveryProgress {
     return this.#threads.values().some(({ isAnswered }) => isAnswered);
   }
 
-  /** The thread's latest failure of each kind that it still has to show. */
+  /** Returns the thread's latest failure of each kind that has not recovered for it yet. */
   failuresOf(thread: number): readonly Entry[] {
     const results = [...(this.#threads.get(thread)?.results.values() ?? [])];
     if (!this.isAnswered(thread)) return results;

@@ -1,4 +1,4 @@
-/** The roles of a run, from the mark of its load, so that a history can be judged by itself. */
+/** Reads a run's roles from its `load` mark, so that a history can be judged without its plan. */
 import { fields } from '../../src/core/data/fields.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { fieldOf } from './marks.ts';
@@ -12,7 +12,10 @@ export interface RecordedRole {
   readonly servesClients: boolean;
 }
 
-/** All but jobs. A history without roles has one, whose `nodes` are peers and serve clients. */
+/**
+ * Returns all roles except jobs. A history that records no roles has a single one, whose nodes are
+ * peers and serve clients.
+ */
 export function rolesIn(marks: readonly Entry[], nodes: readonly string[]): RecordedRole[] {
   const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
   const recorded = load && fieldOf(load, 'roles');
@@ -21,8 +24,8 @@ export function rolesIn(marks: readonly Entry[], nodes: readonly string[]): Reco
     return [{ nodes, hasPeers: true, replicated: true, servesClients: true }];
   return recorded
     .map(fields)
-    .map(({ nodes: own, hasPeers, replicated, servesClients }) => ({
-      nodes: nodes.filter((node) => Array.isArray(own) && own.includes(node)),
+    .map(({ nodes: members, hasPeers, replicated, servesClients }) => ({
+      nodes: nodes.filter((node) => Array.isArray(members) && members.includes(node)),
       hasPeers: hasPeers === true,
       replicated: replicated === true,
       servesClients: servesClients === true,

@@ -3,9 +3,9 @@
  * and `not-settled` records that it timed out. A `not-settled` without an earlier `settle` means
  * that the cluster did not settle even at its start.
  *
- * If all nodes answer and still contradict each other at the time limit, the cluster has not
- * recovered: that is a violation of liveness. If a node does not answer, its state is unknown, and
- * so is the verdict.
+ * If all nodes respond and still contradict each other at the time limit, the cluster has not
+ * recovered, which violates liveness. If a node does not respond, its state is unknown, and so is
+ * the verdict.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import {
@@ -19,8 +19,8 @@ import { fieldOf, numberIn } from './marks.ts';
 import { rolesIn } from './roles.ts';
 
 /**
- * The `f` of the mark, whose value is `{ leaders, silent }`, and `boundSeconds` at the start of the
- * cluster.
+ * The `f` of the mark for a cluster that did not settle. Its value is `{ leaders, silent }`, plus
+ * `boundSeconds` if that happened at startup.
  */
 export const notSettled = 'not-settled';
 
@@ -30,7 +30,7 @@ export interface Settlement {
   readonly findings: readonly Finding[];
 }
 
-/** Undefined for a history without such marks, or without the outcome. */
+/** Returns undefined if the history has no such marks, or ends before the outcome. */
 export function settlementOf(entries: readonly Entry[]): Settlement | undefined {
   const mark = (f: string) => entries.find((each) => each.process === phaseProcess && each.f === f);
   const begin = mark('settle');
@@ -51,7 +51,7 @@ function unsettled(begin: Entry | undefined, failed: Entry, marks: readonly Entr
       ? 'of its start, without any fault'
       : 'after healing, so the final reads were skipped';
   const states = [
-    ...leaderWords(fieldOf(failed, 'leaders'), marks),
+    ...describeLeaders(fieldOf(failed, 'leaders'), marks),
     ...(isSilent ? [`${silent.join(', ')} did not respond`] : []),
   ].join('; ');
   const anyResponded = Object.keys(fieldOf(failed, 'leaders') ?? {}).length > 0;
@@ -63,7 +63,7 @@ function unsettled(begin: Entry | undefined, failed: Entry, marks: readonly Entr
 }
 
 /** `n2, n3 followed n2`. Leaves out the nodes whose role, according to `marks`, has no leader. */
-function leaderWords(leaders: unknown, marks: readonly Entry[]): readonly string[] {
+function describeLeaders(leaders: unknown, marks: readonly Entry[]): readonly string[] {
   const named = Object.entries((leaders ?? {}) as Readonly<Record<string, string | null>>);
   const roles = rolesIn(
     marks,

@@ -2,9 +2,9 @@
  * Recognises an operation timeout that is too short for the healthy system. Clients that time out
  * then say nothing about liveness: the user's setting made them give up.
  *
- * Only the load before the first fault is evidence, and timeouts alone are not enough, because a
- * system may hang without any fault. Either successful operations came close to the timeout, or the
- * client was never served in time, as one whose node is far away.
+ * Only the load before the first fault is evidence. Timeouts alone are not enough, because a system
+ * may hang without any fault. Either successful operations came close to the timeout, or one client
+ * was never served in time, for example because its node is far away.
  */
 import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
@@ -60,16 +60,16 @@ export function shortTimeoutIn(
   }
   if (timeouts.length === 0) return undefined;
   const timeoutNs = medianOf(timeouts);
-  const usualNs = Math.max(0, ...latencies.values().map(medianOf));
-  // Errors that come sooner than successes are not the end of a wait.
-  if (usualNs > timeoutNs) return undefined;
-  const isGeneral = latencies.size === 0 || usualNs > timeoutNs * latencyShareMax;
+  const typicalNs = Math.max(0, ...latencies.values().map(medianOf));
+  // If successes take longer than these errors, no deadline caused the errors.
+  if (typicalNs > timeoutNs) return undefined;
+  const isGeneral = latencies.size === 0 || typicalNs > timeoutNs * latencyShareMax;
   const neverServed = timedOut.difference(served);
   if (!isGeneral && neverServed.size === 0) return undefined;
-  const usual =
-    usualNs > timeoutNs * latencyShareMax ? `, and successful ones took ${msOf(usualNs)}` : '';
+  const latencyNote =
+    typicalNs > timeoutNs * latencyShareMax ? `, and successful ones took ${msOf(typicalNs)}` : '';
   return {
-    summary: `--operation-timeout-ms may be too short: without any fault ${grouped(timeouts.length)} of the operations timed out after ${msOf(timeoutNs)}${usual}`,
+    summary: `--operation-timeout-ms may be too short: without any fault ${grouped(timeouts.length)} of the operations timed out after ${msOf(timeoutNs)}${latencyNote}`,
     isGeneral,
     explains: (failure) =>
       isTimeout(failure) && (isGeneral || neverServed.has(clientAndKind(failure))),

@@ -18,13 +18,19 @@ const refusalsMin = 10;
 /** `refusals` are the last results of the clients that had no success after healing. */
 export const isSoldOut = (refusals: readonly Entry[], history: HistoryEntries): boolean =>
   refusals.every(isAboutState) &&
-  [...new Set(refusals.map(kindOf))].every((kind) => !isRead(kind) && ranOutCalmly(kind, history));
+  [...new Set(refusals.map(kindOf))].every(
+    (kind) => !isRead(kind) && ranOutWithoutFault(kind, history),
+  );
 
-/** 400, 401, 404 and 429 are not: services return them for broken pools, sessions and data. */
+/**
+ * Whether the refusal is about the state of the business data. 400, 401, 404 and 429 do not count,
+ * because services also return them for broken pools, sessions and data.
+ */
 const isAboutState = (entry: Entry): boolean =>
   isRefusal(entry) && /^HTTP (?:402|409|410|422)\b|sold.?out|out.of.stock/i.test(entry.error ?? '');
 
-function ranOutCalmly(kind: string, history: HistoryEntries): boolean {
+/** Whether the last success of this kind and the refusals after it overlap no fault. */
+function ranOutWithoutFault(kind: string, history: HistoryEntries): boolean {
   let success: Pick<Entry, 'index' | 'node'> | undefined;
   let following: Entry[] = [];
   let isRefusedAtSameNode = false;

@@ -38,7 +38,7 @@ const fault = ([from, to]: readonly [number, number], evidence: unknown): Event[
   ];
 };
 
-/** Load from second 0 to 30 in a system that guarantees answers within five seconds. */
+/** Load from second 0 to 30 in a system that guarantees responses within five seconds. */
 function stallsOf(events: readonly Event[], load: object = { stallSecondsMax: 5 }) {
   const entries = [phase(0, 'load', load), ...events, phase(30, 'heal')]
     .toSorted((a, b) => a.second - b.second)
@@ -75,7 +75,7 @@ describe('a stall while a majority is up and connected', () => {
     expect(stallsOf(events)).toMatchObject({ findings: [] });
   });
 
-  test('is none where the workload itself refused, for then the system has answered', () => {
+  test('is not reported if the workload refused, because the system responded', () => {
     const refused = tries(nodes, [10, 20], { type: 'fail', error: 'other value' });
     expect(stallsOf([...healthy, ...refused])).toMatchObject({ findings: [] });
     const unserved = tries(nodes, [10, 20], { type: 'fail', error: 'no-leader' });

@@ -7,7 +7,7 @@
  * by every fault for longer than the limit, and if clients tried at each of its nodes all the time.
  * All nodes are required because a leader outside the majority may be reachable from some of these
  * nodes only: at least one of them is in the leader's quorum, and its clients are served.
- * In a system with roles, `working-set.ts` decides what takes the place of the majority.
+ * In a system with roles, `working-set.ts` decides which nodes replace the majority.
  */
 import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
@@ -25,7 +25,9 @@ export interface Stalls {
   readonly findings: readonly Finding[];
 }
 
-/** A period in which no client was answered, although these nodes could have served. */
+/**
+ * A period in which no client got a response, although the nodes of `majority` could have served.
+ */
 interface Stall extends Span {
   readonly majority: readonly string[];
   readonly disturbances: readonly Disturbance[];
@@ -36,7 +38,7 @@ interface Span {
   readonly toNs: number;
 }
 
-/** Undefined if the system states no limit, and for histories of other tools. */
+/** Returns undefined if the system states no limit, and for histories of other tools. */
 export function stallsIn(
   marks: readonly Entry[],
   history: HistoryEntries,
@@ -50,22 +52,23 @@ export function stallsIn(
   const disturbances = disturbancesIn(marks, nodes);
   const roles = rolesIn(marks, nodes);
   const serving = roles.flatMap((role) => (role.servesClients ? role.nodes : []));
-  const enough = roles.length === 1 && roles[0]!.hasPeers ? 'a majority' : 'every role';
-  const during = () => eachEntry(history, load.index + 1, end?.index);
-  const stalls = silencesIn(during(), load.timeNs, end?.timeNs)
+  const requiredNodes = roles.length === 1 && roles[0]!.hasPeers ? 'a majority' : 'every role';
+  const loadEntries = () => eachEntry(history, load.index + 1, end?.index);
+  const stalls = silencesIn(loadEntries(), load.timeNs, end?.timeNs)
     .filter((silence) => silence.toNs - silence.fromNs > boundNs)
     .flatMap((silence) => stallsOf(silence, disturbances, roles, boundNs))
-    .filter((stall) => wasTriedEverywhere(stall, serving, during(), boundNs / 2));
+    .filter((stall) => wasTriedEverywhere(stall, serving, loadEntries(), boundNs / 2));
   const [longest] = stalls.toSorted((a, b) => secondsOf(b) - secondsOf(a));
   return {
     summary:
       longest === undefined
-        ? `clients made progress within ${boundSeconds} s whenever ${enough} was up and connected`
+        ? `clients made progress within ${boundSeconds} s whenever ${requiredNodes} was up and connected`
         : summaryOf(longest, boundSeconds),
     findings: stalls.map((stall) => findingOf(stall, boundSeconds)),
   };
 }
 
+/** Returns the periods of more than a second in which no client got a response. */
 function silencesIn(
   entries: Iterable<Entry>,
   beganNs: number,
@@ -74,20 +77,21 @@ function silencesIn(
   const silences: Span[] = [];
   let sinceNs = beganNs;
   let lastNs = beganNs;
-  const answeredAt = (toNs: number): void => {
+  const endSilenceAt = (toNs: number): void => {
     if (toNs - sinceNs > nsPerSecond) silences.push({ fromNs: sinceNs, toNs });
     sinceNs = toNs;
   };
   for (const entry of entries) {
     lastNs = entry.timeNs;
-    if (isClient(entry.process) && isAnswer(entry)) answeredAt(entry.timeNs);
+    if (isClient(entry.process) && isAnswer(entry)) endSilenceAt(entry.timeNs);
   }
-  answeredAt(endedNs ?? lastNs);
+  endSilenceAt(endedNs ?? lastNs);
   return silences;
 }
 
 /**
- * The periods within a silence in which one majority could have served for longer than the limit.
+ * Returns the first period of the silence, if any, in which one majority could have served for
+ * longer than the limit.
  */
 function stallsOf(
   silence: Span,
@@ -98,10 +102,10 @@ function stallsOf(
   const during = disturbances.filter(
     ({ fromNs, toNs }) => fromNs < silence.toNs && toNs > silence.fromNs,
   );
-  const begins = [silence.fromNs, ...during.map(({ toNs }) => toNs)].filter(
+  const starts = [silence.fromNs, ...during.map(({ toNs }) => toNs)].filter(
     (fromNs) => fromNs >= silence.fromNs && silence.toNs - fromNs > boundNs,
   );
-  for (const fromNs of begins.toSorted((a, b) => a - b)) {
+  for (const fromNs of starts.toSorted((a, b) => a - b)) {
     const stall = stallFrom(fromNs, silence.toNs, during, roles);
     // The first is the longest with this end; one is enough for a finding.
     if (stall !== undefined && stall.toNs - fromNs > boundNs) return [stall];
@@ -109,7 +113,7 @@ function stallsOf(
   return [];
 }
 
-/** Lasts as long as the untouched nodes of the first majority still form a majority. */
+/** Returns the stall that starts at `fromNs` and lasts until later faults leave no majority. */
 function stallFrom(
   fromNs: number,
   untilNs: number,
@@ -119,16 +123,16 @@ function stallFrom(
   const lasting = disturbances.filter((each) => each.fromNs <= fromNs && each.toNs > fromNs);
   const later = disturbances.filter((each) => each.fromNs > fromNs);
   const withLater = (count: number) => [...lasting, ...later.slice(0, count)];
-  const endedBy = later.findIndex((_, at) => !workingSet(roles, withLater(at + 1)));
-  const borne = withLater(endedBy < 0 ? later.length : endedBy);
-  const majority = workingSet(roles, borne);
+  const endedBy = later.findIndex((_, i) => !workingSet(roles, withLater(i + 1)));
+  const tolerated = withLater(endedBy < 0 ? later.length : endedBy);
+  const majority = workingSet(roles, tolerated);
   const toNs = later[endedBy]?.fromNs ?? untilNs;
-  return majority && { fromNs, toNs, majority, disturbances: borne };
+  return majority && { fromNs, toNs, majority, disturbances: tolerated };
 }
 
 /**
- * Whether clients started operations at each node of the majority that is `serving`, never with a
- * longer pause than this.
+ * Whether clients kept starting operations at each `serving` node of the majority, with no gap
+ * longer than `pauseNsMax`.
  */
 function wasTriedEverywhere(
   stall: Stall,
@@ -136,8 +140,8 @@ function wasTriedEverywhere(
   entries: Iterable<Entry>,
   pauseNsMax: number,
 ): boolean {
-  const asked = stall.majority.filter((node) => serving.includes(node));
-  const lastTryNs = new Map(asked.map((node) => [node, stall.fromNs]));
+  const targets = stall.majority.filter((node) => serving.includes(node));
+  const lastTryNs = new Map(targets.map((node) => [node, stall.fromNs]));
   const tries = pairsOf(entries)
     .filter(([{ timeNs }]) => timeNs >= stall.fromNs && timeNs <= stall.toNs)
     .map(([invoke, completion]) => ({

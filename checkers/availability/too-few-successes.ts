@@ -17,10 +17,10 @@ import { mostOften } from './counts.ts';
 import { isRead, kindOf } from './kinds.ts';
 
 /** This many successes are always enough. */
-const enough = 10;
-/** This many are, if the attempts that failed were made during faults. */
+const enoughSuccesses = 10;
+/** This many successes are enough if the failed attempts were made during faults. */
 const enoughDespiteFaults = 5;
-/** Below that, all writes together need this share of their attempts, and each kind the smaller. */
+/** With fewer successes, this share of all writes must succeed, and `kindShareMin` of each kind. */
 const writesShareMin = 1 / 4;
 const kindShareMin = 1 / 10;
 /** A kind that was tried less often may have failed by chance. */
@@ -29,7 +29,7 @@ const kindAttemptsMin = 20;
 interface Tally {
   ok: number;
   attempts: number;
-  /** Of the attempts, those that failed while a fault was active. */
+  /** The number of attempts that failed while a fault was active. */
   excused: number;
   readonly errors: Record<string, number>;
 }
@@ -40,7 +40,9 @@ interface Span {
   readonly to: number;
 }
 
-/** What is missing; undefined if nothing is, and for histories of other tools. */
+/**
+ * Describes what succeeded too rarely. Returns undefined otherwise, and for other tools' histories.
+ */
 export function tooFewSuccesses(
   marks: readonly Entry[],
   history: HistoryEntries,
@@ -53,14 +55,14 @@ export function tooFewSuccesses(
   const faults = faultSpans(marks);
   const writes = emptyTally();
   const kinds = new Map<string, Tally>();
-  let next = 0;
+  let nextFault = 0;
   let lastServed = -1;
   for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, heal.index))) {
     if (completion === undefined || invoke.index > (faults.at(-1)?.to ?? Infinity)) continue;
     if (isOrdinaryResult(completion)) continue;
-    while ((faults[next]?.from ?? Infinity) < completion.index) next += 1;
+    while ((faults[nextFault]?.from ?? Infinity) < completion.index) nextFault += 1;
     // An outage lasts beyond its fault, until the system has served an operation again.
-    const isDuringFault = Math.min(invoke.index, lastServed) < (faults[next - 1]?.to ?? -1);
+    const isDuringFault = Math.min(invoke.index, lastServed) < (faults[nextFault - 1]?.to ?? -1);
     if (completion.type === 'ok') lastServed = Math.max(lastServed, invoke.index);
     const kind = kindOf(invoke);
     if (!kinds.has(kind)) kinds.set(kind, emptyTally());
@@ -85,7 +87,9 @@ function faultSpans(marks: readonly Entry[]): readonly Span[] {
   return spans;
 }
 
-/** A comparison that finds another value was served, whatever a user's client calls that. */
+/**
+ * A compare-and-set that finds another value was served, whatever error a custom client gives it.
+ */
 const isOrdinaryResult = (completion: Entry): boolean =>
   isWorkloadRefusal(completion) ||
   (isRefusal(completion) && /^(?:cas|compare-?and-?s)/i.test(completion.f));
@@ -101,16 +105,16 @@ function count(tally: Tally, { type, error = type }: Entry, isDuringFault: boole
   tally.attempts += 1;
   if (type !== 'ok' && isDuringFault) tally.excused += 1;
   if (type === 'ok') tally.ok += 1;
-  else if (tally.ok < enough) tally.errors[error] = (tally.errors[error] ?? 0) + 1;
+  else if (tally.ok < enoughSuccesses) tally.errors[error] = (tally.errors[error] ?? 0) + 1;
 }
 
 const areTooFewWrites = ({ ok, attempts, excused }: Tally): boolean =>
-  ok < Math.min(enough, (attempts - excused) * writesShareMin) ||
+  ok < Math.min(enoughSuccesses, (attempts - excused) * writesShareMin) ||
   ok < Math.min(enoughDespiteFaults, attempts * writesShareMin);
 
 const isRareKind = ({ ok, attempts, excused }: Tally): boolean =>
   attempts >= kindAttemptsMin &&
-  (ok === 0 || ok < Math.min(enough, (attempts - excused) * kindShareMin));
+  (ok === 0 || ok < Math.min(enoughSuccesses, (attempts - excused) * kindShareMin));
 
-const describe = ({ ok, attempts, errors }: Tally, what: string, when: string): string =>
-  `${ok === 0 ? 'none' : `only ${ok}`} of ${grouped(attempts)} ${what} succeeded ${when}${mostOften(errors)}`;
+const describe = ({ ok, attempts, errors }: Tally, subject: string, when: string): string =>
+  `${ok === 0 ? 'none' : `only ${ok}`} of ${grouped(attempts)} ${subject} succeeded ${when}${mostOften(errors)}`;

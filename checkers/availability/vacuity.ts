@@ -1,4 +1,4 @@
-/** Why a run proves nothing about the system, regardless of its other checks. */
+/** Finds reasons why a run is vacuous: it proves nothing, whatever its other checks say. */
 import { type Entry, isNemesis } from '../../src/core/history/entry.ts';
 import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
@@ -8,10 +8,10 @@ import type { Counts } from './counts.ts';
 import type { FaultsInForce, LeaderMissed } from './faults-in-force.ts';
 import { describeIdle } from './idle-nemeses.ts';
 
-/** Undefined if enough succeeded, and faults had an effect. */
+/** Returns the reason, or undefined if enough succeeded and faults had an effect. */
 export function vacuityOf(counts: Counts, faults: FaultsInForce | undefined): string | undefined {
-  const [vain] = functionsInVain(counts);
-  if (vain !== undefined) return `no ${vain.join(' or ')} succeeded`;
+  const [neverSucceeded] = groupsWithoutSuccess(counts);
+  if (neverSucceeded !== undefined) return `no ${neverSucceeded.join(' or ')} succeeded`;
   if (faults === undefined) return undefined;
   if (faults.planned === 0 && faults.nemeses.length > 0)
     return `the run ended before ${faults.nemeses.join(' or ')} planned a fault`;
@@ -24,14 +24,14 @@ export function vacuityOf(counts: Counts, faults: FaultsInForce | undefined): st
       ? `none of ${faults.planned} planned faults is known to have taken effect` +
           (faults.skippedWhy === undefined ? '' : ` (${faults.skippedWhy})`)
       : 'no fault was active while an operation was open';
-  return faults.leaderMissed.map(leaderMissedWords)[0];
+  return faults.leaderMissed.map(describeLeaderMissed)[0];
 }
 
 /**
- * A system that turns read-only with the first fault, and stays so after healing, has not been
- * tested for writes under faults. Only refusals in its own words count: clients without any answer
- * are covered by recovery and stalls, and a compare-and-set that found another value was served. A
- * few refusals can be chance.
+ * Detects a system that turns read-only at the first fault and stays so after healing, because its
+ * writes were not tested under faults. Only the system's refusals count: recovery and stalls cover
+ * clients that got no response, and a compare-and-set that found another value was served. A few
+ * refusals can be chance.
  */
 export function uselessSinceFaults(
   marks: readonly Entry[],
@@ -58,15 +58,15 @@ const otherValue = 'other value';
 
 const refusalsMin = 20;
 
-/** The attempted functions that never succeeded: reads, or all functions other than reads. */
-function functionsInVain({ byFunction }: Counts) {
+/** Returns the reads if none of them succeeded, and likewise all other functions. */
+function groupsWithoutSuccess({ byFunction }: Counts) {
   const functions = [...byFunction];
   return [functions.filter(([f]) => isRead(f)), functions.filter(([f]) => !isRead(f))]
     .filter((group) => group.length > 0 && group.every(([, { ok }]) => ok === 0))
     .map((group) => group.map(([f]) => f));
 }
 
-const leaderMissedWords = ({ nemesis, leaderUnknown }: LeaderMissed): string =>
+const describeLeaderMissed = ({ nemesis, leaderUnknown }: LeaderMissed): string =>
   `the options ask for ${nemesis} of the leader, but no fault is known to have hit it` +
   (leaderUnknown === 0
     ? ''

@@ -1,5 +1,5 @@
 /**
- * Finds nodes that could certainly serve clients together, as far as faults decide it.
+ * Finds a set of nodes that, despite the faults, could certainly serve clients together.
  *
  * A majority of all nodes says nothing about a system with roles: three instances of five nodes
  * serve no client while the only database is down. So each role must be able to do its part:
@@ -16,7 +16,7 @@ import { affectedBy, connectedMajority } from './connected-majority.ts';
 import type { Disturbance } from './disturbances.ts';
 import type { RecordedRole } from './roles.ts';
 
-/** In the order of the roles. Undefined if none is found; a reported one always exists. */
+/** Returns the nodes in role order, or undefined. It may miss a set, but never invents one. */
 export function workingSet(
   roles: readonly RecordedRole[],
   disturbances: readonly Pick<Disturbance, 'touched'>[],
@@ -25,24 +25,24 @@ export function workingSet(
   if (affected === undefined) return undefined;
   const { touched, isCut } = affected;
   const chosen: string[] = [];
-  // Those that serve clients come last, because some of them may be cut from the rest.
+  // Roles that serve clients come last, because some of their nodes may be cut off from the rest.
   for (const role of roles.toSorted((a, b) => Number(a.servesClients) - Number(b.servesClients))) {
     const isOut = (node: string): boolean =>
       touched.has(node) || [clientsHost, ...chosen].some((other) => isCut(node, other));
-    const part = partOf(role, role.nodes.filter(isOut), touched);
+    const part = workingNodesOf(role, role.nodes.filter(isOut), touched);
     if (part === undefined) return undefined;
     chosen.push(...part);
   }
   return roles.flatMap(({ nodes }) => nodes.filter((node) => chosen.includes(node)));
 }
 
-function partOf(
+function workingNodesOf(
   role: RecordedRole,
   out: readonly string[],
   touched: ReadonlySet<string>,
 ): readonly string[] | undefined {
   if (role.hasPeers && (role.replicated || role.servesClients))
     return connectedMajority(role.nodes, [{ touched: new Set([...touched, ...out]) }]);
-  const left = role.nodes.filter((node) => !out.includes(node));
-  return left.length >= (role.servesClients ? 1 : role.nodes.length) ? left : undefined;
+  const remaining = role.nodes.filter((node) => !out.includes(node));
+  return remaining.length >= (role.servesClients ? 1 : role.nodes.length) ? remaining : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Accounts that appear or vanish. An account that a read leaves out is empty, so only a transfer
- * can explain that it has money in one read and is missing from another.
+ * Finds accounts that appear or vanish. An account that a read leaves out counts as empty, so only
+ * a transfer can explain that it has money in one read and is missing from another.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';

@@ -1,5 +1,6 @@
 /**
- * bank: transfers neither create nor destroy money. Every read of all accounts has the same total.
+ * The `bank` checker: transfers neither create nor destroy money, so every read of all accounts has
+ * the same total.
  *
  * Only reads are checked: every sequence of transfers leaves the total unchanged. A transfer of the
  * wrong amount, or between the wrong accounts, is not detected.
@@ -28,8 +29,8 @@ import { suspectsOf } from './suspect.ts';
  * whether an account may be overdrawn. `consistency`: the claimed isolation level; one that does
  * not guarantee a constant total is refused.
  */
-export function bankFrom(given: GivenOptions): Claim {
-  const { total, negativeBalances = false } = readOptions('bank', given, {
+export function bankFrom(options: GivenOptions): Claim {
+  const { total, negativeBalances = false } = readOptions('bank', options, {
     total: aNumber,
     negativeBalances: yesOrNo,
     consistency: levelWithTotal,
@@ -51,7 +52,7 @@ export function bankFrom(given: GivenOptions): Claim {
 }
 
 /**
- * Without read skew and lost updates, every read includes all of each transfer or nothing of it.
+ * The levels that rule out read skew and lost updates, so a read sees all or none of a transfer.
  */
 const levelsWithTotal = decidedLevels.filter((level) => excludedBy(['G-single-item']).has(level));
 
@@ -80,38 +81,41 @@ function judge(
     ...(negativeBalances ? [] : overdrawnFindings(read)),
   ]);
   return {
-    findings: findings.map((each, place) =>
-      place === 0 ? withTransfers(each, reads, operations, total ?? first!.total) : each,
+    findings: findings.map((each, i) =>
+      i === 0 ? withTransfers(each, reads, operations, total ?? first!.total) : each,
     ),
     figures: { reads: reads.length, transfersOk },
     ...vacuityOf(ok, total),
   };
 }
 
-/** A total that is right again points to the read, and one that stays wrong to the transfers. */
+/**
+ * Adds hints to a wrong total. If the total is right again later, the read was wrong. If it stays
+ * wrong, the transfers were.
+ */
 function withTransfers(
   finding: Finding,
   reads: readonly Balances[],
   operations: readonly Operation[],
-  due: number,
+  expected: number,
 ): Finding {
   if (finding.type !== 'wrong-total') return finding;
   const wrong = reads.find((read) => read.operation.invokeIndex === finding.entries[0])!;
   const { operation } = wrong;
-  const during = operations.filter(
+  const overlapping = operations.filter(
     ({ f, outcome, invokeIndex, completeIndex }) =>
       f === 'transfer' &&
       outcome === 'ok' &&
       invokeIndex < operation.completeIndex! &&
       completeIndex! > operation.invokeIndex,
   );
-  const overlap = `${counted(during.length, 'transfer')} overlapped this read; the last read of the run has a total of ${reads.at(-1)!.total}.`;
-  const [suspect, ...others] = suspectsOf(wrong, reads, operations, due);
+  const overlap = `${counted(overlapping.length, 'transfer')} overlapped this read; the last read of the run has a total of ${reads.at(-1)!.total}.`;
+  const [suspect, ...others] = suspectsOf(wrong, reads, operations, expected);
   if (suspect === undefined) return withStory(finding, overlap);
-  const alike = others.length === 0 ? '' : `, and of ${counted(others.length, 'earlier one')}`;
+  const othersNote = others.length === 0 ? '' : `, and of ${counted(others.length, 'earlier one')}`;
   return withStory(
     { ...finding, entries: [...finding.entries, suspect.invokeIndex] },
-    `${overlap} The difference, ${Math.abs(wrong.total - due)}, is the amount of a transfer by client ${suspect.process}${alike} since the last right total.`,
+    `${overlap} The difference, ${Math.abs(wrong.total - expected)}, is the amount of a transfer by client ${suspect.process}${othersNote} since the last right total.`,
   );
 }
 
@@ -130,9 +134,9 @@ function vacuityOf(
     : {};
 }
 
-function totalFindings(read: Balances, first: Balances, due: number | undefined): Finding[] {
-  if (read.total === (due ?? first.total)) return [];
-  return due === undefined
+function totalFindings(read: Balances, first: Balances, expected: number | undefined): Finding[] {
+  if (read.total === (expected ?? first.total)) return [];
+  return expected === undefined
     ? [
         violation(
           'wrong-total',
@@ -143,7 +147,7 @@ function totalFindings(read: Balances, first: Balances, due: number | undefined)
     : [
         violation(
           'wrong-total',
-          `client ${read.operation.process} read a total of ${read.total}, not ${due}`,
+          `client ${read.operation.process} read a total of ${read.total}, not ${expected}`,
           [read.operation],
         ),
       ];

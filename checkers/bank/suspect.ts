@@ -1,28 +1,28 @@
-/** The transfer that a wrong total points to: half of it is missing, or it was counted twice. */
+/** Finds transfers that could explain a wrong total, by being half applied or counted twice. */
 import { fields } from '../../src/core/data/fields.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Balances } from './balances.ts';
 
 /**
- * The transfers since the last read with the total `due` whose amount is the difference, the latest
- * first.
+ * Returns the transfers since the last correct read whose amount equals the error in the total, the
+ * latest first.
  */
 export function suspectsOf(
   wrong: Balances,
   reads: readonly Balances[],
   operations: readonly Operation[],
-  due: number,
+  expected: number,
 ): Operation[] {
   const read = wrong.operation;
   const lastRight = reads.findLast(
-    ({ total, operation }) => total === due && operation.completeIndex! < read.invokeIndex,
+    ({ total, operation }) => total === expected && operation.completeIndex! < read.invokeIndex,
   );
   const since = lastRight?.operation.invokeIndex ?? -1;
   return operations
     .filter(
       ({ f, input, outcome, invokeIndex, completeIndex }) =>
         f === 'transfer' &&
-        fields(input)['amount'] === Math.abs(wrong.total - due) &&
+        fields(input)['amount'] === Math.abs(wrong.total - expected) &&
         invokeIndex < read.completeIndex! &&
         (outcome === 'info' || completeIndex! > since),
     )

@@ -1,4 +1,4 @@
-/** Response times and failures of the load up to its first fault, or all of it without any. */
+/** Checks the response times and the failure rate of the load before its first fault. */
 import type { CalmLoad } from '../../src/core/model/calm.ts';
 import { fields } from '../../src/core/data/fields.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
@@ -10,7 +10,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isAnswer } from '../availability/answers.ts';
 import { mostOften } from '../availability/counts.ts';
 
-/** For each stated bound, a sentence if it was kept, or else a finding. */
+/** For each bound that the system states, returns a summary if it held, or else a finding. */
 export function beforeFaults(
   marks: readonly Entry[],
   history: HistoryEntries,
@@ -24,15 +24,17 @@ export function beforeFaults(
       index > load.index && (isNemesis(process) || f === 'heal' || f === 'node-exited'),
   );
   if (end === undefined) return [];
-  const seen = tally(eachEntry(history, load.index + 1, end.index), end.timeNs);
+  const stats = tally(eachEntry(history, load.index + 1, end.index), end.timeNs);
   const span = { fromNs: load.timeNs, toNs: end.timeNs };
   return [
-    ...(typeof responseMsMax === 'number' ? [responses(seen, responseMsMax)] : []),
-    ...(typeof failureShareMax === 'number' ? [failures(seen, failureShareMax, span)] : []),
+    ...(typeof responseMsMax === 'number' ? [checkResponseTime(stats, responseMsMax)] : []),
+    ...(typeof failureShareMax === 'number'
+      ? [checkFailureRate(stats, failureShareMax, span)]
+      : []),
   ];
 }
 
-interface Seen {
+interface LoadStats {
   slowest?: { readonly invoke: Entry; readonly tookNs: number };
   completed: number;
   failed: number;
@@ -42,25 +44,25 @@ interface Seen {
 
 const listedMax = 20;
 
-/** An operation that is open at the end counts with the time until then. */
-function tally(entries: Iterable<Entry>, endNs: number): Seen {
-  const errors = Object.create(null) as Seen['errors'];
-  const seen: Seen = { completed: 0, failed: 0, firstFailed: [], errors };
+/** An operation that is still open at `endNs` counts with its duration so far. */
+function tally(entries: Iterable<Entry>, endNs: number): LoadStats {
+  const errors = Object.create(null) as LoadStats['errors'];
+  const stats: LoadStats = { completed: 0, failed: 0, firstFailed: [], errors };
   for (const [invoke, completion] of pairsOf(entries, ({ process }) => isClient(process))) {
     const tookNs = (completion?.timeNs ?? endNs) - invoke.timeNs;
-    if (tookNs > (seen.slowest?.tookNs ?? -1)) seen.slowest = { invoke, tookNs };
+    if (tookNs > (stats.slowest?.tookNs ?? -1)) stats.slowest = { invoke, tookNs };
     if (completion === undefined) continue;
-    seen.completed += 1;
+    stats.completed += 1;
     // How often a watch falls behind depends on how many events the system is set to keep.
     if (isAnswer(completion) || completion.error === 'revision-compacted') continue;
-    if (++seen.failed <= listedMax) seen.firstFailed.push(invoke.index);
+    if (++stats.failed <= listedMax) stats.firstFailed.push(invoke.index);
     const { error = completion.type } = completion;
-    if (seen.failed <= listedMax ** 2) errors[error] = (errors[error] ?? 0) + 1;
+    if (stats.failed <= listedMax ** 2) errors[error] = (errors[error] ?? 0) + 1;
   }
-  return seen;
+  return stats;
 }
 
-function responses({ slowest }: Seen, msMax: number): string | Finding {
+function checkResponseTime({ slowest }: LoadStats, msMax: number): string | Finding {
   const tookMs = Math.ceil((slowest?.tookNs ?? 0) / nsPerMs);
   if (slowest === undefined || tookMs <= msMax)
     return `without faults the longest response took ${grouped(tookMs)} ms`;
@@ -74,9 +76,9 @@ function responses({ slowest }: Seen, msMax: number): string | Finding {
   };
 }
 
-/** The bound is a chance, so a short run may exceed it by up to four standard deviations. */
-function failures(seen: Seen, shareMax: number, span: object): string | Finding {
-  const { completed, failed, firstFailed, errors } = seen;
+/** The bound is a probability, so a short run may exceed it by up to four standard deviations. */
+function checkFailureRate(stats: LoadStats, shareMax: number, span: object): string | Finding {
+  const { completed, failed, firstFailed, errors } = stats;
   const expected = completed * shareMax;
   const byChance = shareMax === 0 ? 0 : 4 * Math.sqrt(expected * (1 - shareMax)) + 2;
   const counted = `${grouped(failed)} of ${grouped(completed)} operations failed`;

@@ -1,6 +1,6 @@
 /**
- * calm: without faults, the system keeps the bounds that it states. A system that is slow, fails a
- * quarter of its operations or never comes to rest breaks no other check.
+ * The `calm` checker: without faults, the system stays within the bounds that it states. No other
+ * check catches a system that is slow, fails a quarter of its operations or never goes idle.
  */
 import { idleTraffic, type IdleTraffic } from '../../src/core/model/calm.ts';
 import { fields } from '../../src/core/data/fields.ts';
@@ -18,12 +18,16 @@ export const calm: NamedChecker = {
   spec: { checker: 'calm' },
   check({ history }) {
     const marks = marksIn(history);
-    const parts = [...beforeFaults(marks, history), ...firstReads(marks, history), ...idle(marks)];
+    const parts = [
+      ...beforeFaults(marks, history),
+      ...firstReads(marks, history),
+      ...checkIdleTraffic(marks),
+    ];
     const findings = parts.filter((part) => typeof part !== 'string');
     return {
       checker: 'calm',
       verdict: findings.length === 0 ? valid : invalid('liveness'),
-      summary: findings[0]?.summary ?? (parts.filter(isText).join('; ') || noBounds),
+      summary: findings[0]?.summary ?? (parts.filter(isString).join('; ') || noBounds),
       findings,
       ...(parts.length === 0 && { judged: 0 }),
     };
@@ -32,9 +36,9 @@ export const calm: NamedChecker = {
 
 const noBounds = 'the system states no bounds for a calm cluster';
 
-const isText = (part: unknown): part is string => typeof part === 'string';
+const isString = (part: unknown): part is string => typeof part === 'string';
 
-function idle(marks: readonly Entry[]): (string | Finding)[] {
+function checkIdleTraffic(marks: readonly Entry[]): (string | Finding)[] {
   const mark = marks.find(({ process, f }) => process === phaseProcess && f === idleTraffic);
   const { perSecond, seconds, max } = fields(mark?.value) as Partial<IdleTraffic>;
   if (mark === undefined || typeof perSecond !== 'number' || typeof max !== 'number') return [];

@@ -1,6 +1,6 @@
 /**
- * The first read of each object at each node, after the nodes had their stated time to agree. Reads
- * may repair what they find, so later rounds say nothing about repair in the background.
+ * Checks that the nodes agree in their first read of each object, after their stated time to
+ * converge. Reads may repair what they find, so later rounds say nothing about background repair.
  */
 import { type FirstReads, firstReadsDone } from '../../src/core/model/calm.ts';
 import { fields } from '../../src/core/data/fields.ts';
@@ -21,19 +21,19 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   const { afterSeconds, anyOrder }: Partial<FirstReads> = fields(to.value);
   const entries = [...eachEntry(history, from.index + 1, to.index)];
   const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
-  // In reverse, the last answer of each node is its first.
-  const objects = lastAnswers(pair(entries).operations.toReversed(), (at) => nodeOf.get(at));
-  const differs = (answers: Parameters<typeof compare>[0]): boolean =>
-    !['alike', 'reordered'].includes(compare(answers, anyOrder));
+  // The operations are reversed, so the last result of each node is its first.
+  const objects = lastAnswers(pair(entries).operations.toReversed(), (index) => nodeOf.get(index));
+  const differs = (results: Parameters<typeof compare>[0]): boolean =>
+    !['alike', 'reordered'].includes(compare(results, anyOrder));
   const differing = objects.findLast(({ answers }) => differs(answers));
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
   const [one] = differing.answers as [(typeof differing.answers)[number]];
-  const other = differing.answers.find((answer) => differs([one, answer]))!;
+  const other = differing.answers.find((result) => differs([one, result]))!;
   const difference =
     differenceOf([one, other]) ??
     [one, other].map(({ node, value }) => `${node} has ${shown(value)}`).join(', ');
-  const what = differing.key === undefined ? '' : ` of key ${differing.key}`;
-  const summary = `${afterSeconds} s after the last write, the first reads${what} differ: ${difference}`;
+  const ofKey = differing.key === undefined ? '' : ` of key ${differing.key}`;
+  const summary = `${afterSeconds} s after the last write, the first reads${ofKey} differ: ${difference}`;
   const details = { fromNs: from.timeNs - (afterSeconds ?? 0) * 1e9, toNs: to.timeNs };
   const evidence = [one.entry, other.entry];
   return [{ type: 'first-reads-differ', kind: 'liveness', summary, entries: evidence, details }];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { judged, verdictOf } from '../claims/reference.fixture.ts';
 
-/** A client's operation, answered with the value and the timestamp of its write. */
+/** A client's operation, which returns the value and the timestamp of its write. */
 const did = (client: number, key: string, f: 'read' | 'write', value: number, time: number) => [
   `${client} invoke ${key}:${f} ${f === 'read' ? 'null' : value}`,
   `${client} ok ${key}:${f} [${value},${time}]`,

@@ -1,5 +1,5 @@
 /**
- * causal-times: every write has a higher timestamp than all writes that may have caused it.
+ * The `causal-times` checker: a write has a higher timestamp than all its possible causes.
  *
  * Those are the writes that its client had made or read before, and their own causes in turn. It is
  * enough to compare a write with what its own client had seen: longer causal chains consist of such
@@ -23,10 +23,11 @@ import { unreadable } from '../claims/values.ts';
 import { judgeCausally } from './causal.ts';
 
 /**
- * `timesAlone`: for stores whose reads may miss the causes of values that they have already shown.
+ * The option `timesAlone` checks only timestamps, for stores whose reads may miss the causes of
+ * values that they have already returned.
  */
-export function causalTimesFrom(given: GivenOptions): Claim {
-  const { timesAlone = false } = readOptions('causal-times', given, { timesAlone: yesOrNo });
+export function causalTimesFrom(options: GivenOptions): Claim {
+  const { timesAlone = false } = readOptions('causal-times', options, { timesAlone: yesOrNo });
   return {
     name: 'causal-times',
     description: 'every write has a higher timestamp than all writes that may have caused it',
@@ -62,7 +63,7 @@ interface Timed {
   readonly time: number;
 }
 
-/** Both reads and writes are answered with a value and the timestamp of its write. */
+/** Both reads and writes return a value and the timestamp of its write. */
 function timedOf(operation: Operation): Timed {
   const { output } = operation;
   if (!Array.isArray(output) || typeof output[1] !== 'number')
@@ -71,7 +72,7 @@ function timedOf(operation: Operation): Timed {
   return { operation, value, time };
 }
 
-/** In the order of their invocations, which is also the order of each client. */
+/** `timed` is sorted by invocation, which is also each client's program order. */
 function compareTimes(timed: readonly Timed[]) {
   const newest = new Map<ProcessId, Timed>();
   const findings: Finding[] = [];
@@ -90,10 +91,10 @@ function compareTimes(timed: readonly Timed[]) {
 
 function tooEarly(write: Timed, cause: Timed): Finding {
   const { process } = write.operation;
-  const knew = cause.operation.f === 'read' ? 'read' : 'written';
+  const verb = cause.operation.f === 'read' ? 'read' : 'written';
   return violation(
     'timestamp-before-cause',
-    `client ${process} wrote at time ${write.time}, after it had ${knew} a write of time ${cause.time}`,
+    `client ${process} wrote at time ${write.time}, after it had ${verb} a write of time ${cause.time}`,
     [write.operation, cause.operation],
   );
 }

@@ -88,7 +88,7 @@ describe('causal', () => {
     });
   });
 
-  test('compare-and-sets that each need the other are a circle', async () => {
+  test('compare-and-sets that each need the other are a cycle', async () => {
     const lines = ['0 invoke cas [1,2]', '1 invoke cas [2,1]', '0 ok cas [1,2]', '1 ok cas [2,1]'];
     expect(await verdictOf('causal', lines)).toBe('invalid (safety): causal-cycle');
   });

@@ -1,5 +1,5 @@
 /**
- * causal: no process sees an effect without its cause.
+ * The `causal` checker: no process sees an effect without its cause.
  *
  * The causal order is the transitive closure of two rules: a process's operations are ordered, and
  * a write precedes every read that returned it. A read must not return a version if that order has
@@ -25,8 +25,8 @@ import { causalOrderOf } from './causal-order.ts';
 import { circleFinding, staleFindings } from './violations.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
-export function causalFrom(given: GivenOptions): Claim {
-  const { initial = null } = readOptions('causal', given, { initial: anAtom });
+export function causalFrom(options: GivenOptions): Claim {
+  const { initial = null } = readOptions('causal', options, { initial: anAtom });
   return {
     name: 'causal',
     description: 'no process sees an effect without its cause',
@@ -56,7 +56,7 @@ export function judgeCausally(
   if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
   const all = asFarAsBudget(findings, () => {
     const order = causalOrderOf(steps, meter);
-    return order.kind === 'circle'
+    return order.kind === 'cycle'
       ? [circleFinding(order.steps)]
       : staleFindings(steps, order, meter);
   });

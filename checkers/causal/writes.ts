@@ -1,4 +1,4 @@
-/** The writes of each register by session, and the newest of them that precedes a step. */
+/** Indexes writes by register and session, to find the newest write that precedes a step. */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { ObjectKey, Step } from '../registers/registers.ts';
 import type { CausalOrder } from './causal-order.ts';
@@ -30,6 +30,6 @@ export function newestBefore(
   order: CausalOrder,
 ): Step | undefined {
   const seen = order.seenBy(step, session);
-  const end = firstWhere(0, writes.length, (at) => order.placeOf(writes[at]!).nth >= seen);
+  const end = firstWhere(0, writes.length, (i) => order.placeOf(writes[i]!).nth >= seen);
   return writes[end - 1] === step ? writes[end - 2] : writes[end - 1];
 }

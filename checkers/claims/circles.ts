@@ -7,34 +7,35 @@ export interface Precedence {
   readonly newer: unknown;
 }
 
-/** The shortest cycle that a search from one of its nodes finds, or undefined. */
+/** Returns a short cycle (not always the shortest), or undefined if there is none. */
 export function circleIn<P extends Precedence>(
   precedences: readonly P[],
   meter: Meter,
 ): readonly P[] | undefined {
-  const from = new Map<unknown, P[]>();
-  for (const each of precedences) addTo(from, each.older, each);
-  const remaining = withoutEnds(precedences, from, meter);
+  const outgoing = new Map<unknown, P[]>();
+  for (const each of precedences) addTo(outgoing, each.older, each);
+  const remaining = withoutSources(precedences, outgoing, meter);
   let shortest: readonly P[] | undefined;
-  let looks = 0;
+  let extraStarts = 0;
   for (const start of precedences) {
     if (!remaining.has(start.older) || !remaining.has(start.newer)) continue;
-    if (shortest !== undefined && ++looks > looksMax) break;
-    const circle = wayBack(start, from, remaining, meter);
-    if (circle !== undefined && circle.length < (shortest?.length ?? Infinity)) shortest = circle;
+    if (shortest !== undefined && ++extraStarts > extraStartsMax) break;
+    const cycle = cycleThrough(start, outgoing, remaining, meter);
+    if (cycle !== undefined && cycle.length < (shortest?.length ?? Infinity)) shortest = cycle;
   }
   return shortest;
 }
 
 /** After the first cycle, this many more starts are tried for a shorter one. */
-const looksMax = 200;
+const extraStartsMax = 200;
 
 /**
- * Removes nodes without a predecessor until none is left; the rest is empty if there is no cycle.
+ * Repeatedly removes nodes without a predecessor (Kahn's algorithm), and returns the nodes that
+ * remain. None remain if there is no cycle.
  */
-function withoutEnds(
+function withoutSources(
   precedences: readonly Precedence[],
-  from: ReadonlyMap<unknown, readonly Precedence[]>,
+  outgoing: ReadonlyMap<unknown, readonly Precedence[]>,
   meter: Meter,
 ): ReadonlySet<unknown> {
   const olderCount = new Map<unknown, number>();
@@ -42,24 +43,24 @@ function withoutEnds(
     olderCount.set(newer, (olderCount.get(newer) ?? 0) + 1);
     if (!olderCount.has(older)) olderCount.set(older, 0);
   }
-  const ends = [...olderCount].filter(([, count]) => count === 0).map(([node]) => node);
+  const sources = [...olderCount].filter(([, count]) => count === 0).map(([node]) => node);
   const remaining = new Set(olderCount.keys());
-  for (let node = ends.pop(); node !== undefined; node = ends.pop()) {
+  for (let node = sources.pop(); node !== undefined; node = sources.pop()) {
     meter.step();
     remaining.delete(node);
-    for (const { newer } of from.get(node) ?? []) {
+    for (const { newer } of outgoing.get(node) ?? []) {
       const left = olderCount.get(newer)! - 1;
       olderCount.set(newer, left);
-      if (left === 0) ends.push(newer);
+      if (left === 0) sources.push(newer);
     }
   }
   return remaining;
 }
 
-/** Breadth first from the target of the pair back to its source. */
-function wayBack<P extends Precedence>(
+/** Searches breadth first for the shortest cycle through the edge `start`. */
+function cycleThrough<P extends Precedence>(
   start: P,
-  from: ReadonlyMap<unknown, readonly P[]>,
+  outgoing: ReadonlyMap<unknown, readonly P[]>,
   remaining: ReadonlySet<unknown>,
   meter: Meter,
 ): P[] | undefined {
@@ -67,7 +68,7 @@ function wayBack<P extends Precedence>(
   const queue: unknown[] = [start.newer];
   for (const node of queue) {
     if (node === start.older) return pathTo(node, start, reachedBy);
-    for (const each of from.get(node) ?? []) {
+    for (const each of outgoing.get(node) ?? []) {
       meter.step();
       if (!remaining.has(each.newer) || reachedBy.has(each.newer)) continue;
       reachedBy.set(each.newer, each);
@@ -83,10 +84,10 @@ function pathTo<P extends Precedence>(
   reachedBy: ReadonlyMap<unknown, P>,
 ): P[] {
   const path: P[] = [];
-  for (let at = node; ;) {
-    const by = reachedBy.get(at)!;
-    path.unshift(by);
-    if (by === start) return path;
-    at = by.older;
+  for (let current = node; ;) {
+    const edge = reachedBy.get(current)!;
+    path.unshift(edge);
+    if (edge === start) return path;
+    current = edge.older;
   }
 }

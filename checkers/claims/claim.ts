@@ -1,10 +1,9 @@
 /**
- * A claim about what clients saw, and how it becomes a checker: the shared part of all checkers in
- * the style of Jepsen's.
+ * Turns a `Claim` into a checker. A claim is a property of what clients saw, such as "no
+ * acknowledged element is lost", in the style of Jepsen's checkers.
  *
- * A claim checks the operations of one independent object and reports what contradicts it.
- * Everything else is here: pairing, splitting by key, the budget, and reporting that there was
- * nothing to check.
+ * The claim itself only checks the operations of one independent object. This file does the rest:
+ * it pairs entries, splits operations by key, enforces the budget and reports vacuous runs.
  */
 import { dataError } from '../../src/core/errors.ts';
 import type { History } from '../../src/core/history/entry.ts';
@@ -19,7 +18,7 @@ import type { Claim } from './definition.ts';
 import { endingOf } from './ending.ts';
 import { type JudgedObject, resultOf } from './results.ts';
 
-/** The checker of a claim; `options` are those that created it. */
+/** `options` are the options that the claim was created with; they go into the checker's spec. */
 export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {}): NamedChecker {
   const spec = { checker: claim.name, ...(Object.keys(options).length === 0 ? {} : { options }) };
   return {
@@ -30,8 +29,8 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
       const { operations, problems } = pair(eachEntry(history));
       const [problem] = problems;
       if (problem !== undefined) throw dataError(`entry ${problem.index}: ${problem.problem}`);
-      refuseOthers(claim, operations);
-      refuseDurations(options, history);
+      rejectUnknownFunctions(claim, operations);
+      rejectDurationsWithoutTimes(options, history);
       const objects =
         claim.objects === 'by-key'
           ? splitByObject(operations, {})
@@ -60,21 +59,24 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
   };
 }
 
-function refuseOthers({ name, reads }: Claim, operations: readonly Operation[]): void {
+function rejectUnknownFunctions({ name, reads }: Claim, operations: readonly Operation[]): void {
   const other = operations.find(({ f }) => !reads.includes(f));
   if (other === undefined) return;
   throw dataError(
     `entry ${other.invokeIndex}: the checker ${name} does not know the function ${other.f}`,
-    `it reads ${reads.join(', ')}; if ${other.f} is one of them, use --rename ${other.f}=${likeliest(reads, operations)}`,
+    `it reads ${reads.join(', ')}; if ${other.f} is one of them, use --rename ${other.f}=${likeliestFunction(reads, operations)}`,
   );
 }
 
-/** The first function that the history lacks. */
-const likeliest = (reads: readonly string[], operations: readonly Operation[]): string =>
+/** Guesses which function was misnamed: the first expected one that the history lacks. */
+const likeliestFunction = (reads: readonly string[], operations: readonly Operation[]): string =>
   reads.find((name) => !operations.some(({ f }) => f === name)) ?? reads[0]!;
 
 /** Without times every duration would look like zero, and pass any limit. */
-function refuseDurations(options: NonNullable<CheckerSpec['options']>, { columns }: History): void {
+function rejectDurationsWithoutTimes(
+  options: NonNullable<CheckerSpec['options']>,
+  { columns }: History,
+): void {
   if (columns === undefined || columns.timeNs !== undefined) return;
   const name = Object.keys(options).find((each) => /Ms(?:Max)?$/.test(each) && options[each] !== 0);
   if (name === undefined) return;

@@ -1,4 +1,7 @@
-/** What a claim defines, and what it returns for one object. `claim.ts` makes a checker of it. */
+/**
+ * The `Claim` interface: a property of what clients saw, checked on one independent object at a
+ * time. `claim.ts` turns a claim into a checker.
+ */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Meter } from '../meter.ts';
@@ -8,15 +11,15 @@ export interface Claim {
   readonly name: string;
   readonly description: string;
   /**
-   * The functions that it reads. Any other function is bad data, because it might explain any
-   * result.
+   * The operation functions that the claim understands. A history with any other function is
+   * rejected, because an unknown operation might explain any result.
    */
   readonly reads: readonly string[];
   /** Whether each key is a separate object, or the claim spans keys. */
   readonly objects: 'by-key' | 'together';
   /** Checks one object; its operations are in the order of their invocations. */
   judge(operations: readonly Operation[], meter: Meter, ending: Ending): Judgement;
-  /** One sentence that states what was checked without a violation. */
+  /** Returns the summary of a valid result: one sentence that says what was checked. */
   held(figures: Figures): string;
   /** Notes on what a valid result could not rule out, from the figures of all objects. */
   readonly caveats?: (figures: Figures) => readonly Finding[];

@@ -1,4 +1,4 @@
-/** What a history records about its end: whether it has final reads, and which they are. */
+/** Reads how a history ended: whether it has final reads, and which operations they are. */
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, entryCount, marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Operation } from '../../src/core/history/operation.ts';

@@ -1,4 +1,4 @@
-/** Findings of claims: what was violated, and the entries that show it. */
+/** Helpers that build the findings of claims from the operations that serve as evidence. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 
@@ -26,7 +26,7 @@ export const note = (type: string, summary: string, evidence: readonly Operation
   entries: entriesOf(evidence),
 });
 
-/** Whether there are writes, and all are too late to be blamed for what the read found. */
+/** Whether there are writes and all began after the read ended, so none can explain its result. */
 export const beganAfter = (writes: readonly Operation[], read: Operation): boolean =>
   writes.length > 0 &&
   writes.every(({ invokeIndex }) => invokeIndex > (read.completeIndex ?? Infinity));

@@ -1,4 +1,4 @@
-/** Lists by name, filled one item at a time. */
+/** A helper for maps whose values are lists. */
 
 /** Adds to the list of that name, and creates it if needed. */
 export function addTo<Name, Item>(groups: Map<Name, Item[]>, name: Name, item: Item): void {

@@ -11,18 +11,18 @@ export type GivenOptions = Readonly<Record<string, unknown>>;
 /** Reads one option; throws a `usage` error for an invalid value. */
 export type OptionReader<T> = (checker: string, name: string, value: unknown) => T;
 
-type Read<Readers extends Readonly<Record<string, OptionReader<unknown>>>> = {
+type ParsedOptions<Readers extends Readonly<Record<string, OptionReader<unknown>>>> = {
   readonly [Name in keyof Readers]?: ReturnType<Readers[Name]>;
 };
 
-/** The given options, each parsed by the reader of its name. */
+/** Parses each option with the reader of the same name. */
 export function readOptions<Readers extends Readonly<Record<string, OptionReader<unknown>>>>(
   checker: string,
-  given: GivenOptions,
+  options: GivenOptions,
   readers: Readers,
-): Read<Readers> {
+): ParsedOptions<Readers> {
   const names = Object.keys(readers);
-  const entries = Object.entries(given).map(([name, value]) => {
+  const entries = Object.entries(options).map(([name, value]) => {
     if (!names.includes(name))
       throw usageError(
         `the checker ${checker} has no option ${name}`,
@@ -30,7 +30,7 @@ export function readOptions<Readers extends Readonly<Record<string, OptionReader
       );
     return [name, readers[name]!(checker, name, value)];
   });
-  return Object.fromEntries(entries) as Read<Readers>;
+  return Object.fromEntries(entries) as ParsedOptions<Readers>;
 }
 
 export const yesOrNo: OptionReader<boolean> = (checker, name, value) => {
@@ -66,11 +66,11 @@ export const oneOf =
 export const someOf =
   <Word extends string>(words: readonly Word[]): OptionReader<readonly Word[]> =>
   (checker, name, value) => {
-    const given: readonly unknown[] = Array.isArray(value) ? value : [value];
-    const unknownWord = given.find((each) => !(words as readonly unknown[]).includes(each));
-    if (given.length === 0 || unknownWord !== undefined)
+    const values: readonly unknown[] = Array.isArray(value) ? value : [value];
+    const unknownWord = values.find((each) => !(words as readonly unknown[]).includes(each));
+    if (values.length === 0 || unknownWord !== undefined)
       throw usageError(
         `the option ${name} of the checker ${checker} must be a list of ${words.join(', ')}`,
       );
-    return given as readonly Word[];
+    return values as readonly Word[];
   };

@@ -1,7 +1,7 @@
 /**
  * Correct histories for property tests: clients of one object that applies each operation at one
  * moment between its call and its return. A tape of numbers determines the interleaving, crashes
- * and lost answers.
+ * and lost responses.
  */
 import fc from 'fast-check';
 import type { Entry, History, Key } from '../../src/core/history/entry.ts';
@@ -25,7 +25,7 @@ export interface Answered {
 }
 
 /**
- * A correct object. `draw` creates the n-th operation; `happen` applies it and returns the answer.
+ * A correct object. `draw` creates the n-th operation; `happen` applies it and returns the result.
  */
 export interface Reference {
   draw(draw: Draw, n: number): Asked;

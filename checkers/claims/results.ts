@@ -1,6 +1,6 @@
 /**
- * Combines the results of a claim's objects. A violation always determines the verdict, and an
- * unfinished object prevents `valid`.
+ * Combines the judgements of a claim's objects into one result. A violation always determines the
+ * verdict, and an unfinished object prevents `valid`.
  */
 import type { Key } from '../../src/core/history/entry.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
@@ -27,8 +27,8 @@ export function resultOf(
 ): CheckResult {
   const findings = earliestFirst(judged.flatMap(keyedFindings));
   const violations = findings.filter(({ kind }) => kind !== 'note');
-  const empty = judged.filter(({ judgement }) => judgement.vacuous !== undefined);
-  const figures = figuresOf(judged, count, empty.length);
+  const vacuous = judged.filter(({ judgement }) => judgement.vacuous !== undefined);
+  const figures = figuresOf(judged, count, vacuous.length);
   const result = { checker: name, findings: firstOfEach(findings), figures };
   if (violations.length > 0)
     return { ...result, verdict: invalid('safety'), summary: headline(violations) };
@@ -36,37 +36,37 @@ export function resultOf(
     const summary = `the budget ended with ${grouped(judged.length)} of ${grouped(count)} objects judged`;
     return { ...result, verdict: unknown('budget'), summary };
   }
-  const open = judged.find(({ judgement }) => judgement.undecided !== undefined);
-  if (open !== undefined)
+  const undecided = judged.find(({ judgement }) => judgement.undecided !== undefined);
+  if (undecided !== undefined)
     return {
       ...result,
       verdict: unknown('undecided'),
-      summary: `${open.key === undefined ? '' : `key ${open.key}: `}${open.judgement.undecided}`,
+      summary: `${undecided.key === undefined ? '' : `key ${undecided.key}: `}${undecided.judgement.undecided}`,
     };
-  if (empty.length === judged.length) {
-    const summary = empty[0]?.judgement.vacuous ?? 'there were no client operations';
+  if (vacuous.length === judged.length) {
+    const summary = vacuous[0]?.judgement.vacuous ?? 'there were no client operations';
     return { ...result, verdict: unknown('vacuous'), summary };
   }
-  const left =
-    empty.length > 0
-      ? `; ${grouped(empty.length)} of ${grouped(count)} keys could not be judged`
+  const unjudgedNote =
+    vacuous.length > 0
+      ? `; ${grouped(vacuous.length)} of ${grouped(count)} keys could not be judged`
       : '';
   const notes = [...result.findings, ...(caveats?.(figures) ?? [])];
-  return { ...result, findings: notes, verdict: valid, summary: `${held(figures)}${left}` };
+  return { ...result, findings: notes, verdict: valid, summary: `${held(figures)}${unjudgedNote}` };
 
-  /** The counts and one example, or the only finding. */
+  /** Returns the count of violations with one example, or the only violation. */
   function headline([first, ...others]: readonly Finding[]): string {
-    const alike = others.filter(({ type }) => type === first!.type).length + 1;
-    const count = violated?.[first!.type]?.(alike, figures);
-    if (alike > 1 && count !== undefined) return `${count}, for example ${first!.summary}`;
+    const sameType = others.filter(({ type }) => type === first!.type).length + 1;
+    const count = violated?.[first!.type]?.(sameType, figures);
+    if (sameType > 1 && count !== undefined) return `${count}, for example ${first!.summary}`;
     return `${first!.summary}${others.length > 0 ? `; ${grouped(others.length + 1)} violations in all` : ''}`;
   }
 }
 
-/** Within each type, by the last operation of the evidence: the first is nearest to the cause. */
+/** Sorts each type's findings by their last entry, because the earliest is nearest to the cause. */
 const earliestFirst = (findings: readonly Finding[]): Finding[] =>
-  [...Map.groupBy(findings, ({ type }) => type).values()].flatMap((alike) =>
-    alike.toSorted((a, b) => lastEntryOf(a) - lastEntryOf(b)),
+  [...Map.groupBy(findings, ({ type }) => type).values()].flatMap((sameType) =>
+    sameType.toSorted((a, b) => lastEntryOf(a) - lastEntryOf(b)),
   );
 
 function keyedFindings({ key, judgement }: JudgedObject): Finding[] {
@@ -76,8 +76,8 @@ function keyedFindings({ key, judgement }: JudgedObject): Finding[] {
 }
 
 /**
- * The first few findings of each type, violations first: a thousand lost elements tell no more than
- * ten.
+ * Keeps the first few findings of each type, violations first. A thousand lost elements say no more
+ * than ten.
  */
 function firstOfEach(findings: readonly Finding[]): Finding[] {
   const seen = new Map<string, number>();
@@ -91,12 +91,12 @@ function firstOfEach(findings: readonly Finding[]): Finding[] {
 
 const findingsPerTypeMax = 5;
 
-function figuresOf(judged: readonly JudgedObject[], count: number, empty: number): Figures {
+function figuresOf(judged: readonly JudgedObject[], count: number, vacuousCount: number): Figures {
   const figures: Record<string, number> = {};
   for (const { judgement } of judged)
     for (const [name, value] of Object.entries(judgement.figures)) {
       const before = figures[name] ?? 0;
       figures[name] = name.endsWith('Max') ? Math.max(before, value) : before + value;
     }
-  return { ...figures, objects: count, objectsNotJudged: count - judged.length + empty };
+  return { ...figures, objects: count, objectsNotJudged: count - judged.length + vacuousCount };
 }

@@ -1,4 +1,4 @@
-/** Formats values and lists for readable sentences. */
+/** Formats values, lists and counts for the summaries of findings. */
 import { grouped } from '../../src/core/text/numbers.ts';
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
@@ -24,12 +24,12 @@ export function whoAndWhen(operation: Operation): string {
 }
 
 /** `1 element`, `1,033 elements`. */
-export const counted = (count: number, what: string): string =>
-  `${grouped(count)} ${what}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string): string =>
+  `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 /** `199 of 1,033 elements`. */
-export const share = (count: number, all: number, what: string): string =>
-  `${grouped(count)} of ${counted(all, what)}`;
+export const share = (count: number, total: number, noun: string): string =>
+  `${grouped(count)} of ${counted(total, noun)}`;
 
 const shownLengthMax = 60;
 const shownMax = 5;

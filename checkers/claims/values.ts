@@ -1,6 +1,6 @@
 /**
- * Reads the values of operations in the type that a claim needs, or refuses them with the offending
- * entry.
+ * Returns an operation's output as the type that a claim needs, or throws a `data` error that names
+ * the entry.
  */
 import { dataError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -11,18 +11,18 @@ export function listAnswered(operation: Operation): readonly unknown[] {
   throw unreadable(operation, operation.output, 'a list', operation.completeIndex);
 }
 
-/** The answer of an `ok`, as a whole number; sums of other numbers are not exact. */
+/** Returns the output as a safe integer, because sums of other numbers are not exact. */
 export function numberAnswered(operation: Operation): number {
   if (Number.isSafeInteger(operation.output)) return operation.output as number;
   throw unreadable(operation, operation.output, 'a whole number', operation.completeIndex);
 }
 
-/** A `data` error for the entry: `what` was expected. */
+/** Creates the `data` error for an entry whose value is not what was `expected`. */
 export function unreadable(
   { f, invokeIndex }: Operation,
   value: unknown,
-  what: string,
+  expected: string,
   index: number = invokeIndex,
 ): Error {
-  return dataError(`entry ${index}: ${f} has ${shown(value)}, expected ${what}`);
+  return dataError(`entry ${index}: ${f} has ${shown(value)}, expected ${expected}`);
 }

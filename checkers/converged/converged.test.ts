@@ -30,12 +30,12 @@ const check = async (
 };
 
 const final = mark('final-reads', { agreeWithinSeconds: 10 });
-/** Two rounds of reads, in which each node gives the same answer twice. */
+/** Two rounds of reads, in which each node returns the same result twice. */
 const rounds = (...values: readonly unknown[]) =>
   [0, 1].flatMap(() => values.map((value, at) => read(at + 1, value)));
 
-describe('nodes that answer alike at the end', () => {
-  test('have converged, whatever they answered before', async () => {
+describe('nodes that agree at the end', () => {
+  test('have converged, whatever they returned before', async () => {
     const load = [write(1, 5), read(2, 4), write(3, 6), read(1, 5)];
     expect(await check([...load, final, ...rounds(6, 6, 6)])).toMatchObject({
       verdict: { verdict: 'valid' },
@@ -50,8 +50,8 @@ describe('nodes that answer alike at the end', () => {
   });
 });
 
-describe('nodes that answer differently at the end', () => {
-  test('have not converged, and the answers are named by node', async () => {
+describe('nodes that disagree at the end', () => {
+  test('have not converged, and the results are listed by node', async () => {
     const entries = [final, ...rounds(5, 6, 6)];
     expect(await check(entries)).toMatchObject({
       verdict: { verdict: 'invalid', kind: 'liveness' },
@@ -98,8 +98,8 @@ describe('lists with the same elements in another order', () => {
   });
 });
 
-describe('nothing is claimed of nodes that did not answer', () => {
-  test('where one node answered for all', async () => {
+describe('nothing is claimed of nodes that did not respond', () => {
+  test('where one node served all reads', async () => {
     const { verdict, summary } = await check([final, read(2, 5), read(2, 5)]);
     expect(verdict).toEqual({ verdict: 'unknown', reason: 'vacuous' });
     expect(summary).toBe('only n2 responded to the final reads, so there is nothing to compare');
@@ -146,7 +146,7 @@ test('in a history without phases the reads after the last write are judged', as
   });
 });
 
-describe('a node that answers no final read', () => {
+describe('a node that serves no final read', () => {
   const verdictWith = async (servesClients: boolean) => {
     const roles = [
       { nodes: ['n1', 'n2'], servesClients: true },

@@ -1,11 +1,11 @@
 /**
- * converged: at the end, all nodes give the same answers. Asynchronous stores guarantee this, and
- * linearizable ones too.
+ * The `converged` checker: at the end, all nodes return the same results. Eventually consistent
+ * stores guarantee this, and so do linearizable ones.
  *
- * Nodes contradict each other if one gave the same answer before and after another gave a different
- * one: then no write in between explains the difference. A run repeats reads that its nodes do not
- * agree on, until they agree or the time limit has passed (`src/run/phases/convergence-reads.ts`).
- * Data that all nodes have lost is not detected.
+ * Nodes contradict each other if one returned the same result before and after another returned a
+ * different one, because then no write in between explains the difference. A run repeats the reads
+ * that its nodes disagree on until they agree or the time limit has passed
+ * (`src/run/phases/convergence-reads.ts`). Data that all nodes have lost is not detected.
  */
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -40,61 +40,64 @@ export function convergedFrom(options: GivenOptions): NamedChecker {
     spec: { checker, ...(Object.keys(options).length === 0 ? {} : { options }) },
     check({ history: { entries }, nodes }) {
       const objects = finalAnswersIn(entries);
-      const compared = objects.map((object) => ({ object, is: compare(object.answers, anyOrder) }));
-      const answering = new Set(objects.flatMap(({ answers }) => answers.map(({ node }) => node)));
-      const found = {
+      const compared = objects.map((object) => ({
+        object,
+        agreement: compare(object.answers, anyOrder),
+      }));
+      const responders = new Set(objects.flatMap(({ answers }) => answers.map(({ node }) => node)));
+      const found: FinalReadSummary = {
         objects,
-        silent: silentNodes(objects, nodes.length > 0 ? servingAmong(nodes, entries) : answering),
-        answering: [...answering],
-        wasEachAnswered: finalReadsIn(entries).every(isAnswered),
+        silent: silentNodes(objects, nodes.length > 0 ? servingAmong(nodes, entries) : responders),
+        responders: [...responders],
+        allGotResponses: finalReadsIn(entries).every(gotResponse),
         wasCutShort: wasCutShort(entries),
-        having: (is: Comparison) =>
-          compared.filter((each) => each.is === is).map(({ object }) => object),
+        objectsThatAre: (wanted) =>
+          compared.filter(({ agreement }) => agreement === wanted).map(({ object }) => object),
       };
-      const figures = { objects: objects.length, nodesAnswering: answering.size };
+      const figures = { objects: objects.length, nodesAnswering: responders.size };
       return { checker, findings: [], figures, ...judge(found) };
     },
   };
 }
 
-const isAnswered = ({ outcome: type, error }: Operation): boolean =>
+const gotResponse = ({ outcome: type, error }: Operation): boolean =>
   isAnswer({ type, ...(error === undefined ? {} : { error }) }) || error === 'not-leader';
 
-interface Found {
+interface FinalReadSummary {
   readonly objects: readonly ReadObject[];
-  readonly answering: readonly NodeId[];
-  /** Nodes that did not answer for every object. */
+  readonly responders: readonly NodeId[];
+  /** Nodes that did not respond for every object. */
   readonly silent: readonly NodeId[];
   /**
-   * Whether every final read was answered. If one node gave all answers, either clients are always
-   * forwarded to it, or the others refuse them: a primary with its standbys.
+   * Whether every final read got a response. If all results then came from one node, either clients
+   * are always forwarded to it or the others refuse them, as a primary's standbys do.
    */
-  readonly wasEachAnswered: boolean;
+  readonly allGotResponses: boolean;
   readonly wasCutShort: boolean;
-  readonly having: (is: Comparison) => readonly ReadObject[];
+  readonly objectsThatAre: (agreement: Comparison) => readonly ReadObject[];
 }
 
 type Judged = Pick<CheckResult, 'verdict' | 'summary'> &
   Partial<Pick<CheckResult, 'findings' | 'notApplicable'>>;
 
-function judge(found: Found): Judged {
-  const { objects, answering, silent, wasEachAnswered, wasCutShort, having } = found;
-  const judged = (verdict: Verdict, summary: string): Judged => ({ verdict, summary });
+function judge(found: FinalReadSummary): Judged {
+  const { objects, responders, silent, allGotResponses, wasCutShort, objectsThatAre } = found;
+  const result = (verdict: Verdict, summary: string): Judged => ({ verdict, summary });
   if (objects.length === 0)
-    return judged(
+    return result(
       unknown('vacuous'),
       'no node responded to the final reads, so there is nothing to compare',
     );
-  if (answering.length === 1) {
-    const summary = `only ${answering[0]} responded to the final reads, so there is nothing to compare`;
+  if (responders.length === 1) {
+    const summary = `only ${responders[0]} responded to the final reads, so there is nothing to compare`;
     return {
-      ...judged(unknown('vacuous'), summary),
-      ...(wasEachAnswered ? { notApplicable: true } : {}),
+      ...result(unknown('vacuous'), summary),
+      ...(allGotResponses ? { notApplicable: true } : {}),
     };
   }
-  const contradicting = having('contradicting');
-  const changing = having('changing');
-  const reordered = having('reordered');
+  const contradicting = objectsThatAre('contradicting');
+  const changing = objectsThatAre('changing');
+  const reordered = objectsThatAre('reordered');
   if (contradicting.length > 0 && !wasCutShort) {
     const findings = contradicting.map(toFinding);
     const more = findings.length > 1 ? ` (and ${counted(findings.length - 1, 'other')})` : '';
@@ -103,24 +106,24 @@ function judge(found: Found): Judged {
   }
   const [differing] = [...contradicting, ...changing];
   if (differing !== undefined)
-    return judged(
+    return result(
       unknown('undecided'),
-      `${wordsOf(differing)}; their results may still be changing`,
+      `${describeDifference(differing)}; their results may still be changing`,
     );
   if (reordered[0] !== undefined)
-    return judged(
+    return result(
       unknown('undecided'),
-      `${wordsOf(reordered[0])}: the same elements in another order; set the option anyOrder to say whether order matters`,
+      `${describeDifference(reordered[0])}: the same elements in another order; set the option anyOrder to say whether order matters`,
     );
   if (silent.length > 0)
-    return judged(unknown('undecided'), `${silent.join(', ')} did not respond to all final reads`);
-  return judged(
+    return result(unknown('undecided'), `${silent.join(', ')} did not respond to all final reads`);
+  return result(
     valid,
-    `at the end all ${answering.length} nodes returned the same results for ${counted(objects.length, 'object')}`,
+    `at the end all ${responders.length} nodes returned the same results for ${counted(objects.length, 'object')}`,
   );
 }
 
-/** All nodes except those that serve no clients according to the run. */
+/** Returns the nodes that serve clients, according to the run's marks. */
 function servingAmong(nodes: readonly NodeId[], entries: readonly Entry[]): NodeId[] {
   const { withoutClients = [] } = (finalMark(entries)?.value ?? {}) as {
     readonly withoutClients?: readonly string[];
@@ -149,18 +152,19 @@ function wasCutShort(entries: readonly Entry[]): boolean {
 const toFinding = (object: ReadObject): Finding => ({
   type: 'not-converged',
   kind: 'liveness',
-  summary: wordsOf(object),
+  summary: describeDifference(object),
   entries: object.answers.map(({ entry }) => entry),
 });
 
 /** `key 3: n1 returns 45, n2 and n3 return 47` */
-function wordsOf({ key, answers }: ReadObject): string {
+function describeDifference({ key, answers }: ReadObject): string {
   const groups = Map.groupBy(answers, ({ value }) => shown(value));
-  const words = Array.from(groups, ([value, alike]) => `${namesOf(alike)} ${value}`);
-  return `${key === undefined ? '' : `key ${key}: `}at the end ${differenceOf(answers) ?? words.join(', ')}`;
+  const descriptions = Array.from(groups, ([value, group]) => `${describeNodes(group)} ${value}`);
+  const prefix = key === undefined ? '' : `key ${key}: `;
+  return `${prefix}at the end ${differenceOf(answers) ?? descriptions.join(', ')}`;
 }
 
-const namesOf = (answers: readonly LastAnswer[]): string =>
-  `${answers.map(({ node }) => node).join(' and ')} ${answers.length === 1 ? 'returns' : 'return'}`;
+const describeNodes = (results: readonly LastAnswer[]): string =>
+  `${results.map(({ node }) => node).join(' and ')} ${results.length === 1 ? 'returns' : 'return'}`;
 
 const findingsMax = 20;

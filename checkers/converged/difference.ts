@@ -1,12 +1,15 @@
-/** Says how long lists differ, because their beginnings usually look the same. */
+/** Describes how long lists differ. Showing them truncated would hide the difference. */
 import { shown, shownList } from '../claims/shown.ts';
 import type { LastAnswer } from './last-answers.ts';
 
-type Answer = Pick<LastAnswer, 'node' | 'value'>;
+type NodeValue = Pick<LastAnswer, 'node' | 'value'>;
 
-/** `n1 and n5 lack 119`. Undefined unless all answers are lists, and one is too long to show. */
-export function differenceOf(answers: readonly Answer[]): string | undefined {
-  const values = answers.map(({ value }) => value);
+/**
+ * Returns, for example, `n1 and n5 lack 119`. Returns undefined unless all results are lists and
+ * one of them is too long to show.
+ */
+export function differenceOf(results: readonly NodeValue[]): string | undefined {
+  const values = results.map(({ value }) => value);
   if (!values.every(Array.isArray) || !values.some((list) => shown(list).endsWith('…')))
     return undefined;
   const lists = values.map((list) => list.map((element) => JSON.stringify(element)));
@@ -14,23 +17,23 @@ export function differenceOf(answers: readonly Answer[]): string | undefined {
   const lacking = lists.map((list) =>
     shownList([...all.difference(new Set(list))].map((text): unknown => JSON.parse(text))),
   );
-  if (lacking.some((text) => text !== '')) return byNodes(answers, lacking, ['lacks', 'lack']);
+  if (lacking.some((text) => text !== '')) return byNodes(results, lacking, ['lacks', 'lack']);
   const longest = lists.reduce((a, b) => (b.length > a.length ? b : a));
-  const at = longest.findIndex((text, place) => lists.some((list) => list[place] !== text));
-  if (at < 0) return undefined;
-  const there = values.map((list) => shown(list[at]));
-  return `the lists differ from element ${at + 1}: ${byNodes(answers, there, ['has', 'have'])}`;
+  const firstDifference = longest.findIndex((text, i) => lists.some((list) => list[i] !== text));
+  if (firstDifference < 0) return undefined;
+  const elements = values.map((list) => shown(list[firstDifference]));
+  return `the lists differ from element ${firstDifference + 1}: ${byNodes(results, elements, ['has', 'have'])}`;
 }
 
 const byNodes = (
-  answers: readonly Answer[],
-  texts: readonly string[],
+  results: readonly NodeValue[],
+  descriptions: readonly string[],
   [one, many]: readonly [string, string],
 ): string =>
-  [...Map.groupBy(answers, (_, at) => texts[at]!)]
+  [...Map.groupBy(results, (_, i) => descriptions[i]!)]
     .filter(([text]) => text !== '')
-    .map(([text, alike]) => {
-      const nodes = alike.map(({ node }) => node).join(' and ');
-      return `${nodes} ${alike.length === 1 ? one : many} ${text}`;
+    .map(([text, group]) => {
+      const nodes = group.map(({ node }) => node).join(' and ');
+      return `${nodes} ${group.length === 1 ? one : many} ${text}`;
     })
     .join('; ');

@@ -1,9 +1,9 @@
-/** Each node's last answers to the final reads of a history. */
+/** Finds the final reads of a history, and each node's last result for each object. */
 import { type Entry, type Key, phaseProcess } from '../../src/core/history/entry.ts';
 import { type Operation, pair } from '../../src/core/history/operation.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 
-/** A node's answer to its last reads of an object, all of which returned the same. */
+/** The value that a node returned in its last reads of an object, all of which returned it. */
 export interface LastAnswer {
   readonly node: NodeId;
   readonly value: unknown;
@@ -16,7 +16,7 @@ export interface LastAnswer {
   readonly entry: number;
 }
 
-/** One object that was read: the same question to several nodes. */
+/** One object that was read, with each node's result for the same read. */
 export interface ReadObject {
   readonly key: Key | undefined;
   readonly answers: readonly LastAnswer[];
@@ -42,8 +42,8 @@ export function finalAnswersIn(entries: readonly Entry[]): readonly ReadObject[]
 }
 
 /**
- * The last answers to these operations, by object; `nodeOf` returns the node that answered an
- * entry.
+ * Groups the operations by object and keeps each node's last result. `nodeOf` returns the node that
+ * served an entry.
  */
 export function lastAnswers(
   operations: readonly Operation[],
@@ -55,9 +55,9 @@ export function lastAnswers(
       operation;
     const node = completeIndex === undefined ? undefined : nodeOf(completeIndex);
     if (outcome !== 'ok' || completeIndex === undefined || node === undefined) continue;
-    const question = JSON.stringify([f, key, input]);
-    const object = objects.get(question) ?? { key, answers: new Map<NodeId, LastAnswer>() };
-    objects.set(question, object);
+    const request = JSON.stringify([f, key, input]);
+    const object = objects.get(request) ?? { key, answers: new Map<NodeId, LastAnswer>() };
+    objects.set(request, object);
     const before = object.answers.get(node);
     const isSame = before !== undefined && textOf(before.value) === textOf(output);
     object.answers.set(node, {

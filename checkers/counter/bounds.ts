@@ -1,4 +1,9 @@
-/** The lowest and the highest count that each read of a counter may return. */
+/**
+ * Computes the lowest and highest count that each read of a counter may return.
+ *
+ * It sweeps calls and returns in history order. A read must include the adds that were acknowledged
+ * before it began, and may include any add that began before it ended.
+ */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { numberAnswered, unreadable } from '../claims/values.ts';
 
@@ -9,7 +14,7 @@ export interface BoundedRead {
   readonly upper: number;
   /** How many of the acknowledged adds it must include, counted from the first. */
   readonly required: number;
-  /** It shows adds, and fits the bounds that it would have if it could not be stale. */
+  /** Whether it reflects some add, and is within the bounds of a read that may not be stale. */
   readonly isCurrent: boolean;
 }
 
@@ -38,9 +43,9 @@ export function boundsOf(
   const acknowledged: Operation[] = [];
   const atCall = new Map<Operation, { readonly due: Sums; readonly all: Sums }>();
   let possible = none;
-  let all = none;
-  let old = none;
-  const between = ({ up, down }: Sums) => ({
+  let acknowledgedSums = none;
+  let settledSums = none;
+  const boundsGiven = ({ up, down }: Sums) => ({
     lower: up + possible.down,
     upper: possible.up + down,
   });
@@ -49,22 +54,28 @@ export function boundsOf(
       if (isCall) possible = plus(possible, operation);
       else {
         acknowledged.push(operation);
-        all = plus(all, operation);
+        acknowledgedSums = plus(acknowledgedSums, operation);
       }
     } else if (isCall) {
       const seenNs = staleNsMax === 0 ? Infinity : operation.callNs - staleNsMax;
-      while (old.adds < all.adds && acknowledged[old.adds]!.returnNs <= seenNs)
-        old = plus(old, acknowledged[old.adds]!);
-      atCall.set(operation, { due: finalReads.has(operation) ? all : old, all });
+      while (
+        settledSums.adds < acknowledgedSums.adds &&
+        acknowledged[settledSums.adds]!.returnNs <= seenNs
+      )
+        settledSums = plus(settledSums, acknowledged[settledSums.adds]!);
+      atCall.set(operation, {
+        due: finalReads.has(operation) ? acknowledgedSums : settledSums,
+        all: acknowledgedSums,
+      });
     } else {
-      const before = atCall.get(operation)!;
+      const sumsAtCall = atCall.get(operation)!;
       atCall.delete(operation);
       const value = numberAnswered(operation);
-      const current = between(before.all);
-      const showsAdds = before.all.adds > 0 || value !== 0;
+      const current = boundsGiven(sumsAtCall.all);
+      const showsAdds = sumsAtCall.all.adds > 0 || value !== 0;
       const isCurrent = showsAdds && value >= current.lower && value <= current.upper;
-      const { lower, upper } = between(before.due);
-      reads.push({ operation, value, lower, upper, required: before.due.adds, isCurrent });
+      const { lower, upper } = boundsGiven(sumsAtCall.due);
+      reads.push({ operation, value, lower, upper, required: sumsAtCall.due.adds, isCurrent });
     }
   }
   return { reads, acknowledged };

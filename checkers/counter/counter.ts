@@ -1,6 +1,6 @@
 /**
- * counter: every read is between the increments that were certainly counted before it and those
- * that may have been counted by its end.
+ * The `counter` checker: every read lies between the increments that were certainly counted before
+ * it and those that may have been counted by its end.
  *
  * An increment of unknown outcome may count at any time after its invocation, or never. If reads
  * may be stale, only increments that are old enough count as certain. Where the amounts allow it,
@@ -24,8 +24,8 @@ import { hiddenDuplicates } from './hidden-duplicates.ts';
  * `staleMsMax`: for how long reads may miss earlier increments [0]. `eventual`: they may miss them
  * for any time, and only the final reads need all.
  */
-export function counterFrom(given: GivenOptions): Claim {
-  const { staleMsMax = 0, eventual = false } = readOptions('counter', given, {
+export function counterFrom(options: GivenOptions): Claim {
+  const { staleMsMax = 0, eventual = false } = readOptions('counter', options, {
     staleMsMax: aNumber,
     eventual: yesOrNo,
   });
@@ -69,36 +69,39 @@ function judge(operations: readonly Operation[], bounds: Bounds): Judgement {
   const { reads, acknowledged } = bounds;
   const adds = operations.filter(({ f }) => f !== 'read');
   const digits = digitsOf(adds, acknowledged);
-  // A later add must not hide what a read has already proved.
-  const firstOther = adds[digits.length];
+  // Only reads that end before the first add without a digit can be checked exactly.
+  const firstWithoutDigit = adds[digits.length];
   const isExact = ({ operation }: BoundedRead): boolean =>
-    operation.completeIndex! < (firstOther?.invokeIndex ?? Infinity);
+    operation.completeIndex! < (firstWithoutDigit?.invokeIndex ?? Infinity);
   return {
     findings: reads.flatMap((read) => {
       const exact = isExact(read) ? wrongDigit(read, digits) : undefined;
-      const finding = outside(read);
+      const finding = outOfBounds(read);
       return finding === undefined ? (exact ?? []) : withCulprit(finding, exact);
     }),
     figures: {
       operations: operations.length,
       reads: reads.length,
-      readsExact: firstOther === undefined ? reads.length : 0,
+      readsExact: firstWithoutDigit === undefined ? reads.length : 0,
       boundsWidthMax: reads.reduce((max, { lower, upper }) => Math.max(max, upper - lower), 0),
       adds: adds.filter(({ outcome }) => outcome !== 'fail').length,
-      addsUnverified: firstOther === undefined ? 0 : hiddenDuplicates(adds, bounds),
+      addsUnverified: firstWithoutDigit === undefined ? 0 : hiddenDuplicates(adds, bounds),
     },
     ...vacuityOf(bounds),
   };
 }
 
-function outside({ operation: read, value, lower, upper }: BoundedRead): Finding | undefined {
+function outOfBounds({ operation: read, value, lower, upper }: BoundedRead): Finding | undefined {
   if (value >= lower && value <= upper) return undefined;
-  const between = lower === upper ? `${lower}` : `${lower} to ${upper}`;
+  const expected = lower === upper ? `${lower}` : `${lower} to ${upper}`;
   const type = value < lower ? 'counter-too-low' : 'counter-too-high';
-  return violation(type, `client ${read.process} read ${value}, expected ${between}`, [read]);
+  return violation(type, `client ${read.process} read ${value}, expected ${expected}`, [read]);
 }
 
-/** The digits know which add is wrong. Beyond the bounds they may blame one for the opposite. */
+/**
+ * Adds the add that the digit check blames, if both checks agree on the direction of the error. For
+ * a value outside the bounds, the digits may point the opposite way.
+ */
 function withCulprit(finding: Finding, exact: Finding | undefined): Finding {
   if (exact?.type !== finding.type || exact.entries.length < 2) return finding;
   const sentence = `${exact.summary.replace(/^.*?, which/, 'That sum')}.`;

@@ -20,7 +20,10 @@ export interface Digit {
   readonly rank: number;
 }
 
-/** The digits of the adds before the first whose amount is not a new power of three: 34 at most. */
+/**
+ * Returns a digit for each add, up to the first amount that is not a new power of three. There are
+ * at most 34.
+ */
 export function digitsOf(adds: readonly Operation[], acknowledged: readonly Operation[]): Digit[] {
   const byAmount = new Map<number, Operation>();
   for (const add of adds) {
@@ -42,14 +45,14 @@ function isPowerOfBase(amount: unknown): amount is number {
   return power === amount;
 }
 
-/** The violation of a read within its bounds, if no allowed choice of adds gives its value. */
+/** Returns a violation if no allowed combination of adds gives the read's value. */
 export function wrongDigit(
   { operation: read, value, required }: BoundedRead,
   digits: readonly Digit[],
 ): Finding | undefined {
   const timesOf = (amount: number): number => Math.floor(value / amount) % amountBase;
-  const finding = (type: string, which: string, ...adds: readonly Operation[]): Finding =>
-    violation(type, `client ${read.process} read ${value}, which ${which}`, [read, ...adds]);
+  const finding = (type: string, problem: string, ...adds: readonly Operation[]): Finding =>
+    violation(type, `client ${read.process} read ${value}, which ${problem}`, [read, ...adds]);
   for (const { amount, add } of digits) {
     const times = timesOf(amount);
     if (times === 0) continue;
@@ -69,7 +72,7 @@ export function wrongDigit(
   return explained === value ? undefined : finding('counter-too-high', 'is not a sum of the adds');
 }
 
-/** Three times an amount is the next one, so a threefold add looks like a lost one. */
+/** Returns a caveat: an add applied three times carries into the next digit, and looks lost. */
 function carryOf(
   { amount }: Digit,
   digits: readonly Digit[],

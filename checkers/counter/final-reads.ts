@@ -1,11 +1,13 @@
-/** The reads of an eventual counter that must have every increment. */
+/** Finds the reads of an eventually consistent counter that must include every increment. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Ending } from '../claims/ending.ts';
 
 const settlingNsMin = 1000 * nsPerMs;
 
-/** Where `converged` compares the nodes, a lagging one is left to it and the last read decides. */
+/**
+ * If `converged` compares the nodes, it reports lagging ones, so only the last read counts here.
+ */
 export function finalReadsOf(operations: readonly Operation[], ending: Ending): Operation[] {
   const reads = ending.finalReadsIn(operations) ?? inferFinalReads(operations);
   return ending.awaitsAgreement ? reads.slice(-1) : reads;
@@ -21,8 +23,8 @@ function inferFinalReads(operations: readonly Operation[]): Operation[] {
     .reduce((last, each) => Math.max(last, each.completeIndex ?? each.invokeIndex), -1);
   let settledFrom = quietFrom + 1;
   let longestNs = settlingNsMin;
-  for (const [at, { invokeIndex, callNs }] of operations.entries()) {
-    const pauseNs = callNs - (operations[at - 1]?.callNs ?? callNs);
+  for (const [i, { invokeIndex, callNs }] of operations.entries()) {
+    const pauseNs = callNs - (operations[i - 1]?.callNs ?? callNs);
     if (invokeIndex > quietFrom && pauseNs >= longestNs) {
       settledFrom = invokeIndex;
       longestNs = pauseNs;

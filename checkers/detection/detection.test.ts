@@ -38,7 +38,7 @@ const faultOf = (
   { atSeconds: atSeconds + 10.1, process: `nemesis:${family}`, type: 'ok', f: 'stop', value: null },
 ];
 
-/** An immediate answer of n1, or of another node. */
+/** An immediate response of n1, or of another node. */
 const answer = (atSeconds: number, suspected: readonly string[], node = 'n1'): Timed[] =>
   (['invoke', 'ok'] as const).map((type) => ({
     atSeconds,

@@ -1,10 +1,10 @@
 /**
- * detection: every dead node is suspected by all others in time, and no node is suspected without a
- * reason.
+ * The `detection` checker for failure detectors: every dead node is suspected by all others in
+ * time, and no node is suspected without a reason.
  *
  * Clients ask nodes which others they suspect. The marks of the nemeses show which nodes were dead,
- * and which may have been silent. A pause is a reason to suspect the paused node, but not for
- * suspecting others, not even for the paused node itself. Neither is a wrong clock or a slow disk.
+ * and which may have been silent. A pause is a reason to suspect the paused node, but gives no node
+ * a reason to suspect any other. Clock skew and a slow disk are not reasons either.
  */
 import { sampleFindings } from '../../src/core/findings/finding-title.ts';
 import { usageError } from '../../src/core/errors.ts';
@@ -32,12 +32,12 @@ const findingsMax = 20;
  * `withinMs`: the maximum time until a dead node is suspected, and a live one trusted again.
  * `heartbeatMs` and `timeoutMs`: the detector's interval and its shortest timeout, if known.
  */
-export function detectionFrom(given: GivenOptions): NamedChecker {
+export function detectionFrom(options: GivenOptions): NamedChecker {
   const {
     withinMs = withinMsDefault,
     heartbeatMs = 0,
     timeoutMs = Infinity,
-  } = readOptions('detection', given, {
+  } = readOptions('detection', options, {
     withinMs: aNumber,
     heartbeatMs: aNumber,
     timeoutMs: aNumber,
@@ -48,15 +48,15 @@ export function detectionFrom(given: GivenOptions): NamedChecker {
     name: 'detection',
     description:
       'every dead node is suspected by all others in time, and no live one without a reason',
-    spec: { checker: 'detection', ...(Object.keys(given).length === 0 ? {} : { options: given }) },
+    spec: { checker: 'detection', ...(Object.keys(options).length === 0 ? {} : { options }) },
     check({ history, nodes }) {
       const marks = marksIn(history);
       const outages = outagesIn(marks);
       const roles = rolesIn(marks, nodes);
       const peersOf = (node: string) =>
         roles.find((role) => role.nodes.includes(node))?.nodes ?? nodes;
-      const judged = answersIn(eachEntry(history)).map((answer) =>
-        judge(answer, peersOf(answer.node), outages, withinMs * nsPerMs),
+      const judged = reportsIn(eachEntry(history)).map((report) =>
+        judge(report, peersOf(report.node), outages, withinMs * nsPerMs),
       );
       const silenceMs = silenceMsMax(marks, heartbeatMs) ?? 0;
       const excuse = `the timeout of ${timeoutMs} ms is too short for the simulated network, which can hold back heartbeats for ${silenceMs} ms`;
@@ -66,7 +66,7 @@ export function detectionFrom(given: GivenOptions): NamedChecker {
 }
 
 /** The nodes that a node suspected at some moment between two times. */
-interface Answer {
+interface SuspicionReport {
   readonly node: string;
   readonly suspected: readonly string[];
   readonly fromNs: number;
@@ -74,16 +74,16 @@ interface Answer {
   readonly entries: readonly number[];
 }
 
-function answersIn(entries: Iterable<Entry>): Answer[] {
-  const asked = new Map<ProcessId, Entry>();
-  const answers: Answer[] = [];
+function reportsIn(entries: Iterable<Entry>): SuspicionReport[] {
+  const invocations = new Map<ProcessId, Entry>();
+  const reports: SuspicionReport[] = [];
   for (const entry of entries) {
     const { process, type, f, value, node } = entry;
     if (f !== 'suspects') continue;
-    if (type === 'invoke') asked.set(process, entry);
-    const invocation = asked.get(process);
+    if (type === 'invoke') invocations.set(process, entry);
+    const invocation = invocations.get(process);
     if (type !== 'ok' || invocation === undefined || node === undefined) continue;
-    answers.push({
+    reports.push({
       node,
       suspected: value as readonly string[],
       fromNs: invocation.timeNs,
@@ -91,22 +91,22 @@ function answersIn(entries: Iterable<Entry>): Answer[] {
       entries: [invocation.index, entry.index],
     });
   }
-  return answers;
+  return reports;
 }
 
 interface Judged {
-  /** How many suspicions in the answer could be checked. */
+  /** The number of peers about which the report could be checked. */
   readonly opinions: number;
   readonly findings: readonly Finding[];
 }
 
 function judge(
-  answer: Answer,
+  report: SuspicionReport,
   nodes: readonly string[],
   { dead, silent }: Outages,
   withinNs: number,
 ): Judged {
-  const { node, suspected, fromNs, toNs } = answer;
+  const { node, suspected, fromNs, toNs } = report;
   const sinceNs = fromNs - withinNs;
   const awareSinceNs = awareSince(silent, node, sinceNs, withinNs);
   const mayBeSilent = (peer: string): boolean =>
@@ -120,10 +120,10 @@ function judge(
     const death = deathOf(peer);
     if (death !== undefined && !mayBeSilent(node)) {
       opinions++;
-      if (!suspected.includes(peer)) findings.push(missed(answer, peer, death));
+      if (!suspected.includes(peer)) findings.push(missedDeadNode(report, peer, death));
     } else if (!mayBeSilent(peer)) {
       opinions++;
-      if (suspected.includes(peer)) findings.push(wrong(answer, peer));
+      if (suspected.includes(peer)) findings.push(suspectedLiveNode(report, peer));
     }
   }
   return { opinions, findings };
@@ -152,14 +152,18 @@ const concerns = (outage: Outage, peer: string): boolean =>
 
 const seconds = (ns: number): string => `${(ns / nsPerSecond).toFixed(2)} s`;
 
-const missed = ({ node, fromNs, entries }: Answer, peer: string, death: Outage): Finding => ({
+const missedDeadNode = (
+  { node, fromNs, entries }: SuspicionReport,
+  peer: string,
+  death: Outage,
+): Finding => ({
   type: 'misses-dead-node',
   kind: 'safety',
   summary: `${node} did not suspect ${peer}, which had been dead for ${seconds(fromNs - death.fromNs)}`,
   entries,
 });
 
-const wrong = ({ node, toNs, entries }: Answer, peer: string): Finding => ({
+const suspectedLiveNode = ({ node, toNs, entries }: SuspicionReport, peer: string): Finding => ({
   type: 'suspects-live-node',
   kind: 'safety',
   summary: `${node} suspected ${peer} at ${seconds(toNs)}, which was alive and reachable`,

@@ -29,7 +29,7 @@ export function outagesIn(marks: readonly Entry[]): Outages {
   const dead: Outage[] = [];
   const silent: Outage[] = [];
   for (const { f, timeNs } of marks.filter(({ process }) => process === phaseProcess)) {
-    // Nodes start at different times, and a node that exited by itself may stay silent.
+    // Nodes start at different times, and a node that exited unexpectedly may stay silent.
     if (f === 'load') silent.push({ fromNs: 0, toNs: timeNs });
     if (f === nodeExited) silent.push({ fromNs: 0, toNs: Number.POSITIVE_INFINITY });
   }

@@ -12,7 +12,7 @@ import { makeChecker } from '../registry.ts';
 type Step = readonly ['r' | 'w', string, number | null];
 
 /**
- * A transaction, and the entries of the history between which it ran; unanswered if it has no time.
+ * A transaction, and the entries of the history between which it ran; no time means no response.
  */
 interface Ran {
   readonly from: number;
@@ -84,7 +84,7 @@ describe('external-times', () => {
     expect(await verdictOf(first, next(2))).toBe(otherState);
   });
 
-  test('what was not answered may have happened since it began, once', async () => {
+  test('a write without a response may happen once, after it began', async () => {
     const lost = ran(2, 9, undefined, ['w', 'x', 7]);
     const first = ran(0, 1, 50, ['w', 'x', 1]);
     const reads = (...seen: readonly (readonly [number, number])[]) =>
@@ -168,7 +168,7 @@ const histories = fc
     }),
   );
 
-/** Whether unanswered writes can be assigned times that satisfy all claims. */
+/** Whether writes without a response can be assigned times that satisfy all claims. */
 function isPossible(all: readonly Ran[], next = 0): boolean {
   const one = all[next];
   if (one === undefined) return isRight(all);

@@ -1,9 +1,9 @@
 /**
- * external-times: the timestamps of transactions follow real time, and each transaction has read
- * the state at its timestamp.
+ * The `external-times` checker: the timestamps of transactions follow real time, and each
+ * transaction read the state at its timestamp.
  *
  *   client 0: write x 1, at time 50, acknowledged
- *   client 1: write y 2, begun after that, at time 48   <- a later transaction, an earlier time
+ *   client 1: write y 2, started later, at time 48      <- a later transaction, an earlier time
  *   client 2: read x at time 60: nothing                <- x is 1 since 50
  *
  * Together that is external consistency: a transaction that begins after another was acknowledged
@@ -12,7 +12,7 @@
  * A store may guarantee less: timestamps that follow only causality, which is unknown here. Then
  * transactions must still read the state at their timestamps.
  *
- * Such timestamps come from clocks, so the guarantee depends on them. While most clocks were wrong
+ * Such timestamps come from clocks, so the guarantee depends on them. While most clocks were skewed
  * by more than `clockErrorMs` at once, a violation is not the store's fault.
  */
 import type { CheckInput } from '../../src/core/seams/checker.ts';
@@ -42,15 +42,15 @@ const claimOf = (follow: 'real-time' | 'causes'): Claim => ({
 });
 
 /**
- * Without `clockErrorMs` the store must keep the guarantee however wrong the clocks are. `follow`:
- * what timestamps follow; `causes` if they need not follow real time.
+ * Without `clockErrorMs`, the store must keep the guarantee under any clock skew. `follow` says
+ * what timestamps follow: `causes` if they need not follow real time.
  */
-export function externalTimesFrom(given: GivenOptions): NamedChecker {
-  const { clockErrorMs, follow = 'real-time' } = readOptions(name, given, {
+export function externalTimesFrom(options: GivenOptions): NamedChecker {
+  const { clockErrorMs, follow = 'real-time' } = readOptions(name, options, {
     clockErrorMs: aNumber,
     follow: oneOf(['real-time', 'causes']),
   });
-  const checker = claimChecker(claimOf(follow), given);
+  const checker = claimChecker(claimOf(follow), options);
   return {
     ...checker,
     async check(input, budget) {
@@ -64,7 +64,10 @@ function judge(operations: Parameters<Claim['judge']>[0], inRealTime: boolean): 
   const transactions = transactionsOf(operations);
   const timed = transactions.filter(({ time }) => time !== undefined);
   return {
-    findings: [...(inRealTime ? timed.flatMap(notLater) : []), ...wrongStates(transactions)],
+    findings: [
+      ...(inRealTime ? timed.flatMap(timestampInversion) : []),
+      ...wrongStates(transactions),
+    ],
     figures: { transactions: timed.length },
     ...vacuityOf(timed),
   };
@@ -78,7 +81,7 @@ function vacuityOf(timed: readonly Transaction[]): Pick<Judgement, 'vacuous'> {
   return hasData ? {} : { vacuous: 'no write was acknowledged or read' };
 }
 
-function notLater({ operation, time, after }: Transaction): Finding[] {
+function timestampInversion({ operation, time, after }: Transaction): Finding[] {
   if (after === undefined || time! > after.time!) return [];
   return [
     violation(
@@ -89,19 +92,19 @@ function notLater({ operation, time, after }: Transaction): Finding[] {
   ];
 }
 
-/** The result of a violation while the clocks were worse than the store has to tolerate. */
+/** Turns a violation into `unknown` if the clocks were worse than the store has to tolerate. */
 function excused(
   result: CheckResult,
   { history, nodes }: CheckInput,
   clockErrorMs: number,
 ): CheckResult {
   if (result.verdict.verdict !== 'invalid') return result;
-  const wrong = clocksWrongTogether(history, nodes, clockErrorMs);
-  if (wrong === undefined) return result;
+  const skewedNodes = clocksWrongTogether(history, nodes, clockErrorMs);
+  if (skewedNodes === undefined) return result;
   return {
     ...result,
     verdict: unknown('assumption-broken'),
-    summary: `the clocks of ${wrong.join(', ')} were wrong by more than ${clockErrorMs} ms at the same time, which is more than the store has to tolerate: ${result.summary}`,
+    summary: `the clocks of ${skewedNodes.join(', ')} were wrong by more than ${clockErrorMs} ms at the same time, which is more than the store has to tolerate: ${result.summary}`,
     findings: result.findings.map((finding) => ({ ...finding, kind: 'note' })),
   };
 }

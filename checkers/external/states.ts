@@ -2,12 +2,12 @@
  * Finds reads that did not return the state at their timestamp: the value of the last write that is
  * not later.
  *
- * Each key is checked in timestamp order. An unanswered write has no timestamp; if that explains
- * the reads, it is placed at the first read that shows it, or left out:
+ * Each key is checked in timestamp order. A write that got no response has no timestamp. It is
+ * assumed to happen at the first read that shows it, or never:
  *
  *   time 10: wrote 1 · 20: read 1 · 30: read 2 · 40: read 1
  *                                        │            └ wrong: 2 had replaced 1
- *                                        └ right if the write of 2 was never answered
+ *                                        └ right if the write of 2 got no response
  *
  * That is exact for transactions that write one key. For others each key is checked separately.
  */
@@ -23,27 +23,27 @@ interface Event {
    * Order within one timestamp: a transaction's reads come before its writes, and read-only
    * transactions come last, because they see the writes of their timestamp.
    */
-  readonly place: 'read' | 'write' | 'read alone';
+  readonly stage: 'read' | 'write' | 'read alone';
   readonly value: unknown;
 }
 
-const places: readonly Event['place'][] = ['read', 'write', 'read alone'];
+const stages: readonly Event['stage'][] = ['read', 'write', 'read alone'];
 
 export function wrongStates(transactions: readonly Transaction[]): Finding[] {
   const events = new Map<string, Event[]>();
-  const unanswered = new Map<string, Map<unknown, Transaction>>();
+  const untimedWrites = new Map<string, Map<unknown, Transaction>>();
   for (const transaction of transactions) {
     const { time, reads, writes } = transaction;
     for (const [key, value] of writes)
-      if (time === undefined) ofKey(unanswered, key, () => new Map()).set(value, transaction);
-      else ofKey(events, key, () => []).push({ transaction, time, place: 'write', value });
+      if (time === undefined) ofKey(untimedWrites, key, () => new Map()).set(value, transaction);
+      else ofKey(events, key, () => []).push({ transaction, time, stage: 'write', value });
     if (time === undefined) continue;
-    const place = writes.size === 0 ? 'read alone' : 'read';
+    const stage = writes.size === 0 ? 'read alone' : 'read';
     for (const [key, value] of reads)
-      ofKey(events, key, () => []).push({ transaction, time, place, value });
+      ofKey(events, key, () => []).push({ transaction, time, stage, value });
   }
-  return [...events].flatMap(([key, ofOne]) =>
-    wrongStateOf(key, ofOne, unanswered.get(key) ?? new Map<unknown, Transaction>()),
+  return [...events].flatMap(([key, keyEvents]) =>
+    wrongStateOf(key, keyEvents, untimedWrites.get(key) ?? new Map<unknown, Transaction>()),
   );
 }
 
@@ -56,25 +56,28 @@ function ofKey<Value>(all: Map<string, Value>, key: string, make: () => Value): 
 function wrongStateOf(
   key: string,
   events: readonly Event[],
-  unanswered: ReadonlyMap<unknown, Transaction>,
+  untimedWrites: ReadonlyMap<unknown, Transaction>,
 ): Finding[] {
   const inOrder = events.toSorted(
-    (a, b) => a.time - b.time || places.indexOf(a.place) - places.indexOf(b.place),
+    (a, b) => a.time - b.time || stages.indexOf(a.stage) - stages.indexOf(b.stage),
   );
   const replaced = new Set<unknown>();
-  /** The key's value, and the last time at which it is known to have had it. */
-  let [value, knownAt]: [unknown, number] = [null, Number.NEGATIVE_INFINITY];
+  let value: unknown = null;
+  // The last time at which the key is known to have had `value`.
+  let knownAt = Number.NEGATIVE_INFINITY;
   let writer: Transaction | undefined;
   for (const event of inOrder) {
     if (event.value !== value) {
-      const by = event.place === 'write' ? event.transaction : unanswered.get(event.value);
+      const source = event.stage === 'write' ? event.transaction : untimedWrites.get(event.value);
       const mayHaveHappened =
-        by !== undefined && event.time > knownAt && event.time > (by.after?.time ?? -Infinity);
-      if (event.place !== 'write' && (!mayHaveHappened || replaced.has(event.value)))
+        source !== undefined &&
+        event.time > knownAt &&
+        event.time > (source.after?.time ?? -Infinity);
+      if (event.stage !== 'write' && (!mayHaveHappened || replaced.has(event.value)))
         return [wrongState(key, event, value, writer)];
       replaced.add(value);
       value = event.value;
-      writer = by;
+      writer = source;
     }
     knownAt = event.time;
   }
@@ -84,12 +87,12 @@ function wrongStateOf(
 function wrongState(
   key: string,
   { transaction: { operation }, time, value }: Event,
-  right: unknown,
+  expected: unknown,
   writer: Transaction | undefined,
 ): Finding {
   return violation(
     'wrong-snapshot',
-    `client ${operation.process} read ${shown(value)} in ${key} at time ${time}, when it was ${shown(right)}`,
+    `client ${operation.process} read ${shown(value)} in ${key} at time ${time}, when it was ${shown(expected)}`,
     [operation, ...(writer === undefined ? [] : [writer.operation])],
   );
 }

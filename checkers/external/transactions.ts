@@ -6,11 +6,11 @@ import { unreadable } from '../claims/values.ts';
 
 export interface Transaction {
   readonly operation: Operation;
-  /** Undefined without an answer: it may have happened at any time after it began. */
+  /** Undefined if it got no response: it may have happened at any time after it began. */
   readonly time: number | undefined;
   /** The transaction with the latest timestamp among those acknowledged before this one began. */
   readonly after: Transaction | undefined;
-  /** The values that it read from others, by key. */
+  /** The values that it read from other transactions, by key. */
   readonly reads: readonly (readonly [key: string, value: unknown])[];
   readonly writes: ReadonlyMap<string, unknown>;
 }
@@ -26,8 +26,8 @@ export function transactionsOf(operations: readonly Operation[]): readonly Trans
   let latest: Transaction | undefined;
   return possible.map((operation) => {
     for (; (acknowledged[next]?.completeIndex ?? Infinity) < operation.invokeIndex; next++) {
-      const one = byInvocation.get(acknowledged[next]!)!;
-      if (latest === undefined || one.time! > latest.time!) latest = one;
+      const completed = byInvocation.get(acknowledged[next]!)!;
+      if (latest === undefined || completed.time! > latest.time!) latest = completed;
     }
     const transaction = Object.assign(contentsOf(operation), { operation, after: latest });
     byInvocation.set(operation, transaction);
@@ -46,7 +46,7 @@ function contentsOf(operation: Operation): Contents {
   return { time, ...effectsOf(operation, steps) };
 }
 
-/** A read of the transaction's own write tells nothing about others. */
+/** Leaves out reads of the transaction's own writes, which say nothing about other transactions. */
 function effectsOf(operation: Operation, steps: unknown): Omit<Contents, 'time'> {
   if (!Array.isArray(steps)) throw unreadable(operation, steps, 'a list of steps');
   const reads: [string, unknown][] = [];

@@ -1,4 +1,4 @@
-/** Whether clocks were wrong beyond what a store that relies on most of them can tolerate. */
+/** Detects more clock skew than a store that relies on a majority of good clocks can tolerate. */
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { disturbancesIn } from '../availability/disturbances.ts';
@@ -6,8 +6,8 @@ import { numberIn } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
 
 /**
- * The nodes whose clocks may have been wrong by more than `errorMsMax` at the same time, if they
- * left a role without a correct majority; undefined if there always was one.
+ * Returns the nodes whose clocks may have been off by more than `errorMsMax` at the same time, if
+ * that left a role without a majority of good clocks. Otherwise returns undefined.
  */
 export function clocksWrongTogether(
   history: History,
@@ -20,10 +20,12 @@ export function clocksWrongTogether(
   );
   const roles = rolesIn(marks, nodes);
   for (const { fromNs } of faults) {
-    const inForce = faults.filter((each) => each.fromNs <= fromNs && each.toNs > fromNs);
-    for (const { nodes: own } of roles) {
-      const wrong = own.filter((node) => inForce.some(({ touched }) => touched?.has(node) ?? true));
-      if (wrong.length >= own.length / 2) return wrong;
+    const active = faults.filter((each) => each.fromNs <= fromNs && each.toNs > fromNs);
+    for (const { nodes: members } of roles) {
+      const skewed = members.filter((node) =>
+        active.some(({ touched }) => touched?.has(node) ?? true),
+      );
+      if (skewed.length >= members.length / 2) return skewed;
     }
   }
   return undefined;

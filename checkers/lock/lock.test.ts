@@ -59,7 +59,7 @@ describe('a lock', () => {
     expect(result.summary).toContain('clients 1 and 2 held the lock at the same time');
   });
 
-  test('was not held by a client that was refused, or that got no answer', async () => {
+  test('was not held by a client that was refused, or that got no response', async () => {
     const refused = ['2 acquire', '2 acquire fail'];
     const unknown = ['3 acquire', '3 acquire info'];
     expect(await verdict([...held(1), ...refused, ...unknown, ...released(1)])).toBe('valid');

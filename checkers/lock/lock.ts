@@ -1,8 +1,8 @@
 /**
- * lock: no two clients hold a lock at the same time, fencing tokens only grow, and a store that
- * checks them accepts no outdated one.
+ * The `lock` checker: no two clients hold a lock at the same time, fencing tokens only grow, and a
+ * store that checks them accepts no outdated one.
  *
- * A client holds the lock from the answer to its `acquire` until it asks for the `release`, or
+ * A client holds the lock from the response to its `acquire` until it requests the `release`, or
  * until its lease is over. A client that knows when its lease ended reports it: the value of its
  * `release` is how many milliseconds it relied on the lock, counted from its request. A release
  * that definitely did not happen ends nothing; acquiring the lock again starts a new hold.
@@ -15,8 +15,8 @@
  *   client 1: acquire ok ....... (server restarts) ....... release: not sent
  *   client 2:                                acquire ok         <- lost, or rightly free again?
  *
- * Where the store refuses outdated tokens, two clients may believe that they hold the lock, after a
- * pause or with a wrong clock: no harm is done. With `mayOverlap`, only tokens and writes count.
+ * If the store refuses outdated tokens, it does no harm that two clients believe they hold the lock
+ * after a pause or under clock skew. With `mayOverlap`, only tokens and writes count.
  */
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import type { Period } from '../../src/core/findings/period.ts';
@@ -85,10 +85,10 @@ function judge(
   endsWith: 'release' | 'session' | undefined,
 ): Judgement {
   const holds = holdsIn(operations, lease).toSorted((a, b) => a.fromNs - b.fromNs);
-  const sure = overlaps(holds, (hold) => hold.surelyUntilNs);
-  const possible = endsWith === 'session' ? sure : overlaps(holds, (hold) => hold.untilNs);
+  const certain = overlaps(holds, (hold) => hold.surelyUntilNs);
+  const possible = endsWith === 'session' ? certain : overlaps(holds, (hold) => hold.untilNs);
   const findings = [
-    ...(endsWith === 'release' ? possible : sure),
+    ...(endsWith === 'release' ? possible : certain),
     ...staleTokens(holds),
     ...staleWrites(operations),
   ];
@@ -189,20 +189,19 @@ const staleTokens = (holds: readonly Hold[]): Finding[] =>
 /** A store that has seen a newer token must refuse a write. */
 const staleWrites = (operations: readonly Operation[]): Finding[] =>
   outOfOrder(acceptedWrites(operations), (token, newest) => token < newest).map(
-    ({ newest, stale }, place) => {
+    ({ newest, stale }, i) => {
       const summary = `a write of client ${stale.operation.process} with the fencing token ${stale.token} was accepted after one with ${newest.token}`;
       const finding = violation('stale-token-accepted', summary, [
         newest.operation,
         stale.operation,
       ]);
-      return place < storiesMax
-        ? withStory(finding, ...grantsOf(operations, stale, newest))
-        : finding;
+      return i < storiesMax ? withStory(finding, ...grantsOf(operations, stale, newest)) : finding;
     },
   );
 
 const storiesMax = 5;
 
+/** Tells when the two tokens were granted, relative to the stale write. */
 function grantsOf(operations: readonly Operation[], stale: TokenUse, newest: TokenUse): string[] {
   const [old, next] = [stale, newest].map(({ token }) =>
     operations.find(
@@ -237,14 +236,14 @@ function outOfOrder(
   uses: readonly TokenUse[],
   isStale: (token: number, newest: number) => boolean,
 ): { readonly newest: TokenUse; readonly stale: TokenUse }[] {
-  const begun = uses.toSorted((a, b) => a.operation.callNs - b.operation.callNs);
-  const ended = uses.toSorted((a, b) => a.operation.returnNs - b.operation.returnNs);
+  const byStart = uses.toSorted((a, b) => a.operation.callNs - b.operation.callNs);
+  const byEnd = uses.toSorted((a, b) => a.operation.returnNs - b.operation.returnNs);
   const found: { readonly newest: TokenUse; readonly stale: TokenUse }[] = [];
   let newest: TokenUse | undefined;
   let seen = 0;
-  for (const stale of begun) {
-    for (; (ended[seen]?.operation.returnNs ?? Infinity) < stale.operation.callNs; seen++)
-      if (newest === undefined || ended[seen]!.token > newest.token) newest = ended[seen];
+  for (const stale of byStart) {
+    for (; (byEnd[seen]?.operation.returnNs ?? Infinity) < stale.operation.callNs; seen++)
+      if (newest === undefined || byEnd[seen]!.token > newest.token) newest = byEnd[seen];
     if (newest !== undefined && isStale(stale.token, newest.token)) found.push({ newest, stale });
   }
   return found;

@@ -1,9 +1,9 @@
-/** What a history shows of each consumer's position in the logs. */
+/** Tracks each consumer's position in a Kafka-style log, as far as the history shows it. */
 import { fields } from '../../src/core/data/fields.ts';
 import type { ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 
-/** Consecutive polls of one process with no seek or lost answer between. Compared by identity. */
+/** A run of one process's polls with no seek or lost response between. Compared by identity. */
 export interface Cursor {
   /** No consumer group can move it, so each poll continues where the previous one stopped. */
   readonly isAlone: boolean;
@@ -16,8 +16,8 @@ export const controlFunctions = ['assign', 'subscribe', 'crash', 'debug-topic-pa
 export interface Consumers {
   /** Undefined after a poll of unknown outcome, which may move the position at any later time. */
   cursorAt(operation: Operation): Cursor | undefined;
-  /** Called after each operation; `isAnswerLost` if it may have consumed unknown records. */
-  advance(operation: Operation, isAnswerLost: boolean): void;
+  /** Called after each operation; `isResponseLost` if it may have consumed unknown records. */
+  advance(operation: Operation, isResponseLost: boolean): void;
 }
 
 export function trackConsumers(consumersAlone: boolean): Consumers {
@@ -30,7 +30,7 @@ export function trackConsumers(consumersAlone: boolean): Consumers {
   };
   function cursorAfter(
     { process, f, input, outcome }: Operation,
-    isAnswerLost: boolean,
+    isResponseLost: boolean,
   ): Cursor | undefined {
     const cursor = cursorOf(process);
     // Jepsen asks for the partitions only before its final polls, which seek to the beginning.
@@ -39,7 +39,7 @@ export function trackConsumers(consumersAlone: boolean): Consumers {
     if (f === 'assign' && outcome === 'ok') return { isAlone: true, isFromStart };
     if (f === 'assign' || f === 'subscribe' || f === 'crash')
       return { isAlone: false, isFromStart: false };
-    if (!isAnswerLost) return cursor;
+    if (!isResponseLost) return cursor;
     return cursor && outcome === 'fail' ? { ...cursor, isFromStart: false } : undefined;
   }
   return {
@@ -50,8 +50,8 @@ export function trackConsumers(consumersAlone: boolean): Consumers {
       if (maySeek && !consumersAlone) cursors.delete(process);
       return cursorOf(process);
     },
-    advance(operation, isAnswerLost) {
-      cursors.set(operation.process, cursorAfter(operation, isAnswerLost));
+    advance(operation, isResponseLost) {
+      cursors.set(operation.process, cursorAfter(operation, isResponseLost));
       previous.set(operation.process, operation.f);
     },
   };

@@ -37,7 +37,7 @@ describe('log', () => {
     expect(await verdictOf('log', whole)).toBe('valid');
   });
 
-  test('any consumer passes over between two answers, only one that reads alone before the first', async () => {
+  test('any consumer passes over between two responses, only one that reads alone before the first', async () => {
     const apart = [...sent, ...poll(1, [[0, 10]]), ...poll(1, [[2, 12]])];
     expect(await verdictOf('log', apart)).toBe('invalid (safety): lost-record');
     expect(await verdictOf('log', apart, alone)).toBe('invalid (safety): lost-record');
@@ -48,7 +48,7 @@ describe('log', () => {
     expect(await verdictOf('log', other, alone)).toBe('invalid (safety): skipped-record');
   });
 
-  test('after an unanswered poll the position is unknown, and no gap is reported', async () => {
+  test('after a poll without a response the position is unknown, and no gap is reported', async () => {
     const lines = [...sent, ...poll(1, [[0, 10]]), '1 invoke k:poll', '1 info k:poll'];
     const after = poll(1, [[2, 12]]);
     expect(await verdictOf('log', [...lines, ...after], alone)).toBe('valid');
@@ -134,7 +134,7 @@ describe('log', () => {
     expect(await verdictOf('log', [...again, ...poll(1, [...at(0, 1, 2), [3, 10]])])).toBe('valid');
   });
 
-  test('offsets that fall are found: in an answer, from send to send, from poll to poll', async () => {
+  test('offsets that fall are found: in a response, from send to send, from poll to poll', async () => {
     expect(await verdictOf('log', [...sent, ...poll(1, at(1, 0))])).toMatch(/unordered-poll/);
     const fell = [...send(0, 11, 1), ...send(0, 10, 0), ...poll(1, at(0, 1))];
     expect(await verdictOf('log', fell)).toBe('invalid (safety): unordered-sends');
@@ -293,7 +293,7 @@ test('small logs are judged as trying all logs judges them', async () => {
 });
 
 /**
- * Three records; two consumers, each of which starts at the beginning, continues, gets no answer,
+ * Three records; two consumers, each of which starts at the beginning, continues, gets no response,
  * or restarts.
  */
 const consumers = fc.array(
@@ -305,7 +305,7 @@ const consumers = fc.array(
 );
 
 /**
- * Whether each answer matches a possible position of its consumer in this log, for any outcome of
+ * Whether each response matches a possible position of its consumer in this log, for any outcome of
  * unknown polls.
  */
 function isFollowed(log: readonly number[], polls: readonly Consumed[]): boolean {

@@ -1,10 +1,11 @@
 /**
- * log: a partitioned log like Kafka's. Each offset has one record and each record one offset, no
- * acknowledged record is skipped by all consumers, and every record that is read was sent.
+ * The `log` checker, for a partitioned log like Kafka's. Each offset has one record and each record
+ * one offset, no acknowledged record is skipped by all consumers, and every record that is read was
+ * sent.
  *
  * Offsets may have gaps. A record that was never polled is lost only if a consumer skipped it: it
- * polled an earlier and a later one, and no lost answer of another consumer can have had it. It is
- * also lost if the final reads reached the end of the log without it.
+ * polled an earlier and a later one, and no lost response to another consumer can have contained
+ * it. It is also lost if the final reads reached the end of the log without it.
  */
 import { grouped } from '../../src/core/text/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -24,8 +25,8 @@ import { resumedTooFar } from './resumed.ts';
  * `consumersAlone`: every process reads each key by itself from the start, and continues from its
  * position or restarts; there is no consumer group that reassigns keys.
  */
-export function logFrom(given: GivenOptions): Claim {
-  const { consumersAlone = false } = readOptions('log', given, { consumersAlone: yesOrNo });
+export function logFrom(options: GivenOptions): Claim {
+  const { consumersAlone = false } = readOptions('log', options, { consumersAlone: yesOrNo });
   return {
     name: 'log',
     description: `every offset has one record, every record one offset, and no acknowledged record is skipped${consumersAlone ? '; each consumer continues where it stopped' : ''}`,
@@ -61,15 +62,14 @@ function judge(
     recordsPolled: acknowledged.filter(({ key, value }) => polled.has(JSON.stringify([key, value])))
       .length,
   };
-  const findings = [...byKey].flatMap(([key, log]) =>
-    placesOf(key, log).concat(
-      disorderOf(key, log),
-      ...new Map([
-        ...(finalReads === undefined ? [] : lostTail(key, log, finalReads, meter)),
-        ...passedOver(key, log, meter),
-      ]).values(),
-    ),
-  );
+  const findings = [...byKey].flatMap(([key, log]) => {
+    const misplaced = placesOf(key, log);
+    const unordered = disorderOf(key, log);
+    const truncated = finalReads === undefined ? [] : lostTail(key, log, finalReads, meter);
+    // Both are keyed by offset, so a missing record is reported only once.
+    const missing = new Map([...truncated, ...passedOver(key, log, meter)]);
+    return misplaced.concat(unordered, ...missing.values());
+  });
   findings.push(...resumedTooFar(operations, byKey, meter));
   if (acknowledged.length === 0) return { findings, figures, vacuous: 'no send was acknowledged' };
   return polls.some(({ records }) => records.length > 0)

@@ -1,6 +1,6 @@
 /**
- * Acknowledged records at the end of a log that was cut: no consumer skips these, because nothing
- * follows them.
+ * Finds acknowledged records that were lost when the end of a log was truncated. No consumer skips
+ * these, because nothing follows them.
  *
  * That a record was not polled proves nothing, because a consumer may stop early. It is lost if the
  * log is known to end before it: a consumer read to the end in the final reads, or a record that
@@ -15,7 +15,10 @@ import type { Meter } from '../meter.ts';
 import type { Cursor } from './consumers.ts';
 import type { LogOfKey, Poll, Send } from './records.ts';
 
-/** By offset. `finalReads` is the index of their mark, and every consumer reads alone. */
+/**
+ * Returns the findings by offset. `finalReads` is the index of the `final-reads` mark. Valid only
+ * if there are no consumer groups.
+ */
 export function lostTail(
   key: string,
   { sends, polls }: LogOfKey,
@@ -72,8 +75,8 @@ function endsRead(polls: readonly Poll[], finalReads: number): End[] {
 }
 
 /**
- * Sends whose record has no higher offset than one that was acknowledged before. A store may answer
- * a repeated value with the offset that it already has.
+ * Finds sends whose offset is not above one that was acknowledged before. Repeated values do not
+ * count, because a store may return the offset that they already have.
  */
 function overwrites(sends: readonly Send[]): End[] {
   const returned = sends
@@ -81,10 +84,14 @@ function overwrites(sends: readonly Send[]): End[] {
     .toSorted((a, b) => a.operation.completeIndex! - b.operation.completeIndex!);
   const values = new Set<string>();
   let highest = -Infinity;
-  let at = 0;
+  let next = 0;
   return sends.flatMap(({ operation, offset, value }) => {
-    for (; returned[at] && returned[at]!.operation.completeIndex! < operation.invokeIndex; at++)
-      highest = Math.max(highest, returned[at]!.offset!);
+    for (
+      ;
+      returned[next] && returned[next]!.operation.completeIndex! < operation.invokeIndex;
+      next++
+    )
+      highest = Math.max(highest, returned[next]!.offset!);
     const isRepeated = values.has(JSON.stringify(value));
     values.add(JSON.stringify(value));
     if (offset === undefined || offset > highest || isRepeated) return [];

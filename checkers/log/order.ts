@@ -1,6 +1,6 @@
 /**
- * Offsets increase: within an answer, from one send of a process to its next, and, if consumers
- * read alone, from poll to poll.
+ * Checks that a log's offsets increase: within one poll, from one send of a process to its next,
+ * and, without consumer groups, from one poll to the next.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
@@ -10,20 +10,21 @@ import type { LogOfKey, Poll } from './records.ts';
 
 export function disorderOf(key: string, { sends, polls }: LogOfKey): Finding[] {
   const where = `of ${shown(key)}`;
-  const within = polls.flatMap(({ operation, records }) =>
-    fallsIn(records.map(({ offset }) => ({ offset, operation }))).map(([before, after]) =>
-      violation(
-        'unordered-poll',
-        `one poll ${where} returned offset ${after.offset} after ${before.offset}`,
-        [operation],
-      ),
+  const withinPolls = polls.flatMap(({ operation, records }) =>
+    nonIncreasingPairs(records.map(({ offset }) => ({ offset, operation }))).map(
+      ([before, after]) =>
+        violation(
+          'unordered-poll',
+          `one poll ${where} returned offset ${after.offset} after ${before.offset}`,
+          [operation],
+        ),
     ),
   );
   const acknowledged = sends.flatMap(({ operation, offset }) =>
     offset === undefined ? [] : [{ offset, operation }],
   );
-  const sent = byProcess(acknowledged).flatMap((ofProcess) =>
-    fallsIn(ofProcess).map(([before, after]) =>
+  const betweenSends = byProcess(acknowledged).flatMap((ofProcess) =>
+    nonIncreasingPairs(ofProcess).map(([before, after]) =>
       violation(
         'unordered-sends',
         `client ${after.operation.process} sent to offset ${before.offset} ${where} and then to ${after.offset}`,
@@ -34,26 +35,27 @@ export function disorderOf(key: string, { sends, polls }: LogOfKey): Finding[] {
   // A consumer that had to reconnect restarts from the beginning.
   const start = polls.flatMap(({ records }) => records).reduce(lowest, Number.POSITIVE_INFINITY);
   const alone = polls.filter(({ cursor }) => cursor?.isAlone);
-  const back = [...Map.groupBy(alone, ({ cursor }) => cursor).values()].flatMap((ofCursor) =>
-    fallsIn(ofCursor.flatMap(endsOf))
-      .filter(([before, after]) => before.operation !== after.operation && after.offset > start)
-      .map(([before, after]) =>
-        violation(
-          'consumer-went-back',
-          `client ${after.operation.process} polled offset ${after.offset} ${where} after ${before.offset}`,
-          [after.operation, before.operation],
+  const betweenPolls = [...Map.groupBy(alone, ({ cursor }) => cursor).values()].flatMap(
+    (ofCursor) =>
+      nonIncreasingPairs(ofCursor.flatMap(endsOf))
+        .filter(([before, after]) => before.operation !== after.operation && after.offset > start)
+        .map(([before, after]) =>
+          violation(
+            'consumer-went-back',
+            `client ${after.operation.process} polled offset ${after.offset} ${where} after ${before.offset}`,
+            [after.operation, before.operation],
+          ),
         ),
-      ),
   );
-  return [...within, ...sent, ...back];
+  return [...withinPolls, ...betweenSends, ...betweenPolls];
 }
 
-interface Placed {
+interface OffsetUse {
   readonly offset: number;
   readonly operation: Operation;
 }
 
-const endsOf = ({ operation, records }: Poll): Placed[] =>
+const endsOf = ({ operation, records }: Poll): OffsetUse[] =>
   [records[0], records.at(-1)].flatMap((record) =>
     record === undefined ? [] : [{ offset: record.offset, operation }],
   );
@@ -62,12 +64,12 @@ const lowest = (least: number, { offset }: { readonly offset: number }): number 
   Math.min(least, offset);
 
 /** Neighbours whose second offset is not larger than the first. */
-const fallsIn = (placed: readonly Placed[]): [Placed, Placed][] =>
-  placed.flatMap((after, i) => {
-    const before = placed[i - 1];
+const nonIncreasingPairs = (uses: readonly OffsetUse[]): [OffsetUse, OffsetUse][] =>
+  uses.flatMap((after, i) => {
+    const before = uses[i - 1];
     return before === undefined || before.offset < after.offset ? [] : [[before, after]];
   });
 
-const byProcess = (placed: readonly Placed[]): Placed[][] => [
-  ...Map.groupBy(placed, ({ operation }) => operation.process).values(),
+const byProcess = (uses: readonly OffsetUse[]): OffsetUse[][] => [
+  ...Map.groupBy(uses, ({ operation }) => operation.process).values(),
 ];

@@ -1,6 +1,6 @@
 /**
- * Records that a consumer skipped: it polled an earlier and a later one. Those that were never
- * polled at all are lost.
+ * Finds the records that a consumer skipped: it polled an earlier and a later one. Those that no
+ * consumer ever polled are lost.
  */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -12,8 +12,8 @@ import type { Cursor } from './consumers.ts';
 import type { LogOfKey, Poll } from './records.ts';
 
 /**
- * By offset. If consumers share the keys of a group, one may skip records that another has polled,
- * possibly in an answer that was lost, but never within one answer.
+ * Returns the findings by offset. A member of a consumer group may skip records that another has
+ * polled, possibly in a response that was lost, but never within one response.
  */
 export function passedOver(
   key: string,
@@ -31,10 +31,10 @@ export function passedOver(
   const findings = new Map<number, Finding>();
   for (const { after, before, operation, isShared } of gapsIn(polls)) {
     if (isShared && firstLostAnswer < operation.completeIndex!) continue;
-    const due = isShared ? unpolled : known;
-    for (let i = firstAbove(due, after); i < due.length && due[i]! < before; i++) {
+    const expected = isShared ? unpolled : known;
+    for (let i = firstAbove(expected, after); i < expected.length && expected[i]! < before; i++) {
       meter.step();
-      const offset = due[i]!;
+      const offset = expected[i]!;
       const others = [acknowledged.get(offset), polled.get(offset)].filter(
         (each) => each !== undefined,
       );
@@ -57,9 +57,9 @@ interface Gap {
 
 function gapsIn(polls: readonly Poll[]): Gap[] {
   const gaps: Gap[] = [];
-  const places = new Map<Cursor, number>();
+  const positions = new Map<Cursor, number>();
   for (const { operation, cursor, records } of polls) {
-    let after = cursor && (places.get(cursor) ?? (cursor.isFromStart ? -Infinity : undefined));
+    let after = cursor && (positions.get(cursor) ?? (cursor.isFromStart ? -Infinity : undefined));
     let isShared = !cursor?.isAlone;
     for (const { offset } of records) {
       if (after !== undefined && offset > after + 1)
@@ -67,13 +67,13 @@ function gapsIn(polls: readonly Poll[]): Gap[] {
       after = offset;
       isShared = false;
     }
-    if (cursor && after !== undefined) places.set(cursor, after);
+    if (cursor && after !== undefined) positions.set(cursor, after);
   }
   return gaps;
 }
 
 const firstAbove = (sorted: readonly number[], value: number): number =>
-  firstWhere(0, sorted.length, (at) => sorted[at]! > value);
+  firstWhere(0, sorted.length, (i) => sorted[i]! > value);
 
 const lost = (key: string, offset: number, evidence: readonly Operation[]): Finding =>
   violation(

@@ -1,4 +1,4 @@
-/** One record per offset, one offset per record, and only records that were sent. */
+/** Checks that a log has one record per offset, one offset per record, and only sent records. */
 import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
@@ -12,33 +12,33 @@ export function placesOf(key: string, { sends, polls }: LogOfKey): Finding[] {
   for (const send of sends) {
     addTo(sent, JSON.stringify(send.value), send);
   }
-  const atOffset = new Map<number, Seen>();
-  const ofValue = new Map<string, Seen>();
+  const atOffset = new Map<number, Occurrence>();
+  const ofValue = new Map<string, Occurrence>();
   const findings = new Map<string, Finding>();
-  for (const seen of sightings(sends, polls)) {
+  for (const seen of occurrences(sends, polls)) {
     const { name, offset, operation } = seen;
     const other = atOffset.get(offset) ?? seen;
     atOffset.set(offset, other);
     if (other.name !== name) findings.set(`offset ${offset}`, conflicting(key, other, seen));
-    const place = ofValue.get(name) ?? seen;
-    ofValue.set(name, place);
+    const firstOfValue = ofValue.get(name) ?? seen;
+    ofValue.set(name, firstOfValue);
     const senders = sent.get(name) ?? [];
-    if (place.offset !== offset && senders.filter(mayHaveHappened).length <= 1)
-      findings.set(`value ${name}`, duplicated(key, place, seen));
+    if (firstOfValue.offset !== offset && senders.filter(mayHaveHappened).length <= 1)
+      findings.set(`value ${name}`, duplicated(key, firstOfValue, seen));
     if (!senders.some((send) => explains(send, operation)))
       findings.set(`unexpected ${name}`, unexpected(key, seen, senders));
   }
   return [...findings.values()];
 }
 
-interface Seen {
+interface Occurrence {
   /** The value's JSON. */
   readonly name: string;
   readonly offset: number;
   readonly operation: Operation;
 }
 
-function sightings(sends: readonly Send[], polls: readonly Poll[]): Seen[] {
+function occurrences(sends: readonly Send[], polls: readonly Poll[]): Occurrence[] {
   const acknowledged = sends.flatMap(({ operation, value, offset }) =>
     offset === undefined ? [] : [{ name: JSON.stringify(value), offset, operation }],
   );
@@ -57,21 +57,25 @@ const mayHaveHappened = ({ operation }: Send): boolean => operation.outcome !== 
 const explains = (send: Send, { completeIndex }: Operation): boolean =>
   mayHaveHappened(send) && send.operation.invokeIndex < completeIndex!;
 
-const conflicting = (key: string, one: Seen, other: Seen): Finding =>
+const conflicting = (key: string, one: Occurrence, other: Occurrence): Finding =>
   violation(
     'inconsistent-offset',
     `offset ${one.offset} of ${shown(key)} has the record ${one.name} and the record ${other.name}`,
     [one.operation, other.operation],
   );
 
-const duplicated = (key: string, one: Seen, other: Seen): Finding =>
+const duplicated = (key: string, one: Occurrence, other: Occurrence): Finding =>
   violation(
     'duplicated-record',
     `the record ${one.name} of ${shown(key)} was sent once but is at offsets ${one.offset} and ${other.offset}`,
     [one.operation, other.operation],
   );
 
-function unexpected(key: string, { name, operation }: Seen, senders: readonly Send[]): Finding {
+function unexpected(
+  key: string,
+  { name, operation }: Occurrence,
+  senders: readonly Send[],
+): Finding {
   const sends = senders.map((each) => each.operation);
   const why =
     senders.some(mayHaveHappened) || beganAfter(sends, operation)

@@ -26,11 +26,11 @@ export interface Poll {
   readonly cursor: Cursor | undefined;
   /** Whether it read to the end of the log, as asked, or found nothing more. */
   readonly isToEnd: boolean;
-  /** In the order of the answer. */
+  /** In the order of the response. */
   readonly records: readonly PolledRecord[];
 }
 
-/** The operations on one key; only answered polls. */
+/** The operations on one key. Polls are included only if they succeeded. */
 export interface LogOfKey {
   readonly sends: Send[];
   readonly polls: Poll[];
@@ -38,13 +38,13 @@ export interface LogOfKey {
   firstLostAnswer: number;
 }
 
-/** Throws a `data` error for anything else. */
+/** Groups sends and polls by key. Throws a `data` error for a malformed operation. */
 export function logsIn(
   operations: readonly Operation[],
   consumersAlone: boolean,
 ): ReadonlyMap<string, LogOfKey> {
   const byKey = new Map<string, LogOfKey>();
-  const of = (key: string): LogOfKey => {
+  const logOf = (key: string): LogOfKey => {
     const known = byKey.get(key) ?? { sends: [], polls: [], firstLostAnswer: Infinity };
     byKey.set(key, known);
     return known;
@@ -53,21 +53,21 @@ export function logsIn(
   for (const operation of operations) {
     const { outcome, invokeIndex } = operation;
     const cursor = consumers.cursorAt(operation);
-    let isAnswerLost = false;
+    let isResponseLost = false;
     for (const [kind, key, value] of callsIn(operation)) {
-      if (kind === 'send') of(key).sends.push(sendOf(operation, key, value));
+      if (kind === 'send') logOf(key).sends.push(sendOf(operation, key, value));
       else if (outcome === 'ok')
         for (const [polled, records] of pollsIn(operation, key, value)) {
           const isToEnd = operation.input === 'to-end' || records.length === 0;
-          of(polled).polls.push({ operation, key: polled, cursor, isToEnd, records });
+          logOf(polled).polls.push({ operation, key: polled, cursor, isToEnd, records });
         }
       // Kafka does not rewind a consumer whose transaction aborts.
       else if (outcome === 'info' || isCalls(operation.input)) {
-        isAnswerLost = true;
-        of(key).firstLostAnswer = Math.min(of(key).firstLostAnswer, invokeIndex);
+        isResponseLost = true;
+        logOf(key).firstLostAnswer = Math.min(logOf(key).firstLostAnswer, invokeIndex);
       }
     }
-    consumers.advance(operation, isAnswerLost);
+    consumers.advance(operation, isResponseLost);
   }
   // A poll without a key may have consumed records of any.
   const ofAnyKey = byKey.get('')?.firstLostAnswer ?? Infinity;
@@ -77,7 +77,7 @@ export function logsIn(
 
 type Call = readonly [kind: 'send' | 'poll', key: string, value: unknown];
 
-/** The answer of an `ok`, otherwise the request. */
+/** Parses the output of an `ok`, and the input of any other operation. */
 function callsIn(operation: Operation): Call[] {
   const { f, key, input, output, outcome } = operation;
   const content = outcome === 'ok' ? output : input;
@@ -96,7 +96,7 @@ const isCalls = (value: unknown): value is [string, unknown, unknown][] =>
   value.length > 0 &&
   value.every((each) => Array.isArray(each) && (each[0] === 'send' || each[0] === 'poll'));
 
-/** An acknowledged send has the answer `[offset, record]`, its offset alone, or neither. */
+/** An acknowledged send returns `[offset, record]`, its offset alone, or neither. */
 function withValue(operation: Operation): unknown {
   const { input, output, completeIndex } = operation;
   if (output === null || output === undefined || Number.isSafeInteger(output))
@@ -106,21 +106,21 @@ function withValue(operation: Operation): unknown {
   return output;
 }
 
-function sendOf(operation: Operation, key: string, answer: unknown): Send {
-  if (operation.outcome !== 'ok' || !Array.isArray(answer))
-    return { operation, key, value: answer, offset: undefined };
-  const [offset, value] = answer as [unknown, unknown];
+function sendOf(operation: Operation, key: string, content: unknown): Send {
+  if (operation.outcome !== 'ok' || !Array.isArray(content))
+    return { operation, key, value: content, offset: undefined };
+  const [offset, value] = content as [unknown, unknown];
   if (offset === null) return { operation, key, value, offset: undefined };
-  if (!Number.isSafeInteger(offset)) throw unreadable(operation, answer, '[offset, value]');
+  if (!Number.isSafeInteger(offset)) throw unreadable(operation, content, '[offset, value]');
   return { operation, key, value, offset: offset as number };
 }
 
 /** A list of records of the operation's key, or a map from key to such lists. */
-function pollsIn(operation: Operation, key: string, answer: unknown): [string, PolledRecord[]][] {
-  const isMap = typeof answer === 'object' && answer !== null && !Array.isArray(answer);
-  const lists: [string, unknown][] = isMap ? Object.entries(answer) : [[key, answer]];
+function pollsIn(operation: Operation, key: string, response: unknown): [string, PolledRecord[]][] {
+  const isMap = typeof response === 'object' && response !== null && !Array.isArray(response);
+  const lists: [string, unknown][] = isMap ? Object.entries(response) : [[key, response]];
   return lists.map(([polled, records]) => {
-    if (!Array.isArray(records)) throw unreadable(operation, answer, 'a list of [offset, value]');
+    if (!Array.isArray(records)) throw unreadable(operation, response, 'a list of [offset, value]');
     return [polled, records.map((record: unknown) => recordOf(operation, record))];
   });
 }

@@ -1,7 +1,7 @@
 /**
- * Consumers that resume at a committed offset. Clients commit only what they have polled, so an
- * offset that lies beyond a record which no poll has reached was never committed, and the consumer
- * skips that record. One more than the committed offset skips nothing, and is allowed.
+ * Checks consumers that resume at a committed offset. Clients commit only what they have polled, so
+ * an offset that lies beyond a record which no poll has reached was never committed, and the
+ * consumer skips that record. One more than the committed offset skips nothing, and is allowed.
  */
 import { fields } from '../../src/core/data/fields.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -18,11 +18,11 @@ export function resumedTooFar(
   meter: Meter,
 ): Finding[] {
   // A poll that did not succeed may have committed records that the history does not have.
-  const doubtFrom =
+  const uncertainFrom =
     operations.find(({ f, outcome }) => f === 'poll' && outcome !== 'ok')?.invokeIndex ?? Infinity;
   const found = new Map<string, Finding>();
   for (const assign of operations) {
-    if (assign.f !== 'assign' || assign.outcome !== 'ok' || assign.completeIndex! > doubtFrom)
+    if (assign.f !== 'assign' || assign.outcome !== 'ok' || assign.completeIndex! > uncertainFrom)
       continue;
     for (const [key, offset] of Object.entries(fields(fields(assign.output)['offsets']))) {
       const log = byKey.get(key);

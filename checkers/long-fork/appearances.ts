@@ -1,6 +1,6 @@
 /**
- * The writes that each read saw, and those that it did not see yet. Operations are lists of `[r,
- * key, value]` and `[w, key, value]`.
+ * Works out which writes each read saw, and which it did not see yet. An operation is a list of
+ * `[r, key, value]` and `[w, key, value]`.
  */
 import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -35,14 +35,16 @@ export function appearancesIn(operations: readonly Operation[]): {
   for (const operation of operations) {
     if (operation.outcome !== 'ok') continue;
     const accesses = accessesIn(operation, operation.output);
-    const own = new Set(accesses.filter(({ kind }) => kind === 'w').map(({ key }) => key));
-    const seen = accesses.filter(({ key }) => !own.has(key) && isWrittenOnce(writes.get(key)));
+    const writtenKeys = new Set(accesses.filter(({ kind }) => kind === 'w').map(({ key }) => key));
+    const seen = accesses.filter(
+      ({ key }) => !writtenKeys.has(key) && isWrittenOnce(writes.get(key)),
+    );
     if (seen.length === 0) continue;
-    const strange = seen.filter(
+    const unexplained = seen.filter(
       (each) => each.value !== null && !explains(operation, each, writes),
     );
-    findings.push(...strange.map((each) => unwritten(operation, each)));
-    const there = seen.filter((each) => each.value !== null && !strange.includes(each));
+    findings.push(...unexplained.map((each) => unwritten(operation, each)));
+    const there = seen.filter((each) => each.value !== null && !unexplained.includes(each));
     const missing = seen.filter(({ value }) => value === null);
     reads.push({ operation, there: there.map(keyOf), missing: missing.map(keyOf) });
   }
@@ -70,10 +72,10 @@ const explains = (
     (write) =>
       mayHaveHappened(write) &&
       write.operation.invokeIndex < read.completeIndex! &&
-      shownWhole(write.value) === shownWhole(value),
+      toJson(write.value) === toJson(value),
   );
 
-const shownWhole = (value: unknown): string => JSON.stringify(value);
+const toJson = (value: unknown): string => JSON.stringify(value);
 
 const unwritten = (read: Operation, { key, value }: Access): Finding =>
   violation('unwritten-value', `${shown(value)} was read of ${key}, but had not been written`, [
@@ -83,9 +85,9 @@ const unwritten = (read: Operation, { key, value }: Access): Finding =>
 function accessesIn(operation: Operation, value: unknown): Access[] {
   if (!Array.isArray(value)) throw unreadable(operation, value, 'a list of [r or w, key, value]');
   return value.map((access: unknown) => {
-    const [kind, key, of = null] = Array.isArray(access) ? (access as unknown[]) : [];
+    const [kind, key, accessed = null] = Array.isArray(access) ? (access as unknown[]) : [];
     if ((kind !== 'r' && kind !== 'w') || key === undefined)
       throw unreadable(operation, access, '[r or w, key, value]');
-    return { kind, key: typeof key === 'string' ? key : JSON.stringify(key), value: of };
+    return { kind, key: typeof key === 'string' ? key : JSON.stringify(key), value: accessed };
   });
 }

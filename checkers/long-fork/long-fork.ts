@@ -1,5 +1,5 @@
 /**
- * long-fork: all reads agree on the order in which writes became visible.
+ * The `long-fork` checker: all reads agree on the order in which writes became visible.
  *
  * A read of several keys at one moment that sees the write to a but not the write to b proves that
  * a's came first. Another that sees b's but not a's proves the opposite: a long fork, which
@@ -33,13 +33,15 @@ interface FirstSeen {
 
 function judge(operations: readonly Operation[], meter: Meter): Judgement {
   const { reads, findings } = appearancesIn(operations);
-  const telling = reads.filter(({ there, missing }) => there.length > 0 && missing.length > 0);
-  const figures = { readsOk: reads.length, readsBetweenWrites: telling.length };
-  if (telling.length === 0)
+  const betweenWrites = reads.filter(
+    ({ there, missing }) => there.length > 0 && missing.length > 0,
+  );
+  const figures = { readsOk: reads.length, readsBetweenWrites: betweenWrites.length };
+  if (betweenWrites.length === 0)
     return { findings, figures, vacuous: 'no read saw one write and not another' };
-  const circle = circleIn(ordersIn(telling, meter), meter);
+  const cycle = circleIn(ordersIn(betweenWrites, meter), meter);
   return {
-    findings: circle === undefined ? findings : [...findings, forkFinding(circle)],
+    findings: cycle === undefined ? findings : [...findings, forkFinding(cycle)],
     figures,
   };
 }
@@ -57,11 +59,11 @@ function ordersIn(reads: readonly Appearances[], meter: Meter): FirstSeen[] {
   return [...orders.values()];
 }
 
-function forkFinding(circle: readonly FirstSeen[]): Finding {
-  const descriptions = circle.map(({ older, newer }) => `one has ${older} but not ${newer}`);
+function forkFinding(cycle: readonly FirstSeen[]): Finding {
+  const descriptions = cycle.map(({ older, newer }) => `one has ${older} but not ${newer}`);
   return violation(
     'long-fork',
     `reads disagree on the order of writes: ${descriptions.join(', ')}`,
-    circle.map(({ read }) => read),
+    cycle.map(({ read }) => read),
   );
 }

@@ -1,5 +1,5 @@
 /**
- * Registers with arbitrary answers, for comparing checkers with definitions: histories of a system
+ * Registers with arbitrary results, for comparing checkers with definitions: histories of a system
  * that is wrong in every way, with failed operations, unknown ones, and ones that are open at the
  * end; and every possibility of what happened.
  */
@@ -7,7 +7,7 @@ import type { Entry, History } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { historyOf, operationsOf } from '../linearizability/histories.fixture.ts';
 
-/** A successful operation of one process, as sentences: its value is both written and answered. */
+/** A successful operation of one process, as sentences: its value is both written and returned. */
 export const did = (process: number, f: string, value: string): string[] => [
   `${process} invoke ${f} ${f.endsWith('read') ? 'null' : value}`,
   `${process} ok ${f} ${value}`,
@@ -61,7 +61,7 @@ export interface Happened {
   readonly key: unknown;
   readonly observed?: unknown;
   readonly written?: unknown;
-  /** The operations of its process that were answered before it was invoked. */
+  /** The operations of its process that completed before it was invoked. */
   readonly after: readonly Happened[];
 }
 

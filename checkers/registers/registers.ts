@@ -1,10 +1,11 @@
 /**
- * Registers under reads, writes and compare-and-sets, read as *steps*: what each operation
- * observed, and what it wrote.
+ * Parses reads, writes and compare-and-sets of registers into *steps*: what each operation
+ * observed, and what it wrote. The checkers of causal and sequential consistency and of session
+ * guarantees work on steps.
  *
  * Values are unique per key, so that a value identifies its write. A key with a value that was
  * written twice is left out, because its reads are ambiguous. Also left out are failed operations,
- * reads without an answer, and unknown writes that were never read, because they may not have
+ * reads without a result, and unknown writes that were never read, because they may not have
  * happened.
  *
  * A write of unknown outcome may take effect at any later time. So no step follows it, though its
@@ -27,10 +28,11 @@ export type ObjectKey = Key | undefined;
 
 export interface Step extends Effect {
   /**
-   * A number. The steps of a session follow one another; a step without successors may have a
-   * separate session.
+   * The steps of a session follow one another. A write of unknown outcome gets a separate session,
+   * unless it is its process's last step.
    */
   readonly session: number;
+  /** The previous step of the same process that this one is known to follow. */
   readonly follows: Step | undefined;
 }
 
@@ -44,7 +46,7 @@ interface Effect {
 export interface Registers {
   /** In the order of their invocations. */
   readonly steps: readonly Step[];
-  /** Answers with values that were never written; their steps observe nothing. */
+  /** Reads of values that were never written. Their steps observe nothing. */
   readonly findings: readonly Finding[];
   /** Keys with a value that was written twice. */
   readonly ambiguous: ReadonlySet<ObjectKey>;
@@ -65,12 +67,14 @@ export function registersOf(operations: readonly Operation[], initial: Atom): Re
     if (finding === undefined) for (const name of names) seen.add(name);
     else findings.push(finding);
   }
-  const strange = new Set(findings.map(({ entries }) => entries[0]));
+  const unexplained = new Set(findings.map(({ entries }) => entries[0]));
   const ambiguous = ambiguousKeys(initial, writers);
   const known = raw
     .filter(({ key }) => !ambiguous.has(key))
     .filter((effect) => happened(effect, seen))
-    .map((effect) => (strange.has(effect.operation.invokeIndex) ? unobserving(effect) : effect));
+    .map((effect) =>
+      unexplained.has(effect.operation.invokeIndex) ? withoutObservation(effect) : effect,
+    );
   return { steps: inSessions(known), findings, ambiguous };
 }
 
@@ -160,7 +164,7 @@ function happened(
   return operation.outcome === 'ok' && (observed !== undefined || written !== undefined);
 }
 
-const unobserving = ({ operation, key, written }: Effect): Effect => ({
+const withoutObservation = ({ operation, key, written }: Effect): Effect => ({
   operation,
   key,
   ...(written === undefined ? {} : { written }),
@@ -216,12 +220,16 @@ const whyNot = (writers: readonly Effect[], read: Operation): string =>
 
 function unwritten(
   [read, value]: readonly [Atom, Atom],
-  why: string,
+  reason: string,
   evidence: readonly Operation[],
 ): Finding {
   const replaced =
     read === value ? '' : `, and it had replaced ${describeAtom(value)}, which was observed`;
-  return violation('unwritten-value', `${describeAtom(read)} was read${replaced} ${why}`, evidence);
+  return violation(
+    'unwritten-value',
+    `${describeAtom(read)} was read${replaced} ${reason}`,
+    evidence,
+  );
 }
 
 const circular = (read: Atom, evidence: readonly Operation[]): Finding =>

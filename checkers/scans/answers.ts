@@ -1,5 +1,5 @@
 /**
- * Violations within a single scan's answer: whether it is sorted, and within the requested bounds.
+ * Parses scans, and checks each result by itself: it must be sorted and within the requested range.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
@@ -41,8 +41,8 @@ function vacuityOf(
 
 function strayRow(scan: Operation): Finding[] {
   const [from, to] = rangeOf(scan);
-  const wrongRow = (type: string, what: string): Finding[] => [
-    violation(type, `client ${scan.process} scanned from ${from} to ${to}, and ${what}`, [scan]),
+  const wrongRow = (type: string, problem: string): Finding[] => [
+    violation(type, `client ${scan.process} scanned from ${from} to ${to}, and ${problem}`, [scan]),
   ];
   let before: string | undefined;
   for (const [name] of rowsOf(scan)) {
@@ -68,7 +68,7 @@ export function rowWritten(write: Operation): Row {
   throw unreadable(write, write.input, '[row, value]');
 }
 
-/** The rows that a scan found; throws a `data` error for any other answer. */
+/** The rows that a scan found; throws a `data` error for any other result. */
 export function rowsOf(scan: Operation): readonly Row[] {
   const rows = listAnswered(scan);
   if (rows.every(isRow)) return rows;

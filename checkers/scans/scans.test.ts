@@ -37,7 +37,7 @@ const verdict = async (...steps: readonly RecordedEntry[][]) =>
   describeVerdict((await judged(steps.flat())).verdict);
 const invalid = 'invalid (safety)';
 
-describe('an answer by itself', () => {
+describe('a response by itself', () => {
   const written = [...write('a', 1), ...write('b', 2)];
   const typeOf = async (...answer: readonly (readonly [string, number])[]) =>
     (await judged([...written, ...scanned(answer, ['a', 'c'])])).findings.map(({ type }) => type);
@@ -145,7 +145,7 @@ test('small random histories are never called wrong where an order explains them
   expect(Math.min(seen.valid, seen.invalid)).toBeGreaterThan(scaled(5000) / 50);
 });
 
-/** Up to three concurrent clients that write three rows, and scan ranges with random answers. */
+/** Up to three concurrent clients that write three rows, and scan ranges with random results. */
 function randomHistory(tape: readonly number[]): RecordedEntry[] {
   let at = 0;
   const draw = (below: number): number => (tape[at++] ?? 0) % below;

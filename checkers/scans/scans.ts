@@ -1,7 +1,7 @@
 /**
- * scans: a scan returns all rows in its range, in order, as they were at one moment.
+ * The `scans` checker: a scan returns all rows in its range, in order, as they were at one moment.
  *
- * Each answer is first checked by itself: it is sorted, and has no duplicate rows and none outside
+ * Each result is first checked by itself: it is sorted, and has no duplicate rows and none outside
  * the range. Everything else is a matter of isolation. A scan is a transaction that reads every row
  * in its range, including those that it did not find:
  *
@@ -27,25 +27,27 @@ const name = 'scans';
 /** `consistency`: the isolation level of scans [serializable]. */
 export function scansFrom(options: Readonly<Record<string, unknown>>): NamedChecker {
   const consistency = levelOf(name, levelFrom(name, { consistency: 'serializable', ...options }));
-  const rows = rwRegisterFrom({ consistency, keys: 'linearizable' });
+  const isolation = rwRegisterFrom({ consistency, keys: 'linearizable' });
   return {
     name,
     description: 'scans of a range are sorted and complete, and show one moment',
     spec: { checker: name, options: { consistency } },
     async check(input, budget, found) {
-      const alone = await claimChecker(answers).check(input, budget, found);
-      if (alone.verdict.verdict === 'unknown') return alone;
+      const shape = await claimChecker(answers).check(input, budget, found);
+      if (shape.verdict.verdict === 'unknown') return shape;
       const combined = (result: CheckResult): CheckResult => {
-        if (alone.verdict.verdict === 'invalid')
-          return { ...alone, findings: [...alone.findings, ...result.findings] };
+        if (shape.verdict.verdict === 'invalid')
+          return { ...shape, findings: [...shape.findings, ...result.findings] };
         return result.verdict.verdict === 'valid'
-          ? { ...result, checker: name, summary: `${alone.summary}; ${result.summary}` }
+          ? { ...result, checker: name, summary: `${shape.summary}; ${result.summary}` }
           : { ...result, checker: name };
       };
-      const asked = { ...input, history: asTransactions(input.history) };
-      const result = await rows.check(asked, budget, (soFar) => found?.(combined(soFar)));
+      const asRegisters = { ...input, history: asTransactions(input.history) };
+      const result = await isolation.check(asRegisters, budget, (soFar) =>
+        found?.(combined(soFar)),
+      );
       if (result.verdict.verdict !== 'invalid') return combined(result);
-      const stale = await staleRows(asked, budget);
+      const stale = await staleRows(asRegisters, budget);
       if (stale[0]?.kind !== 'safety')
         return combined({ ...result, findings: [...result.findings, ...stale] });
       const others = result.findings.filter(({ type }) => type !== 'cyclic-versions');

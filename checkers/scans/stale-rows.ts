@@ -1,7 +1,7 @@
 /**
- * Reports rows that are already wrong by themselves in terms of registers: `stale read of key
- * row04: client 3 read null, 0.2 s after 7 had replaced it`. That is more specific than the
- * isolation anomaly that they also cause.
+ * Checks each row of a scan history as a linearizable register. A finding such as `stale read of
+ * key row04: client 3 read null, 0.2 s after 7 had replaced it` is more specific than the isolation
+ * anomaly that the same read causes.
  */
 import { addTo } from '../claims/groups.ts';
 import { sampleFindings } from '../../src/core/findings/finding-title.ts';

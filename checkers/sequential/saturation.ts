@@ -1,5 +1,5 @@
 /**
- * Orderings that hold in every sequential order, although no process or answer implies them
+ * Derives orderings that hold in every sequential order, although no process or result implies them
  * directly.
  *
  * A write of a register comes before the write that a read returned, or after the read: never
@@ -24,7 +24,7 @@ export function saturatedOrderOf(steps: readonly Step[], meter: Meter): CausalOr
   const derived = new Map<Step, Step[]>();
   for (;;) {
     const order = causalOrderOf(steps, meter, (step) => derived.get(step) ?? []);
-    if (order.kind === 'circle') return order;
+    if (order.kind === 'cycle') return order;
     const fresh = followingFrom(steps, order, meter);
     if (fresh.length === 0) return order;
     for (const { before, after } of fresh) addTo(derived, after, before);
@@ -48,10 +48,10 @@ function followingFrom(steps: readonly Step[], order: CausalOrder, meter: Meter)
   for (const step of steps) {
     const source = order.sourceOf(step);
     if (source !== undefined)
-      for (const write of newestOnes(step, writes, order)) addOrder(write, source);
+      for (const write of newestWrites(step, writes, order)) addOrder(write, source);
     if (step.written === undefined) continue;
     for (const reader of readers.initial.get(step.key) ?? []) addOrder(reader, step);
-    for (const write of newestOnes(step, writes, order))
+    for (const write of newestWrites(step, writes, order))
       for (const reader of readers.ofWrite.get(write) ?? []) addOrder(reader, step);
   }
   return fresh;
@@ -61,7 +61,7 @@ function followingFrom(steps: readonly Step[], order: CausalOrder, meter: Meter)
  * For each session, the newest write of the step's register that precedes it; the session's other
  * writes precede that one.
  */
-const newestOnes = (step: Step, writes: Writes, order: CausalOrder): Step[] =>
+const newestWrites = (step: Step, writes: Writes, order: CausalOrder): Step[] =>
   [...(writes.get(step.key) ?? [])].flatMap(
     ([session, ofSession]) => newestBefore(step, session, ofSession, order) ?? [],
   );

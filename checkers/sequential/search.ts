@@ -19,7 +19,7 @@ export type OrderOutcome =
   | { readonly kind: 'none'; readonly furthest: number; readonly stuck: readonly Step[] };
 
 /** The memo's limit: a position takes a few hundred bytes. */
-const placesMax = 200_000;
+const visitedMax = 200_000;
 
 /**
  * The steps are in the order of their invocations, and every one must be ordered, after all its
@@ -31,35 +31,35 @@ export function searchOrder(
   order: CausalOrder,
   meter: Meter,
 ): OrderOutcome {
-  const board = new Board(steps, initial, order);
-  const met = new Set<string>();
-  const ways: { readonly mark: number; readonly choices: Step[] }[] = [];
+  const state = new SearchState(steps, initial, order);
+  const visited = new Set<string>();
+  const frames: { readonly mark: number; readonly choices: Step[] }[] = [];
   let furthest = -1;
   let stuck: readonly Step[] = [];
   for (let mark = 0; ;) {
-    board.takeReads();
-    if (board.ordered > furthest) {
-      furthest = board.ordered;
-      stuck = board.next();
+    state.takeReads();
+    if (state.ordered > furthest) {
+      furthest = state.ordered;
+      stuck = state.next();
     }
-    if (furthest === steps.length) return { kind: 'found', furthest, witness: board.taken() };
-    const place = board.place();
-    const isNew = !met.has(place);
-    met.add(place);
-    if (met.size > placesMax) return { kind: 'cut-off', furthest };
-    ways.push({ mark, choices: isNew ? board.next().filter((step) => board.allows(step)) : [] });
+    if (furthest === steps.length) return { kind: 'found', furthest, witness: state.taken() };
+    const stateKey = state.key();
+    const isNew = !visited.has(stateKey);
+    visited.add(stateKey);
+    if (visited.size > visitedMax) return { kind: 'cut-off', furthest };
+    frames.push({ mark, choices: isNew ? state.next().filter((step) => state.allows(step)) : [] });
     for (;;) {
       meter.step();
-      const way = ways.at(-1);
-      if (way === undefined) return { kind: 'none', furthest, stuck };
-      const choice = way.choices.pop();
+      const frame = frames.at(-1);
+      if (frame === undefined) return { kind: 'none', furthest, stuck };
+      const choice = frame.choices.pop();
       if (choice !== undefined) {
-        mark = board.ordered;
-        board.take(choice);
+        mark = state.ordered;
+        state.take(choice);
         break;
       }
-      board.backTo(way.mark);
-      ways.pop();
+      state.backTo(frame.mark);
+      frames.pop();
     }
   }
 }
@@ -67,7 +67,7 @@ export function searchOrder(
 /**
  * The position of each session, the value of each register, and the pending readers of each value.
  */
-class Board {
+class SearchState {
   readonly #sessions: readonly (readonly Step[])[];
   readonly #positions: number[];
   readonly #initial: Atom;
@@ -82,7 +82,7 @@ class Board {
     const sessions: Step[][] = [];
     for (const step of steps) {
       (sessions[step.session] ??= []).push(step);
-      this.#expect(step, 1);
+      this.#countObserver(step, 1);
     }
     this.#sessions = sessions;
     this.#positions = sessions.map(() => 0);
@@ -105,17 +105,17 @@ class Board {
 
   allows(step: Step): boolean {
     const { key, observed, written } = step;
-    if (!this.#isDue(step)) return false;
+    if (!this.#hasAllPredecessors(step)) return false;
     const value = this.#valueOf(key);
     if (observed !== undefined && observed !== value) return false;
-    const own = observed === undefined ? 0 : 1;
-    return written === undefined || (this.#observers.get(nameOf(key, value)) ?? 0) === own;
+    const selfCount = observed === undefined ? 0 : 1;
+    return written === undefined || (this.#observers.get(nameOf(key, value)) ?? 0) === selfCount;
   }
 
   take(step: Step): void {
     this.#taken.push({ step, before: this.#valueOf(step.key) });
     this.#positions[step.session]! += 1;
-    this.#expect(step, -1);
+    this.#countObserver(step, -1);
     if (step.written !== undefined) this.#values.set(step.key, step.written);
   }
 
@@ -133,21 +133,21 @@ class Board {
     while (this.#taken.length > mark) {
       const { step, before } = this.#taken.pop()!;
       this.#positions[step.session]! -= 1;
-      this.#expect(step, 1);
+      this.#countObserver(step, 1);
       this.#values.set(step.key, before);
     }
   }
 
   /**
-   * The sessions' positions determine everything that can follow: a version that still has pending
-   * readers must be the current one, because nothing may overwrite it, and all other versions do
-   * not matter.
+   * The memoisation key. The sessions' positions determine everything that can follow: a version
+   * that still has pending readers must be the current one, because nothing may overwrite it, and
+   * all other versions do not matter.
    */
-  place(): string {
+  key(): string {
     return this.#positions.join();
   }
 
-  #isDue(step: Step): boolean {
+  #hasAllPredecessors(step: Step): boolean {
     return this.#positions.every(
       (position, session) =>
         session === step.session || this.#order.seenBy(step, session) <= position,
@@ -159,7 +159,7 @@ class Board {
     return value === undefined ? this.#initial : value;
   }
 
-  #expect({ key, observed }: Step, change: 1 | -1): void {
+  #countObserver({ key, observed }: Step, change: 1 | -1): void {
     if (observed === undefined) return;
     const name = nameOf(key, observed);
     this.#observers.set(name, (this.#observers.get(name) ?? 0) + change);

@@ -110,7 +110,7 @@ test('the search alone decides the same as trying all orders, without what satur
       const history = anything(tape, { keys: ['x', 'y'] });
       const { steps, findings } = registersOf(operationsOf(history), null);
       const order = causalOrderOf(steps, meterOf(defaultBudget));
-      if (findings.length > 0 || order.kind === 'circle') return;
+      if (findings.length > 0 || order.kind === 'cycle') return;
       const expected = worldsOf(history).some(isSequential) ? 'found' : 'none';
       counts[expected]++;
       const outcome = searchOrder(steps, null, order, meterOf(defaultBudget));

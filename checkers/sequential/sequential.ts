@@ -1,9 +1,9 @@
 /**
- * sequential: all operations fit one order that keeps each process's own, and explains every answer
- * (Lamport 1979). Real time does not count.
+ * The `sequential` checker: all operations fit one order that keeps each process's own order and
+ * explains every result (Lamport 1979). Real time does not count.
  *
- * Deciding this takes exponential time in general (Gibbons & Korach 1997), so there are three
- * answers. A violation of causality is invalid, and so is an operation that must precede itself
+ * Deciding this takes exponential time in general (Gibbons & Korach 1997), so the checker works in
+ * stages. A violation of causality is invalid, and so is an operation that must precede itself
  * (`saturation.ts`). Otherwise the checker searches for an order that respects all known orderings.
  * Values are unique per key, so a version must not be overwritten while it has pending readers,
  * which leaves few choices. If the search reaches its limit the verdict is unknown. All keys are
@@ -25,8 +25,8 @@ import { searchOrder } from './search.ts';
 import { isWitness } from './witness.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
-export function sequentialFrom(given: GivenOptions): Claim {
-  const { initial = null } = readOptions('sequential', given, { initial: anAtom });
+export function sequentialFrom(options: GivenOptions): Claim {
+  const { initial = null } = readOptions('sequential', options, { initial: anAtom });
   return {
     name: 'sequential',
     description:
@@ -50,8 +50,8 @@ function judge(operations: readonly Operation[], initial: Atom, meter: Meter): J
       vacuous: 'a value was written twice, so reads cannot be matched to writes',
     };
   const order = saturatedOrderOf(steps, meter);
-  if (order.kind === 'circle')
-    return { findings: [...findings, circleFinding(order.steps)], figures };
+  if (order.kind === 'cycle')
+    return { findings: [...findings, cycleFinding(order.steps)], figures };
   const outcome = searchOrder(steps, initial, order, meter);
   const counts = { ...figures, operationsOrdered: outcome.furthest };
   if (outcome.kind === 'found') {
@@ -64,7 +64,7 @@ function judge(operations: readonly Operation[], initial: Atom, meter: Meter): J
   return { findings: [violation('not-sequential', description, stuck)], figures: counts };
 }
 
-function circleFinding(steps: readonly Step[]): Finding {
+function cycleFinding(steps: readonly Step[]): Finding {
   const clients = steps.map(({ operation }) => operation.process).join(', ');
   return violation(
     'not-sequential',

@@ -1,4 +1,6 @@
-/** An order counts only after it was verified, step by step, by the definition alone. */
+/**
+ * Verifies a sequential order against the definition, independently of the search that found it.
+ */
 import type { Atom } from '../linearizability/models/values.ts';
 import type { ObjectKey, Step } from '../registers/registers.ts';
 
@@ -11,11 +13,11 @@ export function isWitness(order: readonly Step[], steps: readonly Step[], initia
   const values = new Map<ObjectKey, Atom>();
   const isNext = (step: Step): boolean => {
     const { key, follows, observed, written } = step;
-    const isDue = !taken.has(step) && (follows === undefined || taken.has(follows));
+    const isInOrder = !taken.has(step) && (follows === undefined || taken.has(follows));
     const value = values.has(key) ? values.get(key) : initial;
     taken.add(step);
     if (written !== undefined) values.set(key, written);
-    return isDue && (observed === undefined || observed === value);
+    return isInOrder && (observed === undefined || observed === value);
   };
   return order.every(isNext) && steps.every((step) => taken.has(step));
 }

@@ -18,20 +18,20 @@ export function findingsOf(
   promised: readonly Guarantee[],
   meter: Meter,
 ): Finding[] {
-  const circleOf = (kept: readonly Guarantee[]) =>
+  const cycleUnder = (kept: readonly Guarantee[]) =>
     circleIn(
       precedences.filter(({ by }) => by === undefined || kept.includes(by)),
       meter,
     );
-  if (circleOf(promised) === undefined) return [];
+  if (cycleUnder(promised) === undefined) return [];
   const broken: (readonly Guarantee[])[] = [];
   const findings: Finding[] = [];
   for (const kept of subsetsOf(promised)) {
     if (broken.some((smaller) => smaller.every((each) => kept.includes(each)))) continue;
-    const circle = circleOf(kept);
-    if (circle === undefined) continue;
+    const cycle = cycleUnder(kept);
+    if (cycle === undefined) continue;
     broken.push(kept);
-    findings.push(findingOf(kept, circle));
+    findings.push(findingOf(kept, cycle));
   }
   return findings;
 }
@@ -39,18 +39,18 @@ export function findingsOf(
 /** The empty set first: compare-and-sets alone may contradict each other. */
 const subsetsOf = <T>(all: readonly T[]): (readonly T[])[] =>
   Array.from({ length: 2 ** all.length }, (_, choice) =>
-    all.filter((_, place) => (choice >> place) % 2 === 1),
+    all.filter((_, bit) => (choice >> bit) % 2 === 1),
   ).toSorted((a, b) => a.length - b.length);
 
-function findingOf(kept: readonly Guarantee[], circle: readonly Precedence[]): Finding {
+function findingOf(kept: readonly Guarantee[], cycle: readonly Precedence[]): Finding {
   const [only, ...others] = kept;
   const type =
     only === undefined ? 'circular-versions' : others.length === 0 ? only : 'session-guarantees';
   const name = kept.length === 0 ? 'what was there' : kept.join(' and ');
-  const descriptions = circle.flatMap(({ description }) =>
+  const descriptions = cycle.flatMap(({ description }) =>
     description === undefined ? [] : [description],
   );
-  const evidence = new Set(circle.flatMap((each) => each.evidence));
+  const evidence = new Set(cycle.flatMap((each) => each.evidence));
   const operations = [...evidence].toSorted((a, b) => b.invokeIndex - a.invokeIndex);
   const claim = `no order of versions explains ${name}`;
   const proof = descriptions.join(', ');

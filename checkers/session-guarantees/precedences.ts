@@ -1,6 +1,6 @@
 /**
- * Which versions of a register are older than which, and why: because of a guarantee, or of a
- * compare-and-set.
+ * Derives which versions of a register are older than which, and why: because of a session
+ * guarantee, or of a compare-and-set.
  *
  * A session that has written a hundred values and reads another implies a hundred pairs. They are
  * stored through helper nodes: each write is older than the helper after it, each helper than the
@@ -66,6 +66,10 @@ const emptyMemory = (): SessionMemory => ({
   writes: [],
 });
 
+/**
+ * The orderings that hold without any guarantee: a write follows the initial value, and a
+ * compare-and-set the value that it replaced.
+ */
 function facts({ operation, observed, written }: Step, initial: Atom): Precedence[] {
   if (written === undefined) return [];
   const evidence = [operation];
@@ -110,10 +114,10 @@ function readYourWrites(
   value: Atom,
 ): Precedence[] {
   const by = 'read-your-writes';
-  const own = writes.findIndex((each) => each.value === value);
-  const before = own < 0 ? writes.at(-1) : writes[own - 1];
-  const after = own < 0 ? [] : writes.slice(own + 1);
-  const then = `and then read ${describeAtom(value)}`;
+  const readIndex = writes.findIndex((each) => each.value === value);
+  const before = readIndex < 0 ? writes.at(-1) : writes[readIndex - 1];
+  const after = readIndex < 0 ? [] : writes.slice(readIndex + 1);
+  const thenRead = `and then read ${describeAtom(value)}`;
   return [
     ...(before === undefined
       ? []
@@ -123,7 +127,7 @@ function readYourWrites(
             newer: value,
             by,
             evidence: [operation],
-            description: then,
+            description: thenRead,
           } as const,
         ]),
     ...after.map((each): Precedence => ({
@@ -131,7 +135,7 @@ function readYourWrites(
       newer: value,
       by,
       evidence: [each.operation, operation],
-      description: `client ${operation.process} wrote ${describeAtom(each.value)} ${then}`,
+      description: `client ${operation.process} wrote ${describeAtom(each.value)} ${thenRead}`,
     })),
   ];
 }

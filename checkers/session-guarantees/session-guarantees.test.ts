@@ -133,7 +133,7 @@ function sessionsFrom(tape: readonly number[], lagging: boolean): History {
   return historyOf(entries);
 }
 
-test('sessions that lag behind, each at its own place, keep all guarantees', () =>
+test('sessions that lag behind, each at its own position, keep all guarantees', () =>
   fc.assert(
     fc.asyncProperty(tapes, async (tape) => {
       expect(await verdictOf(checker, sessionsFrom(tape, true))).toMatch(/^(valid|unknown)/);

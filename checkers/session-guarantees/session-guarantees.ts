@@ -1,11 +1,11 @@
 /**
- * session-guarantees: read-your-writes, monotonic reads, monotonic writes and writes-follow-reads
- * (Terry et al. 1994), for each register separately.
+ * The `session-guarantees` checker: read-your-writes, monotonic reads, monotonic writes and
+ * writes-follow-reads (Terry et al. 1994), for each register separately.
  *
  * A session is a process. All versions of a register have one total order, which was not recorded.
  * Each guarantee implies an order for some pairs: if a session read 5 and then 7, then 7 is not
  * older. So does every compare-and-set, regardless of the guarantees. If the pairs form a cycle, no
- * order of the versions explains the answers. Violations that span registers are not detected (see
+ * order of the versions explains the results. Violations that span registers are not detected (see
  * `causal`), nor is staleness that no session can notice.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -24,10 +24,10 @@ import { type Guarantee, guarantees } from './guarantees.ts';
  * `guarantees`: the claimed ones; all four if absent. `initial`: the initial value of every
  * register; null if absent.
  */
-export function sessionGuaranteesFrom(given: GivenOptions): Claim {
+export function sessionGuaranteesFrom(options: GivenOptions): Claim {
   const { guarantees: promised = guarantees, initial = null } = readOptions(
     'session-guarantees',
-    given,
+    options,
     { guarantees: someOf(guarantees), initial: anAtom },
   );
   return {

@@ -1,6 +1,4 @@
-/**
- * The operations on each element of a grow-only set: its adds, and from when on it must be present.
- */
+/** Parses the adds and reads of a grow-only set, and finds elements that a read should not have. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Ending } from '../claims/ending.ts';
 import { listAnswered } from '../claims/values.ts';
@@ -16,7 +14,9 @@ export interface Element {
    * none.
    */
   added?: Operation;
+  /** The successful add that completed first. */
   acknowledged?: Operation;
+  /** The first add that failed. */
   failed?: Operation;
 }
 
@@ -37,14 +37,15 @@ export function elementsOf(operations: readonly Operation[]): Elements {
     known.added ??= operation;
     if (
       operation.outcome === 'ok' &&
-      !(known.acknowledged && before(known.acknowledged, operation))
+      !(known.acknowledged && completedBefore(known.acknowledged, operation))
     )
       known.acknowledged = operation;
   }
   return elements;
 }
 
-const before = (a: Operation, b: Operation): boolean => a.completeIndex! < b.completeIndex!;
+const completedBefore = (a: Operation, b: Operation): boolean =>
+  a.completeIndex! < b.completeIndex!;
 
 export interface SetRead {
   readonly operation: Operation;
@@ -66,18 +67,16 @@ function toRead(operation: Operation, list: readonly unknown[]): SetRead {
   return { operation, answeredAt: operation.completeIndex!, elements, twice: [...twice] };
 }
 
-/**
- * Violations regardless of lost elements: elements that had not been added by then, and duplicates.
- */
+/** Reports elements that were read although they had not been added by then, and duplicates. */
 export function strangersIn(reads: readonly SetRead[], elements: Elements): Finding[] {
   const reported = new Set<Atom>();
   return reads.flatMap((read) => {
-    const strangers = [...read.elements].filter(
+    const neverAdded = [...read.elements].filter(
       (each) => !reported.has(each) && !wasAdded(elements.get(each), read),
     );
-    for (const each of strangers) reported.add(each);
+    for (const each of neverAdded) reported.add(each);
     return [
-      ...strangers.map((each) => unexpected(each, elements.get(each), read)),
+      ...neverAdded.map((each) => unexpected(each, elements.get(each), read)),
       ...(read.twice.length === 0 ? [] : [duplicated(read, elements)]),
     ];
   });

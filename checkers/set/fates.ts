@@ -1,4 +1,4 @@
-/** The outcome of each element of a set, according to all reads. */
+/** Classifies each element of a set as stable, lost, partial or never read, from all reads. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Meter } from '../meter.ts';
@@ -13,14 +13,14 @@ export interface Fate {
    * `partial`: some final reads have it, and others do not.
    */
   readonly kind: 'stable' | 'lost' | 'partial' | 'never-read';
-  /** The operation whose answer first proved that it is in the set. */
+  /** The operation whose result first proved that the element is in the set. */
   readonly known?: Operation;
   /** The last read without it that was invoked after that; if `partial`, a final one. */
   readonly late?: Operation;
-  /** Of a lost element: the last read with it, and the first of the reads that all lack it. */
+  /** For a lost element: the last read with it, and the first of the reads that all lack it. */
   readonly lastSeen?: Operation | undefined;
   readonly firstMissed?: Operation;
-  /** From when it was known to the invocation of that read; 0 without such a read. */
+  /** The time from the completion of `known` to the invocation of `late`; 0 without `late`. */
   readonly staleMs: number;
 }
 
@@ -37,8 +37,8 @@ export function fatesOf(
   final: FinalReads,
   meter: Meter,
 ): Fate[] {
-  const lastSeen = lastSightings(reads);
-  const firstSeen = firstSightings(reads);
+  const lastSeen = lastReadOfEach(reads);
+  const firstSeen = firstReadOfEach(reads);
   return [...elements.values()]
     .filter(({ added }) => added !== undefined)
     .map((element) => fateOf(element, reads, firstSeen, lastSeen, meter))
@@ -72,8 +72,8 @@ const msBetween = (known: Operation, late: Operation): number =>
 function fateOf(
   { element, acknowledged }: Element,
   reads: readonly SetRead[],
-  firstSeen: Sightings,
-  lastSeen: Sightings,
+  firstSeen: ReadByElement,
+  lastSeen: ReadByElement,
   meter: Meter,
 ): Fate {
   const known = earlier(acknowledged, firstSeen.get(element));
@@ -91,10 +91,7 @@ function fateOf(
   return { element, kind: 'lost', known, late, staleMs, lastSeen: seen, firstMissed };
 }
 
-/**
- * Searches from the last read backwards; usually the first one checked has the element, and so do
- * all earlier ones.
- */
+/** Returns the last read that began after the element was known and lacks it. */
 function lastLate(
   element: Atom,
   known: Operation,
@@ -110,16 +107,16 @@ function lastLate(
   return undefined;
 }
 
-/** For each element, the read with it that was answered last, or first. */
-type Sightings = ReadonlyMap<Atom, Operation>;
+/** For each element, the read with it that completed last, or first. */
+type ReadByElement = ReadonlyMap<Atom, Operation>;
 
-const firstSightings = (reads: readonly SetRead[]): Sightings =>
-  sightings(reads.toSorted((a, b) => b.answeredAt - a.answeredAt));
+const firstReadOfEach = (reads: readonly SetRead[]): ReadByElement =>
+  readByElement(reads.toSorted((a, b) => b.answeredAt - a.answeredAt));
 
-const lastSightings = (reads: readonly SetRead[]): Sightings =>
-  sightings(reads.toSorted((a, b) => a.answeredAt - b.answeredAt));
+const lastReadOfEach = (reads: readonly SetRead[]): ReadByElement =>
+  readByElement(reads.toSorted((a, b) => a.answeredAt - b.answeredAt));
 
-function sightings(reads: readonly SetRead[]): Sightings {
+function readByElement(reads: readonly SetRead[]): ReadByElement {
   const seen = new Map<Atom, Operation>();
   for (const { operation, elements } of reads)
     for (const element of elements) seen.set(element, operation);

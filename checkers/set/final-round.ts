@@ -1,5 +1,5 @@
 /**
- * The reads at the end of a set's history that must each have every element.
+ * Finds the reads at the end of a set's history that must each have every element.
  *
  * Final reads usually overlap, so their order says nothing:
  *

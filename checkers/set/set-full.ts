@@ -1,8 +1,8 @@
 /**
- * set-full: every element that is known to be in the set stays there. It also measures how long
- * each took to become visible to all.
+ * The `set-full` checker: every element that is known to be in the set stays there. It also
+ * measures how long each took to become visible to all.
  *
- * An element is *known* from the first answer that proves it: its add's, or that of a read that
+ * An element is *known* from the first result that proves it: that of its add, or of a read that
  * contains it. A read without it that was invoked after that is *late*. If a later read contains
  * the element it is *stable*, and was stale in between; otherwise it is *lost*. In doubt, a read
  * that overlaps one without the element counts as later. But an element that is missing from any
@@ -27,12 +27,12 @@ import { finalRoundOf } from './final-round.ts';
  * `staleMsMax` only if it is late by at least that. `eventual`: only the final reads need all
  * elements, so without them no element is reported as lost.
  */
-export function setFullFrom(given: GivenOptions): Claim {
+export function setFullFrom(options: GivenOptions): Claim {
   const {
     staleIsViolation = false,
     staleMsMax = 0,
     eventual = false,
-  } = readOptions('set-full', given, {
+  } = readOptions('set-full', options, {
     staleIsViolation: yesOrNo,
     staleMsMax: aNumber,
     eventual: yesOrNo,
@@ -85,8 +85,8 @@ function judge(
   // A run starts its final reads once the cluster has settled, which may be within `staleMsMax`.
   const toleratedMs = staleIsViolation && ending.hasPhases ? staleMsMax : 0;
   const fates = fatesOf(elements, reads, { reads: round.reads, toleratedMs }, meter);
-  const of = (kind: Fate['kind']) => fates.filter((fate) => fate.kind === kind);
-  const missing = [...of('lost'), ...of('partial')];
+  const withKind = (kind: Fate['kind']) => fates.filter((fate) => fate.kind === kind);
+  const missing = [...withKind('lost'), ...withKind('partial')];
   const mayBeLate = eventual && !(round.isRecorded && round.reads.length > 0);
   const isLost = ({ kind }: Fate) =>
     !mayBeLate && (kind === 'lost' || (kind === 'partial' && round.provesLoss));
@@ -108,9 +108,9 @@ function judge(
     ],
     figures: {
       elementsAttempted: elements.size,
-      elementsStable: of('stable').length,
+      elementsStable: withKind('stable').length,
       elementsLost: lost.length,
-      elementsNeverRead: of('never-read').length,
+      elementsNeverRead: withKind('never-read').length,
       elementsStale: stale.length,
       ...(stale.every(({ late }) => hasTime(late!)) && {
         staleMsMax: stale.reduce((max, { staleMs }) => Math.max(max, staleMs), 0),
@@ -137,10 +137,10 @@ function vacuityOf(
     : {};
 }
 
-/** For a lost add, a neighbouring one that overlapped it and stayed: the mark of a lost update. */
+/** For each lost add, finds a concurrent add nearby that survived, which suggests a lost update. */
 function survivingRivals(fates: readonly Fate[]): Map<Fate, Fate | undefined> {
   const rivals = new Map<Fate, Fate | undefined>();
-  for (const [at, fate] of fates.entries()) {
+  for (const [i, fate] of fates.entries()) {
     if (fate.kind !== 'lost') continue;
     const { invokeIndex, completeIndex } = fate.known!;
     const overlaps = ({ kind, known }: Fate) =>
@@ -148,7 +148,7 @@ function survivingRivals(fates: readonly Fate[]): Map<Fate, Fate | undefined> {
       known?.f === 'add' &&
       known.invokeIndex < completeIndex! &&
       known.completeIndex! > invokeIndex;
-    rivals.set(fate, fates.slice(Math.max(0, at - neighbours), at + neighbours).find(overlaps));
+    rivals.set(fate, fates.slice(Math.max(0, i - neighbours), i + neighbours).find(overlaps));
   }
   return rivals;
 }

@@ -1,6 +1,6 @@
 /**
- * set: the last read has every element whose add was acknowledged before it, and only elements that
- * a client tried to add.
+ * The `set` checker: the last read has every element whose add was acknowledged before it, and only
+ * elements that a client tried to add.
  *
  * A single read decides, so it must come after the adds, without faults. `set-full` checks the
  * elements over time.
@@ -35,19 +35,19 @@ function judge(operations: readonly Operation[], _meter: Meter, ending: Ending):
   const last = readsOf(operations, ending).at(-1);
   const figures = { elementsAttempted: elements.size };
   if (last === undefined) return { findings: [], figures, vacuous: 'no read succeeded' };
-  const due = [...elements.values()].filter((each) => mustBeIn(each, last));
-  const lost = due.filter(({ element }) => !last.elements.has(element));
+  const expected = [...elements.values()].filter((each) => mustBeIn(each, last));
+  const lost = expected.filter(({ element }) => !last.elements.has(element));
   const recovered = [...elements.values()].filter(
     ({ element, added, acknowledged }) =>
       added !== undefined && acknowledged === undefined && last.elements.has(element),
   );
   const isTested =
-    due.length > 0 || last.elements.values().some((each) => elements.get(each)?.acknowledged);
+    expected.length > 0 || last.elements.values().some((each) => elements.get(each)?.acknowledged);
   return {
     findings: [...lost.map((each) => lostFinding(each, last)), ...strangersIn([last], elements)],
     figures: {
       ...figures,
-      elementsAcknowledged: due.length,
+      elementsAcknowledged: expected.length,
       elementsLost: lost.length,
       elementsRecovered: recovered.length,
     },

@@ -1,11 +1,11 @@
-/** The final answers on which all nodes agree, by key. */
+/** Finds the keys for which all nodes returned the same values in the final reads. */
 import { isClient, type Key } from '../../src/core/history/entry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { compare } from '../converged/compare.ts';
 import { finalReadsIn, lastAnswers } from '../converged/last-answers.ts';
 
-/** By key, the invocation of a last read for which every node gave the same answer. */
+/** By key, the invocation of a last read for which every node returned the same result. */
 export type AgreedReads = ReadonlyMap<Key | undefined, number>;
 
 /** A history without nodes is treated as that of a single service. */

@@ -9,7 +9,7 @@ interface Write extends Operation {
 }
 
 /**
- * Whether a store that keeps siblings can give these answers; the last operation reads without
+ * Whether a store that keeps siblings can give these responses; the last operation reads without
  * faults.
  */
 export function explicable(operations: readonly Operation[]): boolean {

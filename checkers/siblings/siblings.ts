@@ -1,6 +1,6 @@
 /**
- * siblings: a store that keeps concurrent values loses none that no write has replaced, and keeps
- * none that one has.
+ * The `siblings` checker: a store that keeps concurrent values loses none that no write has
+ * replaced, and keeps none that one has.
  *
  * A write replaces what its client had read before. So no read may return a value together with one
  * that replaced it. The final values are checked if all nodes agree on them:
@@ -61,7 +61,7 @@ function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Met
   const acknowledged = writes.filter(({ operation }) => operation.outcome === 'ok');
   const figures = {
     valuesAcknowledged: acknowledged.filter(({ value }) => value !== undefined).length,
-    siblingsMax: Math.max(0, ...answers.map((answer) => answer.writes.length)),
+    siblingsMax: Math.max(0, ...answers.map((response) => response.writes.length)),
   };
   if (ambiguous !== undefined) {
     const vacuous = `${describeAtom(ambiguous)} was written twice, so reads cannot be matched to writes`;
@@ -70,8 +70,8 @@ function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Met
   const last = answers.find(({ operation }) => operation.invokeIndex === agreed.get(operation.key));
   const findings = [
     ...answers.flatMap(unwrittenIn),
-    ...answers.flatMap((answer) => replacedIn(answer, meter)),
-    ...(last === undefined ? [] : inTheEnd(history, acknowledged, last, meter)),
+    ...answers.flatMap((response) => replacedIn(response, meter)),
+    ...(last === undefined ? [] : checkFinalValues(history, acknowledged, last, meter)),
   ];
   if (writes.length === 0) return { findings, figures, vacuous: 'nothing was written' };
   if (acknowledged.length === 0 && figures.siblingsMax === 0)
@@ -114,31 +114,31 @@ const replacedFinding = (read: Operation, write: Write, by: Write): Finding =>
   );
 
 /**
- * Missing and extra values of the last answer, after every acknowledged write has reached all
+ * Finds missing and extra values in the last read, after every acknowledged write has reached all
  * nodes.
  */
-function inTheEnd(
+function checkFinalValues(
   { writes, answers }: KeyHistory,
   acknowledged: readonly Write[],
   last: SiblingsResponse,
   meter: Meter,
 ): Finding[] {
   const replaced = replacedBy(acknowledged, meter);
-  const back = last.writes.filter((write) => replaced.has(write));
-  const isLeft = (write: Write) => last.writes.includes(write);
+  const resurrected = last.writes.filter((write) => replaced.has(write));
+  const survives = (write: Write) => last.writes.includes(write);
   const deletions = writes.filter(
     (write) =>
       write.value === undefined &&
-      (write.operation.outcome === 'ok' || ![...replacedBy([write], meter).keys()].some(isLeft)),
+      (write.operation.outcome === 'ok' || ![...replacedBy([write], meter).keys()].some(survives)),
   );
   const explained = replacedBy([...last.writes, ...deletions], meter);
   const lost = acknowledged.filter(
-    (write) => write.value !== undefined && !isLeft(write) && !explained.has(write),
+    (write) => write.value !== undefined && !survives(write) && !explained.has(write),
   );
-  const most = answers.reduce((max, answer) => Math.max(max, answer.writes.length), 0);
+  const most = answers.reduce((max, response) => Math.max(max, response.writes.length), 0);
   const story = `Concurrent writes must be kept side by side; reads of this key had at most ${counted(most, 'value')} at once.`;
   return [
-    ...back.map((write) => replacedFinding(last.operation, write, replaced.get(write)!)),
+    ...resurrected.map((write) => replacedFinding(last.operation, write, replaced.get(write)!)),
     ...lost.map((write) => withStory(lostFinding(last, write), story)),
   ];
 }

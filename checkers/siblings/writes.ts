@@ -1,6 +1,6 @@
 /**
- * The writes of one key whose store keeps concurrent values: what each replaces, and the answers of
- * reads.
+ * Parses the history of one key in a store that keeps concurrent values (siblings): what each write
+ * replaces, and what each read returned.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Meter } from '../meter.ts';
@@ -34,7 +34,7 @@ export interface KeyHistory {
 export const siblingFunctions = ['read', 'write', 'blind-write', 'delete'] as const;
 
 /**
- * A write replaces the values in the last answered read of its process. An unanswered read provides
+ * A write replaces the values in the last successful read of its process. Any other read provides
  * no context for a write, so it is ignored.
  */
 export function historyOfKey(operations: readonly Operation[]): KeyHistory {
@@ -45,27 +45,27 @@ export function historyOfKey(operations: readonly Operation[]): KeyHistory {
   }));
   const values = writes.filter(({ value }) => value !== undefined);
   const byValue = new Map(values.map((write) => [write.value, write]));
-  const answers = new Map(
+  const responses = new Map(
     operations
       .filter(({ f, outcome }) => f === 'read' && outcome === 'ok')
-      .map((read) => [read, answerOf(read, byValue)]),
+      .map((read) => [read, responseOf(read, byValue)]),
   );
   const byOperation = new Map(writes.map((write) => [write.operation, write]));
-  const lastAnswers = new Map<Operation['process'], SiblingsResponse>();
+  const lastResponses = new Map<Operation['process'], SiblingsResponse>();
   for (const operation of operations) {
-    const answer = answers.get(operation);
-    if (answer !== undefined) lastAnswers.set(operation.process, answer);
+    const response = responses.get(operation);
+    if (response !== undefined) lastResponses.set(operation.process, response);
     const write = byOperation.get(operation);
     if (write === undefined || operation.f === 'blind-write') continue;
-    write.replaces = lastAnswers.get(operation.process)?.writes ?? [];
+    write.replaces = lastResponses.get(operation.process)?.writes ?? [];
   }
   const ambiguous = values.find((write) => byValue.get(write.value) !== write)?.value;
-  return { writes, answers: [...answers.values()], ambiguous };
+  return { writes, answers: [...responses.values()], ambiguous };
 }
 
 const mayHaveWritten = ({ f, outcome }: Operation): boolean => f !== 'read' && outcome !== 'fail';
 
-function answerOf(operation: Operation, byValue: ReadonlyMap<unknown, Write>): SiblingsResponse {
+function responseOf(operation: Operation, byValue: ReadonlyMap<unknown, Write>): SiblingsResponse {
   const values = [...new Set(listAnswered(operation).map(atom))];
   const writes = values.flatMap((value) => {
     const write = byValue.get(value);
@@ -87,13 +87,13 @@ export function replacedBy(
   sinceIndex = 0,
 ): ReadonlyMap<Write, Write> {
   const replaced = new Map<Write, Write>();
-  const due = [...writes];
-  for (let write = due.pop(); write !== undefined; write = due.pop())
+  const pending = [...writes];
+  for (let write = pending.pop(); write !== undefined; write = pending.pop())
     for (const older of write.replaces) {
       meter.step();
       if (older.operation.invokeIndex < sinceIndex || replaced.has(older)) continue;
       replaced.set(older, write);
-      due.push(older);
+      pending.push(older);
     }
   return replaced;
 }

@@ -1,9 +1,9 @@
 /**
- * snapshots: reads at a timestamp return one consistent state, which never changes.
+ * The `snapshots` checker: reads at a timestamp return one consistent state, which never changes.
  *
  * The checker reads registers that are always written together, with the same value:
  *
- *   read at 50: 7 7 7 · read at 60: 8 8 7          <- a transaction is there in part: torn
+ *   read at 50: 7 7 7 · read at 60: 8 8 7          <- torn: part of a transaction is visible
  *   read at 50: 7 7 7 · later again at 50: 8 8 8   <- the state of a time has changed
  *   read at 50: 7 · at 60: 8 · at 70: 7            <- as time went on, an old value came back
  *
@@ -35,15 +35,15 @@ interface Snapshot {
 
 function judge(operations: readonly Operation[]): Judgement {
   const read = operations.filter(({ f, outcome }) => f !== 'write' && outcome === 'ok');
-  const all = read.map(snapshotOf).toSorted((a, b) => a.time - b.time);
-  const torn = all.filter(({ values }) => new Set(values).size > 1).map(tornSnapshot);
-  const byTime = Map.groupBy(all, ({ time }) => time);
+  const sorted = read.map(snapshotOf).toSorted((a, b) => a.time - b.time);
+  const torn = sorted.filter(({ values }) => new Set(values).size > 1).map(tornSnapshot);
+  const byTime = Map.groupBy(sorted, ({ time }) => time);
   const changed = [...byTime.values()].flatMap(changedSnapshot);
   const findings = [...torn, ...changed];
   return {
-    findings: findings.length > 0 ? findings : wentBack(all),
-    figures: { snapshotsRead: all.length, readAgain: all.length - byTime.size },
-    ...vacuityOf(operations, all),
+    findings: findings.length > 0 ? findings : findRevertedValue(sorted),
+    figures: { snapshotsRead: sorted.length, readAgain: sorted.length - byTime.size },
+    ...vacuityOf(operations, sorted),
   };
 }
 
@@ -56,7 +56,7 @@ function vacuityOf(
   return hasValues || readsFollowWrite(operations) ? {} : { vacuous: noWriteToRead };
 }
 
-/** The answer of a read has a timestamp, and the values of the registers at that time. */
+/** A read returns a timestamp, and the values of the registers at that time. */
 function snapshotOf(operation: Operation): Snapshot {
   const { output } = operation;
   if (!Array.isArray(output) || typeof output[0] !== 'number' || !Array.isArray(output[1]))
@@ -72,7 +72,7 @@ const tornSnapshot = ({ operation, time, values }: Snapshot): Finding =>
     [operation],
   );
 
-/** For snapshots with the same timestamp. */
+/** Compares snapshots that all have the same timestamp. */
 function changedSnapshot([first, ...others]: readonly Snapshot[]): Finding[] {
   const other = others.find(({ values }) => shown(values) !== shown(first!.values));
   return other === undefined
@@ -87,10 +87,10 @@ function changedSnapshot([first, ...others]: readonly Snapshot[]): Finding[] {
 }
 
 /** A replaced value does not come back, because each is written only once. */
-function wentBack(all: readonly Snapshot[]): Finding[] {
+function findRevertedValue(sorted: readonly Snapshot[]): Finding[] {
   let before: Snapshot | undefined;
   const replaced = new Set<unknown>();
-  for (const each of all) {
+  for (const each of sorted) {
     const [value] = each.values;
     const last = before?.values[0] ?? null;
     if (value !== last) replaced.add(last);

@@ -1,6 +1,4 @@
-/**
- * The operations on each element of a queue: possible enqueues, and the dequeues that returned it.
- */
+/** Groups a queue's operations by element: its enqueues, and the dequeues that returned it. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { listAnswered, unreadable } from '../claims/values.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
@@ -9,7 +7,7 @@ export interface QueueElement {
   readonly element: Atom;
   /** Enqueues that happened or may have. */
   readonly put: Operation[];
-  /** The ones that are known to have happened. */
+  /** The enqueues that are known to have happened. */
   readonly acknowledged: Operation[];
   readonly failed: Operation[];
   /** A dequeue or a drain for each time that the element was returned. */
@@ -17,12 +15,12 @@ export interface QueueElement {
 }
 
 /**
- * Every element that was enqueued or returned. Null is not allowed as an element, because it is the
- * answer of an empty queue: a `data` error.
+ * Returns every element that was enqueued or returned. A null element is a `data` error, because
+ * null is what an empty queue returns.
  */
 export function elementsIn(operations: readonly Operation[]): ReadonlyMap<Atom, QueueElement> {
   const elements = new Map<Atom, QueueElement>();
-  const of = (value: unknown): QueueElement => {
+  const elementFor = (value: unknown): QueueElement => {
     const element = atom(value);
     const known = elements.get(element) ?? fresh(element);
     elements.set(element, known);
@@ -31,11 +29,11 @@ export function elementsIn(operations: readonly Operation[]): ReadonlyMap<Atom, 
   for (const operation of operations) {
     if (operation.f === 'enqueue') {
       if (isNothing(operation.input)) throw unreadable(operation, operation.input, 'an element');
-      const { put, acknowledged, failed } = of(operation.input);
+      const { put, acknowledged, failed } = elementFor(operation.input);
       (operation.outcome === 'fail' ? failed : put).push(operation);
       if (operation.outcome === 'ok') acknowledged.push(operation);
     } else if (operation.outcome === 'ok') {
-      for (const value of takenBy(operation)) of(value).taken.push(operation);
+      for (const value of takenBy(operation)) elementFor(value).taken.push(operation);
     }
   }
   return elements;

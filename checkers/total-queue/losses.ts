@@ -1,5 +1,5 @@
 /**
- * Which elements are lost, given that the queue was seen empty.
+ * Counts the elements that a queue has lost, from the moments at which it was seen empty.
  *
  * At such a moment, every acknowledged element that was never returned must have been removed by an
  * operation of unknown outcome that had started by then: one by each dequeue, any number by a
@@ -10,6 +10,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { type QueueElement, sightingsOfEmpty } from './elements.ts';
 
 export interface Missing {
+  /** The operation that found the queue empty. */
   readonly empty: Operation;
   /** The acknowledged enqueues of elements that had not been returned. */
   readonly enqueues: readonly Operation[];
@@ -47,4 +48,4 @@ export function missingFrom(
 const byCompletion = (a: Operation, b: Operation): number => a.completeIndex! - b.completeIndex!;
 
 const countBelow = (sorted: readonly number[], limit: number): number =>
-  firstWhere(0, sorted.length, (at) => sorted[at]! >= limit);
+  firstWhere(0, sorted.length, (i) => sorted[i]! >= limit);

@@ -1,6 +1,6 @@
 /**
- * total-queue: every acknowledged element is dequeued, and every dequeued element was enqueued. The
- * order is not checked.
+ * The `total-queue` checker: every acknowledged element is dequeued, and every dequeued element was
+ * enqueued. The order is not checked.
  *
  * An element that was never dequeued is lost only if the queue was later seen empty, by a drain or
  * by a dequeue that found nothing; until then it may still be in the queue. Nor is it lost if a
@@ -18,8 +18,8 @@ import { elementsIn, type QueueElement, sightingsOfEmpty } from './elements.ts';
 import { type Missing, missingFrom } from './losses.ts';
 
 /** `duplicatesAreViolations`: an element may be dequeued only as often as it was enqueued. */
-export function totalQueueFrom(given: GivenOptions): Claim {
-  const { duplicatesAreViolations = false } = readOptions('total-queue', given, {
+export function totalQueueFrom(options: GivenOptions): Claim {
+  const { duplicatesAreViolations = false } = readOptions('total-queue', options, {
     duplicatesAreViolations: yesOrNo,
   });
   return {
@@ -45,7 +45,7 @@ function judge(operations: readonly Operation[], duplicatesAreViolations: boolea
   const missing = missingFrom(operations, elements);
   const isLoss = missing !== undefined && missing.lost > 0;
   const duplicated = elements.flatMap((each) => duplicationOf(each) ?? []);
-  const tell = duplicatesAreViolations ? violation : note;
+  const makeFinding = duplicatesAreViolations ? violation : note;
   const count = elements.filter(({ acknowledged }) => acknowledged.length > 0).length;
   return {
     findings: [
@@ -53,7 +53,9 @@ function judge(operations: readonly Operation[], duplicatesAreViolations: boolea
       ...elements
         .filter(({ taken, put }) => taken.length > 0 && !wasPut(taken, put))
         .map(unexpected),
-      ...duplicated.map(({ summary, evidence }) => tell('duplicated-element', summary, evidence)),
+      ...duplicated.map(({ summary, evidence }) =>
+        makeFinding('duplicated-element', summary, evidence),
+      ),
     ],
     figures: {
       elementsAcknowledged: count,
@@ -72,11 +74,13 @@ function vacuityOf(
 ): Pick<Judgement, 'vacuous'> {
   if (!elements.some(({ acknowledged }) => acknowledged.length > 0))
     return { vacuous: 'no enqueue was acknowledged' };
-  const inside = elements.filter(({ acknowledged, taken }) => acknowledged.length > taken.length);
-  const isSure = inside.every(({ acknowledged }) =>
+  const undelivered = elements.filter(
+    ({ acknowledged, taken }) => acknowledged.length > taken.length,
+  );
+  const wasSeenEmptyAfter = undelivered.every(({ acknowledged }) =>
     acknowledged.every((each) => empty !== undefined && each.completeIndex! < empty.invokeIndex),
   );
-  if (!isSure)
+  if (!wasSeenEmptyAfter)
     return {
       vacuous:
         'the queue was not seen empty after the last enqueues, so what is missing may be inside',

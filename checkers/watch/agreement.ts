@@ -1,6 +1,6 @@
 /**
- * All watches and writes agree on the effect of each revision on each key, and every event was
- * written.
+ * Checks that all watches and writes agree on what each revision did to each key, and that every
+ * event was written.
  */
 import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -26,10 +26,10 @@ export function disagreements(
   const contradicted = [...writtenEvents(operations), ...seen].flatMap((event) =>
     disagreement(event, known.get(event.revision)!.get(event.key)!),
   );
-  const strange = seen.flatMap((event) =>
+  const unwritten = seen.flatMap((event) =>
     unexpected(event, writes.get(nameOf(event.key, event.value)) ?? []),
   );
-  return [...contradicted, ...strange];
+  return [...contradicted, ...unwritten];
 }
 
 const nameOf = (key: string, value: string): string => JSON.stringify([key, value]);

@@ -1,14 +1,15 @@
 /**
- * Joins the answers of watches into stretches, as far as they certainly follow one another.
+ * Joins the responses of a watch into stretches: runs of responses that certainly follow one
+ * another.
  *
- * A lost answer may have contained any events, and for two concurrent requests it is unknown which
- * the server answered first. So an answer continues the previous one only if all earlier requests
- * of the watch had been answered, and there was no concurrent one. Resuming a watch starts a new
- * stretch.
+ * A lost response may have contained any events, and for two concurrent requests it is unknown
+ * which the server handled first. So a response continues the previous one only if all earlier
+ * requests of the watch got theirs, and there was no concurrent request. Resuming a watch starts a
+ * new stretch.
  *
- *   watch 1: [event 1], an answer that was lost, [event 3]     <- event 2 is not missing
+ *   watch 1: [event 1], a lost response, [event 3]     <- event 2 is not missing
  *
- * An answer may also be the last revision whose events are no longer kept. The watch continues
+ * A response may also be the last revision whose events are no longer kept. The watch continues
  * after it, and from there on no event may be missing.
  */
 import { addTo } from '../claims/groups.ts';
@@ -16,7 +17,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { unreadable } from '../claims/values.ts';
 import { compactedIn, eventsOf, type WatchEvent } from './events.ts';
 
-/** Answers of one watch, each of which continues the previous one. */
+/** Responses of one watch, each of which continues the previous one. */
 export interface Stretch {
   readonly watch: string;
   /**
@@ -29,53 +30,55 @@ export interface Stretch {
 }
 
 /**
- * A `watch`, of one key or of all, has the argument `{watch, from}`: the watch, and, if it is
- * created or resumed, the first revision; without `watch` the process has a single one. Its `ok` is
- * a list of `[revision, key, value]`, or `{compacted}`.
+ * A `watch` operation has the argument `{watch, from}`. `watch` names the watch, and may be left
+ * out if the process has only one. `from` is the first revision, if the watch is created or
+ * resumed. The result is a list of `[revision, key, value]`, or `{compacted}`.
  */
 export function stretchesOf(operations: readonly Operation[]): Stretch[] {
-  const watches = new Map<string, Asked[]>();
+  const watches = new Map<string, WatchRequest[]>();
   for (const operation of operations) {
     if (operation.f !== 'watch' || operation.outcome === 'fail') continue;
-    const asked = askedOf(operation);
-    addTo(watches, JSON.stringify([asked.watch, operation.key]), asked);
+    const request = requestOf(operation);
+    addTo(watches, JSON.stringify([request.watch, operation.key]), request);
   }
   return [...watches.values()].flatMap(stretchesOfOne);
 }
 
-interface Asked {
+interface WatchRequest {
   readonly operation: Operation;
   readonly watch: string;
   readonly from: number | undefined;
 }
 
-function askedOf(operation: Operation): Asked {
+function requestOf(operation: Operation): WatchRequest {
   const { input, process } = operation;
   const { watch = process, from } = (input ?? {}) as { watch?: unknown; from?: unknown };
   const isNamed = typeof watch === 'string' || typeof watch === 'number';
-  const isPlaced = from === undefined || from === null || Number.isSafeInteger(from);
-  if (!isNamed || !isPlaced) throw unreadable(operation, input, '{watch, from}');
+  const isValidFrom = from === undefined || from === null || Number.isSafeInteger(from);
+  if (!isNamed || !isValidFrom) throw unreadable(operation, input, '{watch, from}');
   return { operation, watch: String(watch), from: (from as number | null) ?? undefined };
 }
 
 /** The requests are in the order of their invocations. */
-function stretchesOfOne(asked: readonly Asked[]): Stretch[] {
+function stretchesOfOne(requests: readonly WatchRequest[]): Stretch[] {
   const stretches: Stretch[] = [];
   let current: Stretch | undefined;
-  let isLost = false;
-  let endsAt = -1;
-  for (const [i, { operation, watch, from }] of asked.entries()) {
+  // Whether a lost response has made the watch's position unknown.
+  let isPositionLost = false;
+  let latestEnd = -1;
+  for (const [i, { operation, watch, from }] of requests.entries()) {
     const end = operation.completeIndex ?? Infinity;
-    const next = asked[i + 1]?.operation.invokeIndex ?? Infinity;
-    const isAlone = endsAt < operation.invokeIndex && end < next;
-    endsAt = Math.max(endsAt, end);
-    if (isAlone && from !== undefined) isLost = false;
-    if (operation.outcome === 'info') isLost = true;
+    const next = requests[i + 1]?.operation.invokeIndex ?? Infinity;
+    // Whether no other request of this watch overlaps this one.
+    const isAlone = latestEnd < operation.invokeIndex && end < next;
+    latestEnd = Math.max(latestEnd, end);
+    if (isAlone && from !== undefined) isPositionLost = false;
+    if (operation.outcome === 'info') isPositionLost = true;
     if (operation.outcome === 'info') continue;
     const events = eventsOf(operation);
     const compacted = compactedIn(operation.output);
-    if (compacted !== undefined && isAlone) isLost = false;
-    if (isAlone && !isLost && from === undefined && compacted === undefined && current) {
+    if (compacted !== undefined && isAlone) isPositionLost = false;
+    if (isAlone && !isPositionLost && from === undefined && compacted === undefined && current) {
       current.events.push(...events);
       continue;
     }
@@ -83,7 +86,7 @@ function stretchesOfOne(asked: readonly Asked[]): Stretch[] {
     const begin = compacted === undefined ? from : compacted + 1;
     const stretch = { watch, from: isAlone ? begin : undefined, key, events };
     stretches.push(stretch);
-    current = isAlone && !isLost ? stretch : undefined;
+    current = isAlone && !isPositionLost ? stretch : undefined;
   }
   return stretches;
 }

@@ -1,10 +1,10 @@
 /**
- * watch-delivery: once the system has healed and settled, every watch receives each new event in
- * time.
+ * The `watch-delivery` checker: once the system has healed and settled, every watch receives each
+ * new event in time.
  *
- * It checks the end of a run of dsp, in which clients write and wait for the events: an answer
- * without events means that the watch had none. The time limit is that of the run's recovery.
- * Watches that do not answer at all are not detected.
+ * It checks the end of a dsp run, in which clients write and wait for the events. A response
+ * without events means that the watch had none. The time limit is the run's recovery bound. Watches
+ * that do not respond at all are not detected.
  */
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess, type ProcessId } from '../../src/core/history/entry.ts';
@@ -28,24 +28,24 @@ export const watchDelivery: NamedChecker = {
     const last = marks.findLast(({ f }) => f === 'final-reads');
     const recovery = marks.findLast(({ f }) => f === 'recover');
     const boundSeconds = (recovery && numberIn(recovery, 'boundSeconds')) ?? boundSecondsDefault;
-    const { answers, findings } = judge(
+    const { responses, findings } = judge(
       last === undefined ? [] : eachEntry(history).filter(({ index }) => index > last.index),
       boundSeconds,
     );
     const [first] = findings;
     if (first !== undefined)
       return { checker, verdict: invalid('liveness'), summary: first.summary, findings };
-    if (answers === 0) {
+    if (responses === 0) {
       const summary = 'no watch responded at the end, after the system had settled';
       return { checker, verdict: unknown('vacuous'), summary, findings };
     }
-    const summary = `${counted(answers, 'response')} of watches at the end, and no event came later than ${boundSeconds} s`;
+    const summary = `${counted(responses, 'response')} of watches at the end, and no event came later than ${boundSeconds} s`;
     return { checker, verdict: valid, summary, findings };
   },
 };
 
 interface Judged {
-  readonly answers: number;
+  readonly responses: number;
   /** At most one per client. */
   readonly findings: readonly Finding[];
 }
@@ -54,31 +54,31 @@ function judge(entries: Iterable<Entry>, boundSeconds: number): Judged {
   const invocations = new Map<ProcessId, Entry>();
   const written: Entry[] = [];
   const late = new Map<ProcessId, Finding>();
-  let answers = 0;
+  let responses = 0;
   for (const entry of entries) {
     const { process, type, f, value } = entry;
     if (type === 'invoke') invocations.set(process, entry);
     if (type !== 'ok') continue;
     if (f === 'write') written.push(entry);
-    const asked = invocations.get(process);
-    if (f !== 'watch' || asked === undefined) continue;
-    answers++;
-    if (!hasNothingNew(value, asked) || late.has(process)) continue;
-    const dueNs = asked.timeNs - boundSeconds * nsPerSecond;
-    const missed = written.find((write) => write.timeNs < dueNs && isWatched(write, asked));
+    const request = invocations.get(process);
+    if (f !== 'watch' || request === undefined) continue;
+    responses++;
+    if (!hasNothingNew(value, request) || late.has(process)) continue;
+    const dueNs = request.timeNs - boundSeconds * nsPerSecond;
+    const missed = written.find((write) => write.timeNs < dueNs && isWatched(write, request));
     if (missed !== undefined)
       late.set(process, {
-        ...lateEvent(asked, missed, boundSeconds),
+        ...lateEvent(request, missed, boundSeconds),
         story: [laterWrites(written, missed)],
       });
   }
-  return { answers, findings: [...late.values()] };
+  return { responses, findings: [...late.values()] };
 }
 
 /** No events, or a compaction notice that only covers events before the requested revision. */
-function hasNothingNew(answer: unknown, { value }: Entry): boolean {
-  const compacted = compactedIn(answer);
-  if (compacted === undefined) return Array.isArray(answer) && answer.length === 0;
+function hasNothingNew(response: unknown, { value }: Entry): boolean {
+  const compacted = compactedIn(response);
+  if (compacted === undefined) return Array.isArray(response) && response.length === 0;
   const { from } = (value ?? {}) as { from?: unknown };
   return typeof from === 'number' && compacted < from;
 }
@@ -100,9 +100,9 @@ function laterWrites(written: readonly Entry[], missed: Entry): string {
     : `${counted(later, 'write')} followed it.`;
 }
 
-const lateEvent = (asked: Entry, write: Entry, boundSeconds: number): Finding => ({
+const lateEvent = (request: Entry, write: Entry, boundSeconds: number): Finding => ({
   type: 'late-event',
   kind: 'liveness',
-  summary: `the watch of client ${asked.process} had no event of revision ${String(write.value)} more than ${boundSeconds} s after that was written`,
-  entries: [asked.index, write.index],
+  summary: `the watch of client ${request.process} had no event of revision ${String(write.value)} more than ${boundSeconds} s after that was written`,
+  entries: [request.index, write.index],
 });

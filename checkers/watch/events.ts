@@ -1,26 +1,26 @@
-/** Events received by watches, and events of writes whose revision is known. */
+/** Parses the events that watches received, and those that acknowledged writes imply. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { unreadable } from '../claims/values.ts';
 
 export interface WatchEvent {
   readonly revision: number;
-  /** As text. */
+  /** The key as a string. */
   readonly key: string;
-  /** As JSON. */
+  /** The value as JSON. */
   readonly value: string;
-  /** The answer that contains it: a watch's, or the write's own. */
+  /** The watch that returned it, or the write itself. */
   readonly operation: Operation;
 }
 
 /**
- * The last revision whose events are no longer kept, if the answer reports one: `{ compacted: 7 }`.
+ * The last revision whose events are no longer kept, if the response is like `{ compacted: 7 }`.
  */
-export function compactedIn(answer: unknown): number | undefined {
-  const { compacted } = (answer ?? {}) as { readonly compacted?: unknown };
+export function compactedIn(response: unknown): number | undefined {
+  const { compacted } = (response ?? {}) as { readonly compacted?: unknown };
   return Number.isSafeInteger(compacted) ? (compacted as number) : undefined;
 }
 
-/** The events of one answer. Throws a `data` error if the answer is not a list of events. */
+/** The events of one response. Throws a `data` error if it is not a list of events. */
 export function eventsOf(operation: Operation): WatchEvent[] {
   const { output } = operation;
   if (compactedIn(output) !== undefined) return [];
@@ -42,7 +42,7 @@ export function eventsOf(operation: Operation): WatchEvent[] {
 /** By revision, then by key: the first known event. */
 export type KnownEvents = ReadonlyMap<number, ReadonlyMap<string, WatchEvent>>;
 
-/** The answer to a `write` of a key is its revision. */
+/** Collects the events of watches and of writes. A `write` returns its revision. */
 export function knownEvents(
   operations: readonly Operation[],
   events: readonly WatchEvent[],

@@ -1,6 +1,6 @@
 /**
- * Checks one stretch of a watch: its events are in order, without duplicates, with each revision in
- * one answer, and with none missing in between.
+ * Checks one stretch of a watch (a run of responses that certainly follow one another). Its events
+ * must be in order, without duplicates or gaps, with each revision in a single response.
  */
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation, withStory } from '../claims/findings.ts';

@@ -72,7 +72,7 @@ describe('watch', () => {
     );
   });
 
-  test('an answer that was lost may have had what is missing, until the watch is resumed', async () => {
+  test('a response that was lost may have had what is missing, until the watch is resumed', async () => {
     const lost = [...written, ...watched(1, [one]), '1 invoke watch', '1 info watch'];
     expect(await verdictOf('watch', [...lost, ...watched(1, [three])])).toBe('valid');
     expect(await verdictOf('watch', [...lost, ...watched(1, [three], 2)])).toMatch(/missing-event/);
@@ -80,7 +80,7 @@ describe('watch', () => {
     expect(await verdictOf('watch', [...resumed, ...watched(1, [three])])).toMatch(/missing-event/);
   });
 
-  test('two concurrent answers of a watch have no order', async () => {
+  test('two concurrent responses of a watch have no order', async () => {
     const asked = ['1 invoke watch {"watch":"w"}', '2 invoke watch {"watch":"w"}'];
     const answer = (process: number, event: Event) =>
       `${process} ok watch ${JSON.stringify([event])}`;
@@ -157,7 +157,7 @@ function correct(tape: readonly number[]): Entry[] {
       const to = from + (((number >> 5) % (log.length - from + 1)) | 0);
       const asked = cut[watch] ? { watch, from: from + 1 } : { watch };
       if (number % 11 === 0) {
-        // The answer is lost with its events; the watch continues.
+        // The response is lost with its events; the watch continues.
         did(watch, 'watch', asked, 'info', null);
         places[watch] = to;
         cut[watch] = false;

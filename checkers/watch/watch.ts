@@ -1,10 +1,10 @@
 /**
- * watch: a watch's events arrive in order, once, completely, with each revision in one answer, and
- * a resumed watch misses nothing: the guarantees that etcd gives for its watches.
+ * The `watch` checker, for the guarantees that etcd gives: a watch's events arrive in order, once
+ * and completely, each revision in one response, and a resumed watch misses nothing.
  *
- * A stretch of a watch begins when it is created or resumed, or after an answer that was lost.
- * Between its first revision, or the requested one, and its last it must have every known event: of
- * an acknowledged write, or from another watch.
+ * A stretch of a watch begins when it is created or resumed, or after a lost response. Between its
+ * first revision, or the requested one, and its last, it must have every event that is known from
+ * an acknowledged write or from another watch.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
@@ -36,7 +36,7 @@ function judge(operations: readonly Operation[], meter: Meter): Judgement {
     .flatMap((stretch) => disorderIn(stretch))
     .map((each) => (each.type === 'event-before-start' ? withStory(each, starts) : each));
   const gaps = stretches.flatMap((stretch) => gapsIn(stretch, known, meter));
-  // Events out of order leave gaps as well, so gaps lead only where they are far more.
+  // Events out of order also leave gaps, so gaps are listed first only if they far outnumber them.
   const isMostlyGaps = gaps.length > 10 * disorder.length;
   const findings = [
     ...disagreements(operations, events, known),
@@ -51,7 +51,7 @@ function judge(operations: readonly Operation[], meter: Meter): Judgement {
     : { findings, figures };
 }
 
-/** Tells a start that is always off by one from a node that is sometimes behind. */
+/** Distinguishes a start that is always off by one from a node that is sometimes behind. */
 function earlyStarts(stretches: ReturnType<typeof stretchesOf>): string {
   const leads = stretches.flatMap(({ from, events: [first] }) =>
     from === undefined || first === undefined ? [] : [from - first.revision],
