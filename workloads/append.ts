@@ -1,5 +1,5 @@
 /**
- * append: transactions that append to lists and read them.
+ * The `append` workload: transactions that append to lists and read them.
  *
  * A list shows the order of its writes, so every anomaly up to strict serializability can be
  * detected: lost updates, dirty reads, write skew, fractured and stale reads. Does not detect

@@ -1,5 +1,6 @@
 /**
- * bank: money is transferred between accounts, and every read of all accounts has the same total.
+ * The `bank` workload: money is transferred between accounts, and every read of all accounts has
+ * the same total.
  *
  * Detects lost updates and read skew in terms of an application. Accounts start at 0 and may be
  * overdrawn, so there is no setup and the total is always 0. Does not detect transfers between the
@@ -45,8 +46,8 @@ export const bank = {
   client: (session) => ({
     async read(_, signal) {
       const steps = accounts.map((account) => ['r', account, null] as const);
-      const answer = await session.transact(steps, signal);
-      return Object.fromEntries(answer.map(([, account, balance]) => [account, balance ?? 0]));
+      const results = await session.transact(steps, signal);
+      return Object.fromEntries(results.map(([, account, balance]) => [account, balance ?? 0]));
     },
     async transfer({ value }, signal) {
       const { from, to, amount } = value as Transfer;

@@ -1,6 +1,6 @@
 /**
- * causal: registers whose writes have timestamps, checked for whether these follow cause and
- * effect.
+ * The `causal` workload: registers whose writes have timestamps, checked for whether these follow
+ * cause and effect.
  *
  * Detects a logical clock that goes back, or that ignores received timestamps: a write then has an
  * older timestamp than one that its client had seen. Every client reads and writes all registers,
@@ -27,10 +27,10 @@ const calls: CallTable<CausalCalls> = {
     readOnly: true,
     returns: {
       description: '[value, time]',
-      accepts: (answer) =>
-        Array.isArray(answer) &&
-        returns.value.accepts(answer[0]) &&
-        returns.number.accepts(answer[1]),
+      accepts: (result) =>
+        Array.isArray(result) &&
+        returns.value.accepts(result[0]) &&
+        returns.number.accepts(result[1]),
     },
   },
   'put-with-time': {

@@ -1,10 +1,10 @@
 /**
- * convergence: registers that are written and read at every node, checked for equal answers at the
- * end.
+ * The `convergence` workload: registers that are written and read at every node, checked for equal
+ * results at the end.
  *
- * For stores that replicate asynchronously: under load each node may answer from its own state, but
- * once the cluster has settled all answers must be equal. Does not detect writes that all nodes
- * have lost, or stale answers under load.
+ * For stores that replicate asynchronously: under load each node may respond from its own state,
+ * but once the cluster has settled all results must be equal. Does not detect writes that all nodes
+ * have lost, or stale reads under load.
  */
 import type { CallTable } from '../src/core/seams/calls.ts';
 import type { Value } from '../src/core/seams/system.ts';

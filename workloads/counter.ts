@@ -1,5 +1,5 @@
 /**
- * counter: counters that are incremented and read.
+ * The `counter` workload: counters that are incremented and read.
  *
  * Detects increments that were lost or counted twice, and reads that miss an increment acknowledged
  * before them. Checks nothing that spans keys.
@@ -128,7 +128,7 @@ const onFreshCounters = (random: Random, thread: number): Generator =>
     key: `${recoveryKey}-${thread}-${Math.floor(n / 2)}`,
   }));
 
-/** The load of plans with rules 1. */
+/** The load of plans that were recorded under version 1 of the rules. */
 const smallAmounts = (random: Random): Generator =>
   operationsOnKeys(random, (drawn) =>
     drawn.chance(0.5) ? { f: 'read', value: null } : { f: 'add', value: drawn.integer(1, 5) },

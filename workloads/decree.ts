@@ -1,6 +1,6 @@
 /**
- * decree: clients propose values for numbered slots, or read them; each slot gets one value, and
- * keeps it.
+ * The `decree` workload: clients propose values for numbered slots, or read them; each slot gets
+ * one value, and keeps it.
  *
  * Detects slots with two values, values that change or vanish, and values that were never proposed.
  * The first proposals of a slot compete; later operations check whether the choice is permanent.

@@ -1,5 +1,6 @@
 /**
- * detection: clients ask every node which others it suspects, while writes keep the nodes busy.
+ * The `detection` workload: clients ask every node which others it suspects, while writes keep the
+ * nodes busy.
  *
  * Detects dead nodes that are not suspected in time, and live ones that are suspected without a
  * reason. The nodes' reaction to a suspicion is not checked.
@@ -28,8 +29,8 @@ const calls: CallTable<DetectionCalls> = {
 };
 
 const keys = 5;
-const finalQuestions = 50;
-/** How long a cluster has usually been settled when the last questions are asked. */
+const finalQueryCount = 50;
+/** How long a cluster has typically been settled when the final queries start. */
 const settledSeconds = 2;
 const waitSecondsMax = 50;
 
@@ -64,13 +65,13 @@ export const detection = {
 
   /** If the detection time is long, asks again once it has passed. */
   finalReads({ random, options: { 'suspect-within-ms': withinMs = '0' } }) {
-    const questions = fromFunction(random, (_, n) =>
-      n < finalQuestions ? { f: 'suspects', value: null } : undefined,
+    const queries = fromFunction(random, (_, n) =>
+      n < finalQueryCount ? { f: 'suspects', value: null } : undefined,
     );
     const waitSeconds = Math.min(Number(withinMs) / 1000, waitSecondsMax);
     return waitSeconds > settledSeconds
-      ? sequence([questions, sleep(waitSeconds), questions])
-      : questions;
+      ? sequence([queries, sleep(waitSeconds), queries])
+      : queries;
   },
 
   client: (session) => ({
@@ -81,11 +82,11 @@ export const detection = {
     },
   }),
 
-  checks(given) {
+  checks(workloadOptions) {
     const options = Object.entries({
-      withinMs: given['suspect-within-ms'],
-      timeoutMs: given['suspect-after-ms'],
-      heartbeatMs: given['alive-every-ms'],
+      withinMs: workloadOptions['suspect-within-ms'],
+      timeoutMs: workloadOptions['suspect-after-ms'],
+      heartbeatMs: workloadOptions['alive-every-ms'],
     }).flatMap(([name, ms]) => (ms === undefined ? [] : [[name, Number(ms)] as const]));
     return [
       {

@@ -1,6 +1,6 @@
 /**
- * external: transactions on registers, each with its timestamp, checked for whether timestamps
- * follow real time.
+ * The `external` workload: transactions on registers, each with its timestamp, checked for whether
+ * timestamps follow real time.
  *
  * Detects stores whose transactions get timestamps from clocks that disagree: a later transaction
  * then has an earlier timestamp, or a current read misses an acknowledged write. For stores that
@@ -37,8 +37,8 @@ const calls: CallTable<ExternalCalls> = {
       'runs the steps in one transaction; one that only reads sees the state of its time',
     returns: {
       description: '{ time, steps: with what was read }',
-      accepts: (answer) => {
-        const { time, steps } = (answer ?? {}) as Partial<TimedSteps>;
+      accepts: (result) => {
+        const { time, steps } = (result ?? {}) as Partial<TimedSteps>;
         return typeof time === 'number' && Array.isArray(steps) && steps.every(Array.isArray);
       },
     },
@@ -84,7 +84,7 @@ export const external = {
       ...(errorMs === undefined ? {} : { clockErrorMs: Number(errorMs) }),
       ...(follow === undefined ? {} : { follow }),
     };
-    const given = Object.keys(options).length === 0 ? {} : { options };
-    return [{ checker: 'external-times', ...given }];
+    const withOptions = Object.keys(options).length === 0 ? {} : { options };
+    return [{ checker: 'external-times', ...withOptions }];
   },
 } satisfies Workload<ExternalCalls>;

@@ -1,5 +1,5 @@
 /**
- * lock: clients acquire locks, write as their holders, and release them.
+ * The `lock` workload: clients acquire locks, write as their holders, and release them.
  *
  * Detects two clients that hold a lock at the same time, fencing tokens that go back, and a store
  * that accepts older tokens than it has seen. Some writes are sent late, after their client has
@@ -142,11 +142,11 @@ export const lock = {
     return {
       async acquire({ key }, signal) {
         const name = String(key);
-        const answer = await session.lock(name, signal);
-        if (answer === false) return fail('held by another client');
+        const result = await session.lock(name, signal);
+        if (result === false) return fail('held by another client');
         held.add(name);
-        if (typeof answer === 'number') tokens.set(name, answer);
-        return answer;
+        if (typeof result === 'number') tokens.set(name, result);
+        return result;
       },
       async release({ key }, signal) {
         const name = String(key);
@@ -202,11 +202,11 @@ function millisecondsIn(
   options: Readonly<Record<string, string>>,
   name: string,
 ): number | undefined {
-  const given = options[name];
-  if (given === undefined) return undefined;
-  const milliseconds = Number(given);
+  const value = options[name];
+  if (value === undefined) return undefined;
+  const milliseconds = Number(value);
   if (milliseconds > 0 && Number.isFinite(milliseconds)) return milliseconds;
-  throw usageError(`--option ${name} is "${given}", not a number of milliseconds above 0`, '2000');
+  throw usageError(`--option ${name} is "${value}", not a number of milliseconds above 0`, '2000');
 }
 
 /**

@@ -1,5 +1,6 @@
 /**
- * log: records are appended to logs, and every client reads each log from the start to its end.
+ * The `log` workload: records are appended to logs, and every client reads each log from the start
+ * to its end.
  *
  * A client continues from its position, and starts over with a new connection. Detects acknowledged
  * records that are lost, two records at one offset, one record at two, and a log that went back.
@@ -80,18 +81,18 @@ export const log = {
         session['append-to-log'](String(key), Number(value), signal),
       async poll({ key, value }, signal) {
         const name = String(key);
-        const answers: (readonly LogRecord[])[] = [];
+        const batches: (readonly LogRecord[])[] = [];
         let from = nextOffsets.get(name) ?? 0;
         for (let isMore = true; isMore;) {
           const records = await session['read-log'](name, from, signal);
           const next = (records.at(-1)?.[0] ?? from - 1) + 1;
           // A system that ignores the offset returns the same records again and again.
           isMore = value === toEnd && next > from;
-          if (isMore || answers.length === 0) answers.push(records);
+          if (isMore || batches.length === 0) batches.push(records);
           from = next;
         }
         nextOffsets.set(name, from);
-        return answers.flat();
+        return batches.flat();
       },
     };
   },

@@ -1,6 +1,6 @@
 /**
- * long-fork: registers that are written once, and transactions that read the most recently written
- * ones.
+ * The `long-fork` workload: registers that are written once, and transactions that read the most
+ * recently written ones.
  *
  * If one transaction sees the first of two writes and not the second, and another sees the second
  * and not the first, they disagree on their order: a long fork, which parallel snapshot isolation

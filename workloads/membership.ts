@@ -1,5 +1,5 @@
 /**
- * membership: clients ask every node which members it knows.
+ * The `membership` workload: clients ask every node which members it knows.
  *
  * Detects nodes that never notice a returned member, and views that stay different. Under load a
  * node may lag behind; at the end all must list all running nodes. How quickly a dead node is
@@ -24,16 +24,16 @@ const calls: CallTable<MembershipCalls> = {
   },
 };
 
-const question = { f: 'read', value: null };
+const readMembers = { f: 'read', value: null };
 
 export const membership = {
   name: 'membership',
   description: 'nodes asked for their members: at the end each lists all running nodes',
   options: {},
   calls,
-  generator: ({ random }) => fromFunction(random, () => question),
-  recovery: ({ random }) => fromFunction(random, () => question),
-  finalReads: ({ random }) => fromFunction(random, (_, n) => (n < 1 ? question : undefined)),
+  generator: ({ random }) => fromFunction(random, () => readMembers),
+  recovery: ({ random }) => fromFunction(random, () => readMembers),
+  finalReads: ({ random }) => fromFunction(random, (_, n) => (n < 1 ? readMembers : undefined)),
   client: (session) => ({
     read: async (_, signal) => (await session.members(signal)).toSorted(),
   }),

@@ -1,4 +1,7 @@
-/** Shared by workloads on many small independent keys: which keys are in use, and how they end. */
+/**
+ * Generators shared by the workloads that use many small independent keys: for the load, for
+ * recovery and for the final reads.
+ */
 import type { Key } from '../src/core/history/entry.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Random } from '../src/core/random.ts';
@@ -10,7 +13,7 @@ export const recoveryKey = 'recovery';
 
 const keysAtATime = 5;
 const operationsPerKey = 120;
-/** How often each key is read at the end, so that more than one node answers for it. */
+/** How often each key is read at the end, so that more than one node serves it. */
 const finalRounds = 2;
 
 /** Uses several keys at a time, each with its own share of the operations; then new keys. */
@@ -26,7 +29,9 @@ export const keysInTurn = (
     generator: (key) => operations(random.fork(`key/${key}`), key),
   });
 
-/** The same, if the n-th operation of a key depends only on n and the key. */
+/**
+ * Like `keysInTurn`, for a workload whose n-th operation on a key depends only on n and the key.
+ */
 export const operationsOnKeys = (
   random: Random,
   make: (drawn: Random, n: number, key: Key) => OperationSpec,
@@ -38,31 +43,29 @@ export const operationsOnKeys = (
     operationsMax,
   );
 
-/** Reads every key in each round, and ends. `asked` is the value of these reads. */
+/** Reads every key in each round, and ends. `argumentOf` gives the value of each read. */
 export const readEveryKey = (
   random: Random,
   keys: readonly Key[],
   f = 'read',
-  asked: (key: Key) => unknown = () => null,
+  argumentOf: (key: Key) => unknown = () => null,
 ): Generator =>
   fromFunction(random, (_, n) => {
     const key = keys[n % keys.length]!;
-    return n < keys.length * finalRounds ? { f, key, value: asked(key) } : undefined;
+    return n < keys.length * finalRounds ? { f, key, value: argumentOf(key) } : undefined;
   });
 
-/**
- * Alternates between a change, created from a unique number, and a read, whose value is `asked`.
- */
+/** Alternates between a change, created from a unique number, and a read with `readArgument`. */
 export const recoveryAttempts = (
   random: Random,
   { concurrency }: { readonly concurrency: number },
   thread: number,
   change: (unique: number) => Pick<OperationSpec, 'f' | 'value'>,
   read = 'read',
-  asked: unknown = null,
+  readArgument: unknown = null,
 ): Generator =>
   fromFunction(random.fork('recovery'), (_, n) => ({
-    ...(n % 2 === 0 ? change(n * concurrency + thread) : { f: read, value: asked }),
+    ...(n % 2 === 0 ? change(n * concurrency + thread) : { f: read, value: readArgument }),
     key: recoveryKey,
   }));
 

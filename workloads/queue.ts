@@ -1,5 +1,5 @@
 /**
- * queue: elements are enqueued and dequeued; at the end every queue is drained.
+ * The `queue` workload: elements are enqueued and dequeued; at the end every queue is drained.
  *
  * Detects acknowledged elements that are lost, elements that were dequeued twice, and elements that
  * were never enqueued. Their order is not checked, nor anything that spans keys.

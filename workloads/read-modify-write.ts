@@ -10,18 +10,18 @@ import type { Value } from '../src/core/seams/system.ts';
 import type { SwapCalls } from './register-calls.ts';
 
 /** The new value, and the result to return once it is written. */
-export interface Change<Answer> {
+export interface Change<Result> {
   readonly to: Value;
-  readonly answer: Answer;
+  readonly answer: Result;
 }
 
 /** `change` returns undefined if there is nothing to change; then so does this function. */
-export async function readModifyWrite<Answer>(
+export async function readModifyWrite<Result>(
   session: SwapCalls,
   key: string,
   signal: AbortSignal,
-  change: (value: Value) => Change<Answer> | undefined,
-): Promise<Answer | undefined> {
+  change: (value: Value) => Change<Result> | undefined,
+): Promise<Result | undefined> {
   for (let tries = 0; tries < triesMax; tries++) {
     const from = await session.get(key, signal);
     const changed = change(from);
@@ -34,7 +34,7 @@ export async function readModifyWrite<Answer>(
 
 const triesMax = 5;
 
-/** Parses a list of numbers from the text in a register. */
+/** Parses the list of numbers that a register holds as a space-separated string. */
 export const listIn = (value: Value): number[] =>
   value === null || value === '' ? [] : String(value).split(' ').map(Number);
 

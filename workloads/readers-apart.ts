@@ -1,9 +1,11 @@
 /**
- * The second half of the clients only read. If a leader has lost its quorum the first write hangs,
- * and its client sees nothing more; a client that only reads keeps asking, and so detects stale
- * answers.
+ * Routes reads to the second half of the clients, and all other operations to the first half. If a
+ * leader has lost its quorum, the first write hangs and its client sees nothing more. A client that
+ * only reads keeps going, and so detects stale reads.
  */
 import type { Route } from '../src/core/generator/route.ts';
 
-export const readersApart: Route = ({ f }, place, clients) =>
-  clients < 2 || (f === 'read') === place >= clients / 2;
+export const readersApart: Route = ({ f }, client, clients) => {
+  const isReader = client >= clients / 2;
+  return clients < 2 || (f === 'read') === isReader;
+};

@@ -11,7 +11,7 @@ import { fromFunction } from '../src/core/generator/operations.ts';
 import { onRecoveryKey } from './objects.ts';
 import type { RegisterCalls } from './register-calls.ts';
 
-/** Out of 20 operations. */
+/** How many of 20 operations are reads and writes. The rest are compare-and-sets. */
 const share = { read: 10, write: 7 };
 
 /**
@@ -47,7 +47,8 @@ function lastWritten(random: Random, n: number): Value {
 }
 
 /**
- * Of clients that do this at once, the last to write finds its value, so its comparison succeeds.
+ * Writes, swaps and reads. If several clients do this at once, the last writer still finds its own
+ * value, so at least one compare-and-set succeeds.
  */
 export const registerTrial = ({ lacks = [] }: WorkloadContext, unique: number): Generator => {
   const first = unique;

@@ -17,7 +17,7 @@ const asked = (seed: string, world = 'world', operationsMax = 2000): Entry[] =>
 const what = ({ f, key, value }: Entry) => ({ f, key, value });
 
 describe('register', () => {
-  test('the same seed asks the same operations, however long the answers take', () => {
+  test('the same seed generates the same operations, however long the responses take', () => {
     expect(asked('a', 'slow').map(what)).toEqual(asked('a', 'quick').map(what));
   });
 
@@ -41,7 +41,7 @@ describe('register', () => {
     }
   });
 
-  test('a compare-and-set expects a value that somebody writes, or none', () => {
+  test('a compare-and-set expects a value that some client writes, or none', () => {
     const all = asked('a');
     const writes = new Set(
       all
@@ -59,7 +59,7 @@ describe('register', () => {
     }
   });
 
-  test('a system without compare-and-set gets writes in its place', () => {
+  test('a system without compare-and-set gets writes instead', () => {
     const lacks = ['compare-and-set'];
     const { history } = simulate({
       generator: register.generator({ ...context('a'), lacks }),

@@ -1,5 +1,6 @@
 /**
- * register: independent linearizable registers under read, write and compare-and-set.
+ * The `register` workload: independent linearizable registers under read, write and
+ * compare-and-set.
  *
  * Detects stale reads, lost writes and split brain. Values are unique per key, so that most keys
  * are checked in linear time; a key ends after 120 operations, which keeps the hard ones small.

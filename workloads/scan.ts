@@ -1,6 +1,6 @@
 /**
- * scan: rows of tables are written one by one, and ranges of them are read in the order of their
- * names.
+ * The `scan` workload: rows of tables are written one by one, and ranges of them are read in the
+ * order of their names.
  *
  * Detects scans that are out of order, that miss a row written before them, or that do not show a
  * single moment. Tables grow all the time, so a store that partitions its rows by ranges splits
@@ -29,9 +29,9 @@ const calls: CallTable<ScanCalls> = {
     readOnly: true,
     returns: {
       description: 'a list of [key, value]',
-      accepts: (answer) =>
-        Array.isArray(answer) &&
-        answer.every(
+      accepts: (result) =>
+        Array.isArray(result) &&
+        result.every(
           (row) =>
             Array.isArray(row) && typeof row[0] === 'string' && returns.value.accepts(row[1]),
         ),

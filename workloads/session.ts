@@ -1,6 +1,6 @@
 /**
- * session: registers that every client reads and writes, checked for the guarantees of each
- * client's session.
+ * The `session` workload: registers that every client reads and writes, checked for the guarantees
+ * of each client's session.
  *
  * Requires less than `register`, and so shows which guarantee a weaker system violates: a client
  * does not see its own write, sees an older value after a newer one, or sees an effect without its

@@ -1,5 +1,5 @@
 /**
- * set: elements are added to sets and never removed; every set is read repeatedly.
+ * The `set` workload: elements are added to sets and never removed; every set is read repeatedly.
  *
  * Detects lost updates, stale reads, and acknowledged additions that vanish. Nothing that spans
  * keys is checked.

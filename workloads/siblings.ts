@@ -1,9 +1,9 @@
 /**
- * siblings: keys are written at every node, with the context of an earlier read or blindly, in a
- * store that keeps concurrent values.
+ * The `siblings` workload: keys are written at every node, with the context of an earlier read or
+ * blindly, in a store that keeps concurrent values.
  *
  * Detects acknowledged values that are lost although no write replaced them, replaced values that
- * return, and nodes that do not agree at the end. Stale answers under load are not detected.
+ * return, and nodes that do not agree at the end. Stale reads under load are not detected.
  */
 import { fail } from '../src/core/seams/client.ts';
 import { returns, type CallTable } from '../src/core/seams/calls.ts';
@@ -37,8 +37,8 @@ const calls: CallTable<SiblingCalls> = {
     readOnly: true,
     returns: {
       description: '{ values: a list of numbers, context }',
-      accepts: (answer) =>
-        returns.numbers.accepts((answer as Partial<SiblingValues> | null)?.values),
+      accepts: (result) =>
+        returns.numbers.accepts((result as Partial<SiblingValues> | null)?.values),
     },
   },
   'write-sibling': {

@@ -1,5 +1,6 @@
 /**
- * snapshot: registers that are written together, and read together as of a timestamp.
+ * The `snapshot` workload: registers that are written together, and read together as of a
+ * timestamp.
  *
  * Detects snapshots that contain part of a transaction, and those that return another state when
  * they are repeated. For stores that keep old versions. Whether the newest snapshot is recent
@@ -36,8 +37,8 @@ const calls: CallTable<SnapshotCalls> = {
     readOnly: true,
     returns: {
       description: '{ time, values: one for each key }',
-      accepts: (answer) => {
-        const { time, values } = (answer ?? {}) as Partial<SnapshotRead>;
+      accepts: (result) => {
+        const { time, values } = (result ?? {}) as Partial<SnapshotRead>;
         return returns.number.accepts(time) && Array.isArray(values);
       },
     },
@@ -78,7 +79,7 @@ export const snapshot = {
       async 'read-again'({ key, value }, signal) {
         const time = times.get(key);
         if (time === undefined) return fail('not read yet');
-        // The store must refuse that, or return the same answer when the time has come.
+        // The store must refuse a future time, or return the same state when that time has come.
         return read(key, value === 'far ahead' ? 2 * time : time, signal);
       },
       async write({ key, value }, signal) {

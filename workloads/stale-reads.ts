@@ -5,8 +5,8 @@
 import { usageError } from '../src/core/errors.ts';
 
 /**
- * Infinite for `unlimited`, where only reads after the run has settled must see everything; throws
- * a usage error for anything else but a number.
+ * Returns infinity for `unlimited`, where only reads after the run has settled must see everything.
+ * Throws a usage error for anything else that is not a number.
  */
 export function staleMsMaxOf({
   'stale-ms-max': given = '0',

@@ -1,6 +1,6 @@
 /**
  * Runs a workload's operations sequentially on a store in memory, correct or with one planted
- * mistake, and then checks the history. Each client uses one of the store's replicas, which differ
+ * bug, and then checks the history. Each client uses one of the store's replicas, which differ
  * only in that one may lag behind.
  */
 import type { RecordedEntry } from '../checkers/check-history.ts';
@@ -30,7 +30,7 @@ import type { SnapshotCalls } from './snapshot.ts';
 import type { Step } from './transactions.ts';
 import type { WatchCalls, WatchedEvent } from './watch.ts';
 
-/** The mistakes of a store; each occurs once every few calls. */
+/** The bugs of a store; each occurs once every few calls. */
 export type Mistake =
   | 'none'
   | 'forgets-a-change'
@@ -150,7 +150,7 @@ function storeWith(mistake: Mistake): StoreAt {
   };
 }
 
-/** Whether the store makes this mistake at this call. */
+/** Whether the store shows this bug at this call. */
 type IsDue = (kind: Mistake) => boolean;
 
 function registers(isDue: IsDue): (replica: number) => RegisterCalls & ScanCalls {

@@ -1,4 +1,4 @@
-/** Transactions: the single call of the transactional workloads, and how they draw their keys. */
+/** What the transactional workloads share: their one call, `transact`, and how they draw keys. */
 import type { Key } from '../src/core/history/entry.ts';
 import type { CallTable } from '../src/core/seams/calls.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
@@ -107,6 +107,8 @@ export const transaction = (steps: readonly Step[]): OperationSpec => ({ f: 'txn
 /** Reads every key once more, a few in each transaction. */
 const readKeys = (random: Random, keys: readonly Key[]): Generator =>
   fromFunction(random, (_, n) => {
-    const some = keys.slice(n * stepsMax, (n + 1) * stepsMax);
-    return some.length === 0 ? undefined : transaction(some.map((key) => ['r', String(key), null]));
+    const batch = keys.slice(n * stepsMax, (n + 1) * stepsMax);
+    return batch.length === 0
+      ? undefined
+      : transaction(batch.map((key) => ['r', String(key), null]));
   });

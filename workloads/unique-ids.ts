@@ -1,5 +1,5 @@
 /**
- * unique-ids: clients draw ids from one sequence.
+ * The `unique-ids` workload: clients draw ids from one sequence.
  *
  * Detects duplicate ids: from a sequence that went back after a crash, or that was split by a
  * partition. Gaps are allowed, because no sequence guarantees that there are none.

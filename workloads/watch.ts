@@ -1,6 +1,6 @@
 /**
- * watch: keys are written, and every client follows the events of all writes, continuing from its
- * position.
+ * The `watch` workload: keys are written, and every client follows the events of all writes,
+ * continuing from its position.
  *
  * Detects events that a client missed, saw twice or saw out of order, and clients that saw
  * different events. Does not detect a missed event if no acknowledged write and no other client has
@@ -101,7 +101,7 @@ export const watch = {
           type === 'ok' ? (value as unknown[]).length === 0 : error === compacted,
         following((from) => watchFrom(from)),
       ),
-      eachThread(untilTold({ writes: 2 })),
+      eachThread(untilDelivered({ writes: 2 })),
     ]),
 
   client: (session) => ({
@@ -168,7 +168,8 @@ const orDelete = (operation: OperationSpec, drawn: Random): OperationSpec =>
   operation.f === 'write' && drawn.chance(0.25) ? { ...operation, value: null } : operation;
 
 /**
- * Creates the n-th operation, given the revision after the newest that its own watches have seen.
+ * A generator that follows the revisions: `make` creates the n-th operation, and gets the revision
+ * after the newest that this generator's watches have seen.
  */
 function following(
   make: (from: number, n: number, thread: number) => OperationSpec,
@@ -188,11 +189,13 @@ function following(
   return self;
 }
 
-/** The revision that a watch has reached; undefined if its answer has no new events. */
-const newestIn = (answer: unknown): number | undefined =>
-  Array.isArray(answer) ? (answer as readonly WatchedEvent[]).at(-1)?.[0] : compactedIn(answer);
+/** The revision that a watch has reached; undefined if its response has no new events. */
+const newestIn = (response: unknown): number | undefined =>
+  Array.isArray(response)
+    ? (response as readonly WatchedEvent[]).at(-1)?.[0]
+    : compactedIn(response);
 
-interface Telling {
+interface DeliveryProgress {
   /** How many more events have to be written and awaited. */
   readonly writes: number;
   /** The revision of the last write, until its event arrives. */
@@ -202,26 +205,27 @@ interface Telling {
 }
 
 /**
- * For one thread. The watch may have missed the first event; the next one arrives while it is open.
+ * For one thread: writes, and watches until that write's event arrives, `writes` times. The watch
+ * may have missed the first event, but the next one arrives while it is open.
  */
-function untilTold(telling: Telling, n = 0): Generator {
-  const { writes, due, from = due } = telling;
+function untilDelivered(progress: DeliveryProgress, n = 0): Generator {
+  const { writes, due, from = due } = progress;
   const self: Generator = {
     step({ free: [thread] }) {
       if (thread === undefined) return pending(self);
       if (writes === 0) return done;
       if (due !== undefined) return operationStep(watchFrom(from!), self);
       const value = n * threadsMax + Number(thread);
-      return operationStep({ f: 'write', key: lastKey, value }, untilTold(telling, n + 1));
+      return operationStep({ f: 'write', key: lastKey, value }, untilDelivered(progress, n + 1));
     },
     update(_, { type, f, value, error }) {
       if (type === 'fail' && error === compacted) return nothing;
       if (type !== 'ok') return self;
-      if (f === 'write') return untilTold({ ...telling, due: Number(value) }, n);
+      if (f === 'write') return untilDelivered({ ...progress, due: Number(value) }, n);
       const newest = newestIn(value);
       if (due === undefined || newest === undefined || newest < from!) return self;
       const later = { writes, from: newest + 1 };
-      return untilTold(newest < due ? { ...later, due } : { ...later, writes: writes - 1 }, n);
+      return untilDelivered(newest < due ? { ...later, due } : { ...later, writes: writes - 1 }, n);
     },
   };
   return self;

@@ -1,5 +1,6 @@
 /**
- * write-read: transactions that read registers and write them, each write after a read of its key.
+ * The `write-read` workload: transactions that read registers and write them, each write after a
+ * read of its key.
  *
  * Because every write follows a read, the order of a register's versions is known, and so lost
  * updates, dirty reads and write skew are detected. For databases without lists; see `append`.

@@ -1,5 +1,5 @@
 /**
- * write-skew: every transaction reads the same two registers and writes one of them.
+ * The `write-skew` workload: every transaction reads the same two registers and writes one of them.
  *
  * Two concurrent transactions that write different registers each miss the other's write: write
  * skew, which snapshot isolation allows and serializability does not. `append` and `write-read`

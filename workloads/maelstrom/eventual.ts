@@ -1,6 +1,7 @@
 /**
- * `broadcast`, `g-set`, `g-counter` and `pn-counter`: what is added must be in every node's final
- * read. Their trials only read, because a write after healing could repair what a fault has lost.
+ * Maelstrom's `broadcast`, `g-set`, `g-counter` and `pn-counter` workloads: what is added must be
+ * in every node's final read. Their recovery trials only read, because a write after healing could
+ * repair what a fault has lost.
  */
 import { fromFunction, once } from '../../src/core/generator/operations.ts';
 import {
@@ -37,14 +38,11 @@ const set = (
         await call(session, { type, [field]: value }, {}, signal);
         return value;
       },
-      // A list that has an element twice stands for the same set.
-      read: async (_, signal) => [
-        ...new Set(
-          (await call(session, { type: 'read' }, { [all]: forms.list }, signal))[all] as
-            | unknown[]
-            | null,
-        ),
-      ],
+      async read(_, signal) {
+        const response = await call(session, { type: 'read' }, { [all]: forms.list }, signal);
+        // A list that has an element twice stands for the same set.
+        return [...new Set(response[all] as unknown[] | null)];
+      },
     }),
     checks: () => [{ checker: 'set-full', options: { eventual: true } }],
   });

@@ -1,6 +1,7 @@
 /**
- * `kafka`: logs by key. A client is assigned some keys, polls them from their committed offsets on,
- * and commits what it has got. In the end it reads every log from its beginning.
+ * Maelstrom's `kafka` workload: one log per key. A client is assigned some keys, polls them from
+ * their committed offsets, and commits what it has received. At the end it reads every log from the
+ * beginning.
  */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
@@ -55,8 +56,8 @@ const keysAtOnce = 20;
 
 function readAll(all: readonly Key[]): Generator {
   const operations: OperationSpec[] = [];
-  for (let at = 0; at < all.length; at += keysAtOnce) {
-    const keys = all.slice(at, at + keysAtOnce).map(String);
+  for (let start = 0; start < all.length; start += keysAtOnce) {
+    const keys = all.slice(start, start + keysAtOnce).map(String);
     operations.push(assign({ keys, from: 'beginning' }), { f: 'poll', value: toEnd });
   }
   return inOrder(operations);
@@ -87,15 +88,11 @@ function consumerAndProducer(session: MessageCalls): Performs {
     return Array.from(offsets.keys(), (key) => [key, byKey[key] ?? []]);
   };
   return {
-    send: async ({ key, value }, signal) =>
-      (
-        await call(
-          session,
-          { type: 'send', key, msg: value },
-          { offset: forms.wholeNumber },
-          signal,
-        )
-      )['offset'],
+    async send({ key, value }, signal) {
+      const request = { type: 'send', key, msg: value };
+      const response = await call(session, request, { offset: forms.wholeNumber }, signal);
+      return response['offset'];
+    },
     async assign({ value }, signal) {
       const { keys, from } = value as Assignment;
       positions = new Map();
@@ -115,15 +112,15 @@ function consumerAndProducer(session: MessageCalls): Performs {
     async poll({ value }, signal) {
       const polled = new Map(Array.from(positions.keys(), (key) => [key, [] as LogRecord[]]));
       const next = new Map(positions);
-      for (let due = positions; due.size > 0;) {
-        const asked = due;
-        due = new Map();
-        for (const [key, records] of await pollOnce(asked, signal)) {
+      for (let pending = positions; pending.size > 0;) {
+        const requested = pending;
+        pending = new Map();
+        for (const [key, records] of await pollOnce(requested, signal)) {
           polled.set(key, polled.get(key)!.concat(records));
           const after = (records.at(-1)?.[0] ?? -1) + 1;
-          if (after <= asked.get(key)!) continue;
+          if (after <= requested.get(key)!) continue;
           next.set(key, after);
-          if (value === toEnd) due.set(key, after);
+          if (value === toEnd) pending.set(key, after);
         }
       }
       const reached = [...next].flatMap(([key, offset]) =>

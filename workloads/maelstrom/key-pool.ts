@@ -1,4 +1,7 @@
-/** The keys of transactions and logs: a few at a time, each replaced after some writes. */
+/**
+ * The keys of Maelstrom's transaction and log workloads: a few are in use at a time, and each is
+ * replaced after some writes.
+ */
 import type { Random } from '../../src/core/random.ts';
 import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
 import { fromFunction } from '../../src/core/generator/operations.ts';
@@ -10,9 +13,9 @@ export const poolOptions: Options = {
 };
 
 export interface KeyPool {
-  /** Some are much busier than others, so that operations meet. */
+  /** Draws a key. Some keys are much more likely than others, so that operations conflict. */
   key(): number;
-  /** A key, and a value that it has not had. */
+  /** Draws a key, and a value that has not been written to it. */
   write(): [key: number, value: number];
 }
 

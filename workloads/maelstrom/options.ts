@@ -7,18 +7,18 @@ export type Options = Readonly<Record<string, string>>;
 export function numberOf(
   options: Options,
   name: string,
-  usual: number,
+  fallback: number,
   min: number,
   max: number,
 ): number {
   const text = options[name];
-  const value = text === undefined ? usual : text.trim() === '' ? Number.NaN : Number(text);
+  const value = text === undefined ? fallback : text.trim() === '' ? Number.NaN : Number(text);
   if (value >= min && value <= max) return value;
   throw usageError(`${name} is "${text}": expected a number from ${min} to ${max}`);
 }
 
-export function countOf(options: Options, name: string, usual: number): number {
-  const count = numberOf(options, name, usual, 1, 100_000);
+export function countOf(options: Options, name: string, fallback: number): number {
+  const count = numberOf(options, name, fallback, 1, 100_000);
   if (Number.isInteger(count)) return count;
   throw usageError(`${name} is "${options[name]}": expected a whole number`);
 }

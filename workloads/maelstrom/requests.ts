@@ -42,24 +42,24 @@ interface Definition extends Pick<
 
 export const maelstromWorkload = (
   name: string,
-  { isSet, everyNode = false, ...own }: Definition,
+  { isSet, everyNode = false, ...definition }: Definition,
 ): MaelstromWorkload => ({
-  ...own,
+  ...definition,
   name: `maelstrom-${name}`,
   system: 'maelstrom',
   options: {
-    ...own.options,
+    ...definition.options,
     availability: 'the share of operations that must succeed: total, or a number from 0 to 1',
   },
   calls,
-  trial: (_, unique) => own.trial(unique),
-  recovery: (_, thread) => own.trial(thread),
-  finalReads: (_, keys) => own.finalReads?.(keys) ?? nothing,
+  trial: (_, unique) => definition.trial(unique),
+  recovery: (_, thread) => definition.trial(thread),
+  finalReads: (_, keys) => definition.finalReads?.(keys) ?? nothing,
   checks(options) {
     const okShareMin =
       options['availability'] === 'total' ? 1 : numberOf(options, 'availability', 0, 0, 1);
     return [
-      ...own.checks(options),
+      ...definition.checks(options),
       {
         checker: 'messages',
         options: { okShareMin, stable: isSet === true, everyKind: true, everyNode },
@@ -73,7 +73,9 @@ export const maelstromWorkload = (
 /** The time that nodes get to converge after the faults, without any request. */
 const convergenceSeconds = 10;
 
-/** Every client, and so every node, does this once the nodes have had their time. */
+/**
+ * Waits for the nodes to converge, then runs the generator on every client, and so on every node.
+ */
 export const atTheEnd = (generator: Generator): Generator =>
   sequence([sleep(convergenceSeconds), eachThread(generator)]);
 
@@ -81,6 +83,7 @@ export const read: OperationSpec = { f: 'read', value: null };
 
 export const finalRead = (): Generator => atTheEnd(untilOk(limit(3, constant(read))));
 
+/** Maelstrom's error codes. After a definite error the request certainly had no effect. */
 const errors: Readonly<Record<number, readonly [name: string, isDefinite: boolean]>> = {
   0: ['timeout', false],
   1: ['node-not-found', true],
@@ -95,7 +98,10 @@ const errors: Readonly<Record<number, readonly [name: string, isDefinite: boolea
   30: ['txn-conflict', true],
 };
 
-/** Throws `fail` for a definite error, and `info` for any other, also one of the node's own. */
+/**
+ * Returns the response unless it is an error. Throws `fail` for a definite error, and `info` for
+ * any other, including a node's custom codes.
+ */
 export function succeeded(response: Body): Body {
   if (response.type !== 'error') return response;
   const code = response['code'] as number;
@@ -110,6 +116,7 @@ export const call = async (
   signal: AbortSignal,
 ): Promise<Body> => succeeded(await session.request(body, fields, signal));
 
+/** Validators for the fields of responses. */
 export const forms = {
   anything: { description: 'with any value', accepts: () => true },
   wholeNumber: { description: 'a whole number', accepts: (value) => Number.isSafeInteger(value) },

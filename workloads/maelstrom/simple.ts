@@ -1,4 +1,4 @@
-/** `echo`, `unique-ids` and `lin-kv`: workloads in which each request stands alone. */
+/** Maelstrom's `echo`, `unique-ids` and `lin-kv` workloads, in which each request stands alone. */
 import { keysInTurn } from '../objects.ts';
 import { registerOperations } from '../register-operations.ts';
 import { fail } from '../../src/core/seams/client.ts';
@@ -13,10 +13,11 @@ export const echo = maelstromWorkload('echo', {
   generator: ({ random }) => fromFunction(random, (_, n) => echoOf(n)),
   trial: (unique) => once(echoOf(unique)),
   client: (session) => ({
-    echo: async ({ value }, signal) =>
-      (await call(session, { type: 'echo', echo: value }, { echo: forms.anything }, signal))[
-        'echo'
-      ],
+    async echo({ value }, signal) {
+      const request = { type: 'echo', echo: value };
+      const response = await call(session, request, { echo: forms.anything }, signal);
+      return response['echo'];
+    },
   }),
   checks: () => [{ checker: 'echo' }],
 });

@@ -1,4 +1,6 @@
-/** `txn-list-append` and `txn-rw-register`: transactions, judged for the claimed isolation. */
+/**
+ * Maelstrom's `txn-list-append` and `txn-rw-register` workloads, checked for an isolation level.
+ */
 import type { ReturnType } from '../../src/core/seams/calls.ts';
 import { once } from '../../src/core/generator/operations.ts';
 import { countOf } from './options.ts';
@@ -38,15 +40,11 @@ const transactions = (
         ],
       }),
     client: (session) => ({
-      txn: async ({ value }, signal) =>
-        (
-          await call(
-            session,
-            { type: 'txn', txn: value },
-            { txn: completionOf(value as Step[], write) },
-            signal,
-          )
-        )['txn'],
+      async txn({ value }, signal) {
+        const expected = { txn: completionOf(value as Step[], write) };
+        const response = await call(session, { type: 'txn', txn: value }, expected, signal);
+        return response['txn'];
+      },
     }),
     checks(options) {
       // Refuses invalid values before the run starts.
@@ -60,13 +58,14 @@ const transactions = (
     },
   });
 
-const completionOf = (asked: readonly Step[], write: string): ReturnType => ({
-  description: `the steps of the request with ${write === 'w' ? 'a value' : 'a list'} or null in each read, as in ${JSON.stringify(asked)}`,
+/** Validates that a response repeats the requested steps, with a result in each read. */
+const completionOf = (requested: readonly Step[], write: string): ReturnType => ({
+  description: `the steps of the request with ${write === 'w' ? 'a value' : 'a list'} or null in each read, as in ${JSON.stringify(requested)}`,
   accepts: (steps) =>
     Array.isArray(steps) &&
-    steps.length === asked.length &&
-    asked.every(([f, key, value], at) => {
-      const step: unknown = steps[at];
+    steps.length === requested.length &&
+    requested.every(([f, key, value], i) => {
+      const step: unknown = steps[i];
       if (!Array.isArray(step) || step.length !== 3 || step[0] !== f || step[1] !== key)
         return false;
       return f === 'r'
