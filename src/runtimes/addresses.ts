@@ -1,13 +1,13 @@
-/** The addresses of a cluster's nodes as functions of the configuration get them. */
+/** Builds the map of node addresses that is passed to the functions in the user's configuration. */
 import type { NodeId } from '../core/model/ids.ts';
 import type { Deployment } from '../core/model/roles.ts';
 import type { AddressedCluster, ClusterSpec } from '../core/seams/runtime.ts';
 import type { NodeAddress, NodeAddresses } from '../core/seams/system.ts';
 
 /**
- * The address of every node that listens. A role of several nodes is there too, under the address
- * that `addressOf` gives for its first node and the role's name. It is not enumerable, so that a
- * loop over the addresses meets each node once.
+ * Returns the address of every node that listens. A role with several nodes also has an entry,
+ * which is what `addressOf` returns for its first node and the role's name. That entry is not
+ * enumerable, so a loop over the addresses visits each node once.
  */
 export function addressesByName(
   { system, topology }: Deployment,
@@ -26,7 +26,7 @@ export function addressesByName(
   return addresses;
 }
 
-/** The members of a cluster that connect clients, with the system's own `connect`. */
+/** Builds the members of a cluster through which clients connect, using the system's `connect`. */
 export function clientsBy(
   spec: Pick<ClusterSpec, 'system' | 'topology'>,
   clientAddress: (node: NodeId) => NodeAddress,

@@ -8,7 +8,7 @@ import type { RuntimeName } from '../core/seams/role.ts';
 import type { Capability, ClusterSpec } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
 
-/** These follow single connections, which Toxiproxy cannot do. */
+/** Faults that act on single connections. Toxiproxy cannot do that, so they need the relay. */
 const relayCapabilities: readonly Capability[] = [
   'links.lose-replies',
   'links.errors',
@@ -45,7 +45,7 @@ export const hostCapabilities: readonly Capability[] = [
   'disks.slow',
 ];
 
-/** Faults of clocks among them. */
+/** The clock faults among `hostCapabilities`. */
 export const clockCapabilities: readonly Capability[] = hostCapabilities.filter((each) =>
   each.startsWith('clocks.'),
 );
@@ -54,7 +54,7 @@ export const clockCapabilities: readonly Capability[] = hostCapabilities.filter(
 export const hasHostFaults = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => hostCapabilities.includes(each));
 
-/** Whether the run's links must be prepared to follow single connections. */
+/** Whether the run has faults that need the relay on its links. */
 export const needsRelay = ({ needs }: Pick<ClusterSpec, 'needs'>): boolean =>
   needs.some((each) => relayCapabilities.includes(each));
 
@@ -66,15 +66,15 @@ export interface RuntimeProfile extends RuntimeTraits {
   readonly serverCapabilities: ReadonlySet<Capability>;
 }
 
-const ofRealNodes = {
+const realNodeCapabilities = {
   capabilities: new Set(commonCapabilities),
   programCapabilities: new Set(hostCapabilities),
   serverCapabilities: new Set<Capability>(['nodes.upgrade', ...hostCapabilities]),
 };
 
 export const runtimeProfiles: Readonly<Record<RuntimeName, RuntimeProfile>> = {
-  process: { ...traitsOf('process'), ...ofRealNodes },
-  docker: { ...traitsOf('docker'), ...ofRealNodes },
+  process: { ...traitsOf('process'), ...realNodeCapabilities },
+  docker: { ...traitsOf('docker'), ...realNodeCapabilities },
   sim: {
     ...traitsOf('sim'),
     capabilities: new Set([...commonCapabilities, ...hostCapabilities]),
@@ -92,19 +92,19 @@ export const kindOf = (system: System): NodeKind => (usesEnv(system) ? 'program'
 const hasRealDisks = ({ roles, plannedRoles = [] }: System): boolean =>
   plannedRoles.some(({ name, faults }) => faults && roles[name]?.stepped !== undefined);
 
-/** The faults among these that the runtime cannot inject into this system or kind of node. */
+/** Returns the `needs` that the runtime cannot inject into this system or kind of node. */
 export const missingCapabilities = (
   { capabilities, programCapabilities, serverCapabilities, isVirtual }: RuntimeProfile,
   target: NodeKind | System,
   needs: readonly Capability[],
 ): readonly Capability[] => {
-  const own = typeof target === 'string' ? undefined : target.capabilities;
-  if (own !== undefined) return needs.filter((need) => !own.has(need));
+  const declared = typeof target === 'string' ? undefined : target.capabilities;
+  if (declared !== undefined) return needs.filter((need) => !declared.has(need));
   const kind = typeof target === 'string' ? target : kindOf(target);
-  const more = kind === 'program' ? programCapabilities : serverCapabilities;
+  const ofKind = kind === 'program' ? programCapabilities : serverCapabilities;
   const lacksDisks = isVirtual && typeof target !== 'string' && hasRealDisks(target);
   return needs.filter(
     (need) =>
-      (lacksDisks && need.startsWith('disks.')) || !(capabilities.has(need) || more.has(need)),
+      (lacksDisks && need.startsWith('disks.')) || !(capabilities.has(need) || ofKind.has(need)),
   );
 };

@@ -13,7 +13,7 @@ import { type FoldersOf, watchNodeStorage } from './node-storage.ts';
 import { launchedNodes, nodeFolder, type DiskInjector } from './nodes.ts';
 import type { Launch } from './running-node.ts';
 
-/** The members of a cluster that every runtime has in the same way. */
+/** The members of a cluster that `startCluster` builds the same way for every runtime. */
 type Common = 'topology' | 'nodes' | 'clocks' | 'disks' | 'afterSetUp' | typeof Symbol.asyncDispose;
 
 export interface Backend<Started extends Cluster = Cluster> {
@@ -26,8 +26,8 @@ export interface Backend<Started extends Cluster = Cluster> {
   /** Removes everything from the disk of a dead node, unless `disks` does. */
   readonly emptyDisk: DiskInjector['emptyDisk'];
   /**
-   * `check` throws if a node runs a program whose clock cannot be skewed. The cluster is lost with
-   * its clocks.
+   * `check` throws if a node runs a program whose clock cannot be skewed. Aborting `lost` also
+   * aborts the cluster's `lost`.
    */
   readonly clocks: (Clocks & { check?(): Promise<void>; readonly lost?: AbortSignal }) | undefined;
   readonly disks: DiskInjector | undefined;
@@ -37,7 +37,7 @@ export interface Backend<Started extends Cluster = Cluster> {
   beforeStop?(): Promise<void>;
 }
 
-/** Resolves when all nodes are ready. `open` puts what must be stopped on the stack. */
+/** Resolves when all nodes are ready. `open` creates the backend and registers its resources. */
 export async function startCluster<Started extends Cluster>(
   spec: ClusterSpec,
   open: (resources: AsyncDisposableStack) => Promise<Backend<Started>>,
@@ -46,9 +46,9 @@ export async function startCluster<Started extends Cluster>(
   await using starting = new AsyncDisposableStack();
   const backend = await open(starting);
   const { launch, health, emptyDisk, clocks, disks, cluster } = backend;
-  const { explain, lost: ownLost, links, foreignPathOf } = cluster as Omit<Cluster, Common>;
+  const { explain, lost: backendLost, links, foreignPathOf } = cluster as Omit<Cluster, Common>;
   const losses = [clocks?.lost, spec.storage?.lost].filter((each) => each !== undefined);
-  const lost = losses.length === 0 ? ownLost : AbortSignal.any([ownLost, ...losses]);
+  const lost = losses.length === 0 ? backendLost : AbortSignal.any([backendLost, ...losses]);
   for (const node of spec.topology.nodes)
     starting.use(spec.storage?.watch(nodeFolder(spec.runFolder, node), `the folder of ${node}`));
   const watched = starting.use(watchNodeStorage(spec, launch, backend.foldersOf));
@@ -84,11 +84,11 @@ export async function startCluster<Started extends Cluster>(
       await started.disposeAsync();
     },
   };
-  // Jobs have ended, and their links with them.
+  // Jobs have finished by now, so their links are left out.
   const isUp = (host: HostId) => host === clientsHost || nodes.ids.includes(host);
   const all = links.all.filter(({ from, to }) => isUp(from) && isUp(to));
   return { ...(cluster as Started), ...common, lost, links: { ...links, all } };
 }
 
-/** For a cluster that depends on nothing that it could outlive. */
+/** The `lost` signal of a cluster that depends on no resource that could disappear. */
 export const neverLost: AbortSignal = new AbortController().signal;

@@ -14,14 +14,14 @@ import { shortened } from '../core/text/visible-text.ts';
 /** Go prints the stack of every goroutine after the message. */
 export const crashBytesMax = 2 ** 22;
 
-/** `outputs` are stderr and stdout since the node's start; `how` is `exit code 1` or a signal. */
-export function crashLineIn(outputs: readonly string[], how: string): string | undefined {
+/** `outputs` are stderr and stdout since the node's start; `exit` is `exit code 1` or a signal. */
+export function crashLineIn(outputs: readonly string[], exit: string): string | undefined {
   const all = outputs.map((text) => linesToQuote(stripVTControlCharacters(text).trimEnd()));
   const messages = all.map(lastMessages);
   const [stderr = []] = messages;
   const crash = messages.map(crashIn).find(Boolean);
-  // A process that a signal ends has no last words, unless it reported the crash itself.
-  const line = how.startsWith('SIG')
+  // The output of a process that was killed by a signal counts only if it reports the crash.
+  const line = exit.startsWith('SIG')
     ? crash
     : (uncaughtInNode(all[0] ?? []) ??
       exceptionIn(stderr) ??
@@ -33,7 +33,10 @@ export function crashLineIn(outputs: readonly string[], how: string): string | u
 
 const lengthMax = 2000;
 
-/** The last lines without stack traces. An announcement is joined with the line that follows it. */
+/**
+ * Returns the last lines, without stack traces. A line that only announces a crash is joined with
+ * the next one.
+ */
 function lastMessages(lines: readonly string[]): string[] {
   const messages: string[] = [];
   const isStackTrace = stackTraceFilter();

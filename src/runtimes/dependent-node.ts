@@ -1,9 +1,11 @@
 /**
- * Nodes whose readiness takes more than a status request.
+ * Wrappers for nodes whose startup needs more than a readiness check: nodes that depend on other
+ * roles, and workers without ports.
  *
  * Many services exit during startup when their database is down, and rely on being started again.
  * That is correct, so a restarted node that depends on other roles is relaunched until it has been
- * ready once. One that never gets there fails the check of recovery; an exit after that is a crash.
+ * ready once. A node that never becomes ready fails the recovery check, and an exit after it was
+ * ready is a crash.
  */
 import { type Deployment, roleAt } from '../core/model/roles.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
@@ -11,43 +13,46 @@ import type { RunningNode, Launch } from './running-node.ts';
 
 export const relaunchDelayMs = 500;
 
-interface ByPolicy {
+interface RelaunchPolicy {
   /** The process that has just exited. The first launch then comes after the delay. */
   readonly crashed: RunningNode | undefined;
   readonly delayMs: number;
-  readonly onExit: (failed: RunningNode, how: string) => void;
+  readonly onExit: (failed: RunningNode, exit: string) => void;
 }
 
-/** The node, launched again whenever it exits while `isStartingUp`. It looks like one process. */
+/**
+ * Launches a node, and launches it again whenever it exits while `isStartingUp`. The result behaves
+ * like a single running node.
+ */
 export async function relaunching(
   launch: () => Promise<RunningNode>,
   isStartingUp: (node: RunningNode) => boolean,
   clock: Clock,
-  policy?: ByPolicy,
+  policy?: RelaunchPolicy,
 ): Promise<RunningNode> {
   let current = policy?.crashed ?? (await launch());
   let launching: Promise<unknown> = Promise.resolve();
-  let wanted: 'running' | 'paused' | 'dead' = 'running';
+  let desiredState: 'running' | 'paused' | 'dead' = 'running';
   let isWaiting = false;
   const killed = Promise.withResolvers<void>();
-  const isPaused = () => wanted === 'paused';
+  const isPaused = () => desiredState === 'paused';
   const supervise = async (): Promise<string> => {
     for (;;) {
-      const how = await current.ended;
-      isWaiting = wanted !== 'dead' && (current === policy?.crashed || isStartingUp(node));
-      if (!isWaiting) return how;
-      if (current !== policy?.crashed) policy?.onExit(current, how);
+      const exit = await current.ended;
+      isWaiting = desiredState !== 'dead' && (current === policy?.crashed || isStartingUp(node));
+      if (!isWaiting) return exit;
+      if (current !== policy?.crashed) policy?.onExit(current, exit);
       const delayMs = policy?.delayMs ?? relaunchDelayMs;
       do await Promise.race([sleep(clock, delayMs * nsPerMs), killed.promise]);
       while (isPaused());
-      launching = wanted === 'dead' ? launching : launch().then((next) => (current = next));
+      launching = desiredState === 'dead' ? launching : launch().then((next) => (current = next));
       const isLaunched = await launching.then(Boolean, () => false);
       isWaiting = false;
-      if (!isLaunched) return how;
+      if (!isLaunched) return exit;
     }
   };
-  const change = async (state: typeof wanted, act: () => Promise<void>): Promise<void> => {
-    wanted = state;
+  const change = async (state: typeof desiredState, act: () => Promise<void>): Promise<void> => {
+    desiredState = state;
     if (state === 'dead') killed.resolve();
     await launching.catch(() => {});
     if (!isWaiting || state === 'dead') await act();
@@ -59,7 +64,7 @@ export async function relaunching(
     ended: supervise(),
     async state() {
       const state = await current.state();
-      return state === 'dead' && (isWaiting || isStartingUp(node)) ? wanted : state;
+      return state === 'dead' && (isWaiting || isStartingUp(node)) ? desiredState : state;
     },
     kill: () => change('dead', () => current.kill()),
     signal: (name) => current.signal(name),
@@ -75,10 +80,12 @@ export async function relaunching(
   return node;
 }
 
-/** Long enough for most mistakes in a worker's code or settings to end it before the load. */
+/** Long enough for most errors in a worker's code or settings to make it exit before the load. */
 const workerStartupMs = 1000;
 
-/** Nothing can be asked of a node without ports. It is ready when it has stayed up for a while. */
+/**
+ * A node without ports (a worker) cannot be probed, so it is ready once it has stayed up briefly.
+ */
 export const withWorkers =
   (deployment: Deployment, launch: Launch, clock: Clock): Launch =>
   (node) =>

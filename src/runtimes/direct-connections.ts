@@ -2,8 +2,7 @@
  * Finds connections between nodes that bypass their links.
  *
  * A server that advertises its address instead of its name is reached there without any proxy. Link
- * faults do not affect such a connection, so a partition would seem to be in force and change
- * nothing.
+ * faults do not affect such a connection, so a partition would appear active but change nothing.
  */
 import type { NodeId } from '../core/model/ids.ts';
 

@@ -2,9 +2,9 @@
  * Finds the message in a node's output that says why the node ended.
  *
  * It is rarely the last line: Node.js ends with its version, Go, Java and Rust with a stack trace,
- * PostgreSQL with "database system is shut down". So lines are ranked by their form. Within a rank
- * the last one counts, which is the innermost cause where one error wraps another. The following
- * lines of the same message are quoted too, because they may name the setting that is wrong.
+ * PostgreSQL with "database system is shut down". So lines are ranked by pattern. Within a rank the
+ * last line wins, which is the innermost cause where one error wraps another. The following lines
+ * of the same message are quoted too, because they may name the setting that is wrong.
  */
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -85,7 +85,7 @@ export function errorLine(folder: string, since: OutputSizes): string | undefine
   return errorLineIn(outputsSince(folder, since));
 }
 
-/** The ends of stderr and stdout, as far as they were written after `since`. */
+/** The tails of stderr and stdout, limited to what was written after `since`. */
 export const outputsSince = (
   folder: string,
   since: OutputSizes,
@@ -96,38 +96,40 @@ export const outputsSince = (
 ];
 
 /** Like `errorLine`, for outputs that have been read. */
-export function errorLineIn(texts: readonly string[]): string | undefined {
-  const outputs = texts.map((text) => linesToQuote(stripVTControlCharacters(text)));
+export function errorLineIn(rawOutputs: readonly string[]): string | undefined {
+  const outputs = rawOutputs.map((text) => linesToQuote(stripVTControlCharacters(text)));
   for (const rank of ranks)
     for (const lines of outputs) {
-      const at = lines.findLastIndex((line) => !noise.test(line.trim()) && rank.test(line.trim()));
-      if (at >= 0)
-        return shortened(messageAt(lines, firstOfErrors(lines, at)).join(' '), lengthMax);
+      const index = lines.findLastIndex(
+        (line) => !noise.test(line.trim()) && rank.test(line.trim()),
+      );
+      if (index >= 0)
+        return shortened(messageAt(lines, firstOfErrors(lines, index)).join(' '), lengthMax);
     }
   return undefined;
 }
 
 /** The first of consecutive logged errors, if the line is one of them. */
-function firstOfErrors(lines: readonly string[], at: number): number {
-  let first = at;
-  for (let i = at; i >= 0 && (loggedError.test(lines[i]!) || /^\s/.test(lines[i]!)); i--)
+function firstOfErrors(lines: readonly string[], index: number): number {
+  let first = index;
+  for (let i = index; i >= 0 && (loggedError.test(lines[i]!) || /^\s/.test(lines[i]!)); i--)
     if (loggedError.test(lines[i]!)) first = i;
   return first;
 }
 
 /** The line, the less indented lines above it that it belongs to, and the rest of its message. */
-function messageAt(lines: readonly string[], at: number): string[] {
-  let from = at;
+function messageAt(lines: readonly string[], index: number): string[] {
+  let from = index;
   while (/^\s/.test(lines[from]!) && !noise.test((lines[from - 1] ?? '').trim())) from -= 1;
-  const rest = lines.slice(at + 1).map((line) => line.trim());
-  const end = rest.findIndex(
+  const following = lines.slice(index + 1).map((line) => line.trim());
+  const end = following.findIndex(
     (line) =>
       !partOfMessage.test(line) &&
       (noise.test(line) || nextMessage.some((begin) => begin.test(line))),
   );
   return [
-    ...lines.slice(from, at + 1).map((line) => line.trim()),
-    ...rest.slice(0, end < 0 ? undefined : end),
+    ...lines.slice(from, index + 1).map((line) => line.trim()),
+    ...following.slice(0, end < 0 ? undefined : end),
   ].slice(0, linesMax);
 }
 

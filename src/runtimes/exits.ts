@@ -1,4 +1,10 @@
-/** Decides what an exit that no fault asked for means, and reports it. */
+/**
+ * Handles node exits that no fault caused. An exit is a crash, a restart under the role's restart
+ * policy, or the end of a job (a node that is meant to finish, such as a migration). This module
+ * decides which, and reports it.
+ *
+ * Exits are described by a status string, such as `exit code 1` or `SIGKILL`.
+ */
 import { messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { roleAt, usesEnv } from '../core/model/roles.ts';
@@ -27,7 +33,7 @@ export interface EarlyExit {
 }
 
 export class Exits {
-  /** The nodes that are not jobs, as far as is known. */
+  /** The nodes that are not known to be jobs. */
   services: readonly NodeId[];
   readonly isSupervised: boolean;
   readonly #spec: ClusterSpec;
@@ -54,9 +60,11 @@ export class Exits {
     return this.isSupervised ? roleAt(this.#spec, node).restart : undefined;
   }
 
-  /** A worker that does one round of work, exits with 0 and relies on `restart: always`. */
-  isPeriodic(node: NodeId, how = this.#lastExits.get(node)): boolean {
-    return how === success && this.#covers(node, how) && !roleAt(this.#spec, node).ports;
+  /** Whether the node is a worker that does one round, exits with 0 and relies on its restart. */
+  isPeriodic(node: NodeId, status = this.#lastExits.get(node)): boolean {
+    return (
+      status === success && this.#policyRestarts(node, status) && !roleAt(this.#spec, node).ports
+    );
   }
 
   delayMsOf(node: NodeId): number {
@@ -65,8 +73,8 @@ export class Exits {
   }
 
   /**
-   * Repeats `attempt` as the policy allows. A service without `depends_on` may fail until its
-   * database is up, so retries count only when no other node is at its first attempt.
+   * Repeats `attempt` as the restart policy allows. A service without `depends_on` may fail until
+   * its database is up, so retries are counted only once no other node is on its first attempt.
    */
   async firstStart(node: NodeId, attempt: () => Promise<EarlyExit | undefined>): Promise<void> {
     this.#starting.set(node, 'first-attempt');
@@ -79,7 +87,7 @@ export class Exits {
       }
       this.#starting.set(node, 'retry');
       if (![...this.#starting.values()].includes('first-attempt')) retries += 1;
-      if (!this.#covers(node, exit.how) || retries > firstStartRetriesMax) throw exit.error;
+      if (!this.#policyRestarts(node, exit.how) || retries > firstStartRetriesMax) throw exit.error;
       await sleep(this.#clock, this.delayMsOf(node) * nsPerMs);
     }
     this.#starting.delete(node);
@@ -87,38 +95,38 @@ export class Exits {
     this.#startupEndNs = this.#clock.now() + this.#spec.readyTimeoutMs * nsPerMs;
   }
 
-  /** Returns whether the node is to be restarted now. */
-  exited(node: NodeId, how: string, error: string | undefined): boolean {
-    this.#lastExits.set(node, how);
+  /** Records an exit, and returns whether the node must be restarted now. */
+  exited(node: NodeId, status: string, error: string | undefined): boolean {
+    this.#lastExits.set(node, status);
     if (this.#starting.has(node)) {
-      this.relaunched(node, how, error);
+      this.relaunched(node, status, error);
       return false;
     }
-    if (this.#covers(node, how)) {
+    if (this.#policyRestarts(node, status)) {
       this.#restartCounts.set(node, (this.#restartCounts.get(node) ?? 0) + 1);
-      this.#record(node, how, error, 'restarted');
+      this.#record(node, status, error, 'restarted');
       return true;
     }
-    // A node without ports counts as ready after a second, when a migration has hardly begun.
+    // A node without ports counts as ready after one second, so a migration may finish later.
     const isEarly = this.#starting.size > 0 || this.#clock.now() < this.#startupEndNs;
-    if (!this.#mayBeJob(node, how) || roleAt(this.#spec, node).ports)
-      this.#record(node, how, error);
-    else this.#record(node, how, error, isEarly ? 'finished' : 'maybe-job');
+    if (!this.#mayBeJob(node, status) || roleAt(this.#spec, node).ports)
+      this.#record(node, status, error);
+    else this.#record(node, status, error, isEarly ? 'finished' : 'maybe-job');
     return false;
   }
 
-  /** The node has exited before it was ready. A loop of such exits is reported once. */
-  relaunched(node: NodeId, how: string, error: string | undefined): void {
-    this.#lastExits.set(node, how);
-    if (this.#covers(node, how) && !this.#down.has(node))
-      this.#record(node, how, error, 'restarted');
+  /** Records an exit before the node was ready. A crash loop is reported only once. */
+  relaunched(node: NodeId, status: string, error: string | undefined): void {
+    this.#lastExits.set(node, status);
+    if (this.#policyRestarts(node, status) && !this.#down.has(node))
+      this.#record(node, status, error, 'restarted');
   }
 
   ready(node: NodeId): void {
     if (this.#down.delete(node)) this.#recoveries.report(node);
   }
 
-  /** A failure leaves the node down, which the check of recovery reports. */
+  /** A failed restart is only a warning. The node stays down, and the recovery check reports it. */
   tryRestart(node: NodeId, restarting: Promise<void>): Promise<void> {
     return restarting.catch((error: unknown) =>
       this.#spec.warn?.(`cannot restart ${node}: ${messageOf(error)}`),
@@ -141,38 +149,41 @@ export class Exits {
     };
   }
 
-  #record(node: NodeId, how: string, error: string | undefined, outcome?: ExitOutcome): void {
+  #record(node: NodeId, status: string, error: string | undefined, outcome?: ExitOutcome): void {
     if (outcome === 'finished') {
       this.services = this.services.filter((each) => each !== node);
       this.#spec.warn?.(`${node} exited with 0 during startup, so it counts as a job`);
     } else this.#down.add(node);
-    if (outcome === undefined) this.#exits.report(node, how, error);
-    else this.#exits.report(node, how, error, outcome);
+    if (outcome === undefined) this.#exits.report(node, status, error);
+    else this.#exits.report(node, status, error, outcome);
   }
 
-  #covers(node: NodeId, how: string): boolean {
+  #policyRestarts(node: NodeId, status: string): boolean {
     const policy = this.policyOf(node);
-    if (policy === undefined || (policy.condition === 'on-failure' && how === success))
+    if (policy === undefined || (policy.condition === 'on-failure' && status === success))
       return false;
     return (this.#restartCounts.get(node) ?? 0) < (policy.attemptsMax ?? Infinity);
   }
 
-  /** A Compose file marks a job only if another service waits for it. Other roles have `job`. */
-  #mayBeJob(node: NodeId, how: string): boolean {
-    if (!this.isSupervised || how !== success || !this.#isService(node)) return false;
+  /**
+   * Whether a successful exit may mean that the node is a job. Compose files mark a job only if
+   * another service waits for it, whereas other roles declare `job`.
+   */
+  #mayBeJob(node: NodeId, status: string): boolean {
+    if (!this.isSupervised || status !== success || !this.#isService(node)) return false;
     const { service, restart } = roleAt(this.#spec, node);
     if (restart?.condition === 'always') return false;
     return service !== undefined && !roleOf(this.#spec.topology, node)!.servesClients;
   }
 
-  /** A replicated group has to recover without a member that crashed. */
+  /** False for external nodes, and for replicas: their group must recover without them. */
   #isService(node: NodeId): boolean {
     const { external, replicated, nodes } = roleOf(this.#spec.topology, node)!;
     return !external && !(replicated && nodes.length > 1);
   }
 }
 
-/** A listener also gets the events before it. */
+/** An event emitter that replays all earlier events to a new listener. */
 function eventLog<Event extends unknown[]>() {
   const events: Event[] = [];
   const listeners: ((...event: Event) => void)[] = [];

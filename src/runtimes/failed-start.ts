@@ -16,23 +16,27 @@ export interface FailedStart {
   readonly folder: string;
 }
 
-/** `how` is the exit status; the line of its output that explains it is added if there is one. */
+/** `status` is the exit status. `errorLine` is the line of output that explains it, if any. */
 export function diedAtStart(
   start: FailedStart,
-  how: string,
+  status: string,
   errorLine: string | undefined,
 ): DspError {
   const quoted = errorLine === undefined ? '' : `, after logging "${errorLine}"`;
   const isAddress = errorLine !== undefined && isAddressProblem(errorLine);
-  // Some frameworks give the error to the program, which takes it for the news that it listens.
+  // Some frameworks pass a listen error to the program's callback, which mistakes it for success.
   const advice =
-    isAddress || how === 'exit code 0' ? inManual(listenHint) : lineHint(start, errorLine);
-  return failed(start, 'exited', `exited during startup: ${how}${quoted}`, advice);
+    isAddress || status === 'exit code 0' ? withManualLink(listenHint) : lineHint(start, errorLine);
+  return failed(start, 'exited', `exited during startup: ${status}${quoted}`, advice);
 }
 
-export const jobFailed = (job: FailedStart, how: string, errorLine: string | undefined): DspError =>
+export const jobFailed = (
+  job: FailedStart,
+  status: string,
+  errorLine: string | undefined,
+): DspError =>
   environmentError(
-    `job ${job.node} failed with ${how}${errorLine === undefined ? '' : `: ${errorLine}`}`,
+    `job ${job.node} failed with ${status}${errorLine === undefined ? '' : `: ${errorLine}`}`,
     [lineHint(job, errorLine), `see ${job.folder}/stderr.log`].filter(Boolean).join('; '),
   );
 
@@ -42,21 +46,21 @@ export const jobTimedOut = ({ node, folder }: FailedStart, timeoutMs: number): D
     `--ready-timeout-ms gives it more time; see ${folder}/stderr.log`,
   );
 
-/** As Node.js, libpq, glibc, Go, Java and MySQL's client report it. */
+/** The messages of Node.js, libpq, glibc, Go, Java and MySQL's client for an unknown host. */
 const unknownHost =
   /\bENOTFOUND|EAI_AGAIN|could not translate host name|name or service not known|failure in name resolution|no such host|UnknownHostException|unknown (mysql )?server host/i;
 
 export const isUnknownHost = (line: string): boolean =>
   unknownHost.test(line) || hasPlaceholder(line);
 
-/** As Python, Node.js and Ruby report it. */
+/** The messages of Python, Node.js and Ruby for a missing package. */
 const missingPackage =
   /ModuleNotFoundError|No module named|Cannot find (module|package)|cannot load such file/;
 
 function lineHint(start: FailedStart, errorLine = ''): string | undefined {
   if (missingPackage.test(errorLine))
     return 'outside containers dsp builds and installs nothing: install its packages, or activate its virtual environment';
-  return isUnknownHost(errorLine) ? inManual(namesHint(start)) : undefined;
+  return isUnknownHost(errorLine) ? withManualLink(namesHint(start)) : undefined;
 }
 
 function namesHint({ system }: FailedStart): string {
@@ -78,7 +82,7 @@ export function didNotAnswer(start: FailedStart, timeoutMs: number, reason: unkn
       `thrown at ${origin}`,
     );
   const isWrongPort = start.system.plannedRoles !== undefined && /refused/i.test(cause);
-  const advice = isWrongPort ? portHint : inManual(silenceHint(cause));
+  const advice = isWrongPort ? portHint : withManualLink(silenceHint(cause));
   return failed(
     start,
     'not-ready',
@@ -101,7 +105,7 @@ const portHint =
   'check that it listens at this port, which comes from `ports` of its role or Compose service, and on 0.0.0.0 or listenHost (docs/guides/roles.md)';
 const statusHint = 'check `ready`, `status` and `clientProbe` in the system definition';
 
-const inManual = (advice: string): string => `${advice} (docs/guides/your-own-system.md)`;
+const withManualLink = (advice: string): string => `${advice} (docs/guides/your-own-system.md)`;
 
 /**
  * Only servers need the advice: dsp's own programs listen at the address in their configuration.
@@ -109,26 +113,26 @@ const inManual = (advice: string): string => `${advice} (docs/guides/your-own-sy
 function failed(
   { node, system, folder }: FailedStart,
   kind: 'exited' | 'not-ready',
-  what: string,
+  problem: string,
   advice?: string,
 ): DspError {
   const hint =
     advice !== undefined && !usesEnv(system)
       ? `${advice}; see also ${folder}/stderr.log`
       : `see ${folder}/stderr.log`;
-  return new StartError({ kind, node }, `node ${node} ${what}`, { hint });
+  return new StartError({ kind, node }, `node ${node} ${problem}`, { hint });
 }
 
 /**
- * The place in a user's file that threw the error. Undefined for errors of a connection, which the
- * node may have caused, and for errors from elsewhere.
+ * The file and line in the user's code that threw the error. Undefined for connection errors, which
+ * the node may have caused, and for errors from elsewhere.
  */
 export function originOfMistake(reason: unknown): string | undefined {
   const root = rootErrorOf(reason);
-  const isOfConnection =
+  const isConnectionError =
     root instanceof DOMException ||
     (root instanceof Error && ('code' in root || 'syscall' in root));
   const origin = originOf(root);
   const isInFile = origin !== undefined && /:\d+$/.test(origin);
-  return isInFile && !isOfConnection ? origin : undefined;
+  return isInFile && !isConnectionError ? origin : undefined;
 }

@@ -1,4 +1,4 @@
-/** The controller's requests to nodes for their status, which use no link. */
+/** Requests the status of nodes. These requests go directly to a node, bypassing the links. */
 import type { NodeId } from '../core/model/ids.ts';
 import { roleAt } from '../core/model/roles.ts';
 import type { HealthRequest, Role } from '../core/seams/role.ts';
@@ -7,17 +7,21 @@ import type { NodeAddress, NodeStatus } from '../core/seams/system.ts';
 import { type Clock, hostClock } from '../core/time.ts';
 import type { RunningNode } from './running-node.ts';
 
-type Ask<Answer> = (running: RunningNode, timeoutMs: number, node: NodeId) => Promise<Answer>;
+type NodeRequest<Result> = (
+  running: RunningNode,
+  timeoutMs: number,
+  node: NodeId,
+) => Promise<Result>;
 
 /** How the controller requests a node's status, and the clock for its timeouts. */
 export interface HealthChecks {
   readonly clock: Clock;
   /** Replaces the address of a running node. */
   readonly addressOf?: ((node: NodeId) => NodeAddress) | undefined;
-  /** Rejects when the node has not answered in time. */
-  readonly status: Ask<NodeStatus>;
+  /** Rejects if the node does not respond in time. */
+  readonly status: NodeRequest<NodeStatus>;
   /** Replaces `status` until the nodes are set up, for systems with a `setUp`. */
-  readonly canBeSetUp?: Ask<unknown>;
+  readonly canBeSetUp?: NodeRequest<unknown>;
 }
 
 /** Requests the status at the nodes' addresses, with timeouts in the host's time. */
@@ -25,19 +29,21 @@ export function atTheirAddresses(
   spec: ClusterSpec,
   addressOf?: (node: NodeId) => NodeAddress,
 ): HealthChecks {
-  const ask =
-    <Answer>(requestOf: (role: Role) => HealthRequest<Answer>): Ask<Answer> =>
+  const direct =
+    <Result>(requestOf: (role: Role) => HealthRequest<Result>): NodeRequest<Result> =>
     ({ address }, timeoutMs, node) =>
       requestOf(roleAt(spec, node))(addressOf?.(node) ?? address, timeoutMs, node, spec.options);
   return {
     clock: hostClock,
     addressOf,
-    status: ask(({ status }) => status),
-    ...(spec.system.setUp && { canBeSetUp: ask(({ canBeSetUp, status }) => canBeSetUp ?? status) }),
+    status: direct(({ status }) => status),
+    ...(spec.system.setUp && {
+      canBeSetUp: direct(({ canBeSetUp, status }) => canBeSetUp ?? status),
+    }),
   };
 }
 
-/** Requests resolve with undefined where they fail. */
+/** A request that fails resolves with undefined. */
 export interface NodeHealth {
   readonly status: (node: NodeId) => Promise<NodeStatus | undefined>;
   /** The request that decides whether a node of a new cluster is ready. */
@@ -47,36 +53,36 @@ export interface NodeHealth {
   readonly lastKnownLeader: () => NodeId | undefined;
 }
 
-/** `running` has each node's latest process; `onAnswer` is called for each status. */
+/** `running` has each node's latest process. `onStatus` is called after each successful status. */
 export function nodeHealth(
   spec: ClusterSpec,
-  { status: ask, canBeSetUp }: HealthChecks,
+  { status: requestStatus, canBeSetUp }: HealthChecks,
   running: ReadonlyMap<NodeId, RunningNode>,
-  onAnswer: (node: NodeId, asked: RunningNode) => void,
+  onStatus: (node: NodeId, instance: RunningNode) => void,
 ): NodeHealth {
   const errors = new Map<NodeId, unknown>();
   const healthy = new WeakSet<RunningNode>();
   let lastLeader: Pick<NodeStatus, 'leader' | 'generation'> | undefined;
 
-  /** A node's own check is needed until it has passed. A worker can be asked nothing else. */
-  const check = async (asked: RunningNode): Promise<void> => {
-    if (!healthy.has(asked)) await asked.checkHealth?.();
-    if ((await asked.state()) !== 'running') throw new Error('it is not running');
+  /** Runs the node's own health check until it has passed once. Workers have no other check. */
+  const check = async (instance: RunningNode): Promise<void> => {
+    if (!healthy.has(instance)) await instance.checkHealth?.();
+    if ((await instance.state()) !== 'running') throw new Error('it is not running');
   };
 
   const status = async (node: NodeId): Promise<NodeStatus | undefined> => {
-    const asked = running.get(node);
-    if (asked === undefined) return undefined;
+    const instance = running.get(node);
+    if (instance === undefined) return undefined;
     try {
       const isWorker = roleAt(spec, node).ports === undefined;
-      if (isWorker || (asked.checkHealth && !healthy.has(asked))) await check(asked);
-      const answer = await ask(asked, spec.statusTimeoutMs, node);
-      healthy.add(asked);
-      onAnswer(node, asked);
-      const { leader, generation } = answer;
+      if (isWorker || (instance.checkHealth && !healthy.has(instance))) await check(instance);
+      const result = await requestStatus(instance, spec.statusTimeoutMs, node);
+      healthy.add(instance);
+      onStatus(node, instance);
+      const { leader, generation } = result;
       if (leader !== undefined && generation >= (lastLeader?.generation ?? generation))
         lastLeader = { leader, generation };
-      return answer;
+      return result;
     } catch (error) {
       errors.set(node, error);
       return undefined;
@@ -84,10 +90,10 @@ export function nodeHealth(
   };
 
   const beforeSetUp = async (node: NodeId): Promise<true | undefined> => {
-    const asked = running.get(node)!;
+    const instance = running.get(node)!;
     try {
-      if (asked.checkHealth) await check(asked);
-      await canBeSetUp!(asked, spec.statusTimeoutMs, node);
+      if (instance.checkHealth) await check(instance);
+      await canBeSetUp!(instance, spec.statusTimeoutMs, node);
       return true;
     } catch (error) {
       errors.set(node, error);

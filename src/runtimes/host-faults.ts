@@ -1,7 +1,7 @@
 /**
- * Faults of the clocks and disks of node programs that run on this host: implements the runtime
- * seam's `Clocks` and `Disks` through the files that each node's Env reads. The host's own clock
- * and disk are not affected.
+ * Injects clock and disk faults into dsp's own node programs on this host. Implements `Clocks` and
+ * `Disks` by writing files that each node's Env reads. The host's own clock and disk are not
+ * affected.
  */
 import { writeFileSync } from 'node:fs';
 import {
@@ -46,7 +46,8 @@ export function injectHostFaults(
       heal: async (node) => host(node).change(({ clock }) => clock.heal()),
       async read(node) {
         const state = host(node).read().clock;
-        // One instant for all three, or a preemption between them would look like an offset.
+        // All three use one instant, or a preemption between the readings would look like an
+        // offset.
         const nowMs = trueNowMs();
         const clock = new NodeClock(state, () => nowMs);
         return {
@@ -102,7 +103,7 @@ class NodeHost {
   isFull = false;
   #changes = 0;
   readonly #paths: ReturnType<typeof hostFolders>;
-  /** The hits of earlier faults. */
+  /** The hit counts at the time each fault was last injected. */
   readonly #earlier = { error: 0, full: 0, slow: 0 };
 
   constructor(folder: string, epochMs: number) {

@@ -1,4 +1,7 @@
-/** What starts one node, given the addresses and folders that its runtime has chosen. */
+/**
+ * Computes the command, environment and container settings of one node, from its role and from the
+ * addresses and folders that its runtime has chosen.
+ */
 import type { NodeId } from '../core/model/ids.ts';
 import { redactor } from '../core/redaction/current.ts';
 import { addressAt, roleAt } from '../core/model/roles.ts';
@@ -10,19 +13,19 @@ import { addressesByName } from './addresses.ts';
 import { hasHostFaults } from './capabilities.ts';
 
 export interface LaunchSpec {
-  /** Program and arguments; undefined for the image's own. */
+  /** Program and arguments. Undefined means the image's default. */
   readonly command: readonly string[] | undefined;
   readonly environment: Readonly<Record<string, string>>;
   /** Empty outside containers. */
   readonly container: ContainerSettings;
 }
 
-/** What a runtime chooses for a node. */
+/** The addresses and folders that a runtime chooses for a node. */
 export interface NodePlacement extends Pick<
   RoleNode,
   'runtime' | 'listenHost' | 'clientAddress' | 'dataFolder' | 'temporaryFolder'
 > {
-  /** The IP address at which the node reaches this one, which may be itself. */
+  /** The IP address at which the launched node reaches `node`, which may be itself. */
   readonly ipAddressOf: (node: NodeId) => string;
 }
 
@@ -66,7 +69,7 @@ const nextOf = (role: Role): Program => ({
   environment: (node) => ({ ...role.environment?.(node), ...role.next?.environment?.(node) }),
 });
 
-/** For a look at a node's command before the node exists. Both of its folders are `folder`. */
+/** A dummy placement, for inspecting a node's command before the node exists. */
 export const trialPlacement = (
   spec: Launched,
   node: NodeId,

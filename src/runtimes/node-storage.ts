@@ -1,13 +1,14 @@
 /**
- * Watches the folders that nodes have on this host. A user's program may replace them during its
- * startup, as a replica does with `rm -rf "$PGDATA" && pg_basebackup`, so that time is left out.
+ * Watches the nodes' folders on this host, so that the run notices if they vanish. Watching is
+ * suspended while a user's program starts, because it may replace its folders then, as a replica
+ * does with `rm -rf "$PGDATA" && pg_basebackup`.
  */
 import type { NodeId } from '../core/model/ids.ts';
 import { roleAt, usesEnv } from '../core/model/roles.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import type { Launch } from './running-node.ts';
 
-/** Paths by what they are for the node, such as `disk`. */
+/** Returns a node's folders, keyed by a description such as `disk`. */
 export type FoldersOf = (node: NodeId) => Readonly<Record<string, string>>;
 
 export interface NodeStorage extends Disposable {
@@ -31,7 +32,7 @@ export function watchNodeStorage(
     const folders = Object.entries(foldersOf(node));
     watched.set(
       node,
-      folders.map(([what, path]) => storage.watch(path, `the ${what} of ${node}`)),
+      folders.map(([description, path]) => storage.watch(path, `the ${description} of ${node}`)),
     );
   };
   const release = (node: NodeId): void => {

@@ -1,10 +1,10 @@
 /**
- * The nodes of one cluster in any runtime: implements the runtime seam's `Nodes` with a function
- * that launches one node.
+ * Manages the life cycle of a cluster's nodes in any runtime: start, readiness, kill, pause,
+ * termination and restart. It implements `Nodes` on top of a function that launches one node.
  *
- * A node is ready when it answers the controller's status request. Unexpected exits are reported.
- * Operations on one node run one after the other: a kill during a start kills the started process,
- * and a second restart waits for the first, as when two nemeses heal at once.
+ * A node is ready when it responds to the controller's status request. Unexpected exits are
+ * reported to `Exits`. Operations on one node are serialised: a kill during a start kills the
+ * started process, and a second restart waits for the first, as when two nemeses heal at once.
  */
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
@@ -40,7 +40,7 @@ export type NodeDisks = Pick<DiskInjector, 'emptyDisk'> & Partial<DiskInjector>;
 export interface LaunchedNodes extends Nodes, AsyncDisposable {
   /** `checkGuarded` is called for the nodes of `ClusterSpec.guard`. */
   startAll(signal: AbortSignal, checkGuarded?: (node: NodeId) => Promise<void>): Promise<void>;
-  /** The node's process may exit by itself from now on, also one that is being started. */
+  /** From now on, an exit of the node's current or starting process is not reported as a crash. */
   mayExit(node: NodeId): void;
   /** Kills the node and runs `act` before the node can be started again. */
   readonly whileDead: WhileDead;
@@ -49,8 +49,8 @@ export interface LaunchedNodes extends Nodes, AsyncDisposable {
 type WhileDead = <T>(node: NodeId, act: () => Promise<T>) => Promise<T>;
 
 /**
- * From when on files in a data folder count as the node's data. What a server writes during startup
- * may be a pid file, or come from its configuration, while its data is elsewhere.
+ * The date after which files in a data folder count as the node's data. Files that a server writes
+ * during startup do not: they may be a pid file or configuration, while its data is elsewhere.
  */
 export const dataSince = ({ system }: ClusterSpec, readyAt: Date): Date =>
   usesEnv(system) ? new Date(0) : readyAt;
@@ -58,9 +58,7 @@ export const dataSince = ({ system }: ClusterSpec, readyAt: Date): Date =>
 export const nodeFolder = (runFolder: string, node: NodeId): string =>
   join(runFolder, 'nodes', node);
 
-/**
- * All nodes of the spec, not started yet. Disposal kills those that dsp has started.
- */
+/** Returns all nodes of the spec, not started yet. Disposal kills the ones that dsp has started. */
 export function launchedNodes(
   spec: ClusterSpec,
   launch: Launch,
@@ -76,14 +74,17 @@ export function launchedNodes(
   const restarting = new Set<RunningNode>();
   const startingUp = new WeakSet<RunningNode>();
   const killed = new WeakSet<RunningNode>();
-  const expectedEnds = new Set<RunningNode | NodeId | undefined>();
+  /**
+   * Processes whose exit is not a crash. A node id stands for the process that is being launched.
+   */
+  const expectedExits = new Set<RunningNode | NodeId | undefined>();
   const exits = new Exits(spec, checks.clock);
-  const inTurn = mutexPerNode(spec.topology.nodes);
+  const withLock = mutexPerNode(spec.topology.nodes);
   const times = startupTimesOf(spec, checks.clock);
-  const health = nodeHealth(spec, checks, running, (node, asked) => {
-    if (!startingUp.delete(asked)) return;
+  const health = nodeHealth(spec, checks, running, (node, instance) => {
+    if (!startingUp.delete(instance)) return;
     readyAt.set(node, hostDate());
-    times?.ready(asked);
+    times?.ready(instance);
     exits.ready(node);
     onRestarted?.(node);
     onReady(node);
@@ -93,53 +94,56 @@ export function launchedNodes(
   const killNow = async (node: NodeId): Promise<void> => {
     const victim = running.get(node);
     if (victim === undefined) return;
-    expectedEnds.add(victim);
+    expectedExits.add(victim);
     killed.add(victim);
     restarting.delete(victim);
     await victim.kill();
   };
-  const kill = (node: NodeId) => inTurn(node, () => killNow(node));
-  const whileDead: WhileDead = (node, act) => inTurn(node, () => killNow(node).then(act));
+  const kill = (node: NodeId) => withLock(node, () => killNow(node));
+  const whileDead: WhileDead = (node, act) => withLock(node, () => killNow(node).then(act));
 
-  /** Launches the node. An earlier process of it that still runs is replaced. */
-  const start = async (node: NodeId, launchIt: Launch = launchOnce): Promise<RunningNode> => {
-    if (isOwn(spec, node)) await killNow(node);
+  /** Launches the node, after killing any earlier process of it that still runs. */
+  const start = async (node: NodeId, launchNode: Launch = launchOnce): Promise<RunningNode> => {
+    if (isStartedByDsp(spec, node)) await killNow(node);
     if (closed) throw harnessError(`${node} was to be started after the end of its cluster`);
     const folder = nodeFolder(spec.runFolder, node);
     const before = outputSizes(folder);
     outputAtStart.set(node, before);
-    if (exits.services.includes(node)) expectedEnds.delete(node);
-    else expectedEnds.add(node);
-    const started = await launchIt(node);
-    if (expectedEnds.has(node)) expectedEnds.add(started);
+    if (exits.services.includes(node)) expectedExits.delete(node);
+    else expectedExits.add(node);
+    const started = await launchNode(node);
+    if (expectedExits.has(node)) expectedExits.add(started);
     running.set(node, started);
-    void started.ended.then((how) => {
-      if (expectedEnds.has(started) || hasFaultyDisk(node)) return;
-      const error = crashLineIn(outputsOf(started, folder, before, crashBytesMax), how);
-      if (exits.exited(node, how, error)) void exits.tryRestart(node, restart(node, started));
+    void started.ended.then((status) => {
+      if (expectedExits.has(started) || hasFaultyDisk(node)) return;
+      const error = crashLineIn(outputsOf(started, folder, before, crashBytesMax), status);
+      if (exits.exited(node, status, error)) void exits.tryRestart(node, restart(node, started));
     });
     return started;
   };
 
-  /** `crashed` is the process that the node's policy replaces, unless a nemesis comes first. */
+  /**
+   * Restarts the node and waits until it is ready. `crashed` is set for a restart by policy: it is
+   * the process to replace, and nothing happens if a nemesis has killed it in the meantime.
+   */
   const restart = async (node: NodeId, crashed?: RunningNode): Promise<void> => {
     const { clock } = checks;
     const { dependsOn = [], readyMade } = roleAt(spec, node);
-    const retries =
+    const relaunchesOnExit =
       dependsOn.length > 0 ||
       (exits.policyOf(node) !== undefined && (!readyMade || crashed !== undefined));
     const isStartingUp = (started: RunningNode) => startingUp.has(started);
-    const onExit = (failed: RunningNode, how: string): void => {
-      if (expectedEnds.has(node) || hasFaultyDisk(node)) return;
-      exits.relaunched(node, how, crashLineIn(startupOf(node, failed).output(), how));
+    const onExit = (failed: RunningNode, status: string): void => {
+      if (expectedExits.has(node) || hasFaultyDisk(node)) return;
+      exits.relaunched(node, status, crashLineIn(startupOf(node, failed).output(), status));
     };
     const policy = exits.policyOf(node) && { crashed, delayMs: exits.delayMsOf(node), onExit };
     const launchUntilReady = () => relaunching(() => launchOnce(node), isStartingUp, clock, policy);
-    const started = await inTurn(node, async () => {
-      const present = running.get(node);
+    const started = await withLock(node, async () => {
+      const current = running.get(node);
       if (crashed && (closed || killed.has(crashed))) return undefined;
-      if (present !== undefined && present !== crashed && restarting.has(present)) return present;
-      const fresh = await start(node, retries ? launchUntilReady : launchOnce);
+      if (current !== undefined && current !== crashed && restarting.has(current)) return current;
+      const fresh = await start(node, relaunchesOnExit ? launchUntilReady : launchOnce);
       restarting.add(fresh);
       startingUp.add(fresh);
       times?.restarted(node, fresh);
@@ -150,11 +154,11 @@ export function launchedNodes(
     if (started === undefined) return;
     const isWaiting = async () =>
       isStartingUp(started) &&
-      !expectedEnds.has(started) &&
+      !expectedExits.has(started) &&
       (await health.status(node)) === undefined;
     // A nemesis cannot wait as long as a slow start takes.
     const isSlow = spec.awaitsSlowStarts && times!.firstStartMs(node) > spec.readyTimeoutMs / 2;
-    const mayBeLate = retries || isSlow === true;
+    const mayBeLate = relaunchesOnExit || isSlow === true;
     const waiting = mayBeLate
       ? untilReadyOrLater(isWaiting, clock)
       : ready(startupOf(node, started), health.status);
@@ -184,8 +188,8 @@ export function launchedNodes(
     };
   };
 
-  const ready = async (startup: Startup, ask: Question, signal?: AbortSignal): Promise<void> => {
-    if (!(await untilReady(startup, ask, signal))) return;
+  const ready = async (startup: Startup, probe: Question, signal?: AbortSignal): Promise<void> => {
+    if (!(await untilReady(startup, probe, signal))) return;
     readyAt.set(startup.node, hostDate());
     onReady(startup.node);
   };
@@ -199,15 +203,15 @@ export function launchedNodes(
       const victim = running.get(node);
       if (victim === undefined) return undefined;
       if (startingUp.has(victim) && (await health.status(node)) === undefined) return undefined;
-      // Only the signal takes a turn: other faults may strike during the grace period.
-      return inTurn(node, async () => {
+      // Only the signal holds the lock, so other faults may hit during the grace period.
+      return withLock(node, async () => {
         if (killed.has(victim) || (await victim.state()) !== 'running') return undefined;
-        expectedEnds.add(victim);
+        expectedExits.add(victim);
         return terminate(victim, roleAt(spec, node), {
           graceSeconds,
           followsImages: rulesOf(spec).followsImages,
           clock: checks.clock,
-          kill: () => inTurn(node, async () => (killed.has(victim) ? undefined : victim.kill())),
+          kill: () => withLock(node, async () => (killed.has(victim) ? undefined : victim.kill())),
           wasKilled: () => killed.has(victim),
         });
       });
@@ -217,19 +221,19 @@ export function launchedNodes(
     lastKnownLeader: health.lastKnownLeader,
     address: (node) => checks.addressOf?.(node) ?? running.get(node)!.address,
     state: async (node) => (await running.get(node)?.state()) ?? 'dead',
-    pause: (node) => inTurn(node, async () => running.get(node)?.pause()),
-    resume: (node) => inTurn(node, async () => running.get(node)?.resume()),
+    pause: (node) => withLock(node, async () => running.get(node)?.pause()),
+    resume: (node) => withLock(node, async () => running.get(node)?.resume()),
     restart: (node) => restart(node),
     ...(times && { restarts: () => times.restarts() }),
     whileDead,
-    mayExit: (node) => void expectedEnds.add(running.get(node)).add(node),
+    mayExit: (node) => void expectedExits.add(running.get(node)).add(node),
     areSettled: () => haveSettled(spec, exits.services, health),
     supervision: exits.supervision((node) => running.get(node)!.state(), restart),
     onUnexpectedExit: exits.listen,
     startAll(signal, checkGuarded) {
       const startOnce = async (node: NodeId, isJob: boolean): Promise<void> => {
         signal.throwIfAborted();
-        const started = await inTurn(node, () => start(node));
+        const started = await withLock(node, () => start(node));
         const startup = allowingSlowStart(startupOf(node, started), spec, running);
         if (isJob) return untilFinished(startup, signal);
         const starting = ready(startup, health.firstRequest, signal);
@@ -242,31 +246,31 @@ export function launchedNodes(
           const earlier = running.get(node);
           const failure = await startOnce(node, isJob).catch((error: unknown) => ({ error }));
           const started = running.get(node);
-          const how = started === earlier ? undefined : await exitStatusOf(started!);
-          if (failure && (how === undefined || closed)) throw failure.error;
-          if (how === undefined || (isJob && !failure)) return undefined;
-          if (!isJob && exits.isPeriodic(node, how))
+          const status = started === earlier ? undefined : await exitStatusOf(started!);
+          if (failure && (status === undefined || closed)) throw failure.error;
+          if (status === undefined || (isJob && !failure)) return undefined;
+          if (!isJob && exits.isPeriodic(node, status))
             return void exits.tryRestart(node, restart(node, started));
           // A node can exit while its first response is on the way.
           return {
-            how,
-            error: failure?.error ?? diedAtStart(startupOf(node, started!), how, undefined),
+            how: status,
+            error: failure?.error ?? diedAtStart(startupOf(node, started!), status, undefined),
           };
         });
       return startInOrder(spec, startSupervised, checkGuarded);
     },
     [Symbol.asyncDispose]() {
       closed = true;
-      return allSettled(spec.topology.nodes.filter((node) => isOwn(spec, node)).map(kill));
+      return allSettled(spec.topology.nodes.filter((node) => isStartedByDsp(spec, node)).map(kill));
     },
   };
 }
 
-/** Undefined while it runs. */
+/** Resolves with the exit status, or at once with undefined if the node is still running. */
 const exitStatusOf = ({ ended }: RunningNode): Promise<string | undefined> =>
   Promise.race([ended, Promise.resolve(undefined)]);
 
-const isOwn = (spec: ClusterSpec, node: NodeId): boolean => !roleAt(spec, node).external;
+const isStartedByDsp = (spec: ClusterSpec, node: NodeId): boolean => !roleAt(spec, node).external;
 
 async function haveSettled(
   spec: ClusterSpec,
@@ -283,9 +287,9 @@ function mutexPerNode(nodes: readonly NodeId[]) {
   return <T>(node: NodeId, work: () => Promise<T>): Promise<T> => mutexes.get(node)!(work);
 }
 
-/** Rejects with the first error when all have ended. */
-async function allSettled(ends: readonly Promise<void>[]): Promise<void> {
-  const outcomes = await Promise.allSettled(ends);
+/** Waits for all promises, and then rejects with the first error, if any. */
+async function allSettled(promises: readonly Promise<void>[]): Promise<void> {
+  const outcomes = await Promise.allSettled(promises);
   const failed = outcomes.find((outcome) => outcome.status === 'rejected');
   if (failed !== undefined) throw failed.reason;
 }
@@ -298,6 +302,7 @@ const outputsOf = (
 ): string[] =>
   started.output === undefined ? outputsSince(folder, before, bytesMax) : [started.output()];
 
+/** The disk faults of a runtime, and the hooks that they need in the nodes' life cycle. */
 export interface DiskInjector {
   disks(nodes: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>): Disks;
   /** Whether the node's disk has a fault that may make it exit. */

@@ -24,9 +24,9 @@ export interface Startup extends FailedStart {
   readonly timeoutMs: number;
   /** Present if the timeout is extended while the node is active. */
   readonly activity?: Activity;
-  /** The end of each of its output streams since this launch. */
+  /** The tail of each of the node's output streams since this launch. */
   readonly output: () => string[];
-  /** The error of the last request to it. */
+  /** The error of the last request to the node. */
   lastError(): unknown;
   hasFaultyDisk(): boolean;
 }
@@ -61,28 +61,29 @@ export function allowingSlowStart(
   return { ...startup, timeoutMs: startup.timeoutMs + startPeriodSeconds * 1000, activity };
 }
 
-/** The request that decides whether a node is ready; undefined means that there was no answer. */
+/** The request that decides whether a node is ready. Resolves with undefined if it is not. */
 export type Question = (node: NodeId) => Promise<unknown>;
 
 /**
- * Resolves with true when the node answers, and with false when it is paused by a nemesis that will
- * resume it, or has ended because of its disk. Throws when it ends otherwise or takes too long.
+ * Resolves with true when the node responds. Resolves with false if a nemesis has paused it, or it
+ * has exited because of a disk fault. Throws if it exits otherwise, or takes too long.
  */
 export async function untilReady(
   startup: Startup,
-  question: Question,
+  probe: Question,
   signal?: AbortSignal,
 ): Promise<boolean> {
   const { node, system, started, clock, timeoutMs } = startup;
   const deadline = new StartDeadline(clock, timeoutMs, startup.activity);
-  let ended: string | undefined;
-  const end = started.ended.then((how) => void (ended = how));
+  let exitStatus: string | undefined;
+  const end = started.ended.then((status) => void (exitStatus = status));
   // A user's status code may wait forever for a server that has ended.
-  const ask = usesEnv(system) ? question : () => Promise.race([question(node), end]);
-  while ((await ask(node)) === undefined) {
+  const request = usesEnv(system) ? probe : () => Promise.race([probe(node), end]);
+  while ((await request(node)) === undefined) {
     signal?.throwIfAborted();
-    if (ended !== undefined && startup.hasFaultyDisk()) return false;
-    if (ended !== undefined) throw diedAtStart(startup, ended, errorLineIn(startup.output()));
+    if (exitStatus !== undefined && startup.hasFaultyDisk()) return false;
+    if (exitStatus !== undefined)
+      throw diedAtStart(startup, exitStatus, errorLineIn(startup.output()));
     if ((await started.state()) === 'paused') return false;
     if (deadline.hasPassed()) throw didNotAnswer(startup, deadline.limitMs, startup.lastError());
     await deadline.pause();
@@ -94,19 +95,20 @@ export async function untilReady(
 export async function untilFinished(job: Startup, signal: AbortSignal): Promise<void> {
   const { started, clock, timeoutMs } = job;
   const deadline = new StartDeadline(clock, timeoutMs, job.activity);
-  let ended: string | undefined;
-  void started.ended.then((how) => (ended = how));
+  let exitStatus: string | undefined;
+  void started.ended.then((status) => (exitStatus = status));
   for (;;) {
-    if (ended === 'exit code 0') return;
-    if (ended !== undefined) throw jobFailed(job, ended, errorLineIn(job.output()));
+    if (exitStatus === 'exit code 0') return;
+    if (exitStatus !== undefined) throw jobFailed(job, exitStatus, errorLineIn(job.output()));
     if (deadline.hasPassed()) throw jobTimedOut(job, deadline.limitMs);
     await deadline.pause(signal);
   }
 }
 
 /**
- * For a restarted node that may have to wait for others, which a fault keeps down. Resolves when
- * `isWaiting` is false, or after a short time; it is then still called in the background.
+ * Waits for a restarted node that may depend on others which a fault keeps down. Resolves when
+ * `isWaiting` returns false, or after a short time, in which case polling continues in the
+ * background.
  */
 export async function untilReadyOrLater(
   isWaiting: () => Promise<boolean>,

@@ -1,6 +1,6 @@
 /**
- * A reaper: a process that outlives its controller and cleans up after it. The end of its standard
- * input tells it that the controller has ended.
+ * Starts a reaper: a process that outlives the controller and cleans up after it. The reaper learns
+ * of the controller's exit when its standard input closes.
  */
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,11 +9,11 @@ import { environmentError } from '../core/errors.ts';
 import type { RunRecord } from './leftovers/run-record.ts';
 
 /**
- * Starts the `reaper-main` in the caller's folder, in its own process group. `beside` is the
+ * Starts the `reaper-main` in the caller's folder, in a separate process group. `callerUrl` is the
  * caller's `import.meta.url`.
  */
-export function startReaper(beside: string, { path }: Pick<RunRecord, 'path'>) {
-  const main = fileURLToPath(new URL(`./reaper-main${extname(beside)}`, beside));
+export function startReaper(callerUrl: string, { path }: Pick<RunRecord, 'path'>) {
+  const main = fileURLToPath(new URL(`./reaper-main${extname(callerUrl)}`, callerUrl));
   const reaper = execa(process.execPath, [main, path], {
     stdin: 'pipe',
     stdout: 'ignore',

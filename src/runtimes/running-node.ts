@@ -6,7 +6,7 @@ import type { NodeAddress } from '../core/seams/system.ts';
 /** A node that has been started and may not be ready yet. */
 export interface RunningNode {
   readonly isContainer?: true;
-  /** The address at which it answers the controller, without a link. */
+  /** The address at which the controller reaches it, without a link. */
   readonly address: NodeAddress;
   /** Resolves with the exit status when it has ended: `exit code 3`, `SIGKILL`. */
   readonly ended: Promise<string>;

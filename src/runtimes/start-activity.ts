@@ -14,13 +14,13 @@ export interface Activity {
 }
 
 const pollMs = 20;
-/** Most starts are over by then, and need no measuring. */
+/** Most starts finish within this time, so activity is only sampled after it. */
 const quickStartMs = 5000;
 const sampleMs = 500;
 const busyShareMin = 0.05;
 const progressMs = 15_000;
 
-/** The time limit of one start. Each sign of `activity` renews the default timeout. */
+/** The deadline of one start. Each sign of `activity` extends it by the default timeout. */
 export class StartDeadline {
   readonly #clock: Clock;
   readonly #beganNs: number;
@@ -77,6 +77,9 @@ export class StartDeadline {
   }
 }
 
-/** A retry loop repeats a message with other times and ids. `3/20` and `15%` are progress. */
+/**
+ * Strips times and ids from a line, so that a retry loop's repeated message does not count as new.
+ * Counters such as `3/20` and `15%` are kept, because they show progress.
+ */
 const messagePattern = (line: string): string =>
   line.replaceAll(/(\b\d+(?:%|\/\d+(?![\d/])))|\b[\da-f]{4,}\b|\d+/g, '$1');

@@ -1,4 +1,7 @@
-/** The first start of a cluster: each role once those that it depends on are ready or finished. */
+/**
+ * Prepares the roles of a cluster and starts them for the first time, each role once its
+ * dependencies are ready or finished.
+ */
 import { DspError, environmentError, messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { type Deployment, isDatabase } from '../core/model/roles.ts';
@@ -34,7 +37,11 @@ export async function startInOrder(
   await Promise.all(topology.roles.map(({ name }) => startRole(name)));
 }
 
-/** A guarded role may need another database without declaring it, as Patroni needs etcd. */
+/**
+ * The roles that start without waiting for the guarded ones (`ClusterSpec.guard`): those roles, all
+ * databases, and their dependencies. A guarded role may need another database without declaring it,
+ * as Patroni needs etcd.
+ */
 function startedWithGuarded({ system, guard }: Ordered): ReadonlySet<string> {
   const databases = Object.keys(system.roles).filter((name) => isDatabase(system.roles[name]!));
   const names = new Set([...(guard?.roles ?? []), ...databases]);

@@ -16,7 +16,7 @@ export interface TcpListener {
 const established = '01';
 const listening = '0A';
 
-/** The tables of the network that this process is in. A host may have no IPv6. */
+/** The tables of the network namespace of the process `pid`. A host may have no IPv6 table. */
 export const tcpTablesOf = (pid: number): string =>
   [`/proc/${pid}/net/tcp`, `/proc/${pid}/net/tcp6`]
     .map((path) => (existsSync(path) ? readFileSync(path, 'utf8') : ''))

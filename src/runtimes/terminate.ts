@@ -6,10 +6,10 @@ import { type Clock, nsPerSecond } from '../core/time.ts';
 import type { RunningNode } from './running-node.ts';
 
 interface Context {
-  /** Replaces the role's. */
+  /** Overrides the role's grace period. */
   readonly graceSeconds: number | undefined;
   readonly clock: Clock;
-  /** Outside containers, the signal has the effect that it has on the image's shell. */
+  /** Outside containers, imitates what the signal would do to the shell of the role's image. */
   readonly followsImages?: boolean;
   /** Resolves when all processes of the node have ended. */
   readonly kill: () => Promise<void>;
@@ -44,13 +44,14 @@ async function untilEnded(
 ): Promise<Terminated> {
   const graceOver = Promise.withResolvers<void>();
   const cancel = clock.after(Math.round(graceSeconds * nsPerSecond), graceOver.resolve);
-  const inTime = await Promise.race([node.ended, graceOver.promise]).finally(cancel);
+  const statusInTime = await Promise.race([node.ended, graceOver.promise]).finally(cancel);
   const atNs = clock.now();
   const orphans = node.orphans?.() ?? 0;
-  // Also after an exit: the processes that it left may still hold its port.
+  // Also needed after an exit, because processes that the node left may still hold its port.
   await kill();
-  const how = await node.ended;
-  if (wasKilled()) return { by: 'other-fault', how, atNs };
-  if (inTime === undefined && how === 'SIGKILL') return { by: 'grace-period', how, atNs };
-  return { by: 'itself', how, atNs, ...(orphans > 0 && { orphans }) };
+  const status = await node.ended;
+  if (wasKilled()) return { by: 'other-fault', how: status, atNs };
+  if (statusInTime === undefined && status === 'SIGKILL')
+    return { by: 'grace-period', how: status, atNs };
+  return { by: 'itself', how: status, atNs, ...(orphans > 0 && { orphans }) };
 }

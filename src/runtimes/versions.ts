@@ -1,4 +1,4 @@
-/** Which version each node runs. A change applies when the node is started again. */
+/** Tracks which version each node runs. A change takes effect at the node's next start. */
 import type { NodeId } from '../core/model/ids.ts';
 import type { Version, Versions } from '../core/seams/runtime.ts';
 

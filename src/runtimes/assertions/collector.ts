@@ -1,4 +1,7 @@
-/** Collects the lines of a cluster's nodes, wherever they come from. */
+/**
+ * Collects the assertion reports and failpoint firings of a cluster's nodes, in any runtime.
+ * Reports are buffered until a listener is registered.
+ */
 import type { AssertionReport, Firing } from '../../core/model/assertions.ts';
 import type { Assertions } from '../../core/seams/assertions.ts';
 import { readLine } from './read-line.ts';
@@ -7,7 +10,7 @@ const firingsListedMax = 1000;
 
 export class Collector {
   #damaged: string | undefined;
-  #early: AssertionReport[] = [];
+  #buffered: AssertionReport[] = [];
   #listener: ((report: AssertionReport) => void) | undefined;
   #fired = { count: 0, listed: [] as Firing[] };
 
@@ -25,7 +28,7 @@ export class Collector {
     if (line === 'other') return;
     if (line === 'damaged') this.#damaged ??= node;
     else if ('firing' in line) this.fired(line.firing);
-    else if (this.#listener === undefined) this.#early.push(line.report);
+    else if (this.#listener === undefined) this.#buffered.push(line.report);
     else this.#listener(line.report);
   }
 
@@ -35,7 +38,7 @@ export class Collector {
 
   readonly listen: Assertions['listen'] = (listener) => {
     this.#listener = listener;
-    for (const report of this.#early.splice(0)) listener(report);
+    for (const report of this.#buffered.splice(0)) listener(report);
   };
 
   takeFirings(): ReturnType<Assertions['deactivate']> {

@@ -1,7 +1,7 @@
 /**
- * The folders in which real nodes write assertions and read failpoints. A container keeps its
- * environment when it is started again, so the output always has the same name, and that of an
- * earlier start is renamed.
+ * Manages the folders in which real nodes write assertions and read failpoints. A container keeps
+ * its environment across restarts, so the output file always has the same name, and the file of the
+ * previous start is renamed.
  */
 import { chmodSync, mkdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ export class NodeFolders implements Disposable {
     this.#onLine = onLine;
   }
 
-  /** Called while the node is dead, before each of its starts. Returns its folder. */
+  /** Must be called before each start of the node, while it is down. Returns the node's folder. */
   beforeStart(node: NodeId): string {
     const start = (this.#outputs.get(node)?.start ?? 0) + 1;
     this.#finish(node);
@@ -30,7 +30,7 @@ export class NodeFolders implements Disposable {
     return folder;
   }
 
-  /** Reports the lines that are new. */
+  /** Passes all new lines to `onLine`. */
   read(): void {
     for (const output of this.#outputs.values()) output.read();
   }
@@ -54,7 +54,7 @@ export class NodeFolders implements Disposable {
         chmodSync(this.#folderOf(node), 0o755);
         rmdirSync(this.#folderOf(node));
       } catch {
-        // It has the files of a node with assertions.
+        // The folder is not empty, because the node has written assertions.
       }
     }
   }
@@ -64,7 +64,10 @@ export class NodeFolders implements Disposable {
     this.#outputs.delete(node);
   }
 
-  /** A node may run as any user, but no other user may replace dsp's files. */
+  /**
+   * Creates the folder, world-writable because a node may run as any user, and sticky so that other
+   * users cannot replace dsp's files.
+   */
   #open(node: NodeId): string {
     mkdirSync(this.#folderOf(node), { recursive: true });
     chmodSync(this.#folderOf(node), 0o1777);

@@ -1,9 +1,10 @@
 /**
- * The assertion files of one start of a node. All its processes get the same path.
+ * Reads the assertion files of one start of a node. All its processes write to the same path.
  *
  * Older SDKs (Rust's 0.2) truncate the file and write at their own offset, so a second process
- * would overwrite the first. As soon as such an SDK has opened the file, it gets its final name and
- * a new one takes its path. The first process keeps its descriptor, and the next gets the new file.
+ * would overwrite the first. As soon as such an SDK has opened the file, the file is rotated: it
+ * gets its final name, and a new file takes its path. The first process keeps its descriptor, and
+ * the next process opens the new file.
  */
 import { type FSWatcher, linkSync, renameSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +12,10 @@ import { OutputFile } from './output-file.ts';
 
 export const outputName = 'current.jsonl';
 
-/** Each needs a descriptor. Later processes share one file, in which overwrites are detected. */
+/**
+ * Limits rotations, because each file needs a descriptor. Later processes share one file, in which
+ * overwrites are detected.
+ */
 const filesMax = 100;
 
 export class NodeOutput {
@@ -34,7 +38,7 @@ export class NodeOutput {
       this.#watcher = watch(folder, { persistent: false }, () => this.#onChange());
       this.#watcher.on('error', () => this.#watcher?.close());
     } catch {
-      // The host is out of watches. Polling does the same, but later.
+      // The host is out of file watches. Polling finds the same changes, only later.
     }
   }
 
@@ -52,7 +56,7 @@ export class NodeOutput {
       if (isUsed) renameSync(this.#path, this.#finalPath());
       rmSync(this.#path, { force: true });
     } catch {
-      // The node has removed it.
+      // The node has removed the file.
     }
   }
 
@@ -66,7 +70,9 @@ export class NodeOutput {
     });
   }
 
-  /** The path exists at every moment, or a process could create a file that dsp does not read. */
+  /**
+   * The path must exist at every moment, or a process could create a file that dsp does not read.
+   */
   #rotateIfTruncated(): void {
     if (this.#rotated.length >= filesMax || !this.#current.wasTruncated()) return;
     const nextPath = `${this.#path}.next`;

@@ -1,4 +1,7 @@
-/** A file to which a node writes its assertions. Lost content is reported as a damaged line. */
+/**
+ * Tails a file to which a node writes its assertions. If content is lost, the reader emits a line
+ * that is not JSON, which the collector counts as damaged.
+ */
 import {
   closeSync,
   constants,
@@ -10,12 +13,12 @@ import {
   writeSync,
 } from 'node:fs';
 
-const pieceBytes = 2 ** 16;
-/** A longer line has large details, and is read in pieces up to this size. */
+const chunkBytes = 2 ** 16;
+/** Lines with large details span several chunks, and are cut off at this size. */
 const lineBytesMax = 2 ** 26;
-/** A process that overwrites the file starts at its beginning, so only that part is compared. */
+/** An overwrite starts at the beginning of the file, so only the head is compared to detect it. */
 const headBytesMax = 2 ** 20;
-/** The file's first byte, which survives only if all writers append. JSON allows it. */
+/** The file's first byte, which survives only if all writers append. JSON ignores the space. */
 const marker = Buffer.from(' ');
 const overwritten = 'the file was overwritten';
 
@@ -28,8 +31,8 @@ export class OutputFile {
   #pendingBytes = 0;
 
   /**
-   * Creates it writable by any user. It is read through this descriptor only, because
-   * the node could put a link in its place.
+   * Creates the file, writable by any user. It is only read through this descriptor, because the
+   * node could replace the path with a link.
    */
   constructor(path: string, onLine: (line: string) => void) {
     rmSync(path, { force: true });
@@ -48,23 +51,25 @@ export class OutputFile {
     return readSync(this.#file, found, 0, found.length, 0) === found.length && found.equals(bytes);
   }
 
-  /** Reports the complete lines that are new. */
+  /** Passes all new complete lines to `onLine`. */
   read(): void {
     const { size, nlink } = fstatSync(this.#file);
-    // What is written to a new file of that name is not seen, and must not pass.
+    // Writes to a new file at the same path would go unseen, so a removal counts as damage.
     if (nlink === 0) this.#onLine('the file was removed');
     if (size < this.#offset || (this.wasTruncated() && !this.#startsWith(this.#head))) {
       this.#onLine(overwritten);
-      [this.#offset, this.#pending, this.#head] = [0, [], Buffer.alloc(0)];
+      this.#offset = 0;
+      this.#pending = [];
+      this.#head = Buffer.alloc(0);
       this.#pendingBytes = 0;
     }
     if (size <= marker.length) return;
     while (this.#offset < size) {
-      const piece = Buffer.allocUnsafe(Math.min(pieceBytes, size - this.#offset));
-      const length = readSync(this.#file, piece, 0, piece.length, this.#offset);
+      const chunk = Buffer.allocUnsafe(Math.min(chunkBytes, size - this.#offset));
+      const length = readSync(this.#file, chunk, 0, chunk.length, this.#offset);
       if (length === 0) return;
       this.#offset += length;
-      const bytes = piece.subarray(0, length);
+      const bytes = chunk.subarray(0, length);
       if (this.#head.length < headBytesMax) this.#head = Buffer.concat([this.#head, bytes]);
       // A process that writes on after another one has truncated the file leaves a hole.
       if (bytes.includes(0)) this.#onLine(overwritten);
@@ -72,17 +77,17 @@ export class OutputFile {
     }
   }
 
-  #split(piece: Buffer): void {
+  #split(chunk: Buffer): void {
     let start = 0;
-    for (let end; (end = piece.indexOf('\n', start)) >= 0; start = end + 1) {
-      const line = Buffer.concat([...this.#pending, piece.subarray(start, end)]);
+    for (let end; (end = chunk.indexOf('\n', start)) >= 0; start = end + 1) {
+      const line = Buffer.concat([...this.#pending, chunk.subarray(start, end)]);
       this.#pending = [];
       this.#pendingBytes = 0;
       this.#onLine(line.toString('utf8').replaceAll('\0', '').trimStart());
     }
-    if (start === piece.length || this.#pendingBytes >= lineBytesMax) return;
-    this.#pending.push(piece.subarray(start));
-    this.#pendingBytes += piece.length - start;
+    if (start === chunk.length || this.#pendingBytes >= lineBytesMax) return;
+    this.#pending.push(chunk.subarray(start));
+    this.#pendingBytes += chunk.length - start;
   }
 
   /**
@@ -91,8 +96,9 @@ export class OutputFile {
    */
   close(): boolean {
     this.read();
-    const rest = Buffer.concat(this.#pending).toString('utf8');
-    if (rest.includes('antithesis_assert') && !/"condition": ?true/.test(rest)) this.#onLine(rest);
+    const partialLine = Buffer.concat(this.#pending).toString('utf8');
+    if (partialLine.includes('antithesis_assert') && !/"condition": ?true/.test(partialLine))
+      this.#onLine(partialLine);
     closeSync(this.#file);
     return this.#offset > 0;
   }

@@ -1,4 +1,4 @@
-/** Reads one JSON line of `dsp-harness/assert` or of an Antithesis SDK. */
+/** Parses one JSON line written by `dsp-harness/assert` or by an Antithesis SDK. */
 import { isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
@@ -19,8 +19,8 @@ export type Line =
 
 const detailsLengthMax = 500;
 
-/** The Go SDK's own assertion, about the platform that it was made for. */
-const aboutCgo = 'Go application under test compiled with CGO enabled';
+/** An assertion that the Go SDK makes about its own build. It is ignored. */
+const cgoMessage = 'Go application under test compiled with CGO enabled';
 
 export function readLine(text: string, node: string): Line {
   let line: Readonly<Record<string, unknown>>;
@@ -29,37 +29,30 @@ export function readLine(text: string, node: string): Line {
   } catch {
     return text.trim() === '' ? 'other' : 'damaged';
   }
-  if ('antithesis_assert' in line) return assertionIn(fields(line['antithesis_assert']), node);
+  if ('antithesis_assert' in line) return parseAssertion(fields(line['antithesis_assert']), node);
   const { name, atNs } = fields(line['dsp_failpoint']);
   if (typeof name !== 'string' || typeof atNs !== 'number') return 'other';
   return { firing: { name: shortened(name, messageLengthMax), node, atNs } };
 }
 
-function assertionIn(said: Readonly<Record<string, unknown>>, node: string): Line {
-  const {
-    message,
-    hit,
-    must_hit: mustHit,
-    condition,
-    details,
-    location,
-    dsp_misuse: misuse,
-  } = said;
-  const kind = kindOf(said['assert_type'], mustHit);
-  const isWhole = hit === false || (hit === true && typeof condition === 'boolean');
-  if (kind === undefined || typeof message !== 'string' || !isWhole) return 'damaged';
-  if (message === aboutCgo) return 'other';
+function parseAssertion(raw: Readonly<Record<string, unknown>>, node: string): Line {
+  const { message, hit, must_hit: mustHit, condition, details, location, dsp_misuse: misuse } = raw;
+  const kind = kindOf(raw['assert_type'], mustHit);
+  const isComplete = hit === false || (hit === true && typeof condition === 'boolean');
+  if (kind === undefined || typeof message !== 'string' || !isComplete) return 'damaged';
+  if (message === cgoMessage) return 'other';
   const json = JSON.stringify(details ?? {});
-  const { place, isOfDsp } = placeOf(fields(location));
-  // A valid run of a demo system must replay when its lines have moved, or are in the package.
-  const isOfDemo = isOfDsp && mustHit === true;
+  const { position, isDspSource } = sourceLocationOf(fields(location));
+  // The goals of a demo system get no location, so that a valid run still replays after the source
+  // lines have moved, or from the installed package.
+  const isDemoGoal = isDspSource && mustHit === true;
   const report: AssertionReport = {
     kind,
     message: shortened(message, messageLengthMax),
     node,
     condition: hit ? (condition as boolean) : undefined,
     isGoal: mustHit === true,
-    ...(place !== undefined && !isOfDemo && { place }),
+    ...(position !== undefined && !isDemoGoal && { place: position }),
     ...(json !== '{}' && { details: shortened(json, detailsLengthMax) }),
     ...(typeof misuse === 'string' && { misuse: shortened(misuse, messageLengthMax) }),
   };
@@ -72,12 +65,12 @@ function kindOf(type: unknown, mustHit: unknown): AssertionReport['kind'] | unde
   return mustHit === true ? 'reachable' : 'unreachable';
 }
 
-function placeOf({ file, begin_line: line }: Readonly<Record<string, unknown>>) {
+function sourceLocationOf({ file, begin_line: line }: Readonly<Record<string, unknown>>) {
   if (typeof file !== 'string' || file === '') return {};
   const path = pathOf(file);
   const name = shortened(shortPath(path), messageLengthMax);
-  const place = typeof line === 'number' && line > 0 ? `${name}:${line}` : name;
-  return { place, isOfDsp: isDspFile(path) };
+  const position = typeof line === 'number' && line > 0 ? `${name}:${line}` : name;
+  return { position, isDspSource: isDspFile(path) };
 }
 
 function pathOf(file: string): string {
@@ -88,7 +81,7 @@ function pathOf(file: string): string {
   }
 }
 
-/** A run's history must not depend on where the project is. */
+/** Makes the path relative, because a run's history must not depend on where the project is. */
 function shortPath(path: string): string {
   if (!isAbsolute(path)) return path;
   const [, top] = path.split('/');

@@ -1,6 +1,7 @@
 /**
- * Assertions and failpoints of processes and containers. Each node shares a folder with dsp,
- * `nodes/<id>/assertions`.
+ * Implements assertions and failpoints for processes and containers. Each node shares the folder
+ * `nodes/<id>/assertions` with dsp: the node writes assertion lines there, and dsp writes the
+ * active failpoints.
  */
 import { join, resolve } from 'node:path';
 import { failpointsVariable, outputVariable } from '../../assert/protocol.ts';
@@ -24,24 +25,25 @@ export const assertionsFolder = (runFolder: string, node: NodeId): string =>
 type Environment = Readonly<Record<string, string>>;
 
 /**
- * A node's environment with the variables that name its files. `folder` is its `assertionsFolder`
- * as it sees it, and `inherited` what it has without being given it.
+ * Adds the variables that name a node's assertion files to its environment. `folder` is the
+ * `assertionsFolder` as the node sees it. `inherited` holds the variables that the node has in
+ * addition to `env`.
  */
 export function withAssertions(
   spec: ClusterSpec,
   folder: string,
-  own: Environment,
+  env: Environment,
   inherited: NodeJS.ProcessEnv = {},
 ): Environment {
-  if (!rulesOf(spec).assertions) return own;
-  const flags = own['NODE_OPTIONS'] ?? inherited['NODE_OPTIONS'] ?? '';
+  if (!rulesOf(spec).assertions) return env;
+  const flags = env['NODE_OPTIONS'] ?? inherited['NODE_OPTIONS'] ?? '';
   const preload = `--require ${JSON.stringify(join(folder, recorderName))}`;
   return {
     [outputVariable]: join(folder, outputName),
     ...(spec.needs.includes('code.failpoints') && {
       [failpointsVariable]: join(folder, controlName),
     }),
-    ...own,
+    ...env,
     // Code from the compile cache has no counters for its blocks.
     ...(spec.coverage && { NODE_OPTIONS: `${preload} ${flags}`, NODE_DISABLE_COMPILE_CACHE: '1' }),
   };
@@ -65,7 +67,7 @@ export class AssertionFiles implements Assertions, Disposable {
     this.#clockOffsetNs = clockOffsetNs;
   }
 
-  /** Called while the node is dead, before each of its starts. */
+  /** Must be called before each start of the node, while it is down. */
   beforeStart(node: NodeId): void {
     const folder = this.#folders.beforeStart(node);
     if (this.#spec.coverage) placeRecorder(folder);
@@ -107,10 +109,11 @@ export function firingsSince(
 ): ReturnType<Assertions['deactivate']> {
   const { count, listed } = collector.takeFirings();
   const toNs = trueTimeNow();
-  // The offset is only measured, and a clock fault may have changed what the node read.
-  const within = (atNs: number): number => Math.min(Math.max(atNs + clockOffsetNs, fromNs), toNs);
+  // Times are clamped to the fault's duration, because the offset is only an estimate and a clock
+  // fault may have skewed the node's reading.
+  const clamp = (atNs: number): number => Math.min(Math.max(atNs + clockOffsetNs, fromNs), toNs);
   return {
     count,
-    listed: listed.map(({ name, node, atNs }) => ({ name, node, atNs: within(atNs) })),
+    listed: listed.map(({ name, node, atNs }) => ({ name, node, atNs: clamp(atNs) })),
   };
 }

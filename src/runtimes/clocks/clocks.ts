@@ -1,9 +1,10 @@
 /**
- * Wrong wall clocks for any server that runs as a process of this host: implements the runtime
- * seam's `Clocks` in the memory of the node's processes; see `tracer/main.ts`.
+ * Clock skew for any server that runs as a process of this host. Implements `Clocks` with a tracer
+ * process that patches the clock functions in the memory of the node's processes; see
+ * `tracer/main.ts`.
  *
- * A node's clock stays as it is while the node is dead or frozen. Programs that it starts have it
- * from their first instruction.
+ * A node keeps its skew while it is dead or paused. Programs that the node starts see the skewed
+ * clock from their first instruction.
  */
 import { correctClock, NodeClock, type ClockState } from '../../../nodes/sdk/node-clock.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -17,19 +18,19 @@ import { decodeSettings, encodeSettings } from './settings.ts';
 import { startTracer } from './start-tracer.ts';
 
 export interface ProcessClocks extends Clocks, AsyncDisposable {
-  /** Precedes the command of a node that is started on this host, and waits for `started`. */
+  /** A prefix for the command of a node on this host. It delays the program until `started`. */
   readonly launcher: readonly string[];
-  /** Aborted when the clocks cannot be kept up; the run must end without a verdict then. */
+  /** Aborted when the skew can no longer be maintained. The run must then end without a verdict. */
   readonly lost: AbortSignal;
-  /** To be called at once when a node's process was started, with or without the launcher. */
+  /** Must be called right after a node's process was spawned, with or without the launcher. */
   started(node: NodeId, leader: number): void;
   /** Throws an environment error if a node runs a program whose clock cannot be changed. */
   check(): Promise<void>;
 }
 
 /**
- * For runs with faults of servers' clocks; undefined for others. Throws an environment error if
- * this host's processes cannot have clocks of their own.
+ * Starts the tracer if the run has clock faults on servers, and returns undefined otherwise. Throws
+ * an environment error if this host cannot skew the clock of a process.
  */
 export const clocksOfServers = async ({
   system,
@@ -76,7 +77,8 @@ export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessCl
       const running = (await tracer.api.read()).filter((each) => each.node === node);
       if (running.length === 0)
         return { ...readingOf(planned.get(node)!.state, trueMsNow()), isPlanned: true };
-      // If the processes disagree, the reading must not confirm the plan.
+      // If any process has other settings than planned, report those, so the mismatch is not
+      // hidden.
       const differing = running.find((each) => each.settings?.equals(settingsOf(node)) !== true);
       const { settings } = differing ?? running[0]!;
       const state = settings === undefined ? correct : decodeSettings(settings, epochMs);

@@ -1,4 +1,4 @@
-/** What the controller and the tracer say to each other. Settings are those of `settings.ts`. */
+/** The protocol between the controller and the clock tracer. `settings.ts` encodes the settings. */
 import type { NodeId } from '../../core/model/ids.ts';
 
 /** The names of the launcher's process, before and after it has permitted the tracer to attach. */
@@ -12,19 +12,22 @@ export interface TracerApi {
   read(): Promise<readonly ProcessClock[]>;
 }
 
-/** `denied`: this user may not trace it. `foreign`: it has no vDSO of 64 bits. */
+/**
+ * Why a process's clock cannot be skewed. `denied`: this user may not trace it. `foreign`: it has
+ * no 64-bit vDSO.
+ */
 export type Obstacle = 'denied' | 'foreign';
 
-/** A live process of a node. */
+/** The clock of one live process of a node. */
 export interface ProcessClock {
   readonly node: NodeId;
   readonly name: string;
-  /** As read from its memory; undefined if it has the kernel's own clock. */
+  /** Read back from the process's memory. Undefined if the process uses the kernel's clock. */
   readonly settings: Buffer | undefined;
   readonly obstacle: Obstacle | undefined;
 }
 
-/** Sent when the tracer cannot continue without making a node behave as on no real host. */
+/** Sent when the tracer cannot continue without causing behaviour that no real host would show. */
 export interface TracerFailure {
   readonly why: string;
   readonly hint: string;

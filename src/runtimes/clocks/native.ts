@@ -6,7 +6,7 @@ import { cachedTemplate } from '../../core/host/template-cache.ts';
 import { launcherName } from './messages.ts';
 import { nativeCode } from './native-code.ts';
 
-/** The path of the file. */
+/** Returns the path of the cached file, which is both the tracer's addon and the launcher. */
 export async function nativeFile(): Promise<string> {
   const folder = await cachedTemplate('clocks', nativeCode, async (into) => {
     mkdirSync(into);

@@ -1,4 +1,4 @@
-/** Refuses programs whose clock cannot be changed, in one sentence that names the program. */
+/** Throws an error that names the program if the clock of any process cannot be skewed. */
 import { environmentError } from '../../core/errors.ts';
 import { otherFaults, type ProcessClock } from './messages.ts';
 

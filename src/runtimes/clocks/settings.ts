@@ -1,14 +1,17 @@
-/** The settings of a node's wall clock as `vdso-clock.c` reads them in a process's memory. */
+/**
+ * Encodes the skew of a node's wall clock in the binary layout that `vdso-clock.c` reads from a
+ * process's memory.
+ */
 import type { ClockState } from '../../../nodes/sdk/node-clock.ts';
 import { nsPerMs } from '../../core/time.ts';
 
-/** since, rate, offset, period: 64-bit numbers. */
+/** A state has four 64-bit fields: since, rate, offset and period. */
 export const stateBytes = 4 * 8;
-/** There are two states, of which the number of changes selects one. */
+/** The state is double-buffered. A counter of changes follows the two copies and selects one. */
 export const changesOffset = 2 * stateBytes;
 export const settingsBytes = changesOffset + 1;
 
-/** Where the state after this change is. */
+/** The offset of the copy that is active after this many changes. */
 export const stateOffset = (changes: number): number => (changes % 2) * stateBytes;
 
 const unitsPerRate = 2 ** 32;
@@ -19,14 +22,14 @@ export function encodeSettings(
   changes: number,
 ): Buffer {
   const bytes = Buffer.alloc(settingsBytes);
-  [
+  const fields = [
     base.trueMs * nsPerMs,
     (rate - 1) * unitsPerRate,
     offsetMs * nsPerMs,
     (strobePeriodMs ?? 0) * nsPerMs,
-  ].forEach((value, n) =>
-    bytes.writeBigInt64LE(BigInt(Math.round(value)), stateOffset(changes) + n * 8),
-  );
+  ];
+  for (const [n, value] of fields.entries())
+    bytes.writeBigInt64LE(BigInt(Math.round(value)), stateOffset(changes) + n * 8);
   bytes.writeUInt8(changes % 256, changesOffset);
   return bytes;
 }
@@ -34,14 +37,14 @@ export function encodeSettings(
 /** `struct settings` of `vdso-clock.c`. */
 export type Skew = Readonly<Record<'since' | 'rate' | 'offset' | 'period', bigint>>;
 
-/** The state in use. */
+/** Decodes the active state. */
 export function skewOf(bytes: Buffer): Skew {
   const begin = stateOffset(bytes.readUInt8(changesOffset));
   const field = (n: number): bigint => bytes.readBigInt64LE(begin + n * 8);
   return { since: field(0), rate: field(1), offset: field(2), period: field(3) };
 }
 
-/** The state in use. The bytes have no `epochMs`. */
+/** Decodes the active state as a `ClockState`. `epochMs` is not part of the encoding. */
 export function decodeSettings(bytes: Buffer, epochMs: number): ClockState {
   const { since, rate, offset, period } = skewOf(bytes);
   const trueMs = Number(since) / nsPerMs;

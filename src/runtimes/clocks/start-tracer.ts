@@ -1,4 +1,4 @@
-/** The controller's side of the tracer; see `tracer/main.ts`. */
+/** Starts the clock tracer (`tracer/main.ts`) and connects the controller to it. */
 import { fork } from 'node:child_process';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,9 +11,9 @@ const program = fileURLToPath(new URL(`./tracer/main${extname(import.meta.url)}`
 
 /** Disposal kills every process that is still traced. */
 export interface TracerProcess extends AsyncDisposable {
-  /** Precedes a command, so that the command can be traced and waits for it. */
+  /** A command prefix that permits the tracer to attach, and waits until it has. */
   readonly launcher: readonly string[];
-  /** Aborted when the tracer has failed or ended, and the nodes with it. */
+  /** Aborted when the tracer has failed or exited, which also ends the nodes. */
   readonly lost: AbortSignal;
   readonly api: Remote<TracerApi>;
 }
@@ -22,7 +22,8 @@ export async function startTracer(): Promise<TracerProcess> {
   if (process.platform !== 'linux' || process.arch !== 'x64')
     throw environmentError('the clocks of servers can be changed on x86-64 Linux only');
   const native = await nativeFile();
-  // In a group of its own, it outlasts a Ctrl-C, after which the nodes are still needed.
+  // A separate process group lets the tracer survive Ctrl-C, after which the nodes are still
+  // needed.
   const child = fork(program, [native], {
     detached: true,
     execArgv: [],

@@ -1,4 +1,4 @@
-/** Finds out by trying it whether the clocks of this host's processes can be changed. */
+/** Tests whether this host can skew the clock of a process, by running `date` two days ahead. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { messageOf } from '../../core/errors.ts';
@@ -11,11 +11,11 @@ export interface NoClockSkew {
   readonly remedy: string;
 }
 
-const simulate = 'use --runtime sim for a Node.js service';
+const simulatorHint = 'use --runtime sim for a Node.js service';
 const node = nodeIds(1)[0]!;
 const dayMs = 86_400_000;
 
-/** Undefined if they can. */
+/** Returns why clock skew does not work here, or undefined if it works. */
 export async function noClockSkew(): Promise<NoClockSkew | undefined> {
   try {
     await using clocks = await processClocks([node]);
@@ -29,7 +29,7 @@ export async function noClockSkew(): Promise<NoClockSkew | undefined> {
       child.kill('SIGKILL');
     }
   } catch (error) {
-    return { why: messageOf(error), remedy: (error as { hint?: string }).hint ?? simulate };
+    return { why: messageOf(error), remedy: (error as { hint?: string }).hint ?? simulatorHint };
   }
 }
 
@@ -44,5 +44,5 @@ async function whyNotAhead(
   clocks.lost.throwIfAborted();
   return aheadMs > dayMs
     ? undefined
-    : { why: 'a process whose clock was changed still read the right date', remedy: simulate };
+    : { why: 'a process whose clock was changed still read the right date', remedy: simulatorHint };
 }

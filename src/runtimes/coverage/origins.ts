@@ -1,4 +1,7 @@
-/** Follows a script back to the files that it was made of, through bundling and compiling. */
+/**
+ * Maps a script that V8 ran back to its source files, through up to two levels of source maps
+ * (bundling and compiling).
+ */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { eachMapping, originalPositionFor, sourceContentFor } from '@jridgewell/trace-mapping';
@@ -6,55 +9,56 @@ import { mapOf, type Mapped, parseMap } from './source-map.ts';
 import { columnAfter, type Insertion, lineStartsOf } from './positions.ts';
 import { textOf, withoutBom } from './text-of.ts';
 
-/** What V8 has compiled. */
+/** A script as V8 has compiled it. */
 export interface Script {
   readonly path: string;
-  /** In the text that V8 has. */
+  /** The offsets of the lines in the text that V8 compiled. */
   readonly lineStarts: readonly number[];
-  /** By default the file's. */
+  /** Defaults to the content of the file at `path`. */
   readonly source?: string | undefined;
-  /** As JSON. By default the one that the source names, or that lies beside it. */
+  /** The source map as JSON. Defaults to the map that the source names, or the one beside it. */
   readonly map?: string | undefined;
-  /** What V8's text has more than the source, or than the output that `map` describes. */
+  /** Text that was inserted into the source, or into the output that `map` describes. */
   readonly insertions?: readonly Insertion[];
 }
 
+/** One source file of a script. */
 export interface Origin {
   readonly path: string;
   readonly source: string;
   /**
-   * Pairs of an offset in the source and one in the script, sorted. Absent if the script has the
-   * source's own lines.
+   * Sorted pairs of an offset in the source and the matching offset in the script. Absent if the
+   * script has no source map, and so has the same lines as the source.
    */
   readonly pairs?: readonly (readonly [inSource: number, inScript: number])[];
 }
 
 export function originsOf(script: Script, isWanted: (path: string) => boolean): Origin[] {
   const source = script.source ?? textOf(script.path) ?? '';
-  const own =
+  const scriptMap =
     script.map === undefined ? mapOf(script.path, source) : parseMap(script.map, script.path);
-  if (own === undefined) return isWanted(script.path) ? [{ path: script.path, source }] : [];
-  const sources = memoized((mapped: Mapped) =>
+  if (scriptMap === undefined) return isWanted(script.path) ? [{ path: script.path, source }] : [];
+  const sourcesOfMap = memoized((mapped: Mapped) =>
     memoized((name: string) => {
       const path = resolve(mapped.folder, name.startsWith('file:') ? fileURLToPath(name) : name);
       if (!isWanted(path)) return undefined;
       const text = withoutBom(sourceContentFor(mapped.map, name)) ?? textOf(path);
       if (text === undefined) return undefined;
-      const next = mapped === own ? mapOf(path, text) : undefined;
+      const innerMap = mapped === scriptMap ? mapOf(path, text) : undefined;
       const pairs: [number, number][] = [];
-      return { path, source: text, lineStarts: lineStartsOf(text), next, pairs };
+      return { path, source: text, lineStarts: lineStartsOf(text), innerMap, pairs };
     }),
   );
-  const found = new Set<NonNullable<ReturnType<ReturnType<typeof sources>>>>();
-  eachMapping(own.map, (mapping) => {
+  const found = new Set<NonNullable<ReturnType<ReturnType<typeof sourcesOfMap>>>>();
+  eachMapping(scriptMap.map, (mapping) => {
     if (mapping.source === null) return;
-    let file = sources(own)(mapping.source);
+    let file = sourcesOfMap(scriptMap)(mapping.source);
     let line = mapping.originalLine;
     let column = mapping.originalColumn;
-    if (file?.next !== undefined) {
-      const original = originalPositionFor(file.next.map, { line, column });
+    if (file?.innerMap !== undefined) {
+      const original = originalPositionFor(file.innerMap.map, { line, column });
       if (original.source === null) return;
-      file = sources(file.next)(original.source);
+      file = sourcesOfMap(file.innerMap)(original.source);
       line = original.line;
       column = original.column;
     }
@@ -75,7 +79,10 @@ export const scriptOffset = (
   column: number,
 ) => (lineStarts[line - 1] ?? Infinity) + columnAfter(insertions, line, column);
 
-function memoized<Key, Value>(make: (key: Key) => Value): (key: Key) => Value {
-  const made = new Map<Key, Value>();
-  return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key)!;
+function memoized<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const cache = new Map<Key, Value>();
+  return (key) => {
+    if (!cache.has(key)) cache.set(key, compute(key));
+    return cache.get(key)!;
+  };
 }

@@ -1,29 +1,30 @@
 /**
- * The points of a source file at which coverage is counted: statements, functions and branches.
- * They follow from the text alone, so a run's coverage is one list of numbers for each file.
+ * Finds the points of a source file at which coverage is counted: statements, functions, branches
+ * and `catch` clauses. They depend only on the source text, so a run's coverage is one list of
+ * counts per file.
  */
 import { calleeOf, childrenOf, isNode, parse, type SyntaxNode } from './syntax.ts';
 
 export interface Point {
   readonly kind: 'statement' | 'function' | 'branch' | 'catch';
-  /** What a report shows. */
+  /** `start` and `end` delimit the range that a report shows. */
   readonly start: number;
   readonly end: number;
-  /** Where its own code begins. */
+  /** The offset of the point's first code, at which V8's count is looked up. */
   readonly at: number;
   /** The number of functions around `at`. */
   readonly depth: number;
-  /** The nearest function, branch or `catch` around it; -1 for none. */
+  /** The index of the nearest enclosing function, branch or `catch`; -1 for none. */
   readonly parent: number;
   /** The start of the `if`, `switch` or expression that a branch belongs to. */
   readonly choice?: number;
-  /** For a missing `else`, which has no code: the point of the other branch. */
+  /** Set for a missing `else`, which has no code: the index of the `then` branch. */
   readonly instead?: number;
   readonly isHandler?: true;
   readonly name?: string;
 }
 
-type Place = Pick<Point, 'depth' | 'parent'>;
+type Nesting = Pick<Point, 'depth' | 'parent'>;
 
 const statement =
   /^(Expression|Return|Throw|Break|Continue|If|Switch|Try|For|ForIn|ForOf|While|DoWhile)Statement$|^VariableDeclaration$/;
@@ -32,41 +33,49 @@ const functions = /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpress
 export function pointsOf(path: string, source: string): Point[] {
   const points: Point[] = [];
   const handlers = new Set<unknown>();
-  const add = (kind: Point['kind'], node: SyntaxNode, place: Place, more: Partial<Point> = {}) => {
+  const add = (
+    kind: Point['kind'],
+    node: SyntaxNode,
+    nesting: Nesting,
+    overrides: Partial<Point> = {},
+  ) => {
     const { start, end } = node;
-    const parent = points.push({ kind, start, end, at: start, ...place, ...more }) - 1;
-    return { depth: place.depth, parent };
+    const parent = points.push({ kind, start, end, at: start, ...nesting, ...overrides }) - 1;
+    return { depth: nesting.depth, parent };
   };
-  const visitChoice = (node: SyntaxNode, arms: readonly SyntaxNode[], place: Place): void => {
-    for (const child of childrenOf(node)) if (!arms.includes(child)) visit(child, place);
+  const visitChoice = (node: SyntaxNode, arms: readonly SyntaxNode[], nesting: Nesting): void => {
+    for (const child of childrenOf(node)) if (!arms.includes(child)) visit(child, nesting);
     const first = points.length;
     for (const arm of arms)
-      visit(arm, add('branch', arm, place, { at: codeOf(arm), choice: node.start }));
+      visit(arm, add('branch', arm, nesting, { at: firstCodeOffset(arm), choice: node.start }));
     if (node.type === 'IfStatement' && arms.length === 1)
-      add('branch', node, place, { choice: node.start, instead: first });
+      add('branch', node, nesting, { choice: node.start, instead: first });
   };
-  function visit(node: SyntaxNode, around: Place, holder?: SyntaxNode): void {
-    let place = around;
+  function visit(node: SyntaxNode, outer: Nesting, parentNode?: SyntaxNode): void {
+    let nesting = outer;
     if (node['declare'] === true) return;
-    if (statement.test(node.type) && !node['directive']) add('statement', node, place);
+    if (statement.test(node.type) && !node['directive']) add('statement', node, nesting);
     if (node.type === 'CallExpression') handlers.add(errorHandlerIn(node));
     const { body } = node;
     if (node.type === 'CatchClause')
-      place = add('catch', node, place, { at: codeOf(body as SyntaxNode), isHandler: true });
+      nesting = add('catch', node, nesting, {
+        at: firstCodeOffset(body as SyntaxNode),
+        isHandler: true,
+      });
     else if (functions.test(node.type) && isNode(body))
-      place = add(
+      nesting = add(
         'function',
         node,
-        { ...place, depth: place.depth + 1 },
+        { ...nesting, depth: nesting.depth + 1 },
         {
-          at: codeOf(body),
+          at: firstCodeOffset(body),
           ...(handlers.has(node) && { isHandler: true }),
-          name: nameOf(node, holder),
+          name: nameOf(node, parentNode),
         },
       );
     const arms = armsOf(node);
-    if (arms.length > 0) return visitChoice(node, arms, place);
-    for (const child of childrenOf(node)) visit(child, place, node);
+    if (arms.length > 0) return visitChoice(node, arms, nesting);
+    for (const child of childrenOf(node)) visit(child, nesting, node);
   }
   const program = parse(path, source);
   if (program !== undefined) visit(program, { depth: 0, parent: -1 });
@@ -85,10 +94,10 @@ const statementsOf = (node: SyntaxNode): SyntaxNode[] =>
   (node[node.type === 'SwitchCase' ? 'consequent' : 'body'] as SyntaxNode[]) ?? [];
 
 /** A compiler may remove braces, so a block counts where its first statement does. */
-function codeOf(node: SyntaxNode): number {
+function firstCodeOffset(node: SyntaxNode): number {
   if (node.type !== 'BlockStatement' && node.type !== 'SwitchCase') return node.start;
   const first = statementsOf(node).find(({ type }) => !/^(TS|Function)/.test(type));
-  return first === undefined ? node.start : codeOf(first);
+  return first === undefined ? node.start : firstCodeOffset(first);
 }
 
 function errorHandlerIn(call: SyntaxNode): SyntaxNode | undefined {
@@ -97,11 +106,11 @@ function errorHandlerIn(call: SyntaxNode): SyntaxNode | undefined {
   if (name === 'catch' || name === 'setErrorHandler') return first;
   const isOnError = (name === 'on' || name === 'once') && first?.['value'] === 'error';
   if (name === 'then' || isOnError) return second;
-  // Express knows its error handlers by their four parameters.
+  // Express recognises error handlers by their four parameters.
   return name === 'use' && (first?.['params'] as unknown[])?.length === 4 ? first : undefined;
 }
 
-function nameOf(node: SyntaxNode, holder: SyntaxNode | undefined): string {
-  const named = (node['id'] ?? holder?.['key'] ?? holder?.['id']) as SyntaxNode | undefined;
+function nameOf(node: SyntaxNode, parentNode: SyntaxNode | undefined): string {
+  const named = (node['id'] ?? parentNode?.['key'] ?? parentNode?.['id']) as SyntaxNode | undefined;
   return typeof named?.['name'] === 'string' ? named['name'] : 'anonymous';
 }

@@ -31,6 +31,7 @@ export interface Insertion {
   readonly length: number;
 }
 
+/** Converts a column of the source to the column in the text with the insertions. */
 export const columnAfter = (
   insertions: readonly Insertion[],
   line: number,
@@ -41,13 +42,16 @@ export const columnAfter = (
     column,
   );
 
+/** The inverse of `columnAfter`. A column inside an insertion maps to the insertion's start. */
 export const columnBefore = (
   insertions: readonly Insertion[],
   line: number,
   column: number,
 ): number =>
   insertions.reduce(
-    (rest, each) =>
-      each.line === line && each.column < rest ? Math.max(each.column, rest - each.length) : rest,
+    (moved, each) =>
+      each.line === line && each.column < moved
+        ? Math.max(each.column, moved - each.length)
+        : moved,
     column,
   );

@@ -1,4 +1,6 @@
-/** Reads what `recorder.cjs` has written in the nodes of a real run, and removes it. */
+/**
+ * Reads the coverage files that `recorder.cjs` wrote in the nodes of a real run, and deletes them.
+ */
 import { globSync, lstatSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { everyLineOf } from '../../store/lines.ts';
@@ -17,7 +19,7 @@ import type { Wanted } from './wanted.ts';
 
 interface Recorded {
   readonly url: string;
-  /** In the first line about this script. */
+  /** Present only in the first line for this script. */
   readonly script?: Pick<Script, 'path' | 'source' | 'map'> & { lineLengths?: number[] };
   readonly functions: readonly FunctionCounts[];
 }
@@ -56,6 +58,10 @@ function countsIn(line: string, byUrl: Map<string, ScriptCounter>, wanted: Wante
 function scriptOf({ lineLengths, ...script }: NonNullable<Recorded['script']>): Script {
   let offset = 0;
   const source = withoutBom(script.source) ?? '';
-  const lineStarts = lineLengths?.map((length) => (offset += length + 1) - length - 1);
+  const lineStarts = lineLengths?.map((length) => {
+    const start = offset;
+    offset += length + 1;
+    return start;
+  });
   return { ...script, source, lineStarts: lineStarts ?? lineStartsOf(source) };
 }

@@ -16,7 +16,7 @@ export function writeReports(files: readonly ParsedFile[], folder: string): void
   for (const name of ['lcovonly', 'html'] as const) reports.create(name).execute(context);
 }
 
-/** The reporter makes files and links of it, and it may come from another machine. */
+/** Sanitises a path, which may come from another machine and is used in file names and links. */
 const safePath = (path: string): string => resolve(path.replaceAll(/[<>"'&\p{Cc}]/gu, '_'));
 
 function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): FileCoverageData {
@@ -24,20 +24,23 @@ function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): Fil
     start: positionAt(lineStarts, start),
     end: positionAt(lineStarts, end),
   });
-  const counted = points.map((point, at) => ({ point, count: counts[at]! }));
+  const counted = points.map((point, index) => ({ point, count: counts[index]! }));
   const ofKind = (kind: Point['kind']) => counted.filter(({ point }) => point.kind === kind);
   const statements = ofKind('statement');
   const functions = ofKind('function');
   const choices = [...Map.groupBy(ofKind('branch'), ({ point }) => point.choice).values()];
-  const byIndex = <T, U>(items: readonly T[], of: (item: T, at: number) => U): Record<string, U> =>
-    Object.fromEntries(items.map((item, at) => [at, of(item, at)]));
+  const byIndex = <T, U>(
+    items: readonly T[],
+    convert: (item: T, index: number) => U,
+  ): Record<string, U> =>
+    Object.fromEntries(items.map((item, index) => [index, convert(item, index)]));
   return {
     path: safePath(path),
     statementMap: byIndex(statements, ({ point }) => rangeOf(point)),
     s: byIndex(statements, ({ count }) => count),
-    fnMap: byIndex(functions, ({ point }, at) => ({
+    fnMap: byIndex(functions, ({ point }, index) => ({
       // lcov tells functions apart by their names.
-      name: `${point.name}_${at}`,
+      name: `${point.name}_${index}`,
       decl: rangeOf({ start: point.start, end: point.start + 1 }),
       loc: rangeOf(point),
       line: rangeOf(point).start.line,

@@ -9,13 +9,13 @@ export interface FileCoverage {
   /** Relative to the working folder, or to dsp for a demo system. */
   readonly path: string;
   readonly hash: string;
-  /** For each point of the file (`points.ts`). */
+  /** One count for each point of the file (`points.ts`). */
   readonly counts: readonly number[];
-  /** A worker sends it only now and then. */
+  /** The file's text. A worker includes it only in every `sourceEvery`-th report. */
   readonly source?: string;
 }
 
-/** In case the row that had the sources was lost with its batch. */
+/** Sources are resent at this interval, in case the row that had them was lost with its batch. */
 const sourceEvery = 20;
 
 const known = new Map<string, { source: string; path: string; hash: string; sent: number }>();
@@ -26,7 +26,8 @@ export function runCoverage(all: Iterable<SourceCounts>): FileCoverage[] {
     const { path, source, counts } = parts.at(-1)!;
     const sums = counts.map(() => 0);
     for (const part of parts)
-      if (part.source === source) part.counts.forEach((count, at) => void (sums[at]! += count));
+      if (part.source === source)
+        part.counts.forEach((count, index) => void (sums[index]! += count));
     if (known.get(path)?.source !== source)
       known.set(path, { source, path: shownPath(path, source), hash: hashOf(source), sent: 0 });
     const file = known.get(path)!;
@@ -37,10 +38,13 @@ export function runCoverage(all: Iterable<SourceCounts>): FileCoverage[] {
 
 export const hashOf = (source: string): string => hash('sha256', source).slice(0, 16);
 
-/** A file in a container is the project's file with the same text and the same end of its path. */
+/**
+ * Returns the path to report. A file in a container is matched to the project file that has the
+ * same content and whose path is a suffix of its path.
+ */
 function shownPath(path: string, source: string): string {
   if (/\/nodes\//.test(path) && pathInDsp(path) !== undefined) return pathInDsp(path)!;
   if (textOf(path) === source) return relative('.', path);
-  const ends = path.split('/').map((_, at, parts) => parts.slice(at).join('/'));
-  return ends.find((end) => !isAbsolute(end) && textOf(end) === source) ?? path;
+  const suffixes = path.split('/').map((_, at, parts) => parts.slice(at).join('/'));
+  return suffixes.find((suffix) => !isAbsolute(suffix) && textOf(suffix) === source) ?? path;
 }

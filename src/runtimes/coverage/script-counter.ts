@@ -1,12 +1,13 @@
 /**
- * Turns V8's counts of ranges of one script into counts of the points of its source files. Parsing
- * and source maps cost once for each script; a run costs one pass over its ranges.
+ * Converts V8's range counts for one script into counts for the coverage points (`points.ts`) of
+ * its source files. Parsing and source maps are processed once per script, so each run costs only
+ * one pass over its ranges.
  */
 import { type Origin, originsOf, type Script, scriptOffset } from './origins.ts';
 import { type Point, pointsOf } from './points.ts';
 import { countBelow, lineStartsOf, positionAt } from './positions.ts';
 
-/** As V8 reports it: the first range is the whole function, and later ones lie within earlier. */
+/** V8's format: the first range is the whole function, and later ranges nest in earlier ones. */
 export interface FunctionCounts {
   readonly ranges: readonly Readonly<Record<'startOffset' | 'endOffset' | 'count', number>>[];
 }
@@ -22,25 +23,25 @@ export function scriptCounter(script: Script, isWanted: (path: string) => boolea
     const points = pointsOf(origin.path, origin.source);
     return { origin, points, offsets: offsetsOf(points, origin, script) };
   });
-  const placed = files
+  const sortedPoints = files
     .flatMap(({ points, offsets }, file) =>
       points.map(({ depth }, point) => ({ file, point, depth, offset: offsets[point]! })),
     )
     .filter(({ offset }) => offset >= 0)
     .toSorted((a, b) => a.offset - b.offset);
-  const offsets = Float64Array.from(placed, ({ offset }) => offset);
+  const offsets = Float64Array.from(sortedPoints, ({ offset }) => offset);
   return (functions) => {
     const counts = files.map(({ points }) => points.map(() => 0));
     for (const { ranges } of functions.toSorted(outerFirst)) {
       const whole = ranges[0]!;
-      // What begins where a function begins is the code around it.
+      // A point at the function's very first offset belongs to the enclosing code.
       const from = whole.startOffset === 0 ? 0 : countBelow(offsets, whole.startOffset + 1);
-      const inside = placed.slice(from, countBelow(offsets, whole.endOffset));
+      const inside = sortedPoints.slice(from, countBelow(offsets, whole.endOffset));
       const ownDepth = inside.reduce((least, { depth }) => Math.min(least, depth), Infinity);
       for (const { startOffset, endOffset, count } of ranges) {
         const end = countBelow(offsets, endOffset);
-        for (let at = Math.max(from, countBelow(offsets, startOffset)); at < end; at++) {
-          const { file, point, depth } = placed[at]!;
+        for (let index = Math.max(from, countBelow(offsets, startOffset)); index < end; index++) {
+          const { file, point, depth } = sortedPoints[index]!;
           // V8 may leave out an inner function that was not called.
           counts[file]![point] = depth === ownDepth ? count : 0;
         }
@@ -57,12 +58,13 @@ export function scriptCounter(script: Script, isWanted: (path: string) => boolea
 const outerFirst = ({ ranges: [a] }: FunctionCounts, { ranges: [b] }: FunctionCounts): number =>
   a!.startOffset - b!.startOffset || b!.endOffset - a!.endOffset;
 
+/** A missing `else` ran as often as its `if` statement, minus the runs of the `then` branch. */
 const withMissingElse = (points: readonly Point[], counts: readonly number[]): number[] =>
-  points.map(({ instead }, at) =>
-    Math.max(0, counts[at]! - (instead === undefined ? 0 : counts[instead]!)),
+  points.map(({ instead }, index) =>
+    Math.max(0, counts[index]! - (instead === undefined ? 0 : counts[instead]!)),
   );
 
-/** Where each point is in the script; -1 for code that a bundler has removed as unused. */
+/** Returns each point's offset in the script, or -1 for code that a bundler removed as unused. */
 function offsetsOf(points: readonly Point[], { source, pairs }: Origin, script: Script): number[] {
   if (pairs === undefined) {
     const lineStarts = lineStartsOf(source);
@@ -77,12 +79,12 @@ function offsetsOf(points: readonly Point[], { source, pairs }: Origin, script: 
   });
   // A statement without code, such as a constant that was inlined, runs with its neighbours.
   const neighbours = new Map<number, number>();
-  for (const [at, { kind, parent }] of points.entries())
-    if (kind === 'statement' && offsets[at]! >= 0 && !neighbours.has(parent))
-      neighbours.set(parent, offsets[at]!);
-  return points.map(({ kind, parent }, at) =>
-    offsets[at]! < 0 && kind === 'statement'
+  for (const [index, { kind, parent }] of points.entries())
+    if (kind === 'statement' && offsets[index]! >= 0 && !neighbours.has(parent))
+      neighbours.set(parent, offsets[index]!);
+  return points.map(({ kind, parent }, index) =>
+    offsets[index]! < 0 && kind === 'statement'
       ? (offsets[parent] ?? neighbours.get(parent) ?? -1)
-      : offsets[at]!,
+      : offsets[index]!,
   );
 }

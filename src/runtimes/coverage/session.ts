@@ -1,9 +1,12 @@
-/** V8's counters in this process. Only code that is compiled after the start has them. */
+/**
+ * Controls V8's coverage counters in this process. Only code that is compiled after `startCounting`
+ * is counted.
+ */
 import type { Session } from 'node:inspector/promises';
 import type { Script } from './origins.ts';
 
 let session: Session | undefined;
-/** The code of simulated nodes, by V8's id: the clients may have loaded the same files. */
+/** The scripts of simulated nodes. Keyed by V8's id, because clients may load the same files. */
 const compiled = new Map<string, Script>();
 
 export async function startCounting(): Promise<void> {

@@ -10,8 +10,11 @@ import type { Wanted } from './wanted.ts';
 
 const counters = new Map<string, ScriptCounter | undefined>();
 
-/** V8 reports the loading of a module only once, perhaps in a run of another system. */
-const ofFirstRun = new Map<string, Awaited<ReturnType<typeof takeCounts>>[number]>();
+/**
+ * The first counts of each of dsp's own scripts. V8 reports a module's top-level code only once,
+ * possibly during a run of another system.
+ */
+const firstCounts = new Map<string, Awaited<ReturnType<typeof takeCounts>>[number]>();
 
 /** The counts since the last call. */
 export async function simulatedCounts(wanted: Wanted): Promise<SourceCounts[]> {
@@ -20,9 +23,9 @@ export async function simulatedCounts(wanted: Wanted): Promise<SourceCounts[]> {
     const { url, scriptId, functions } = taken;
     if (!url.startsWith('file:')) continue;
     const path = fileURLToPath(url);
-    const isOfDsp = isDspFile(path);
-    if (isOfDsp && !ofFirstRun.has(url)) ofFirstRun.set(url, taken);
-    if (wanted.isDemo ? !isOfDsp : compiledAs(scriptId) === undefined) continue;
+    const isDspSource = isDspFile(path);
+    if (isDspSource && !firstCounts.has(url)) firstCounts.set(url, taken);
+    if (wanted.isDemo ? !isDspSource : compiledAs(scriptId) === undefined) continue;
     const key = `${wanted.system} ${scriptId}`;
     const isNew = !counters.has(key);
     if (isNew) {
@@ -31,7 +34,7 @@ export async function simulatedCounts(wanted: Wanted): Promise<SourceCounts[]> {
     }
     const counter = counters.get(key);
     all.push(...(counter?.(functions) ?? []));
-    const first = ofFirstRun.get(url);
+    const first = firstCounts.get(url);
     if (isNew && first !== undefined && first !== taken)
       all.push(...(counter?.(first.functions.filter(isWholeScript)) ?? []));
   }
@@ -49,7 +52,7 @@ const isWholeScript = ({
 function scriptAt(path: string, scriptId: string, wanted: Wanted): Script | undefined {
   const compiled = compiledAs(scriptId);
   if (compiled !== undefined) return wanted.has(path) ? compiled : undefined;
-  // The package has many modules in one file.
+  // A `.js` file may be a bundle of the package that contains wanted modules.
   const source = wanted.has(path) || path.endsWith('.js') ? textOf(path) : undefined;
   return source === undefined ? undefined : { path, source, lineStarts: lineStartsOf(source) };
 }

@@ -16,7 +16,7 @@ export function mapOf(path: string, source: string): Mapped | undefined {
   return parseMap(textOf(file), file);
 }
 
-/** Without a usable map, the compiled file is reported. */
+/** Returns undefined for a missing or invalid map. The compiled file is then reported as is. */
 export function parseMap(json: string | undefined, file: string): Mapped | undefined {
   try {
     return json === undefined ? undefined : { map: new AnyMap(json), folder: dirname(file) };

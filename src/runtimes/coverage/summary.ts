@@ -1,4 +1,6 @@
-/** What the runs of a campaign did not enter, and how their coverage grew. */
+/**
+ * Summarises a campaign's code coverage: the totals, the code that no run entered, and the growth.
+ */
 import { shortened } from '../../core/text/visible-text.ts';
 import { textOf } from './text-of.ts';
 import { type Point, pointsOf } from './points.ts';
@@ -16,7 +18,7 @@ export interface CoverageSummary {
   readonly handlers: Share;
   /** Error handlers first. Code inside other code that was not entered is left out. */
   readonly notEntered: readonly NotEntered[];
-  /** Statements and branches after so many runs; the last run that added any is the last item. */
+  /** The statements and branches entered after `runs` runs. Ends at the last run that added any. */
   readonly growth: readonly { readonly runs: number; readonly entered: number }[];
 }
 
@@ -38,7 +40,7 @@ export interface ParsedFile extends FileTotals {
   readonly lineStarts: readonly number[];
 }
 
-/** Without files whose text has not arrived and is not on disk either. */
+/** Parses the files, skipping any whose source was neither received nor found on disk. */
 export const parsedFiles = ({ files }: CoverageTotals): ParsedFile[] =>
   files.flatMap((file) => parsedFile(file) ?? []);
 
@@ -53,7 +55,7 @@ function parsedFile(file: FileTotals): ParsedFile | undefined {
 export function coverageSummary(files: readonly ParsedFile[], runs: number): CoverageSummary {
   const shareOf = (isCounted: (point: Point) => boolean): Share => {
     const counts = files.flatMap((file) =>
-      file.counts.filter((_, at) => isCounted(file.points[at]!)),
+      file.counts.filter((_, index) => isCounted(file.points[index]!)),
     );
     return { entered: counts.filter((count) => count > 0).length, of: counts.length };
   };
@@ -73,29 +75,29 @@ export function coverageSummary(files: readonly ParsedFile[], runs: number): Cov
 }
 
 const notEnteredIn = ({ path, source, points, counts, lineStarts }: ParsedFile): NotEntered[] =>
-  points.flatMap(({ kind, isHandler, parent, instead, start }, at): NotEntered[] => {
-    const isInside = counts[parent] === 0 && isHandler !== true;
-    if (counts[at]! > 0 || kind === 'statement' || isInside) return [];
+  points.flatMap(({ kind, isHandler, parent, instead, start }, index): NotEntered[] => {
+    const isInUnenteredCode = counts[parent] === 0 && isHandler !== true;
+    if (counts[index]! > 0 || kind === 'statement' || isInUnenteredCode) return [];
     // Both branches of an `if` that was not reached would be listed.
     if (instead !== undefined && counts[instead] === 0) return [];
     const { line } = positionAt(lineStarts, start);
     const text = source.slice(lineStarts[line - 1], lineStarts[line]).trim();
     const code = shortened(instead === undefined ? text : `the else of: ${text}`, 100);
-    const what = isHandler ? 'error handler' : kind === 'function' ? kind : 'branch';
-    return [{ kind: what, place: `${path}:${line}`, code }];
+    const label = isHandler ? 'error handler' : kind === 'function' ? kind : 'branch';
+    return [{ kind: label, place: `${path}:${line}`, code }];
   });
 
-/** After 1, 3, 10, 30 … runs, in the order of the campaign's matrix. */
+/** Samples the coverage after 1, 3, 10, 30 … runs, in the order of the campaign's matrix. */
 function growthOf(files: readonly ParsedFile[]): CoverageSummary['growth'] {
   const isCounted = ({ kind }: Point): boolean => kind === 'statement' || kind === 'branch';
   const firsts = files
     .flatMap(({ firstRuns, points }) =>
-      firstRuns.filter((run, at) => run >= 0 && isCounted(points[at]!)),
+      firstRuns.filter((run, index) => run >= 0 && isCounted(points[index]!)),
     )
     .toSorted((a, b) => a - b);
   if (firsts.length === 0) return [];
   const last = firsts.at(-1)! + 1;
-  const steps = Array.from({ length: 16 }, (_, at) => 10 ** (at >> 1) * (at % 2 === 0 ? 1 : 3));
+  const steps = Array.from({ length: 16 }, (_, n) => 10 ** (n >> 1) * (n % 2 === 0 ? 1 : 3));
   return [...steps.filter((runs) => runs > firsts[0]! && runs < last), last].map((runs) => ({
     runs,
     entered: countBelow(firsts, runs),

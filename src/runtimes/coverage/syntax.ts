@@ -15,7 +15,7 @@ export function parse(path: string, source: string): SyntaxNode | undefined {
     try {
       return parseAst(source, { lang, sourceType }, path) as unknown as SyntaxNode;
     } catch {
-      // Try the next.
+      // Try the next source type.
     }
   return undefined;
 }

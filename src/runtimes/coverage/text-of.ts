@@ -1,10 +1,10 @@
-/** Source files as Node.js compiles them. */
+/** Reads source files as Node.js compiles them, without a byte order mark. */
 import { readFileSync } from 'node:fs';
 
 export const withoutBom = (text: string | null | undefined): string | undefined =>
   text?.replace(/^\uFEFF/, '');
 
-/** Undefined if it cannot be read. */
+/** Returns undefined if the file cannot be read. */
 export function textOf(path: string): string | undefined {
   try {
     return withoutBom(readFileSync(path, 'utf8'));

@@ -1,4 +1,6 @@
-/** The coverage of many runs, and `coverage/counts.json`, from which a campaign goes on. */
+/**
+ * Sums the coverage of many runs, and saves it in `coverage/counts.json` for a resumed campaign.
+ */
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -58,18 +60,18 @@ export class CoverageTotals {
     renameSync(`${path}.tmp`, path);
   }
 
-  /** The counts of a file that has been changed begin again. */
+  /** If the file's content has changed, its earlier counts are discarded. */
   #add(file: FileTotals): void {
     const before = this.#files.get(file.path);
     if (before?.hash !== file.hash) return void this.#files.set(file.path, file);
-    const earlier = (first: number, at: number): number => {
-      const other = before.firstRuns[at] ?? -1;
+    const earlier = (first: number, index: number): number => {
+      const other = before.firstRuns[index] ?? -1;
       return first < 0 || other < 0 ? Math.max(first, other) : Math.min(first, other);
     };
     this.#files.set(file.path, {
       ...before,
       ...file,
-      counts: file.counts.map((each, at) => each + (before.counts[at] ?? 0)),
+      counts: file.counts.map((each, index) => each + (before.counts[index] ?? 0)),
       firstRuns: file.firstRuns.map(earlier),
     });
   }

@@ -1,4 +1,4 @@
-/** Which files belong to a system under test. */
+/** Selects the source files of the system under test, for which coverage is counted. */
 import type { System } from '../../core/seams/system.ts';
 import { isDspFile } from '../../core/host/origin.ts';
 import { usesEnv } from '../../core/model/roles.ts';
@@ -9,15 +9,17 @@ export interface Wanted {
   readonly has: (path: string) => boolean;
 }
 
-/** What describes or judges a demo system, and its planted bugs. */
-const aboutNodes = /\/(bugs|clues|events|invariants|pattern|system|committed-entries-stay)\.ts$/;
+/** Files that describe or check a demo system, and its planted bugs. They are not counted. */
+const excludedDemoFiles =
+  /\/(bugs|clues|events|invariants|pattern|system|committed-entries-stay)\.ts$/;
 
 export function wantedOf(system: System): Wanted {
   const isDemo = usesEnv(system);
   const folders = [system.name, 'kit', ...system.patterns.map((name) => `patterns/${name}`)];
   const has = isDemo
     ? (path: string) =>
-        folders.some((folder) => path.includes(`/nodes/${folder}/`)) && !aboutNodes.test(path)
+        folders.some((folder) => path.includes(`/nodes/${folder}/`)) &&
+        !excludedDemoFiles.test(path)
     : (path: string) => !/\/node_modules\/|\/recorder\.cjs$/.test(path) && !isDspFile(path);
   return { system: system.name, isDemo, has };
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the calls of `sometimes` and `reachable` in a project's sources. One that no run gets to
- * reports nothing, so only its text shows that it exists.
+ * Finds the calls of `sometimes` and `reachable` in a project's sources. A call that no run reaches
+ * reports nothing, so only the source shows that it exists.
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -20,7 +20,7 @@ export async function writtenGoals(folders: readonly string[]): Promise<Assertio
   for (const path of sourcesIn(folders)) {
     const source = statSync(path).size > fileBytesMax ? undefined : textOf(path);
     if (source?.includes('dsp-harness/assert') !== true) continue;
-    // Of a source and what it is compiled to, TypeScript is the source.
+    // If a goal occurs in both a TypeScript file and its compiled output, prefer the former.
     for (const goal of await goalsIn(path, source))
       if (!goals.has(assertionKey(goal)) || path.endsWith('ts'))
         goals.set(assertionKey(goal), goal);
@@ -29,13 +29,13 @@ export async function writtenGoals(folders: readonly string[]): Promise<Assertio
 }
 
 function* sourcesIn(folders: readonly string[]): Generator<string> {
-  const waiting = new Set(folders);
+  const queue = new Set(folders);
   let entries = 0;
-  for (const folder of waiting)
+  for (const folder of queue)
     for (const entry of entriesOf(folder)) {
       if (++entries > entriesMax) return;
       if (skipped.test(entry.name)) continue;
-      if (entry.isDirectory()) waiting.add(join(folder, entry.name));
+      if (entry.isDirectory()) queue.add(join(folder, entry.name));
       else if (entry.isFile() && /\.[cm]?[jt]sx?$/.test(entry.name)) yield join(folder, entry.name);
     }
 }
@@ -44,7 +44,7 @@ function entriesOf(folder: string) {
   try {
     return readdirSync(folder, { withFileTypes: true });
   } catch {
-    // Such as the volume of a database, which belongs to another user.
+    // The folder is unreadable, for example a database volume that belongs to another user.
     return [];
   }
 }
@@ -64,9 +64,9 @@ async function goalsIn(path: string, source: string): Promise<Assertion[]> {
     const kind = node.type === 'CallExpression' ? kinds.get(calleeOf(node)) : undefined;
     if (kind === 'sometimes' || kind === 'reachable') {
       const message = literalIn((node['arguments'] as SyntaxNode[])[kind === 'sometimes' ? 1 : 0]);
-      const place = `${relative('.', path)}:${positionAt(lineStarts, node.start).line}`;
+      const location = `${relative('.', path)}:${positionAt(lineStarts, node.start).line}`;
       if (typeof message === 'string')
-        goals.push({ kind, message: shortened(message, messageLengthMax), place });
+        goals.push({ kind, message: shortened(message, messageLengthMax), place: location });
     }
     childrenOf(node).forEach(visit);
   };

@@ -1,6 +1,6 @@
 /**
- * The agent inside a run's network. It runs in the Toxiproxy container's network, where links'
- * addresses can be reached, and mounts the nodes' disks if these have faults. It serves
+ * The entry point of the agent (see `agent.ts`). It shares the Toxiproxy container's network, where
+ * the links' addresses are reachable, and mounts the nodes' disks if they have faults. It serves
  * `AgentServices` to the controller over HTTP.
  */
 import { join } from 'node:path';

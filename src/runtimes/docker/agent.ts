@@ -1,6 +1,7 @@
 /**
- * The controller's client of the agent: a small program of dsp's inside a run's network, with
- * access to the nodes' disks, for everything that cannot be done from this host.
+ * The controller's client for the agent, a helper container inside a run's network with access to
+ * the nodes' disks. The agent does what this host cannot: it probes links, runs the relay, and
+ * injects clock and disk faults.
  */
 import { environmentError } from '../../core/errors.ts';
 import { remote } from '../../core/host/rpc.ts';
@@ -22,7 +23,7 @@ export interface AgentConfig {
     | null;
 }
 
-/** Each is served at `POST /NAME`. */
+/** Each service is served at `POST /NAME`. */
 export interface AgentServices {
   readonly prober: {
     probe(link: Link, address: Address, script: JsonScript, timeoutMs: number): Promise<LinkProbe>;
@@ -43,13 +44,17 @@ export interface Agent extends AgentServices, Disposable {
 }
 
 /** Added to the timeout of the request itself. */
-const answerMsMax = 20_000;
+const responseMsMax = 20_000;
 /** All links of a cluster are probed at once. */
-const atOnceMax = 512;
+const concurrencyMax = 512;
 
 /** A client of the agent that listens at `url`. */
 export function agentAt(url: string): Agent {
-  const transport = createTransport(answerMsMax, atOnceMax, "the agent in the run's network");
+  const transport = createTransport(
+    responseMsMax,
+    concurrencyMax,
+    "the agent in the run's network",
+  );
   const service = <Name extends keyof AgentServices>(name: Name) =>
     remote<AgentServices[Name]>(async (body) => {
       const reply = await transport.send('POST', `${url}/${name}`, { body });

@@ -1,4 +1,7 @@
-/** How a run's containers are connected: through a Toxiproxy container, or directly. */
+/**
+ * The interface to a run's container network, and its implementation with a Toxiproxy container.
+ * `own-network.ts` has the other implementation.
+ */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import { serviceNodes } from '../../core/model/topology.ts';
@@ -28,7 +31,10 @@ export interface Connected extends AsyncDisposable {
   ): Pick<Cluster, 'directlyConnected' | 'network' | 'explain' | 'blockedCalls' | 'listeningPorts'>;
 }
 
-/** A Toxiproxy container has an address for each link, and names lead there. */
+/**
+ * Starts a Toxiproxy container with one IP address per link, to which the nodes' names resolve.
+ * `isClosed` blocks connections to hosts outside the run.
+ */
 export async function connectByProxyContainer(
   run: NetworkedRun,
   isClosed: boolean,
@@ -39,11 +45,11 @@ export async function connectByProxyContainer(
   let keepers: Keepers | undefined;
   const hostOf = (node: NodeId) => keepers?.ipAddresses.get(node) ?? nameOf(runId, node);
   const proxy = starting.use(await startProxyContainer(run, hostOf, signal));
-  const places = placesBehind(proxy, run);
+  const addressing = placesBehind(proxy, run);
   // Podman resolves the names of containers only with an optional plugin.
   if (isClosed || (await isPodman(docker)))
-    keepers = await startKeepers(run, places, isClosed ? ['NET_ADMIN'] : []);
-  const closed = isClosed ? starting.use(await closeBridge(run, keepers!)) : undefined;
+    keepers = await startKeepers(run, addressing, isClosed ? ['NET_ADMIN'] : []);
+  const egress = isClosed ? starting.use(await closeBridge(run, keepers!)) : undefined;
   const links = starting.use(
     await openLinks({
       server: proxy,
@@ -57,12 +63,12 @@ export async function connectByProxyContainer(
   const started = starting.move();
   return {
     links,
-    places: keepers?.places ?? places,
+    places: keepers?.places ?? addressing,
     toxiproxy: `toxiproxy ${proxy.version} (${images.toxiproxy})`,
     agent: proxy.agent,
     lost: proxy.lost,
     members: ({ all }) => ({
-      ...closed?.members,
+      ...egress?.members,
       listeningPorts: (node) => listeningPortsOf((keepers?.all ?? all).get(node)!, network),
       async directlyConnected() {
         const owners = keepers?.all ?? all;

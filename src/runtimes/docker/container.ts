@@ -12,22 +12,22 @@ import type { Labels } from './labels.ts';
 
 export interface ContainerSpec {
   readonly name: string;
-  /** For people: `node n1`. */
+  /** A description for messages and labels, such as `node n1`. */
   readonly role: string;
   readonly image: string;
   readonly platform?: string;
   readonly labels: Labels;
   /** The network's name, or `container:ID` to share another container's. */
   readonly network: string;
-  /** Program and arguments, in place of the image's entrypoint and command. */
+  /** Program and arguments, replacing the image's entrypoint and command. */
   readonly command?: readonly string[];
-  /** Without `command`, these replace the image's own, each by itself. */
+  /** Without `command`, `entrypoint` and `arguments` each override the image's value. */
   readonly entrypoint?: readonly string[];
   readonly arguments?: readonly string[];
   readonly workingFolder?: string;
   /** Read-only files and folders of this host, by mount point. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Like `files`, but writable. Unlike in `mounts`, a missing one is not created. */
+  /** Like `files`, but writable. Unlike with `mounts`, a missing source is not created. */
   readonly sharedFiles?: Readonly<Record<string, string>>;
   readonly environment?: Readonly<Record<string, string>>;
   readonly hostname?: string;
@@ -43,7 +43,7 @@ export interface ContainerSpec {
   /** Names are resolved by Docker's own table only, never by an outside DNS server. */
   readonly noExternalDns?: boolean;
   readonly capabilities?: readonly string[];
-  /** Called before each of its starts, when it exists. */
+  /** Called before each start, after the container has been created. */
   readonly beforeStart?: () => Promise<void>;
   /** Files to which its output is appended. */
   readonly output: { readonly stdout: string; readonly stderr: string };
@@ -54,9 +54,7 @@ export interface RunningContainer {
   readonly container: DockerContainer;
   /** The port of 127.0.0.1 at which the container's port is published until it ends. */
   hostPort(port: number): number;
-  /**
-   * Resolves with the exit status when the container has ended and its files have all its output.
-   */
+  /** Resolves when the container has exited and all its output has been written to the files. */
   readonly ended: Promise<ContainerEnd>;
 }
 
@@ -66,23 +64,23 @@ export interface ContainerEnd {
   readonly how: string;
 }
 
-/** Creates the container and starts it. If it ends at once this does not throw: see `ended`. */
+/** Creates and starts the container. An immediate exit does not throw; it resolves `ended`. */
 export async function startContainer(
   docker: Docker,
   spec: ContainerSpec,
 ): Promise<RunningContainer> {
   const { DspContainer } = await import('./generic-container.ts');
-  const begun = Promise.withResolvers<StartedContainer>();
+  const attached = Promise.withResolvers<StartedContainer>();
   const starting = new DspContainer(spec, async (id) => {
     await spec.beforeStart?.();
-    begun.resolve(await follow(docker.getContainer(id), spec));
+    attached.resolve(await attach(docker.getContainer(id), spec));
   }).start();
-  starting.catch(begun.reject);
+  starting.catch(attached.reject);
   try {
-    const life = await begun.promise;
+    const started = await attached.promise;
     // When a container has ended at once, testcontainers still waits a long time for its ports.
-    await Promise.race([starting, life.ended]);
-    return await running(life);
+    await Promise.race([starting, started.ended]);
+    return await toRunningContainer(started);
   } catch (cause) {
     throw cannotStart(spec, cause);
   }
@@ -95,9 +93,9 @@ export async function startAgain(
 ): Promise<RunningContainer> {
   try {
     await spec.beforeStart?.();
-    const life = await follow(container, spec);
+    const started = await attach(container, spec);
     await container.start();
-    return await running(life);
+    return await toRunningContainer(started);
   } catch (cause) {
     throw cannotStart(spec, cause);
   }
@@ -120,7 +118,7 @@ export async function killContainer({ container, ended }: RunningContainer): Pro
   await ended;
 }
 
-/** Signals its first process, by default as `docker stop` does. Resolves with the signal. */
+/** Signals the main process, by default as `docker stop` does. Resolves with the signal's name. */
 export async function signalContainer(container: DockerContainer, name?: string): Promise<string> {
   const { Config } = await container.inspect();
   const signal = name ?? (Config as { StopSignal?: string }).StopSignal ?? 'SIGTERM';
@@ -142,7 +140,7 @@ interface StartedContainer {
 }
 
 /** Attaches to a container that is about to start. */
-async function follow(
+async function attach(
   container: DockerContainer,
   { output }: ContainerSpec,
 ): Promise<StartedContainer> {
@@ -168,7 +166,10 @@ async function follow(
 /** 128 plus the signal's number, as in shells. */
 const sigkilled = 137;
 
-async function running({ container, ended }: StartedContainer): Promise<RunningContainer> {
+async function toRunningContainer({
+  container,
+  ended,
+}: StartedContainer): Promise<RunningContainer> {
   const { State, NetworkSettings } = await container.inspect();
   const status = State.ExitCode;
   return {

@@ -1,6 +1,7 @@
 /**
- * The current context of the `docker` command, by which Colima and others name their daemon.
- * testcontainers ignores contexts. The files are read directly, so the command need not exist.
+ * Reads the current Docker context, which Colima and other tools use to point at their daemon.
+ * testcontainers ignores contexts. The files are read directly, so the `docker` command need not
+ * exist.
  */
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';

@@ -1,8 +1,11 @@
 /**
- * Copies of this host's files for containers: one of each source in a run, common to all nodes that
- * mount it. A folder becomes a volume, because a user could not remove what root has created in a
- * folder of the host. A volume cannot be a single file, so that is copied on the host; for a daemon
- * that cannot see it there, it is put into a volume and mounted by the daemon's path for it.
+ * Copies this host's files for containers to mount. Each source is copied once per run, and shared
+ * by all nodes that mount it.
+ *
+ * A folder is copied into a volume, because the user could not remove files that root creates in a
+ * host folder. A volume cannot be a single file, so a file is copied on the host. If the daemon
+ * cannot see the host's files, the file is put into a volume and mounted by its path on the
+ * daemon's host.
  */
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -19,23 +22,26 @@ import { label } from './labels.ts';
 
 type ByMountPoint = Readonly<Record<string, string>>;
 
-/** Turns paths of this host into what a container mounts. `image` is any that the daemon has. */
+/** Maps host paths to mount sources. `image` is any image that the daemon has. */
 type Mounter = (sources: ByMountPoint, image: string) => Promise<ByMountPoint>;
 
 /** Writable copies. */
 export const copiesFor = (run: DockerRun): Mounter =>
   oncePerSource('_copy', async (source, name, image) => {
-    if (fs.statSync(source).isDirectory()) return volumeWith(run, source, name, image);
-    return seesProject(run) ? fileWith(run, source, name) : uploaded(run, source, name, image);
+    if (fs.statSync(source).isDirectory()) return copyIntoVolume(run, source, name, image);
+    return seesProject(run) ? copyFileOnHost(run, source, name) : upload(run, source, name, image);
   });
 
-/** The originals where the daemon can see them. Mounting them read-only is left to the caller. */
+/** Uses the originals if the daemon can see them. The caller must mount them read-only. */
 export const readOnlyFilesFor = (run: DockerRun): Mounter =>
   seesProject(run)
     ? async (sources) => sources
-    : oncePerSource('_upload', (source, name, image) => uploaded(run, source, name, image));
+    : oncePerSource('_upload', (source, name, image) => upload(run, source, name, image));
 
-/** A daemon on another machine may have the results mounted, and other files at all other paths. */
+/**
+ * A remote daemon may have the results folder mounted but different files at all other paths, so a
+ * shared loopback is required too.
+ */
 const seesProject = ({ daemon }: DockerRun): boolean => daemon.sharesFiles && daemon.sharesLoopback;
 
 function oncePerSource(
@@ -55,8 +61,8 @@ function oncePerSource(
   };
   return async (sources, image) => {
     const mounts: Record<string, string> = {};
-    for (const [target, given] of Object.entries(sources)) {
-      const source = realPath(resolve(given));
+    for (const [target, path] of Object.entries(sources)) {
+      const source = realPath(resolve(path));
       if (!copies.has(source)) copies.set(source, create(source, image));
       mounts[target] = await copies.get(source)!;
     }
@@ -65,7 +71,7 @@ function oncePerSource(
 }
 
 /** Returns the path of the copy on the daemon's host. */
-async function uploaded(
+async function upload(
   run: DockerRun,
   source: string,
   name: string,
@@ -73,15 +79,15 @@ async function uploaded(
 ): Promise<string> {
   const stats = fs.statSync(source);
   if (!stats.isFile() && !stats.isDirectory()) throw new Error('it is not a file or folder');
-  const volume = await volumeWith(run, source, name, image, uploadName);
+  const volume = await copyIntoVolume(run, source, name, image, uploadName);
   const { Mountpoint } = await run.docker.getVolume(volume).inspect();
   return `${Mountpoint}/${uploadName}`;
 }
 
 const uploadName = 'upload';
 
-/** The run's folder is one that a daemon in a virtual machine can reach. */
-function fileWith({ spec }: DockerRun, source: string, name: string): string {
+/** The copy is in the run's folder, which a daemon in a virtual machine can reach. */
+function copyFileOnHost({ spec }: DockerRun, source: string, name: string): string {
   const folder = copiesFolder(spec.runFolder);
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
   const copy = join(folder, name);
@@ -91,8 +97,8 @@ function fileWith({ spec }: DockerRun, source: string, name: string): string {
   return copy;
 }
 
-/** Returns the name of a new volume that has the source at `path`. */
-async function volumeWith(
+/** Creates a volume with the source at `path`, and returns its name. */
+async function copyIntoVolume(
   { docker, runId, labels, spec, daemon }: DockerRun,
   source: string,
   suffix: string,
@@ -118,7 +124,7 @@ async function volumeWith(
   const [destination, prefix] = (await isPodman(docker)) ? [mountPoint, ''] : ['', mountPoint];
   await Promise.all([
     container.putArchive(Readable.from(archive), { path: `/${destination}` }),
-    fill(archive, { source, target: join(prefix, path) }, entries, daemon).catch(
+    fillArchive(archive, { source, target: join(prefix, path) }, entries, daemon).catch(
       (error: unknown) => {
         // The daemon locks the container until the upload ends.
         archive.push(null);
@@ -132,13 +138,13 @@ async function volumeWith(
 
 const mountPoint = 'dsp-copy';
 
-async function fill(
+async function fillArchive(
   archive: Pack,
   { source, target }: { readonly source: string; readonly target: string },
   entries: readonly Entry[],
   { user, idMax }: DaemonTraits,
 ): Promise<void> {
-  // As in a mount, our files are those of `user`. The daemon rejects an id that it cannot map.
+  // As in a bind mount, our files belong to `user`. The daemon rejects ids that it cannot map.
   const mapped = (id: number, ours: number | undefined, oursInside: number): number =>
     id === ours || id > idMax ? oursInside : id;
   for (const { name, stats } of entries) {
@@ -157,6 +163,6 @@ async function fill(
   archive.finalize();
 }
 
-/** No more than the header has announced, because a log may have grown since. */
+/** Reads only the size in the tar header, because a file such as a log may have grown since. */
 const bytesOf = (path: string, size: number): Readable =>
   size === 0 ? Readable.from([]) : fs.createReadStream(path, { end: size - 1 });

@@ -1,11 +1,14 @@
-/** What the courier does with the files that nodes write; see `courier.ts`. */
+/**
+ * The file operations of the courier, the helper container that reads the nodes' volumes for the
+ * controller; see `courier.ts`.
+ */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { ActiveFailpoints } from '../../core/seams/assertions.ts';
 import { NodeFolders } from '../assertions/node-folders.ts';
 
-/** Has a folder for each node. */
+/** The folder in the courier's container under which each node's volume is mounted. */
 export const volumesMount = '/nodes';
 
 export const traceName = 'trace.jsonl';
@@ -15,7 +18,7 @@ export interface CourierApi {
   beforeStart(node: NodeId, files: Readonly<Record<string, string>>): void;
   activate(nodes: readonly NodeId[], fault: ActiveFailpoints): void;
   deactivate(nodes: readonly NodeId[]): void;
-  /** What is new: assertions and traces, and after `finish` all other files too. */
+  /** Returns new assertions and trace data, and after `finish` all other files too. */
   collect(): Delivery;
   /** Called when all nodes have ended. */
   finish(): void;
@@ -23,7 +26,7 @@ export interface CourierApi {
 
 export interface Delivery {
   readonly lines: readonly { readonly node: NodeId; readonly line: string }[];
-  /** To be appended to the copy of each file. */
+  /** New bytes, which the controller appends to its copy of each file. */
   readonly chunks: readonly Chunk[];
   /** A file had more than fits into one chunk. */
   readonly hasMore: boolean;

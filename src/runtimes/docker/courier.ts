@@ -1,8 +1,8 @@
 /**
- * The nodes' files for a daemon that cannot write into the run's folder.
+ * Collects the nodes' traces and assertions when the daemon cannot write into the run's folder.
  *
- * Each node writes to a volume instead, which outlives a kill just as well. The courier, a helper
- * container, reads the volumes, and the controller fetches what is new all through the run. If
+ * Each node writes to a volume instead, which also survives a kill. The courier, a helper
+ * container, reads the volumes, and the controller polls it for new data throughout the run. If
  * anything cannot be fetched, the run ends with an error and its traces are marked as incomplete.
  */
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
@@ -28,9 +28,9 @@ import type { NodeFiles } from './node-files.ts';
 
 const pollMs = 50;
 const responseMsMax = 60_000;
-const what = "the helper that copies the nodes' traces and assertions";
+const description = "the helper that copies the nodes' traces and assertions";
 
-/** `image` is dsp's own. */
+/** `image` is dsp's own image, in which the courier runs. */
 export async function filesByCourier(
   run: DockerRun,
   image: string,
@@ -51,7 +51,7 @@ export async function filesByCourier(
       ({ hasMore } = delivery);
     }
   };
-  // Also when this host's disk is full: a chunk that was not stored is not sent again.
+  // Any error is fatal, even a full disk on this host: a chunk is never sent twice.
   const syncOrFail = (): Promise<void> => sync().catch(courier.fail);
   let polling: Promise<unknown> | undefined;
   const timer = setInterval(() => {
@@ -105,10 +105,12 @@ async function startCourier(
     mounts,
     user: '0:0',
   });
-  // It responds in the order of the requests.
+  // The courier responds in the order of the requests.
   const pending: PromiseWithResolvers<unknown>[] = [];
-  const channel = await openChannel<RpcRequest>(container, { name: 'courier', what }, (result) =>
-    pending.shift()?.resolve(result),
+  const channel = await openChannel<RpcRequest>(
+    container,
+    { name: 'courier', what: description },
+    (result) => pending.shift()?.resolve(result),
   );
   const failed = new AbortController();
   const lost = AbortSignal.any([channel.lost, failed.signal]);
@@ -116,7 +118,9 @@ async function startCourier(
     for (const call of pending.splice(0)) call.reject(lost.reason);
   });
   const onTimeout = (): void =>
-    failed.abort(environmentError(`${what} did not respond within ${responseMsMax / 1000} s`));
+    failed.abort(
+      environmentError(`${description} did not respond within ${responseMsMax / 1000} s`),
+    );
   return {
     api: remote<CourierApi>(async (request) => {
       lost.throwIfAborted();
@@ -171,7 +175,10 @@ function append(spec: ClusterSpec, { node, name, base64 }: Chunk): void {
 const hasTrace = (spec: ClusterSpec, node: NodeId): boolean =>
   roleAt(spec, node).module !== undefined;
 
-/** Two lines that are not events count as damage. One could be the result of a kill. */
+/**
+ * Appends two lines that are not events, which marks the trace as damaged. A single such line could
+ * be the result of a kill.
+ */
 function markTracesIncomplete(spec: ClusterSpec): void {
   const mark = '\nThis trace is incomplete.\nIts end could not be copied from the container.\n';
   for (const node of spec.topology.nodes)

@@ -83,12 +83,12 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
   const idMax = await reportedIdMax(probe, log, options.image);
   const ownerOf = (name: string): number | undefined =>
     fs.statSync(join(shared, name), { throwIfNoEntry: false })?.uid;
-  const isRootUs = ownerOf('user') !== ownUser.uid && ownerOf('root') === ownUser.uid;
+  const rootMapsToUser = ownerOf('user') !== ownUser.uid && ownerOf('root') === ownUser.uid;
   const isUnmapped = Math.max(ownUser.uid, ownUser.gid) > idMax;
   const traits: DaemonTraits = {
     sharesFiles: ownerOf('root') !== undefined,
-    writesAsUser: ownerOf('user') === ownUser.uid || isRootUs,
-    user: isRootUs || isUnmapped ? { uid: 0, gid: 0 } : ownUser,
+    writesAsUser: ownerOf('user') === ownUser.uid || rootMapsToUser,
+    user: rootMapsToUser || isUnmapped ? { uid: 0, gid: 0 } : ownUser,
     idMax,
     sharesLoopback:
       options.network === undefined || (await greetingAt(probe.hostPort(port))) === token,
@@ -101,17 +101,17 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
 }
 
 async function reportedIdMax(probe: RunningContainer, log: string, image: string): Promise<number> {
-  let how: string | undefined;
-  void probe.ended.then((end) => (how = end.how));
+  let exit: string | undefined;
+  void probe.ended.then((end) => (exit = end.how));
   const deadline = AbortSignal.timeout(reportMsMax);
   while (!deadline.aborted) {
     const [, idMax] = /^id-max (\d+);/m.exec(fs.readFileSync(log, 'utf8')) ?? [];
     if (idMax !== undefined) return Number(idMax);
-    if (how !== undefined) break;
+    if (exit !== undefined) break;
     await sleep(10);
   }
   const [firstLine] = fs.readFileSync(log, 'utf8').split('\n');
-  const why = [how ?? `no output within ${reportMsMax / 1000} s`, firstLine].filter(Boolean);
+  const why = [exit ?? `no output within ${reportMsMax / 1000} s`, firstLine].filter(Boolean);
   throw cannotRunNode(image, why.join(': '));
 }
 

@@ -1,6 +1,6 @@
 /**
- * The user's Docker daemon, as found by testcontainers. testcontainers is imported only when it
- * is needed, because loading it takes longer than most commands of dsp.
+ * Connects to the user's Docker daemon through testcontainers, and explains failures.
+ * testcontainers is imported lazily, because loading it takes longer than most dsp commands.
  */
 import { connect } from 'node:net';
 import { homedir } from 'node:os';
@@ -27,7 +27,7 @@ export async function connectDocker(): Promise<Docker> {
   // to find it out.
   process.env['TESTCONTAINERS_HOST_OVERRIDE'] ??= 'localhost';
   const { getContainerRuntimeClient } = await import('testcontainers');
-  // If the named daemon does not answer, testcontainers would fall back to another one.
+  // If the named daemon does not respond, testcontainers would fall back to another one.
   const named = namedSocket();
   if (named !== undefined && (await connectError(named)) !== undefined) throw await noDocker();
   await checkTcpDaemon();
@@ -82,7 +82,7 @@ interface VersionInfo {
   readonly Components?: readonly { readonly Name: string }[];
 }
 
-/** Whether the daemon is Podman's service, by its own account. */
+/** Whether the daemon reports itself as Podman. */
 export async function isPodman(docker: Docker): Promise<boolean> {
   const version: VersionInfo = await docker.version();
   return version.Components?.some(({ Name }) => Name === 'Podman Engine') === true;

@@ -8,15 +8,16 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import { needServedDisks } from '../disks/served/disks-of-servers.ts';
 import { type LaunchSpec, launchSpec, trialPlacement } from '../launch-spec.ts';
 
-/** What servers get as `dataFolder`; also the folder of dsp's own nodes. */
+/** The default `dataFolder` of servers, and the data folder of dsp's own nodes. */
 export const defaultDataFolder = '/data';
 
 /** Where a server finds its `temporaryFolder`. */
 export const temporaryFolder = '/tmp/dsp';
 
 /**
- * The folder that the definition gives, or the only one that the command and environment or the
- * image's VOLUMEs leave. Throws a usage error if the run depends on the folder and it is unknown.
+ * Returns the role's `dataFolder` if it has one. Otherwise infers the folder from the paths in the
+ * command and environment, and from `declared`, the image's VOLUMEs. Throws a usage error if the
+ * run depends on the folder and it is ambiguous.
  */
 export function dataFolderIn(spec: ClusterSpec, role: string, declared: readonly string[]): string {
   const { module, dataFolder } = spec.system.roles[role]!;
@@ -29,6 +30,7 @@ export function dataFolderIn(spec: ClusterSpec, role: string, declared: readonly
   const named = [defaultDataFolder, ...volumes].filter((folder) =>
     paths.some((path) => `${path}/`.startsWith(`${folder}/`)),
   );
+  // In order of preference. The first list with exactly one folder decides.
   const choices = [
     // A volume in the default folder hides that part of it.
     named.filter((folder) => folder.startsWith(`${defaultDataFolder}/`)),
@@ -38,11 +40,12 @@ export function dataFolderIn(spec: ClusterSpec, role: string, declared: readonly
   ];
   const [found] = choices.find((folders) => new Set(folders).size === 1) ?? [];
   if (found !== undefined) return found;
-  // Beside a database, most roles keep no data.
+  // In a system with several roles, most roles other than the database keep no data.
   if (spec.system.plannedRoles !== undefined && volumes.length === 0) return defaultDataFolder;
   // A new container for the next version gets only the volume of the data folder.
-  const isVital = spec.options['kill.disk'] === 'empty' || spec.needs.includes('nodes.upgrade');
-  if (!needServedDisks(spec) && !(isVital && volumes.length > 0)) return defaultDataFolder;
+  const needsExactFolder =
+    spec.options['kill.disk'] === 'empty' || spec.needs.includes('nodes.upgrade');
+  if (!needServedDisks(spec) && !(needsExactFolder && volumes.length > 0)) return defaultDataFolder;
   const name = nameOfRole(spec.system, role);
   const why =
     volumes.length === 0

@@ -1,4 +1,4 @@
-/** The nodes' disks: one volume each. */
+/** Creates and empties the nodes' disks in Docker. Each disk is one volume. */
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { daemonSaid } from './daemon.ts';
@@ -21,7 +21,7 @@ export async function createDisks(run: DockerRun): Promise<void> {
   await Promise.all(nodes.map((node) => createVolume(run, diskName(run, node), 'disk', node)));
 }
 
-/** `content` says what it holds for the node. */
+/** `content` describes what the volume holds, for its label. */
 export async function createVolume(
   { docker, labels }: DockerRun,
   name: string,
@@ -32,8 +32,8 @@ export async function createVolume(
   try {
     await docker.createVolume({ Name: name, Labels });
   } catch (cause) {
-    const said = daemonSaid(cause);
-    throw environmentError(`cannot create a volume for ${node}: ${said}`, undefined, cause);
+    const reason = daemonSaid(cause);
+    throw environmentError(`cannot create a volume for ${node}: ${reason}`, undefined, cause);
   }
 }
 

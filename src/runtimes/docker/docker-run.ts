@@ -13,7 +13,7 @@ import type { Labels } from './labels.ts';
 import type { RunNetwork } from './network.ts';
 import type { RoleImage } from './role-image.ts';
 
-/** A run before its daemon is probed and its images are there. */
+/** A run before its daemon has been probed and its images have been pulled. */
 export interface NewRun {
   readonly docker: Docker;
   readonly runId: string;
@@ -28,19 +28,19 @@ export interface DockerRun extends NewRun {
 
 /** What a probe has found out about the daemon's containers. */
 export interface DaemonTraits {
-  /** They can read and write folders of this host. */
+  /** Containers can read and write folders of this host. */
   readonly sharesFiles: boolean;
   /** What `user` creates in such a folder belongs to the user who started dsp. */
   readonly writesAsUser: boolean;
   /** The user who started dsp, as containers know it: root under a rootless daemon. */
   readonly user: { readonly uid: number; readonly gid: number };
-  /** The highest user or group id that they can use. */
+  /** The highest user or group id that containers can use. */
   readonly idMax: number;
-  /** Ports that they publish on loopback can be reached from here. */
+  /** Ports published on loopback are reachable from this process. */
   readonly sharesLoopback: boolean;
-  /** Their processes are among those of this host. */
+  /** The containers' processes are visible on this host. */
   readonly showsProcesses: boolean;
-  /** Undefined if one could be paused, or the run has no need for it. */
+  /** Why a container could not be paused. Undefined if it could, or the run needs no pauses. */
   readonly pauseError: string | undefined;
 }
 
@@ -53,21 +53,21 @@ export interface NetworkedRun extends DockerRun {
 }
 
 /** The name of a container, network or volume of the run. Toxiproxy finds nodes by it. */
-export const nameOf = (runId: string, what: string): string => `dsp-${runId}-${what}`;
+export const nameOf = (runId: string, suffix: string): string => `dsp-${runId}-${suffix}`;
 
 /** The absolute path of a file in the run's folder: Docker requires absolute paths. */
 export const runFile = ({ runFolder }: ClusterSpec, ...path: readonly string[]): string =>
   resolve(join(runFolder, ...path));
 
-/** Settings that all containers have which serve a run and are not under test. */
+/** The common settings of helper containers, which serve the run and are not under test. */
 export const sidecarSpec = (
   { runId, labels, spec }: NewRun,
-  what: string,
+  role: string,
 ): Pick<ContainerSpec, 'name' | 'role' | 'labels' | 'output'> => {
   const log = runFile(spec, 'docker.log');
   return {
-    name: nameOf(runId, what),
-    role: what,
+    name: nameOf(runId, role),
+    role,
     labels,
     output: { stdout: log, stderr: log },
   };
@@ -92,7 +92,7 @@ export const publishedAt = (
 ): NodeAddress => {
   if (ports === undefined) return addressAt('127.0.0.1', ports);
   const { client, others = {} } = ports;
-  const at = (port: number): Address => ({ host: '127.0.0.1', port: hostPort(port) });
-  const named = Object.entries(others).map(([name, port]) => [name, at(port)]);
-  return { ...at(client), others: Object.fromEntries(named) as NodeAddress['others'] };
+  const published = (port: number): Address => ({ host: '127.0.0.1', port: hostPort(port) });
+  const named = Object.entries(others).map(([name, port]) => [name, published(port)]);
+  return { ...published(client), others: Object.fromEntries(named) as NodeAddress['others'] };
 };

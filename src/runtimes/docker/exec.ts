@@ -38,14 +38,14 @@ export async function execProgram(
   return { stdin: stream, stdout, stderr };
 }
 
-/** Messages as JSON lines. The program ends with its input, when the channel is disposed of. */
+/** Exchanges JSON lines with a program. Disposal closes the program's input, which ends it. */
 export interface Channel<Sent> extends Disposable {
   readonly send: (message: Sent) => void;
   /** Aborted with an environment error when the program or its connection ends. */
   readonly lost: AbortSignal;
 }
 
-/** Starts `NAME-main` of this folder. `what` is its name in messages. */
+/** Starts the program `NAME-main` of this folder. `what` describes it in error messages. */
 export async function openChannel<Sent>(
   container: RunningContainer,
   { name, what }: { readonly name: string; readonly what: string },

@@ -7,16 +7,16 @@ import { GenericContainer, StartupCheckStrategy, type StartupStatus } from 'test
 import type { ContainerSpec } from './container.ts';
 import { label } from './labels.ts';
 
-/** dsp decides itself when a node is ready, by requests like a client's. */
-class Started extends StartupCheckStrategy {
+/** A wait strategy that succeeds at once, because dsp runs its own readiness checks. */
+class NoWait extends StartupCheckStrategy {
   override checkStartupState(): Promise<StartupStatus> {
     return Promise.resolve('SUCCESS');
   }
 }
 
 /**
- * Removal is left to dsp's own reaper: testcontainers' reaper needs an image, a socket and a
- * privilege of its own.
+ * Removal is left to dsp's reaper, because testcontainers' reaper needs an extra image, a socket
+ * and a privilege.
  */
 export class DspContainer extends GenericContainer {
   readonly #created: (id: string) => Promise<void>;
@@ -26,14 +26,14 @@ export class DspContainer extends GenericContainer {
     super(spec.image);
     this.#created = created;
     this.withAutoCleanup(false)
-      .withWaitStrategy(new Started())
+      .withWaitStrategy(new NoWait())
       .withName(spec.name)
       .withLabels({ ...spec.labels, [label.role]: spec.role })
       .withNetworkMode(spec.network)
       .withEnvironment({ ...spec.environment })
       .withExtraHosts([...(spec.hosts ?? [])])
       .withAddedCapabilities(...(spec.capabilities ?? []));
-    // Docker takes an empty list for the image's entrypoint, and an empty string for none.
+    // Docker reads an empty list as "use the image's entrypoint", and an empty string as "none".
     if (spec.entrypoint !== undefined)
       this.withEntrypoint(spec.entrypoint.length === 0 ? [''] : [...spec.entrypoint]);
     if (spec.arguments?.length) this.withCommand([...spec.arguments]);
@@ -48,7 +48,8 @@ export class DspContainer extends GenericContainer {
     if (spec.noExternalDns === true) {
       Object.assign(this.hostConfig, { Dns: ['127.0.0.1'], DnsSearch: ['.'] });
     }
-    // A bind cannot have a colon in its path. A mount does not create a missing folder on the host.
+    // A path with a colon cannot be a bind, so it becomes a mount. Unlike a bind, a mount does not
+    // create a missing folder on the host.
     const { binds = [], mounts = [] } = Object.groupBy(
       Object.entries(spec.mounts ?? {}),
       ([, outside]) => (outside.includes(':') ? 'mounts' : 'binds'),

@@ -1,10 +1,10 @@
 /**
- * Faults of the clocks and disks of nodes in containers.
+ * Injects clock and disk faults into dsp's own nodes in containers.
  *
- * As on this host, the nodes' Env reads the faults from its disk. The agent writes them there,
- * because it has the same view as the nodes: the same kernel's clock, and the same files with the
- * same inode numbers, whichever user owns them. None of that is certain on this host: Docker may
- * run in a virtual machine, or map users.
+ * As on this host, a node's Env reads the faults from its disk. The agent (`agent.ts`) writes them
+ * there, because it has the same view as the nodes: the same kernel clock, and the same files with
+ * the same inode numbers, whichever user owns them. None of that is certain on this host: Docker
+ * may run in a virtual machine, or map users.
  */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { HostFaultInjector } from '../host-faults.ts';
@@ -21,7 +21,8 @@ export interface ContainerFaults extends HostFaultInjector {
 export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
   const faulty = new Set<NodeId>();
   return {
-    // A remote object has every member, also the optional `lost` and `check` of a backend's clocks.
+    // Listed one by one, because an RPC proxy appears to have every member, including the optional
+    // `lost` and `check` of a backend's clocks.
     clocks: {
       offset: (node, offsetMs) => clocks.offset(node, offsetMs),
       drift: (node, rate) => clocks.drift(node, rate),

@@ -5,7 +5,7 @@ import type { RoleImage } from './role-image.ts';
 
 /** The public images that dsp uses by default, pinned. */
 export const publicImages = {
-  /** The base of the image that dsp builds: any with Node 24. */
+  /** The base of the image that dsp builds. Any image with Node 24 works. */
   base: 'node:24.21.0-slim',
   toxiproxy: 'ghcr.io/shopify/toxiproxy:2.12.0',
 } as const;
@@ -21,8 +21,8 @@ export async function presentImage(
   image: string,
   platform?: string,
 ): Promise<string> {
-  const there = await imageId(docker, image);
-  if (there !== undefined) return there;
+  const existing = await imageId(docker, image);
+  if (existing !== undefined) return existing;
   try {
     await pullImage(image, platform);
   } catch (cause) {
@@ -65,16 +65,17 @@ export async function volumesOf(docker: Docker, image: string): Promise<readonly
 export const followed = (docker: Docker, stream: NodeJS.ReadableStream): Promise<void> =>
   new Promise((resolve, reject) => {
     docker.modem.followProgress(stream, (error, steps: readonly { error?: string }[]) => {
-      const told = steps?.find((step) => step.error !== undefined)?.error;
+      const reported = steps?.find((step) => step.error !== undefined)?.error;
       if (error !== null && error !== undefined) reject(error);
-      else if (told !== undefined) reject(new Error(told));
+      else if (reported !== undefined) reject(new Error(reported));
       else resolve();
     });
   });
 
 export interface RunImages {
   /**
-   * dsp's own image, for its nodes, the agent and the helper; its base, if only a network needs it.
+   * dsp's own image, for its nodes and helper containers. It is just the base image if only the
+   * network's keepers need it.
    */
   readonly node: string;
   readonly toxiproxy: string;

@@ -1,6 +1,9 @@
 /**
- * Docker gives a container a new network at each start, and lets it run at once. So each server
- * joins the network of a keeper: a container that outlives it, and was closed to the outside first.
+ * Starts keepers: idle containers that own the network namespaces of nodes.
+ *
+ * Docker gives a container a new network namespace at each start and runs it at once, which leaves
+ * no time to add firewall rules. So each server joins the namespace of a keeper, which outlives the
+ * server and is cut off from the outside before the server starts.
  */
 import { environmentError } from '../../core/errors.ts';
 import type { Link, NodeId } from '../../core/model/ids.ts';
@@ -16,7 +19,7 @@ import type { ContainerPlaces } from './node-containers.ts';
 export const keeperName = ({ runId }: DockerRun, node: NodeId): string =>
   nameOf(runId, `${node}-network`);
 
-/** Its hosts file and resolver are those of all containers that share its network. */
+/** A keeper's hosts file and resolver apply to all containers that share its network. */
 export const startKeeper = (
   run: DockerRun,
   node: NodeId,
@@ -34,13 +37,13 @@ export const startKeeper = (
 
 export interface Keepers {
   readonly all: ReadonlyMap<NodeId, RunningContainer>;
-  /** Unlike those of nodes, they stay the same for the whole run. */
+  /** The keepers' addresses. Unlike a restarted node's, they stay the same for the whole run. */
   readonly ipAddresses: ReadonlyMap<NodeId, string>;
   readonly gateway: string;
   readonly places: ContainerPlaces;
 }
 
-/** The result gives the settings with which a node's container joins its keeper. */
+/** Returns a function that gives the settings with which a node's container joins its keeper. */
 export async function joiningKeepers(
   { docker }: DockerRun,
   keepers: ReadonlyMap<NodeId, RunningContainer>,
@@ -53,14 +56,14 @@ export async function joiningKeepers(
   });
 }
 
-/** Puts keepers in the nodes' places in a network of Docker. */
+/** Starts a keeper for each node, with the network settings that the node would have had. */
 export async function startKeepers(
   run: NetworkedRun,
-  open: ContainerPlaces,
+  addressing: ContainerPlaces,
   capabilities: readonly string[],
 ): Promise<Keepers> {
   const starts = run.spec.topology.nodes.map(async (node) => {
-    const keeper = await startKeeper(run, node, { ...open.in(node), capabilities });
+    const keeper = await startKeeper(run, node, { ...addressing.in(node), capabilities });
     const { NetworkSettings } = await keeper.container.inspect();
     return { node, keeper, endpoint: NetworkSettings.Networks[run.network.name]! };
   });
@@ -73,14 +76,17 @@ export async function startKeepers(
     ipAddresses: new Map(started.map(({ node, endpoint }) => [node, endpoint.IPAddress])),
     gateway: started[0]!.endpoint.Gateway,
     places: {
-      ...open,
+      ...addressing,
       in: await joiningKeepers(run, all),
-      address: (node) => open.address(node, all.get(node)!),
+      address: (node) => addressing.address(node, all.get(node)!),
     },
   };
 }
 
-/** The keepers need NET_ADMIN. This needs no privilege on this host. */
+/**
+ * Blocks connections from the nodes to the outside. The keepers need NET_ADMIN for that, but dsp
+ * needs no privilege on this host.
+ */
 export function closeBridge(run: NetworkedRun, { all, gateway, places }: Keepers): Promise<Egress> {
   const boundary = { subnet: run.network.subnet, hostAddress: gateway };
   const ipAddressOf = ({ from, to }: Link): string | undefined =>

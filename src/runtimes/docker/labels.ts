@@ -1,6 +1,6 @@
 /**
- * Labels. Everything that a run creates in Docker has them from its creation, so that the labels
- * are enough to find it again: for the reaper, for `dsp clean`, and for people.
+ * The labels that every Docker object of a run gets at its creation. They are enough for the
+ * reaper, `dsp clean` and users to find the objects again.
  */
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
@@ -12,7 +12,7 @@ export const label = {
   controller: 'dsp.controller',
   /** The run's results folder. */
   folder: 'dsp.folder',
-  /** `node n1`, `toxiproxy`, …: for people. */
+  /** A description for users: `node n1`, `toxiproxy`, … */
   role: 'dsp.role',
 } as const;
 

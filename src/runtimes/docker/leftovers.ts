@@ -54,14 +54,14 @@ export async function resourcesOf(
 
 const kinds: readonly DockerResource['kind'][] = ['container', 'network', 'volume'];
 
-/** Removes them, one kind after the other. Ignores those that no longer exist. */
-export async function removeResources(things: readonly DockerResource[]): Promise<void> {
+/** Removes the resources kind by kind, and ignores any that no longer exist. */
+export async function removeResources(resources: readonly DockerResource[]): Promise<void> {
   for (const kind of kinds) {
-    const ofKind = things.filter((thing) => thing.kind === kind);
-    const first = await Promise.allSettled(ofKind.map((thing) => thing.remove()));
+    const ofKind = resources.filter((resource) => resource.kind === kind);
+    const first = await Promise.allSettled(ofKind.map((resource) => resource.remove()));
     // Podman keeps a container until those that share its network are gone.
-    const refused = ofKind.filter((_, at) => first[at]!.status === 'rejected');
-    for (const outcome of await Promise.allSettled(refused.map((thing) => thing.remove()))) {
+    const refused = ofKind.filter((_, index) => first[index]!.status === 'rejected');
+    for (const outcome of await Promise.allSettled(refused.map((resource) => resource.remove()))) {
       if (outcome.status === 'rejected' && !isGone(outcome.reason)) throw outcome.reason;
     }
   }
@@ -73,8 +73,8 @@ export async function removeResources(things: readonly DockerResource[]): Promis
  */
 export async function removeResourcesOf(docker: Docker, runId: string): Promise<void> {
   for (;;) {
-    const things = await resourcesOf(docker, runId);
-    if (things.length === 0) return;
-    await removeResources(things);
+    const resources = await resourcesOf(docker, runId);
+    if (resources.length === 0) return;
+    await removeResources(resources);
   }
 }

@@ -30,10 +30,10 @@ export async function createNetwork(
     if (subnet === undefined) throw new Error('it has no IPv4 range');
     return { name, subnet };
   } catch (cause) {
-    const said = daemonSaid(cause);
+    const reason = daemonSaid(cause);
     throw environmentError(
-      `cannot create a network for the run: ${said}`,
-      /address pool|overlap|subnet/i.test(said)
+      `cannot create a network for the run: ${reason}`,
+      /address pool|overlap|subnet/i.test(reason)
         ? 'its address ranges are used up: dsp clean and docker network prune free those of runs that are over'
         : undefined,
       cause,

@@ -1,6 +1,6 @@
 /**
- * The nodes of a run as containers: each with a volume as its disk, and a hosts file that maps a
- * peer's name to the link to that peer.
+ * Launches the nodes of a run as containers. Each has a volume as its disk, and a hosts file that
+ * maps each peer's name to the link to that peer.
  */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
@@ -50,7 +50,7 @@ import { sharedVolumesFor } from './shared-volumes.ts';
 
 export interface NodeContainers {
   readonly launch: Launch;
-  /** The containers that were started last. */
+  /** The most recently started container of each node. */
   readonly all: ReadonlyMap<NodeId, RunningContainer>;
   /** Writes every node's disk into the run's folder, as `data.tar`. */
   keepDisks(): Promise<void>;
@@ -61,13 +61,13 @@ export interface ContainerPlaces {
   in(node: NodeId): Pick<ContainerSpec, 'network' | 'hostname' | 'hosts' | 'ports'>;
   /** The address at which a link's sender reaches its receiver, which may be itself. */
   ipAddress(link: Link): string;
-  /** The address at which the running node answers the controller, without a link. */
+  /** The address at which the controller reaches the running node, without a link. */
   address(node: NodeId, running: RunningContainer): NodeAddress;
   /** The address of the clients' link to the node. */
   client(node: NodeId): NodeAddress;
 }
 
-/** In the run's network, where the Toxiproxy container has an address for each link. */
+/** The addressing in a Docker network whose Toxiproxy container has an address for each link. */
 export function placesBehind(proxy: ProxyContainer, run: NetworkedRun): ContainerPlaces {
   const { spec, network } = run;
   const ipAddress = (link: Link) => (link.from === link.to ? '127.0.0.1' : proxy.linkHost(link));
@@ -87,11 +87,11 @@ export function placesBehind(proxy: ProxyContainer, run: NetworkedRun): Containe
   };
 }
 
-/** What the nodes of a run have besides their containers. */
+/** The fault injectors and other services that launching a node needs. */
 export interface Equipment {
-  /** For dsp's own nodes. */
+  /** Clock and disk faults, for dsp's own nodes. */
   readonly faults: ContainerFaults | undefined;
-  /** For servers. */
+  /** Served disks, for servers. */
   readonly disks: DisksOfContainers | undefined;
   readonly versions: Versions;
   readonly files: NodeFiles;
@@ -102,13 +102,13 @@ export interface Equipment {
 /** The run's nodes. Each container is created at the first launch of its node and reused later. */
 export function nodeContainers(
   run: DockerRun,
-  places: ContainerPlaces,
-  equipment: Equipment,
+  addressing: ContainerPlaces,
+  support: Equipment,
 ): NodeContainers {
   const { docker, spec } = run;
-  const { faults, disks, versions } = equipment;
+  const { faults, disks, versions } = support;
   const containers = new Map<NodeId, RunningContainer>();
-  const created = new Map<NodeId, Version>();
+  const createdVersions = new Map<NodeId, Version>();
   const copiesOf = copiesFor(run);
   const volumesOf = sharedVolumesFor(run);
   const readOnlyOf = readOnlyFilesFor(run);
@@ -122,22 +122,24 @@ export function nodeContainers(
   return {
     async launch(node) {
       const version = versions.of(node);
-      const isOther = created.has(node) && created.get(node) !== version;
-      if (isOther) await containers.get(node)!.container.remove({ force: true, v: true });
-      const before = isOther ? undefined : containers.get(node);
-      const settings = containerOf(run, places, equipment, node, version);
-      const { healthCheck, startPeriodMs, copies = {}, emptyDataFolder, ...own } = settings;
-      const shared = await volumesOf(own.volumes ?? {}, own.image);
-      const mounts = { ...(await copiesOf(copies, own.image)), ...shared, ...own.mounts };
+      const isNewVersion = createdVersions.has(node) && createdVersions.get(node) !== version;
+      if (isNewVersion) await containers.get(node)!.container.remove({ force: true, v: true });
+      const existing = isNewVersion ? undefined : containers.get(node);
+      const settings = containerOf(run, addressing, support, node, version);
+      const { healthCheck, startPeriodMs, copies = {}, emptyDataFolder, ...base } = settings;
+      const shared = await volumesOf(base.volumes ?? {}, base.image);
+      const mounts = { ...(await copiesOf(copies, base.image)), ...shared, ...base.mounts };
       const beforeStart = async (): Promise<void> => {
         if (emptyDataFolder && !containers.has(node)) await emptyDiskOf(run, node, new Date(0));
         await disks?.show(node);
       };
-      const readOnly = await readOnlyOf(own.files ?? {}, own.image);
-      const wanted: ContainerSpec = { ...own, mounts, files: readOnly, beforeStart };
-      created.set(node, version);
+      const readOnly = await readOnlyOf(base.files ?? {}, base.image);
+      const containerSpec: ContainerSpec = { ...base, mounts, files: readOnly, beforeStart };
+      createdVersions.set(node, version);
       const started = await startOnDisk(node, () =>
-        before === undefined ? startContainer(docker, wanted) : startAgain(before, wanted),
+        existing === undefined
+          ? startContainer(docker, containerSpec)
+          : startAgain(existing, containerSpec),
       );
       containers.set(node, started);
       await disks?.check(started);
@@ -147,7 +149,7 @@ export function nodeContainers(
       });
       const checkHealth = healthCheck && (() => runHealthCheck(started.container, healthCheck));
       return {
-        ...nodeIn(started, places.address(node, started)),
+        ...nodeIn(started, addressing.address(node, started)),
         ended,
         ...present({ checkHealth, startPeriodMs }),
       };
@@ -192,28 +194,28 @@ type NodeContainer = ContainerSpec &
 
 function containerOf(
   run: DockerRun,
-  places: ContainerPlaces,
-  equipment: Equipment,
+  addressing: ContainerPlaces,
+  support: Equipment,
   node: NodeId,
   version: Version,
 ): NodeContainer {
   const { spec, runId } = run;
   const { module } = roleAt(spec, node);
   const log = (name: string) => runFile(spec, 'nodes', node, name);
-  const own = module
-    ? demoContainer(module, run, equipment, node)
-    : serverContainer(run, places, node, version);
+  const specific = module
+    ? demoContainer(module, run, support, node)
+    : serverContainer(run, addressing, node, version);
   return {
     name: nameOf(runId, node),
     role: `node ${node}`,
     labels: run.labels,
     image: imageAt(run, node)[version],
     ...present({ platform: imageAt(run, node).platform }),
-    ...places.in(node),
+    ...addressing.in(node),
     output: { stdout: log('stdout.log'), stderr: log('stderr.log') },
-    ...own,
-    environment: withAssertions(spec, assertionsMount, own.environment ?? {}),
-    mounts: { ...own.mounts, [assertionsMount]: equipment.files.assertionsFolder(node) },
+    ...specific,
+    environment: withAssertions(spec, assertionsMount, specific.environment ?? {}),
+    mounts: { ...specific.mounts, [assertionsMount]: support.files.assertionsFolder(node) },
   };
 }
 
@@ -251,7 +253,7 @@ function demoContainer(
 
 function serverContainer(
   run: DockerRun,
-  places: ContainerPlaces,
+  addressing: ContainerPlaces,
   node: NodeId,
   version: Version,
 ): Partial<NodeContainer> {
@@ -259,13 +261,13 @@ function serverContainer(
   const placement: NodePlacement = {
     runtime: 'docker',
     listenHost: everyAddress,
-    clientAddress: places.client(node),
+    clientAddress: addressing.client(node),
     dataFolder,
     temporaryFolder,
-    ipAddressOf: (to) => places.ipAddress({ from: node, to }),
+    ipAddressOf: (to) => addressing.ipAddress({ from: node, to }),
   };
   const { command, environment, container } = launchSpec(run.spec, node, placement, version);
-  const { command: given, copies = {}, volumes = {}, ...settings } = container;
+  const { command: commandArguments, copies = {}, volumes = {}, ...settings } = container;
   // The configuration may replace a mount of the Compose file.
   const kept = <T>(mounts: Readonly<Record<string, T>>): Record<string, T> =>
     Object.fromEntries(
@@ -275,7 +277,7 @@ function serverContainer(
     ...settings,
     copies: kept(copies),
     volumes: kept(volumes),
-    ...present({ command, arguments: given }),
+    ...present({ command, arguments: commandArguments }),
     environment,
     mounts: { [dataFolder]: diskName(run, node) },
     temporaryFolder,

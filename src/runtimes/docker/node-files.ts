@@ -1,14 +1,17 @@
-/** How the traces and assertions that containers write get into the run's folder. */
+/**
+ * The interface through which the traces and assertions of containers reach the run's folder.
+ * `open-node-files.ts` chooses the implementation.
+ */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Assertions } from '../../core/seams/assertions.ts';
 
 /** Disposal must follow the end of all nodes. It throws if their files are not complete. */
 export interface NodeFiles extends AsyncDisposable {
   readonly assertions: Assertions;
-  /** These two are what the node's container mounts: a folder of this host, or a volume. */
+  /** This and `assertionsFolder` return a mount source: a folder of this host, or a volume. */
   traceFolder(node: NodeId): string;
   assertionsFolder(node: NodeId): string;
-  /** Called while the node is dead, before each of its starts. */
+  /** Must be called before each start of the node, while it is down. */
   beforeStart(node: NodeId): Promise<void>;
   readonly lost: AbortSignal;
 }

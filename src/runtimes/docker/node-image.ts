@@ -50,7 +50,7 @@ export async function nodeImage(
   return tag;
 }
 
-/** Contents by path, sorted by path. */
+/** A Docker build context: file contents by path, in a fixed order. */
 type Context = ReadonlyMap<string, Buffer | string>;
 
 async function contextFiles(): Promise<Context> {

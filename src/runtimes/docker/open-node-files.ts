@@ -1,4 +1,7 @@
-/** Chooses between mounts and the courier for the files that nodes write. */
+/**
+ * Chooses how the nodes' traces and assertions reach the run's folder: through bind mounts, or
+ * through the courier (`courier.ts`) if the daemon cannot write there.
+ */
 import { usesEnv } from '../../core/model/roles.ts';
 import { AssertionFiles, assertionsFolder } from '../assertions/real-nodes.ts';
 import { neverLost } from '../cluster.ts';
@@ -13,7 +16,8 @@ export async function openNodeFiles(
   clockOffsetNs: number,
 ): Promise<NodeFiles> {
   const { spec, daemon } = run;
-  // A trace is created by its node, and the file for assertions by the controller.
+  // Traces are created by the nodes, so their owner matters. The controller creates assertion
+  // files.
   const canMount = usesEnv(spec.system) ? daemon.writesAsUser : daemon.sharesFiles;
   if (!canMount) return filesByCourier(run, await ownImage(), clockOffsetNs);
   const assertions = new AssertionFiles(spec, clockOffsetNs);

@@ -1,6 +1,7 @@
 /**
- * Servers in containers with the same networks of their own as servers that are processes of this
- * host.
+ * Connects containers for `--network own`: with the same separate network namespaces
+ * (`../network/namespaces`) as servers that run as processes. A keeper container holds each node's
+ * namespace.
  */
 import type { NodeId } from '../../core/model/ids.ts';
 import { hostEntries } from '../network/host-entries.ts';
@@ -22,7 +23,7 @@ export async function connectDirectly(
 ): Promise<Connected> {
   const { spec } = run;
   await using starting = new AsyncDisposableStack();
-  const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
+  const onSpawn = (pid: number, description: string) => supervisor.started(pid, description);
   const keepers = new Map<NodeId, RunningContainer>();
   const openNodes = async (addresses: NetworkAddresses): Promise<ReadonlyMap<NodeId, number>> => {
     const hosts = hostEntries(spec, spec.topology.nodes, (each) => addresses.of(each));

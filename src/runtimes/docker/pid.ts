@@ -4,8 +4,8 @@ import { NoSeparateNetworks } from '../network/namespaces/no-separate-networks.t
 import type { RunningContainer } from './container.ts';
 
 /**
- * The container's first process. Throws where this process cannot see it, because it runs in a
- * container or the daemon in a virtual machine.
+ * Returns the pid of the container's main process. Throws if that process is not visible, because
+ * dsp runs in a container or the daemon runs in a virtual machine.
  */
 export async function pidOf(running: RunningContainer): Promise<number> {
   const pid = await visiblePidOf(running);
@@ -30,7 +30,7 @@ export function hiddenProcesses(): NoSeparateNetworks {
   );
 }
 
-/** Docker mounts files of its own into each container, from a folder named after it. */
+/** Docker mounts some files into each container from a folder named after the container's id. */
 function isOfContainer(pid: number, id: string): boolean {
   try {
     return readFileSync(`/proc/${pid}/mountinfo`, 'utf8').includes(id);

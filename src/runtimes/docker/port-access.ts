@@ -14,7 +14,7 @@ export interface PortAccess extends Disposable {
   readonly lost?: AbortSignal;
 }
 
-/** Those of the controller's ports that a container has to publish. */
+/** The ports that a container must publish: none if the controller connects by a tunnel. */
 export const publishedPorts = (
   { daemon }: DockerRun,
   ports: readonly number[],

@@ -1,5 +1,6 @@
 /**
- * Ports of loopback that lead into a run's network, for a daemon whose loopback is not ours.
+ * Forwards local loopback ports into a run's network, for a daemon that does not share this host's
+ * loopback.
  *
  * Connections pass through the daemon's API. Publishing the ports on the daemon's host instead
  * would let its whole network use the nodes, and Toxiproxy's API, which has no authentication.
@@ -21,7 +22,7 @@ export interface PortTunnel extends Disposable {
   readonly lost: AbortSignal;
 }
 
-/** Addresses are those that `container` can reach. */
+/** Target addresses are resolved and dialled inside `container`. */
 export async function openPortTunnel(container: RunningContainer): Promise<PortTunnel> {
   const tunnel = new Tunnel((message) => channel.send(message));
   const channel = await openChannel<ToTunnel>(

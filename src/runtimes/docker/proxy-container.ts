@@ -1,10 +1,10 @@
 /**
- * The Toxiproxy container of a run, with what it needs to give each link its own proxy.
+ * Starts the Toxiproxy container of a run, and sets it up so that each link has its own proxy.
  *
- * It has an additional address for each link between nodes, set by a short-lived helper in its
- * network with the single capability NET_ADMIN. Clients' links are ports of its own address,
- * published on loopback or reached through a tunnel. An agent in the same network probes links
- * from inside.
+ * The container gets an additional IP address for each link between nodes. A short-lived helper
+ * adds them; it shares the container's network and has the single capability NET_ADMIN. The
+ * clients' links are ports on the container's main address, published on loopback or reached
+ * through a tunnel. The agent (`agent.ts`) shares the same network and probes links from inside.
  */
 import { readFileSync } from 'node:fs';
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
@@ -50,7 +50,7 @@ export interface ProxyContainer extends Disposable {
   linkHost(link: Link): string;
   /** The address at which the controller's clients reach a node. */
   clientAddress(node: NodeId): NodeAddress;
-  /** The same without a link. `running` is the container that has the node's address. */
+  /** The node's address without a link. `running` is the container that has that address. */
   nodeAddress(node: NodeId, running: RunningContainer): NodeAddress;
   /** Absent without a tunnel. */
   readonly lost: AbortSignal | undefined;
@@ -61,7 +61,7 @@ const agentPort = 8475;
 const clientPortFirst = 30_001;
 
 /**
- * Resolves when Toxiproxy and the agent answer and all addresses exist. `hostOf` gives a node's
+ * Resolves when Toxiproxy and the agent respond and all addresses exist. `hostOf` gives a node's
  * name or address in the network.
  */
 export async function startProxyContainer(
@@ -93,7 +93,7 @@ export async function startProxyContainer(
   });
   const helpers = [
     startAgent(run, toxiproxy),
-    takeAddresses(run, toxiproxy, [...addresses.values()]),
+    addLinkAddresses(run, toxiproxy, [...addresses.values()]),
   ] as const;
   // A container that is still being created would escape the clean-up after a failure.
   await Promise.allSettled(helpers);
@@ -105,7 +105,13 @@ export async function startProxyContainer(
   const [host, version] = await Promise.all([
     ipAddressOf(toxiproxy),
     toxiproxyVersion(urlOf(apiPort), toxiproxy, log, signal),
-    until('the agent', agentContainer, () => agent.isReady(), signal, runFile(spec, 'docker.log')),
+    waitUntilReady(
+      'the agent',
+      agentContainer,
+      () => agent.isReady(),
+      signal,
+      runFile(spec, 'docker.log'),
+    ),
   ]);
   const started = starting.move();
   return {
@@ -133,7 +139,7 @@ export async function startProxyContainer(
 }
 
 /** Runs a short-lived helper that adds the links' addresses to the container's network. */
-async function takeAddresses(
+async function addLinkAddresses(
   run: DockerRun,
   { container }: RunningContainer,
   addresses: readonly string[],
@@ -186,41 +192,41 @@ async function toxiproxyVersion(
   log: string,
   signal: AbortSignal,
 ): Promise<string> {
-  using toxiproxy = toxiproxyAt(apiUrl, answerMsMax);
+  using toxiproxy = toxiproxyAt(apiUrl, responseMsMax);
   let version: string | undefined;
-  const answers = async () => {
+  const responds = async () => {
     version = await toxiproxy.version().catch(() => undefined);
     return version !== undefined;
   };
-  await until('Toxiproxy', container, answers, signal, log);
+  await waitUntilReady('Toxiproxy', container, responds, signal, log);
   return version!;
 }
 
 const readyMsMax = 15_000;
-const answerMsMax = 1000;
+const responseMsMax = 1000;
 const pollMs = 20;
 
-/** Waits until one of dsp's containers answers; throws when it ends first, or takes too long. */
-async function until(
-  what: string,
+/** Polls a helper container until it responds. Throws if it exits first, or takes too long. */
+async function waitUntilReady(
+  name: string,
   container: RunningContainer,
-  answers: () => Promise<boolean>,
+  responds: () => Promise<boolean>,
   signal: AbortSignal,
   log: string,
 ): Promise<void> {
-  let how: string | undefined;
-  void container.ended.then((end) => (how = end.how));
+  let exit: string | undefined;
+  void container.ended.then((end) => (exit = end.how));
   const deadline = AbortSignal.timeout(readyMsMax);
-  while (!(await answers())) {
-    if (how !== undefined) {
-      const words = readFileSync(log, 'utf8').trimEnd().split('\n').at(-1) ?? '';
+  while (!(await responds())) {
+    if (exit !== undefined) {
+      const lastLine = readFileSync(log, 'utf8').trimEnd().split('\n').at(-1) ?? '';
       throw environmentError(
-        `${what} exited during startup: ${how}; it logged: "${words}"`,
+        `${name} exited during startup: ${exit}; it logged: "${lastLine}"`,
         `see ${log}`,
       );
     }
     if (deadline.aborted)
-      throw environmentError(`${what} did not respond within ${readyMsMax / 1000} s`, `see ${log}`);
+      throw environmentError(`${name} did not respond within ${readyMsMax / 1000} s`, `see ${log}`);
     await sleep(hostClock, pollMs * nsPerMs, signal);
   }
 }

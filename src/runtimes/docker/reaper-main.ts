@@ -4,30 +4,30 @@
  *
  * When its standard input ends without the word `done`, the controller has died. The reaper then
  * removes everything with the run's label, and repeats the search for a while, because the daemon
- * may still be executing the controller's last requests. If the daemon does not answer, it retries
- * for some minutes: the daemon may be starting.
+ * may still be executing the controller's last requests. If the daemon does not respond, the reaper
+ * retries for some minutes, because the daemon may be starting.
  */
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { removeLockOf, removeRun } from '../leftovers/leftovers.ts';
 import { readRecord } from '../leftovers/run-record.ts';
 
-const looks = 8;
+const passes = 8;
 const pauseMs = 1500;
 const failuresMax = 120;
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});
 
 const [run] = readRecord(process.argv[2]!);
-const said = await text(process.stdin).catch(() => '');
-if (run === undefined || said.trim() === 'done') process.exit(0);
+const input = await text(process.stdin).catch(() => '');
+if (run === undefined || input.trim() === 'done') process.exit(0);
 
 let failures = 0;
-for (let look = 0; look < looks && failures < failuresMax;) {
+for (let pass = 0; pass < passes && failures < failuresMax;) {
   try {
     await removeRun(run);
     removeLockOf(run.controller);
-    look++;
+    pass++;
   } catch {
     failures++;
   }

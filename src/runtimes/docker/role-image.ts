@@ -1,4 +1,4 @@
-/** The images of one role, by version. */
+/** The image of one role for each version, and the container settings that follow from it. */
 import type { Version } from '../../core/seams/runtime.ts';
 
 export interface RoleImage extends Readonly<Record<Version, string>> {

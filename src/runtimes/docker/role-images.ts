@@ -1,4 +1,4 @@
-/** The image of each role: pulled or built before anything starts. */
+/** Pulls or builds the image of each role before anything starts. */
 import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { present } from '../../core/data/present.ts';
@@ -13,7 +13,7 @@ import { dataFolderIn } from './data-folder.ts';
 import { presentImage, volumesOf } from './images.ts';
 import type { RoleImage } from './role-image.ts';
 
-/** The role's image, unless it is built. */
+/** The image that `--image` or the role names. Undefined if it has none, or must be built. */
 export function namedImageOf(
   system: System,
   role: string,
@@ -23,7 +23,7 @@ export function namedImageOf(
   return images[nameOfRole(system, role)] ?? (build === undefined ? image : undefined);
 }
 
-/** `ownImage` is that of dsp's own programs. */
+/** `ownImage` is dsp's own image, for roles that neither name nor build one. */
 export async function roleImages(
   docker: Docker,
   spec: ClusterSpec,
@@ -35,7 +35,7 @@ export async function roleImages(
     const { module, build, next } = system.roles[role]!;
     const name = nameOfRole(system, role);
     const named = namedImageOf(system, role, images);
-    // The role's platform is that of its own image, not of one that `--image` puts in its place.
+    // The role's platform does not apply to an image that `--image` substitutes.
     const platform = images[name] === undefined ? system.roles[role]!.platform : undefined;
     const current = named ?? (await (build ? builtImage(role, build, platform, signal) : ownImage));
     await presentImage(docker, name, current, platform);

@@ -104,12 +104,17 @@ async function openBackend(
     choice === 'own' || needServedDisks(spec)
       ? resources.use(superviseRun(spec.runFolder))
       : undefined;
-  const { links, places, agent, ...connected } = resources.use(
+  const {
+    links,
+    places: addressing,
+    agent,
+    ...connected
+  } = resources.use(
     network === undefined
       ? await connectDirectly(run, supervisor!, signal)
       : await connectByProxyContainer({ ...run, network }, choice === 'shared', signal),
   );
-  const host = hostFaultsOfPrograms(spec, agent);
+  const programFaults = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();
   const disks = needServedDisks(spec) ? await disksOfContainers(run, supervisor!) : undefined;
   // Without an agent, the containers are in namespaces of this host, and have its clock.
@@ -117,8 +122,8 @@ async function openBackend(
   const ownImage = () =>
     nodeImage(run.docker, baseImageOf(spec), userOfNodes(run.daemon), choice === 'shared');
   const files = resources.use(await openNodeFiles(run, ownImage, offsetNs));
-  const containers = nodeContainers(run, places, {
-    faults: host,
+  const containers = nodeContainers(run, addressing, {
+    faults: programFaults,
     disks,
     versions,
     files,
@@ -137,8 +142,8 @@ async function openBackend(
     isolated: choice !== 'host',
     health: atTheirAddresses(spec),
     emptyDisk: (node, readyAt) => emptyDiskOf(run, node, dataSince(spec, readyAt)),
-    clocks: clocks ?? host?.clocks,
-    disks: host ?? disks,
+    clocks: clocks ?? programFaults?.clocks,
+    disks: programFaults ?? disks,
     cluster: {
       clock: hostClock,
       links,
@@ -148,7 +153,7 @@ async function openBackend(
       hasOtherStorage: !usesEnv(spec.system),
       ...connected.members(containers),
       toxiproxy: connected.toxiproxy,
-      ...clientsBy(spec, (node) => places.client(node)),
+      ...clientsBy(spec, (node) => addressing.client(node)),
       lost: AbortSignal.any([daemonLost, files.lost, connected.lost ?? daemonLost]),
     },
   };
@@ -207,9 +212,11 @@ interface Prepared {
 /** Refuses what the daemon cannot do before it pulls or builds the images of nodes. */
 async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal): Promise<Prepared> {
   const { docker, runId, labels, spec } = run;
-  const named = { ...labels, [label.role]: 'network' };
+  const networkLabels = { ...labels, [label.role]: 'network' };
   const network =
-    choice === 'own' ? undefined : await createNetwork(docker, nameOf(runId, 'network'), named);
+    choice === 'own'
+      ? undefined
+      : await createNetwork(docker, nameOf(runId, 'network'), networkLabels);
   const base = baseImageOf(spec);
   const triesPause = spec.needs.includes('nodes.pause');
   const daemon = await probeDaemon(run, { image: base, network: network?.name, triesPause });
@@ -218,13 +225,13 @@ async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal):
   if (choice === 'own' && !daemon.showsProcesses) throw hiddenProcesses();
   signal.throwIfAborted();
   const { toxiproxy = publicImages.toxiproxy } = spec.images;
-  const own =
+  const ownImage =
     choice === 'own'
       ? presentImage(docker, 'base', base)
       : nodeImage(docker, base, userOfNodes(daemon), choice === 'shared');
   const [node, roles] = await Promise.all([
-    own,
-    roleImages(docker, spec, own, signal),
+    ownImage,
+    roleImages(docker, spec, ownImage, signal),
     choice === 'own' || presentImage(docker, 'toxiproxy', toxiproxy),
   ]);
   signal.throwIfAborted();

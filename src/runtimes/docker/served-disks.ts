@@ -1,10 +1,10 @@
 /**
- * Disks with faults for servers in containers: those of servers that run as processes, each mounted
- * over the folder of its node's volume.
+ * Disk faults for servers in containers. They use the same served disks (`../disks/served`) as
+ * processes, each mounted over the folder of its node's volume.
  *
- * Docker binds a volume's folder into a container when the container starts, and with it the disk
- * that is mounted there at that moment. So the disk is mounted on this host only for that time. A
- * container needs no privilege for it, and its mount ends with it.
+ * When a container starts, Docker binds the volume's folder into it, together with whatever is
+ * mounted there at that moment. So the disk is mounted on this host only during the start. The
+ * container needs no privilege for this, and its mount ends with it.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -19,13 +19,13 @@ import type { DockerRun } from './docker-run.ts';
 export interface DisksOfContainers extends ServedDisks {
   /** Mounts the node's disk for its container, which exists and is about to start. */
   show(node: NodeId): Promise<void>;
-  /** Unmounts it again on this host. */
+  /** Unmounts the disk on this host. A started container keeps its mount. */
   hide(node: NodeId): Promise<void>;
   /** Throws an environment error if the running container does not have the disk. */
   check(running: RunningContainer): Promise<void>;
 }
 
-/** The nodes' volumes have to exist. */
+/** The nodes' volumes must exist. */
 export async function disksOfContainers(
   run: DockerRun,
   supervisor: Supervisor,

@@ -1,4 +1,4 @@
-/** The volumes of a run that several containers mount. */
+/** Creates the volumes that several containers of a run share. */
 import { Readable } from 'node:stream';
 import { environmentError } from '../../core/errors.ts';
 import type { SharedVolume } from '../../core/seams/role.ts';
@@ -8,7 +8,7 @@ import { label } from './labels.ts';
 
 type ByMountPoint<T> = Readonly<Record<string, T>>;
 
-/** The result creates the volumes that a container of `image` needs, and returns its mounts. */
+/** Returns a function that creates the volumes for a container of `image` and gives its mounts. */
 export function sharedVolumesFor(
   run: DockerRun,
 ): (volumes: ByMountPoint<SharedVolume>, image: string) => Promise<ByMountPoint<string>> {
@@ -22,8 +22,10 @@ export function sharedVolumesFor(
       const name = names.get(volume.name) ?? nameOf(run.runId, `_shared-${names.size}`);
       names.set(volume.name, name);
       const key = volume.isEmpty ? name : `${name} ${image} ${target}`;
-      if (!prepared.has(key))
-        prepared.set(key, (last = last.then(() => prepare(run, volume, name, image, target))));
+      if (!prepared.has(key)) {
+        last = last.then(() => prepare(run, volume, name, image, target));
+        prepared.set(key, last);
+      }
       await prepared.get(key);
       mounts[`${target}:nocopy${volume.readOnly ? ',ro' : ''}`] = name;
     }

@@ -1,4 +1,4 @@
-/** The part of the daemon's probe that needs no run, for `dsp doctor`. */
+/** The part of `daemon-probe.ts` that needs no run, for `dsp doctor`. */
 import { hostname } from 'node:os';
 import type { Docker } from './daemon.ts';
 import { imageId } from './images.ts';
@@ -6,8 +6,8 @@ import type { Labels } from './labels.ts';
 import { visiblePidOf } from './pid.ts';
 
 /**
- * Whether the processes of containers are among those of this host. `image` is not pulled: if the
- * daemon lacks it, the name that the daemon reports for its host decides.
+ * Whether the processes of containers are visible on this host. `image` is not pulled: if the
+ * daemon lacks it, the daemon's host name is compared with ours instead.
  */
 export async function showsProcesses(
   docker: Docker,
@@ -16,7 +16,7 @@ export async function showsProcesses(
 ): Promise<boolean> {
   if ((await imageId(docker, image)) === undefined)
     return ((await docker.info()) as { readonly Name?: string }).Name === hostname();
-  // It also ends and removes itself if dsp is killed.
+  // The container exits and removes itself even if dsp is killed.
   const container = await docker.createContainer({
     Image: image,
     Entrypoint: ['sleep'],

@@ -1,4 +1,4 @@
-/** The faults that a daemon does not allow, each with its reason. */
+/** Finds the faults that cannot be injected with a given Docker daemon, each with the reason. */
 import { environmentError } from '../../core/errors.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import type { ClusterSpec, Unavailable } from '../../core/seams/runtime.ts';
@@ -8,14 +8,14 @@ import { noDisksInContainers } from '../disks/served/no-disks.ts';
 import type { Docker } from './daemon.ts';
 import type { DaemonTraits } from './docker-run.ts';
 
-/** `Rootless` is Podman's. */
+/** Only Podman reports `Rootless`. */
 interface DaemonInfo {
   readonly CgroupDriver?: string;
   readonly CgroupVersion?: string;
   readonly Rootless?: boolean;
 }
 
-/** What servers lack if dsp cannot see the processes of their containers. */
+/** The faults that servers cannot have if dsp cannot see their containers' processes. */
 export const withHiddenProcesses: Unavailable = Object.fromEntries(
   hostCapabilities.map((need) => [
     need,
@@ -23,7 +23,7 @@ export const withHiddenProcesses: Unavailable = Object.fromEntries(
   ]),
 );
 
-/** What the daemon reports about itself, for commands that start no container. */
+/** Uses only the daemon's own report, for commands that start no container. */
 export async function reportedUnavailable(docker: Docker): Promise<Unavailable> {
   const { CgroupDriver, CgroupVersion, Rootless } = (await docker.info()) as DaemonInfo;
   if (CgroupDriver !== 'none' && !(Rootless === true && CgroupVersion === '1')) return {};

@@ -1,9 +1,9 @@
 /**
  * Runs a user's command, such as `ssh` or `kubectl`.
  *
- * It gets a session of its own, so that Ctrl-C does not interrupt the command that undoes a fault.
- * Its output goes to unlinked files and not to pipes: a server that it starts in the background
- * would keep a pipe open, and get SIGPIPE when dsp ends.
+ * The command runs in a separate session, so that Ctrl-C does not interrupt the undoing of a fault.
+ * Its output goes to unlinked files rather than pipes: a server that it starts in the background
+ * would keep a pipe open, and get SIGPIPE when dsp exits.
  */
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -18,27 +18,27 @@ const outputBytesMax = 1 << 20;
 const loggedLinesMax = 40;
 const lineLengthMax = 300;
 
-/** `say` writes a line to the log of the run in `folder`. */
+/** `log` writes a line to the log of the run in `folder`. */
 export const commandRunner =
-  (folder: string, say: (line: string) => void): FaultLedger['run'] =>
+  (folder: string, log: (line: string) => void): FaultLedger['run'] =>
   async (label, command, timeoutMs) => {
     using stdout = outputFile(folder);
     using stderr = outputFile(folder);
-    say(`${label}: ${commandLine(command)}`);
+    log(`${label}: ${commandLine(command)}`);
     const failure = await execute(command, [stdout.descriptor, stderr.descriptor], timeoutMs);
     const output = stdout.read();
     const lines = `${output}\n${stderr.read()}`.split('\n').filter((line) => line.trim() !== '');
     const last = lines.slice(-loggedLinesMax).map((line) => shortened(line.trim(), lineLengthMax));
-    for (const line of last) say(`${label} | ${line}`);
+    for (const line of last) log(`${label} | ${line}`);
     if (failure === undefined) return output;
-    say(`${label} ${failure}`);
+    log(`${label} ${failure}`);
     throw environmentError(
       `${label} ${failure}${last.length === 0 ? '' : `: ${last.at(-1)}`}`,
       `the command was: ${commandLine(command)}`,
     );
   };
 
-/** Resolves with how it failed, or with undefined. */
+/** Resolves with a description of the failure, or with undefined on success. */
 function execute(
   [file, ...args]: Command,
   outputs: readonly number[],
@@ -46,19 +46,19 @@ function execute(
 ): Promise<string | undefined> {
   return new Promise((resolve) => {
     const child = spawn(file!, args, { detached: true, stdio: ['ignore', ...outputs] });
-    let isLate = false;
+    let hasTimedOut = false;
     const timer = setTimeout(() => {
-      isLate = true;
+      hasTimedOut = true;
       try {
         process.kill(-child.pid!, 'SIGKILL');
       } catch {
-        // It has just ended, or belongs to another user, as after sudo.
+        // The process has just exited, or belongs to another user, as after sudo.
         end(undefined);
       }
     }, timeoutMs);
     const end = (failure: string | undefined): void => {
       clearTimeout(timer);
-      resolve(isLate ? `did not finish within ${timeoutMs / 1000} s` : failure);
+      resolve(hasTimedOut ? `did not finish within ${timeoutMs / 1000} s` : failure);
     };
     child.on('error', (error: NodeJS.ErrnoException) =>
       end(`cannot run: ${error.code === 'ENOENT' ? `${file} was not found` : messageOf(error)}`),
@@ -75,7 +75,7 @@ function outputFile(folder: string) {
   unlinkSync(path);
   return {
     descriptor,
-    /** The end of the output, if it is too long. */
+    /** Returns the output, or only its end if it is too long. */
     read(): string {
       const { size } = fstatSync(descriptor);
       const bytes = Buffer.alloc(Math.min(size, outputBytesMax));

@@ -1,10 +1,11 @@
 /**
- * The ledger of a run's external faults. A fault is written to disk before it is applied, and
- * removed only when it was read back as gone.
+ * The ledger of a run's external faults: those that are applied to a cluster which dsp did not
+ * start, and so must be undone explicitly. A fault is written to disk before it is applied, and
+ * removed only after a check has confirmed that it is gone.
  *
- * A step that fails, and a fault without effect, end the run at once. An `undo` whose effect does
- * not come gets another chance after healing: a restarted etcd member, for example, answers nothing
- * while another nemesis keeps the quorum paused.
+ * A step that fails, or a fault that has no effect, ends the run at once. An `undo` without visible
+ * effect is tried again after healing: a restarted etcd member, for example, does not respond while
+ * another nemesis keeps the quorum paused.
  */
 import { spawnSync } from 'node:child_process';
 import { DspError } from '../../core/errors.ts';
@@ -23,13 +24,13 @@ interface Entry {
 }
 
 /**
- * `addresses` are those of the external nodes. Throws if another run uses one of them, or has left
- * a fault there. Disposal undoes nothing: it leaves the record of what remains.
+ * `addresses` are the addresses of the external nodes. Throws if another run uses one of them, or
+ * has left a fault there. Disposal undoes nothing, and keeps the record of any remaining faults.
  */
 export function openLedger(
   folder: string,
   addresses: readonly string[],
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): FaultLedger & Disposable {
   const record = claimNodes(folder, addresses);
   const entries = new Map<string, Entry>();
@@ -46,7 +47,8 @@ export function openLedger(
     await entry?.inTurn(async () => {
       if (entries.get(name) !== entry) return;
       const { fault, hasRunUndo } = entry;
-      // The first time it runs in any case: a command without effect may have hit something else.
+      // The first undo always runs, because a command without visible effect may have hit something
+      // else.
       if (!hasRunUndo || (await mayBeActive(fault))) {
         entry.hasRunUndo = true;
         await fault.undo().catch(async (error: unknown) => {
@@ -56,7 +58,7 @@ export function openLedger(
       }
       entries.delete(name);
       save();
-      say(`${name} is undone`);
+      log(`${name} is undone`);
     });
   };
 
@@ -77,13 +79,13 @@ export function openLedger(
           await fail(fault, error);
         }
         entry.state = 'active';
-        say(`${fault.name} is active`);
+        log(`${fault.name} is active`);
       });
     },
     undo,
     state: (name) => entries.get(name)?.state,
     undoAll: () => (ending ??= allSettled([...entries.keys()].map(undo), failed.signal)),
-    run: commandRunner(folder, say),
+    run: commandRunner(folder, log),
     failed: failed.signal,
     [Symbol.dispose]() {
       process.off('exit', onExit);
@@ -101,6 +103,7 @@ const mayBeActive = (fault: ExternalFault): Promise<boolean> => fault.isActive()
 
 const pollMs = 200;
 
+/** Polls until the step has taken effect. Throws after the fault's timeout. */
 async function readBack(fault: ExternalFault, step: 'apply' | 'undo'): Promise<void> {
   const deadline = hostClock.now() + fault.timeoutMs * nsPerMs;
   for (;;) {
@@ -116,15 +119,15 @@ async function readBack(fault: ExternalFault, step: 'apply' | 'undo'): Promise<v
   }
 }
 
-/** The failure that ended the run says more than those that followed from it. */
+/** Waits for all steps. If any fails, throws the error that ended the run, as the likely cause. */
 async function allSettled(steps: readonly Promise<void>[], failed: AbortSignal): Promise<void> {
   for (const outcome of await Promise.allSettled(steps))
     if (outcome.status === 'rejected') throw failed.aborted ? failed.reason : outcome.reason;
 }
 
 /**
- * After an uncaught error or `process.exit()` only synchronous code runs. Nothing can be read back,
- * so the record stays.
+ * Runs the undo commands after an uncaught error or `process.exit()`. Only synchronous code runs
+ * then, so their effect cannot be checked, and the record stays.
  */
 function undoAtExit(entries: readonly Entry[]): void {
   for (const { undoneBy, timeoutMs } of entries.map(({ fault }) => fault))

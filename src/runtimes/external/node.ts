@@ -1,10 +1,10 @@
 /**
- * A node that already runs, behind the interface of one that dsp has started.
+ * Adapts an external node, one that is already running, to the `RunningNode` interface.
  *
- * dsp cannot see its process. All it knows is whether the node answers a probe at its own address,
- * so the node counts as dead or paused from when it stops answering after the command until it
- * answers again. The user's `ready` and `status` are not asked, because they may also fail on a
- * live node that has no quorum.
+ * dsp cannot see its process, only whether it responds to a probe at its address. So the node
+ * counts as dead or paused from when it stops responding after the user's command until it responds
+ * again. The user's `ready` and `status` are not used, because they may also fail on a live node
+ * that has no quorum.
  */
 import { environmentError } from '../../core/errors.ts';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
@@ -19,12 +19,12 @@ type Fault = keyof typeof undoneBy;
 
 const silenceMsMin = 1000;
 
-/** The first launch only checks that the node answers. A later one undoes its kill. */
+/** The first launch only checks that the node responds. A later one undoes its kill. */
 export function externalLauncher(spec: ClusterSpec): (id: NodeId) => Promise<RunningNode> {
   const known = new Set<NodeId>();
   return async (id) => {
     const ledger = spec.ledger!;
-    if (known.has(id)) await ledger.undo(nameOf('kill', id));
+    if (known.has(id)) await ledger.undo(faultName('kill', id));
     else await refuseSilent(spec, id);
     known.add(id);
     return externalNode(spec, id, ledger);
@@ -34,9 +34,9 @@ export function externalLauncher(spec: ClusterSpec): (id: NodeId) => Promise<Run
 function externalNode(spec: ClusterSpec, id: NodeId, ledger: FaultLedger): RunningNode {
   const { external, ports } = roleAt(spec, id);
   const { host, port } = external![id]!;
-  const stateOf = (fault: Fault) => ledger.state(nameOf(fault, id));
-  const strike = async (fault: Fault): Promise<void> => {
-    // Silence is evidence only if the node has answered just before.
+  const stateOf = (fault: Fault) => ledger.state(faultName(fault, id));
+  const inject = async (fault: Fault): Promise<void> => {
+    // Silence proves the fault only if the node responded just before it.
     if ((stateOf('kill') ?? stateOf('pause')) !== undefined || (await isSilent(spec, id)))
       throw new Error(`${id} did not respond before the ${fault}, so it was left alone`);
     await ledger.inject(faultOf(spec, id, fault, ledger));
@@ -48,15 +48,15 @@ function externalNode(spec: ClusterSpec, id: NodeId, ledger: FaultLedger): Runni
       if (stateOf('kill') === 'active') return 'dead';
       return stateOf('pause') === 'active' ? 'paused' : 'running';
     },
-    kill: () => strike('kill'),
-    pause: () => strike('pause'),
-    resume: () => ledger.undo(nameOf('pause', id)),
+    kill: () => inject('kill'),
+    pause: () => inject('pause'),
+    resume: () => ledger.undo(faultName('pause', id)),
     signal: () => Promise.reject(new Error(`dsp cannot send signals to ${id}`)),
     output: () => '',
   };
 }
 
-const nameOf = (fault: Fault, id: NodeId): string => `${fault} of ${id}`;
+const faultName = (fault: Fault, id: NodeId): string => `${fault} of ${id}`;
 
 function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedger): ExternalFault {
   const node = roleAt(spec, id).external![id]!;
@@ -67,7 +67,7 @@ function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedge
     void (await ledger.run(`the ${name} command of ${id}`, commands[name]!, timeoutMs));
   const where = `at ${node.endpoint} ${timeoutMs / 1000} s after`;
   return {
-    name: nameOf(fault, id),
+    name: faultName(fault, id),
     timeoutMs,
     apply: () => run(fault),
     undo: () => run(undo),
@@ -86,11 +86,11 @@ function faultOf(spec: ClusterSpec, id: NodeId, fault: Fault, ledger: FaultLedge
   };
 }
 
-/** One lost probe may be chance. */
+/** Probes twice, because one probe may be lost by chance. */
 const isSilent = async (spec: ClusterSpec, id: NodeId): Promise<boolean> =>
-  !(await answers(spec, id)) && !(await answers(spec, id));
+  !(await responds(spec, id)) && !(await responds(spec, id));
 
-async function answers(spec: ClusterSpec, id: NodeId): Promise<boolean> {
+async function responds(spec: ClusterSpec, id: NodeId): Promise<boolean> {
   const { host, port } = roleAt(spec, id).external![id]!;
   const link = { from: clientsHost, to: id } as const;
   const timeoutMs = Math.max(silenceMsMin, spec.statusTimeoutMs);

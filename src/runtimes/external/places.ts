@@ -1,4 +1,7 @@
-/** The addresses of a run with external nodes: links listen on this host, and lead to theirs. */
+/**
+ * Assigns the addresses of a run with external nodes. The links listen on this host, and forward to
+ * the nodes' real addresses.
+ */
 import { DspError, environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { clientPortsOf, type Deployment, roleAt, startsNoNode } from '../../core/model/roles.ts';
@@ -9,14 +12,17 @@ import { loopbackPerNode, type Places } from '../network/places.ts';
 export const placesWithExternal = (deployment: Deployment): Promise<Places> =>
   startsNoNode(deployment.system) ? atFreePorts(deployment) : besideStarted(deployment);
 
-/** Where the node serves what its role has at this port; undefined for a node that dsp starts. */
+/** The real address behind this port of the node's role. Undefined for a node that dsp starts. */
 function upstreamOf(deployment: Deployment, id: NodeId, port: number): Address | undefined {
   const { external, ports } = roleAt(deployment, id);
   const node = external?.[id];
   return node && { host: node.host, port: port === ports!.client ? node.port : port };
 }
 
-/** A node on this host may listen at every address, so its port is not free for a link. */
+/**
+ * For runs with only external nodes. The links get free ports, because a node on this host may
+ * listen on its port at every address.
+ */
 async function atFreePorts(deployment: Deployment): Promise<Places> {
   const portsOf = (node: NodeId) => roleAt(deployment, node).ports!;
   const { nodes } = deployment.topology;
@@ -25,11 +31,13 @@ async function atFreePorts(deployment: Deployment): Promise<Places> {
   const listen = (node: NodeId, port: number) => free[names.indexOf(`${node} ${port}`)]!;
   const upstream = (node: NodeId, port: number) => upstreamOf(deployment, node, port)!;
   const addressBy =
-    (at: typeof listen) =>
+    (addressOfPort: typeof listen) =>
     (node: NodeId): NodeAddress => {
       const { client, others = {} } = portsOf(node);
-      const named = Object.entries(others).map(([name, port]) => [name, at(node, port)] as const);
-      return { ...at(node, client), others: Object.fromEntries(named) };
+      const named = Object.entries(others).map(
+        ([name, port]) => [name, addressOfPort(node, port)] as const,
+      );
+      return { ...addressOfPort(node, client), others: Object.fromEntries(named) };
     };
   return {
     toxiproxy: toxiproxy!,
@@ -46,9 +54,9 @@ async function atFreePorts(deployment: Deployment): Promise<Places> {
   };
 }
 
-/** Nodes that dsp starts reach an external one by its name, at the ports of its role. */
+/** For mixed runs. Nodes that dsp starts reach an external node by name, at its role's ports. */
 async function besideStarted(deployment: Deployment): Promise<Places> {
-  const places = await loopbackPerNode(deployment).catch((error: unknown) => {
+  const plan = await loopbackPerNode(deployment).catch((error: unknown) => {
     if (!(error instanceof DspError) || !error.message.startsWith('port ')) throw error;
     throw environmentError(
       error.message,
@@ -57,9 +65,9 @@ async function besideStarted(deployment: Deployment): Promise<Places> {
     );
   });
   return {
-    ...places,
+    ...plan,
     proxyAddresses: (link) =>
-      places.proxyAddresses(link).map(({ listen, upstream }) => ({
+      plan.proxyAddresses(link).map(({ listen, upstream }) => ({
         listen,
         upstream: upstreamOf(deployment, link.to, upstream.port) ?? upstream,
       })),

@@ -1,4 +1,4 @@
-/** Lists and copies the user's files, for nodes that may write to them. */
+/** Lists and copies the user's files, so that nodes can write to a copy and not to the original. */
 import * as fs from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
@@ -13,8 +13,8 @@ export interface Entry {
 const gigabytesMax = 4;
 
 /**
- * Files, folders and links, each folder before its content. It leaves out sockets and devices, and
- * what the user may not read, such as the data folder of a database in a container.
+ * Lists files, folders and links, each folder before its content. Skips sockets, devices, and
+ * anything that the user may not read, such as the data folder of a database in a container.
  */
 export function entriesOf(source: string, excluded: readonly string[]): readonly Entry[] {
   const entries: Entry[] = [];
@@ -25,7 +25,8 @@ export function entriesOf(source: string, excluded: readonly string[]): readonly
     const stats = fs.lstatSync(path, { throwIfNoEntry: false });
     if (stats === undefined) continue;
     if (name !== '.' && (excluded.includes(path) || !canBeCopied(path, stats))) continue;
-    if ((bytes += stats.size) > gigabytesMax * 1e9)
+    bytes += stats.size;
+    if (bytes > gigabytesMax * 1e9)
       throw environmentError(
         `nodes need a copy of ${source}, which exceeds the limit of ${gigabytesMax} GB`,
         'mount it with :ro; outside containers, privateFiles: false lets a role write to the original',
@@ -40,7 +41,7 @@ export function copyFiles(source: string, target: string, excluded: readonly str
   for (const { name, stats } of entriesOf(source, excluded)) {
     const from = join(source, name);
     const to = join(target, name);
-    // The owner needs every right to a folder in order to remove it.
+    // The owner needs all permissions on a folder in order to remove it.
     if (stats.isDirectory()) fs.mkdirSync(to, { recursive: true, mode: stats.mode | 0o700 });
     else if (stats.isSymbolicLink()) fs.symlinkSync(fs.readlinkSync(from), to);
     else fs.copyFileSync(from, to, fs.constants.COPYFILE_FICLONE);
@@ -48,7 +49,10 @@ export function copyFiles(source: string, target: string, excluded: readonly str
   }
 }
 
-/** The folder with this run and the earlier ones of its name, which no copy needs. */
+/**
+ * The results to exclude from copies: the parent of the run's folder, which holds earlier runs too,
+ * or only the run's folder if that parent contains the working folder.
+ */
 export function resultsAround(runFolder: string): string {
   const runs = dirname(realPath(resolve(runFolder)));
   return isWithin(process.cwd(), runs) ? realPath(resolve(runFolder)) : runs;

@@ -1,4 +1,8 @@
-/** Decides which storage of the run is behind each mount of the nodes that are processes. */
+/**
+ * Plans the mounts of nodes that run as processes. Each mount is bound to the node's disk or to a
+ * store: an empty folder, or a copy of the user's files. Mounts with the same source share a store,
+ * within one node or, for shared mounts, across nodes.
+ */
 import { join, relative } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
 import { isWithin } from '../../core/host/paths.ts';
@@ -21,7 +25,7 @@ export interface Layout {
   readonly binds: ReadonlyMap<NodeId, readonly Bind[]>;
 }
 
-/** The stores get paths in `folder`. */
+/** The stores are placed in `folder`. Nothing is created yet. */
 export function layoutOf(
   mounts: ReadonlyMap<NodeId, readonly HostMount[]>,
   folder: string,
@@ -39,14 +43,14 @@ export function layoutOf(
     const users = peers.filter((each) => each.source === source);
     if (content === 'disk') return diskOf(node);
     if (users.some((each) => each.content !== 'copy')) return storeFor(`${owner} empty ${source}`);
-    // `./uploads` of one service is a part of the `.` of another.
+    // Nested sources share one copy: `./uploads` of one service is part of `.` of another.
     const outermost = peers
       .filter((each) => each.content === 'copy')
       .reduce((outer, each) => (isWithin(outer, each.source) ? each.source : outer), source);
     return join(storeFor(`${owner} copy ${outermost}`, outermost), relative(outermost, source));
   };
-  const binds = [...mounts].map(([node, own]): [NodeId, Bind[]] => {
-    const byPath = new Map(own.flatMap((mount) => mount.paths.map((to) => [to, mount])));
+  const binds = [...mounts].map(([node, nodeMounts]): [NodeId, Bind[]] => {
+    const byPath = new Map(nodeMounts.flatMap((mount) => mount.paths.map((to) => [to, mount])));
     return [node, [...byPath].map(([to, mount]) => ({ from: storageOf(node, mount), to }))];
   });
   return { stores: [...stores.values()], binds: new Map(binds) };

@@ -1,9 +1,10 @@
 /**
- * Gives a process a root folder that shows this host's files with the node's mounts on top. It is
- * no sandbox: all other paths lead to the real files.
+ * Gives a process a root folder that shows this host's files with the node's mounts on top. This is
+ * not a sandbox: all other paths lead to the real files.
  *
- * A mount point such as `/var/lib/shop` must not be created on the host. So the nearest folder that
- * exists, `/var/lib`, gets a stand-in: a folder of the run, in which each real entry is mounted.
+ * A mount point such as `/var/lib/shop` must not be created on the host. So the nearest existing
+ * folder, `/var/lib`, is replaced by a stand-in: a folder of the run, into which each real entry is
+ * bind-mounted.
  */
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,13 +12,17 @@ import { isWithin, realPath } from '../../core/host/paths.ts';
 import type { Bind } from './layout.ts';
 
 /**
- * Returns the prefix of a command, which needs a private mount namespace and may be run many times.
- * `folder` is created for the node, and has no symbolic link in its path.
+ * Returns a command prefix that enters the root. It needs a private mount namespace and may be used
+ * many times. `folder` is created for the node, and must have no symbolic link in its path.
  */
-export function nodeRoot(folder: string, given: readonly Bind[], workingFolder: string): string[] {
+export function nodeRoot(
+  folder: string,
+  requested: readonly Bind[],
+  workingFolder: string,
+): string[] {
   const root = join(folder, 'root');
   fs.mkdirSync(root, { recursive: true });
-  const binds = given
+  const binds = requested
     .map(({ from, to }) => ({ from, to: realPath(to) }))
     .toSorted((a, b) => a.to.length - b.to.length);
   const parents = binds
@@ -32,7 +37,11 @@ export function nodeRoot(folder: string, given: readonly Bind[], workingFolder: 
   return ['sh', '-ec', script, 'dsp', folder, workingFolder, ...pairs, '--'];
 }
 
-/** A link in a copy is resolved against the host's root here, so a mount point may lead out. */
+/**
+ * Mounts the fstab and then each `FROM TO` pair of its arguments, and runs the command in the new
+ * root. Symbolic links resolve against the host's root at this point, so a mount point that ends up
+ * outside the new root is mapped back into it.
+ */
 const script = `root=$1/root cwd=$2 searched=$PATH
 PATH=$PATH:/usr/bin:/bin
 mount -n --all --fstab "$1/fstab"
@@ -68,8 +77,8 @@ function standIn(real: string, folder: string, root: string): string[] {
     else fs.writeFileSync(point, '');
     return [fstabLine(from, join(root, from), 'rbind,nofail')];
   });
-  // If the root could be bound, it would appear again below /tmp, where a script that clears
-  // temporary files would reach all files of the host.
+  // The stand-in is unbindable. Otherwise the root would appear again below /tmp, where a script
+  // that clears temporary files would reach all files of the host.
   return [fstabLine(folder, join(root, real), 'bind,unbindable'), ...lines];
 }
 
@@ -77,7 +86,7 @@ function entriesIn(folder: string): fs.Dirent[] {
   try {
     return fs.readdirSync(folder, { withFileTypes: true });
   } catch {
-    // A volume at /root/.cache, for a user who may not read /root.
+    // For example, the volume is at /root/.cache and the user may not read /root.
     return [];
   }
 }
@@ -86,4 +95,7 @@ const fstabLine = (from: string, to: string, options: string): string =>
   `${escaped(from)} ${escaped(to)} none ${options}\n`;
 
 const escaped = (path: string): string =>
-  path.replaceAll(/[ \t\n\\]/g, (sign) => `\\${sign.codePointAt(0)!.toString(8).padStart(3, '0')}`);
+  path.replaceAll(
+    /[ \t\n\\]/g,
+    (character) => `\\${character.codePointAt(0)!.toString(8).padStart(3, '0')}`,
+  );

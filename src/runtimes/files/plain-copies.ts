@@ -1,6 +1,7 @@
 /**
- * Private files without mount namespaces: a node runs in a real copy of its folder. Only relative
- * paths lead to the copy, and volumes are impossible.
+ * The fallback for private files (`private-files.ts`) on hosts without mount namespaces: a node
+ * runs in a plain copy of its folder. Only relative paths lead to the copy, and volumes are not
+ * supported.
  */
 import { mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -34,7 +35,7 @@ export function plainCopies(
       );
     const key = `${home.isShared ? '' : node} ${home.source}`;
     if (!copies.has(key))
-      copies.set(key, copyInPlace(home.source, join(folder, String(copies.size)), excluded));
+      copies.set(key, copyWithAncestors(home.source, join(folder, String(copies.size)), excluded));
     folders.set(node, join(copies.get(key)!, relative(home.source, workingFolder)));
   }
   return folders;
@@ -43,7 +44,9 @@ export function plainCopies(
 const covers = ({ source, paths }: HostMount, path: string): boolean =>
   paths.includes(source) && isWithin(path, source);
 
-/** Whether the copy of `home` already has the mount's files at their place, for the same nodes. */
+/**
+ * Whether the copy of `home` already has the mount's files at the right path, for the same nodes.
+ */
 const isPartOf = (mount: HostMount, home: HostMount): boolean =>
   mount.content === 'copy' &&
   mount.isShared === home.isShared &&
@@ -51,7 +54,7 @@ const isPartOf = (mount: HostMount, home: HostMount): boolean =>
   isWithin(mount.source, home.source);
 
 /** The copy's ancestors link to the real files, so that `../node_modules` is still found. */
-function copyInPlace(source: string, root: string, excluded: readonly string[]): string {
+function copyWithAncestors(source: string, root: string, excluded: readonly string[]): string {
   const copy = join(root, source);
   mkdirSync(dirname(copy), { recursive: true });
   copyFiles(source, copy, excluded);

@@ -1,5 +1,7 @@
 /**
- * Keeps nodes that are processes from writing to the user's files (docs/guides/compose.md#files).
+ * Keeps nodes that run as processes from writing to the user's files, by giving them private copies
+ * (docs/guides/compose.md#files). `layout.ts` plans the mounts, `stores.ts` creates the copies, and
+ * `node-root.ts` mounts them. `plain-copies.ts` is the fallback without mount namespaces.
  */
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -15,7 +17,7 @@ import { nodeRoot } from './node-root.ts';
 import { plainCopies } from './plain-copies.ts';
 import { createStores } from './stores.ts';
 
-/** Prefixes of commands. They are empty where there are no private files. */
+/** Command prefixes that give nodes their private files. They are empty if there are none. */
 export interface PrivateFiles {
   /** Enters the namespace with the run's copies. The namespaces of disks must be nested in it. */
   readonly namespace: readonly string[];
@@ -55,13 +57,14 @@ export async function privateFilesOf(
     return { namespace: [], roots: new Map(), workingFolders };
   }
   const { stores, binds } = layoutOf(mounts, folder, diskOf);
-  const roots = [...binds].map(([node, own]): [NodeId, string[]] => {
-    // The run's folder is usually in the project, and has the node's disk and assertions.
+  const roots = [...binds].map(([node, nodeBinds]): [NodeId, string[]] => {
+    // The run's folder is usually inside the project, but must stay real: it has the node's disk
+    // and assertions.
     const kept = [realPath(resolve(spec.runFolder)), join(temporary, node)]
-      .filter((path) => own.some(({ to }) => isWithin(path, realPath(to))))
+      .filter((path) => nodeBinds.some(({ to }) => isWithin(path, realPath(to))))
       .map((path) => ({ from: path, to: path }));
     const home = join(folder, 'nodes', node);
-    return [node, nodeRoot(home, [...own, ...kept], workingFolderOf(spec, node))];
+    return [node, nodeRoot(home, [...nodeBinds, ...kept], workingFolderOf(spec, node))];
   });
   const namespace = await createStores(stores, excluded, supervisor, networkPrefix);
   return { namespace, roots: new Map(roots), layout: { stores, binds } };

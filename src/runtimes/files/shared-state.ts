@@ -1,19 +1,19 @@
-/** Shows whether nodes have changed files that other nodes can see. */
+/** Detects whether some nodes have changed files that other nodes can see. */
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isWithin } from '../../core/host/paths.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Layout } from './layout.ts';
 
-/** Differs after any such change. Throws if the files cannot be listed. */
+/** Returns a listing that differs after any such change. Throws if the files cannot be listed. */
 export function sharedState({ stores, binds }: Layout, nodes: readonly NodeId[]): string {
   const pathsOf = (isOwn: boolean): string[] =>
     [...binds].flatMap(([node, all]) =>
       nodes.includes(node) === isOwn ? all.map(({ from }) => from) : [],
     );
   const others = pathsOf(false);
-  const shared = pathsOf(true).filter((own) =>
-    others.some((other) => isWithin(own, other) || isWithin(other, own)),
+  const shared = pathsOf(true).filter((path) =>
+    others.some((other) => isWithin(path, other) || isWithin(other, path)),
   );
   const listings = [...new Set(shared)].flatMap((path) => {
     const store = stores.find((each) => isWithin(path, each.path));
@@ -27,7 +27,10 @@ export function sharedState({ stores, binds }: Layout, nodes: readonly NodeId[])
   return listings.join('\n');
 }
 
-/** An overlay copies the folders of `lower` above each change, which does not count as one. */
+/**
+ * Lists an overlay's upper layer. The overlay copies the parent folders of each change up from
+ * `lower`, and those copies do not count as changes.
+ */
 function listing(path: string, lower: string | undefined): string[] {
   if (basename(path) === '__pycache__') return [];
   const stats = lstatSync(path);
@@ -35,6 +38,6 @@ function listing(path: string, lower: string | undefined): string[] {
   const isCopied = lower !== undefined && existsSync(lower) && lstatSync(lower).mode === stats.mode;
   const names = readdirSync(path);
   const below = names.flatMap((name) => listing(join(path, name), lower && join(lower, name)));
-  // An empty one may have replaced the original.
+  // An empty folder is listed, because it may have replaced the original.
   return isCopied && names.length > 0 ? below : [`${path} ${stats.mode}`, ...below];
 }

@@ -1,7 +1,7 @@
 /**
- * Creates the stores of a run. The copy of a folder is an overlay, which costs the same whatever
- * its size. All overlays are in the mount namespace of one process, so they outlive a node's kill,
- * and nodes that share one also share its file locks.
+ * Creates the stores of a run (see `layout.ts`). A folder is copied by mounting an overlay, which
+ * costs the same whatever its size. All overlays are in the mount namespace of one holder process,
+ * so they survive a node's kill, and nodes that share one also share its file locks.
  */
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
@@ -41,7 +41,7 @@ export async function createStores(
   return prefix;
 }
 
-/** It fails without root before Linux 5.11, and where `target` is on an overlay itself. */
+/** Fails without root before Linux 5.11, and where `target` is itself on an overlay. */
 async function tryOverlay(
   source: string,
   target: string,
@@ -59,7 +59,7 @@ async function tryOverlay(
   return !(await execa(file, args, { stdio: 'ignore', reject: false })).failed;
 }
 
-/** An overlay does not show them, and `node_modules` is one in many development containers. */
+/** An overlay hides nested mounts, and `node_modules` is one in many development containers. */
 const hasMountsBelow = (folder: string): boolean =>
   readFileSync('/proc/self/mountinfo', 'utf8')
     .split('\n')

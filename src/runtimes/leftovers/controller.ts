@@ -1,7 +1,8 @@
 /**
- * Identifies the process that controls a run, as one line of text. Everything that a run could
- * leave behind is marked with it. A controller counts as ended only with proof, because what it has
- * marked is then removed (docs/adr/0003-reaper.md).
+ * Identifies the controller (the dsp process of a run) by a one-line name, and decides whether a
+ * named controller is still alive. Everything that a run could leave behind is marked with that
+ * name. A controller counts as ended only with proof, because everything it has marked is then
+ * removed (docs/adr/0003-reaper.md).
  */
 import { randomBytes } from 'node:crypto';
 import { probe } from '../supervisor/process-table.ts';
@@ -11,7 +12,7 @@ import { isOldNameFromHere, oldControllerState } from './old-controller.ts';
 
 export type ControllerState = 'running' | 'ended' | 'unknown';
 
-/** The name with which to mark something. Takes the lock that shows that this process is alive. */
+/** Returns this process's name for marking things, and takes the lock that shows it is alive. */
 export function thisController(): string {
   holdLock(ownName());
   return ownName();
@@ -19,7 +20,7 @@ export function thisController(): string {
 
 export const isThisController = (controller: string): boolean => controller === ownName();
 
-/** `foundAt` is a path that the controller has written. */
+/** `foundAt` is a path that the controller has written; its file system matters after a reboot. */
 export function controllerState(controller: string, foundAt: string): ControllerState {
   const theirs = kernelOf(controller);
   if (theirs === undefined) return oldControllerState(controller, foundAt);
@@ -58,7 +59,7 @@ export const isOutsideThisContainer = (controller: string): boolean =>
 
 const random = randomBytes(4).toString('hex');
 
-/** It has no `@host`, so older versions take it for another host's, and leave its files alone. */
+/** The name has no `@host`, so older versions of dsp treat it as another host's and leave it be. */
 function ownName(): string {
   const { machine, boot, pidNamespace } = thisKernel();
   return [process.pid, random, machine, boot, pidNamespace].join(':');

@@ -1,32 +1,32 @@
 /**
- * The disks of a run's nodes: their data folders, which may be large and are normally removed at
- * the end of the run. A file beside them names the controller that will remove them. Without that
- * file they are kept, as `--keep` asks.
+ * Removes the disks of a run's nodes: their data folders, which may be large. A marker file beside
+ * them names the controller that will remove them at the end of the run. Without that file they are
+ * kept, as `--keep` requests.
  */
 import { globSync, lstatSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isGone, thisController } from './controller.ts';
 
-const markOf = (runFolder: string): string => join(runFolder, 'nodes', 'controller');
+const markerPath = (runFolder: string): string => join(runFolder, 'nodes', 'controller');
 
 /** The copies of single files that containers mount. They may hold secrets, so none is kept. */
 export const copiesFolder = (runFolder: string): string => resolve(runFolder, '.copies');
 
 /** Marks the run's disks for removal, by this controller or by a later dsp. */
 export const markDisks = (runFolder: string): void =>
-  writeFileSync(markOf(runFolder), `${thisController()}\n`);
+  writeFileSync(markerPath(runFolder), `${thisController()}\n`);
 
 /** Removes the marked disks and the copies. The rest of the run's folder is kept. */
 export function removeDisks(runFolder: string): void {
   for (const disk of disksIn(runFolder)) rmSync(disk, { recursive: true, force: true });
   rmSync(copiesFolder(runFolder), { recursive: true, force: true });
-  rmSync(markOf(runFolder), { force: true });
+  rmSync(markerPath(runFolder), { force: true });
 }
 
 /** The runs in a results folder whose controller ended without removing the marked disks. */
 export const abandonedDisks = (outFolder: string): string[] =>
   globSync(
-    ['.', 'campaigns/*/runs'].map((runs) => markOf(join(runs, '*', '*'))),
+    ['.', 'campaigns/*/runs'].map((runs) => markerPath(join(runs, '*', '*'))),
     { cwd: outFolder },
   )
     .map((mark) => join(outFolder, mark, '..', '..'))
@@ -35,7 +35,9 @@ export const abandonedDisks = (outFolder: string): string[] =>
 /** The controller that the mark names; undefined if there is no readable mark. */
 export function ownerOfDisks(runFolder: string): string | undefined {
   try {
-    return isFile(markOf(runFolder)) ? readFileSync(markOf(runFolder), 'utf8').trim() : undefined;
+    return isFile(markerPath(runFolder))
+      ? readFileSync(markerPath(runFolder), 'utf8').trim()
+      : undefined;
   } catch {
     return undefined;
   }
@@ -56,7 +58,7 @@ export function diskBytes(runFolder: string): number {
 
 /** Symbolic links are not followed, because they may lead out of the run's folder. */
 function disksIn(runFolder: string): string[] {
-  if (!isFile(markOf(runFolder))) return [];
+  if (!isFile(markerPath(runFolder))) return [];
   const nodes = readdirSync(join(runFolder, 'nodes'), { withFileTypes: true });
   return nodes
     .filter((node) => node.isDirectory())

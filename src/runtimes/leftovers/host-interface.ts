@@ -1,6 +1,7 @@
 /**
- * Removes this host's interface to the network of a run whose controller was killed. It would end
- * with the hub's namespace, but connections with unacknowledged data keep that open for minutes.
+ * Removes this host's interface to the network of a run whose controller was killed. The interface
+ * would disappear with the hub's namespace (`../network/namespaces`), but connections with
+ * unacknowledged data keep that alive for minutes.
  */
 import { spawnSync } from 'node:child_process';
 import { liveGroups, type RunRecord } from './run-record.ts';

@@ -1,4 +1,4 @@
-/** Identifies the kernel that this process runs on. Locks and pids mean nothing to another one. */
+/** Identifies the kernel that this process runs on, since locks and pids are only valid there. */
 import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { readFileSync, statfsSync, statSync } from 'node:fs';
@@ -9,7 +9,7 @@ export interface Kernel {
   readonly machine: string;
   /** Differs after each reboot. Empty if it cannot be read. */
   readonly boot: string;
-  /** Its inode number; empty on a system without namespaces. */
+  /** The namespace's inode number; empty on a system without namespaces. */
   readonly pidNamespace: string;
 }
 
@@ -23,10 +23,10 @@ export const thisKernel = (): Kernel => (kernel ??= readKernel());
 function readKernel(): Kernel {
   const pidNamespace = String(statSync('/proc/self/ns/pid', { throwIfNoEntry: false })?.ino ?? '');
   const boot =
-    textOf('/proc/sys/kernel/random/boot_id') ||
+    readOrEmpty('/proc/sys/kernel/random/boot_id') ||
     outputOnMac('/usr/sbin/sysctl', '-n', 'kern.bootsessionuuid');
   const machineId =
-    textOf('/etc/machine-id') ||
+    readOrEmpty('/etc/machine-id') ||
     /"IOPlatformUUID".*/.exec(outputOnMac('/usr/sbin/ioreg', '-rd1', '-c', platformDevice))?.[0];
   const machine = shortHash([hostname(), machineId, pidNamespace].join('/'));
   return { machine, boot: boot && shortHash(boot), pidNamespace };
@@ -36,7 +36,7 @@ const platformDevice = 'IOPlatformExpertDevice';
 
 const shortHash = (text: string): string => hash('sha256', text).slice(0, 8);
 
-function textOf(path: string): string {
+function readOrEmpty(path: string): string {
   try {
     return readFileSync(path, 'utf8').trim();
   } catch {
@@ -50,7 +50,7 @@ function outputOnMac(program: string, ...args: readonly string[]): string {
   return status === 0 ? stdout.trim() : '';
 }
 
-/** The types of statfs(2) that no two kernels mount at once. */
+/** The statfs(2) types of file systems that two kernels never mount at once. */
 const localFileSystems = {
   ext4: 0xef53,
   xfs: 0x58465342,
@@ -62,8 +62,8 @@ const localFileSystems = {
 };
 
 /**
- * Whether a clone of this machine cannot have written the path. macOS has no fixed numbers for file
- * systems, but there the machine's id comes from its hardware.
+ * Whether the path is on a local disk, so that a clone of this machine cannot have written it.
+ * macOS has no fixed numbers for file systems, but there the machine's id comes from its hardware.
  */
 export function isOnLocalDisk(path: string): boolean {
   try {

@@ -28,25 +28,25 @@ export interface Leftover {
 
 /** All leftovers of earlier runs on this host; `outFolder` is the results folder. */
 export function leftOnHost(outFolder: string): Leftover[] {
-  const found = recorded();
+  const found = recordedLeftovers();
   const others = abandonedDisks(outFolder)
     .filter((disks) => !found.some(({ folder }) => folder === disks))
-    .map((folder) => ({ folder, what: disksOf(folder), remove: () => removeDisks(folder) }));
+    .map((folder) => ({ folder, what: describeDisks(folder), remove: () => removeDisks(folder) }));
   return [...found, ...others];
 }
 
-/** The folders of recorded runs that may or may not have ended. */
+/** The folders of recorded runs for which it is unknown whether they have ended. */
 export const runsInDoubt = (): string[] =>
   readRecords()
     .filter(({ controller, path }) => controllerState(controller, path) === 'unknown')
     .map(({ folder }) => folder);
 
 /** The leftovers that can be found without searching the results. */
-function recorded(): Leftover[] {
+function recordedLeftovers(): Leftover[] {
   const runs = abandonedRuns().map((run) => {
     const groups = liveGroups(run).map(({ what, pid }) => `${what} (${pid})`);
     const inDocker = run.runtime === 'docker' ? ['what it had in Docker'] : [];
-    const what = [...groups, disksOf(run.folder), ...inDocker].join(', ');
+    const what = [...groups, describeDisks(run.folder), ...inDocker].join(', ');
     return { folder: run.folder, what, remove: () => removeRun(run) };
   });
   const folders = abandonedFolders().map((folder) => ({
@@ -57,7 +57,7 @@ function recorded(): Leftover[] {
   return [...runs, ...folders];
 }
 
-function disksOf(folder: string): string {
+function describeDisks(folder: string): string {
   try {
     return `the disks of its nodes (${Math.ceil(diskBytes(folder) / 1e6)} MB)`;
   } catch (thrown) {
@@ -67,13 +67,13 @@ function disksOf(folder: string): string {
 }
 
 /** Never throws: what cannot be removed is left for the next run. */
-export async function removeLeftovers(say: (line: string) => void): Promise<void> {
-  for (const { folder, what, remove } of recorded()) {
+export async function removeLeftovers(log: (line: string) => void): Promise<void> {
+  for (const { folder, what, remove } of recordedLeftovers()) {
     try {
       await remove();
-      say(`removed what ${folder} had left: ${what}`);
+      log(`removed what ${folder} had left: ${what}`);
     } catch (thrown) {
-      say(`what ${folder} had left is not all removed: ${messageOf(thrown)}`);
+      log(`what ${folder} had left is not all removed: ${messageOf(thrown)}`);
     }
   }
   removeLeftoverLocks();

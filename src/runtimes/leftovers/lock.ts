@@ -4,8 +4,8 @@
  * kernel has closed that descriptor, however the controller ended. A stopped or busy controller
  * still holds it, and the programs that it starts do not inherit it.
  *
- * The file is `lock+CONTROLLER+RANDOM+DEVICE-INODE`. A copy of it, or the same file in a second
- * mount of a network file system, is another pipe and has other numbers.
+ * The file is named `lock+CONTROLLER+RANDOM+DEVICE-INODE`. A copy of it, or the same file in a
+ * second mount of a network file system, is a different pipe, and the numbers then do not match.
  */
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -30,8 +30,8 @@ export function holdLock(controller: string): void {
   try {
     spawnSync('mkfifo', ['-m', '600', draft], { stdio: 'ignore' });
     const descriptor = fs.openSync(draft, O_RDONLY | O_NONBLOCK);
-    // It gets the name under which others trust it only when it is open.
-    const path = `${draft}+${numbersOf(draft)}`;
+    // The FIFO gets its final name only once it is open, or others would see it as free.
+    const path = `${draft}+${deviceAndInode(draft)}`;
     held.set(path, descriptor);
     fs.renameSync(draft, path);
     process.off('exit', releaseUnusedLocks).on('exit', releaseUnusedLocks);
@@ -40,7 +40,7 @@ export function holdLock(controller: string): void {
   }
 }
 
-/** Removes this process's locks if no record or temporary folder names it. */
+/** Removes this process's locks if no record or temporary folder refers to the process. */
 export function releaseUnusedLocks(): void {
   for (const [path, descriptor] of held) {
     if (!removeIfUnused(path)) continue;
@@ -63,7 +63,8 @@ export function lockStateOf(controller: string): LockState {
 
 function stateOf(path: string): LockState {
   try {
-    if (!fs.lstatSync(path).isFIFO() || !path.endsWith(`+${numbersOf(path)}`)) return 'unknown';
+    if (!fs.lstatSync(path).isFIFO() || !path.endsWith(`+${deviceAndInode(path)}`))
+      return 'unknown';
     fs.closeSync(fs.openSync(path, O_WRONLY | O_NONBLOCK));
     return 'held';
   } catch (error) {
@@ -77,7 +78,7 @@ const allLocks = (): string[] => ownEntries().filter((path) => basename(path).st
 
 const ownerOf = (lock: string): string => basename(lock).split('+')[1]!;
 
-function numbersOf(path: string): string {
+function deviceAndInode(path: string): string {
   const { dev, ino } = fs.lstatSync(path, { bigint: true });
   return `${dev}-${ino}`;
 }

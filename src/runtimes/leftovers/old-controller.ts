@@ -1,4 +1,7 @@
-/** Controllers of older versions hold no lock, and are named `pid:start@host:namespace`. */
+/**
+ * Decides whether a controller of an older dsp version is alive. Those hold no lock, and are named
+ * `pid:start@host:namespace`.
+ */
 import { readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { fromProc, probe } from '../supervisor/process-table.ts';

@@ -22,7 +22,7 @@ export function ownFolders(parent: string = tmpdir()): string[] {
   }
 }
 
-/** The paths in all of the folders. A folder that cannot be read, or is gone by now, has none. */
+/** The paths in all private folders. Folders that are unreadable or have vanished are skipped. */
 export const ownEntries = (parent?: string): string[] =>
   ownFolders(parent).flatMap((folder) => {
     try {

@@ -13,7 +13,7 @@ import { ownEntries, ownFolder } from './own-folder.ts';
 export interface RecordedGroup {
   readonly pid: number;
   readonly start: string;
-  /** `n1`, `toxiproxy`: for people. */
+  /** A description for messages, such as `n1` or `toxiproxy`. */
   readonly what: string;
 }
 
@@ -27,11 +27,11 @@ export interface RunRecord {
   readonly groups: readonly RecordedGroup[];
 }
 
-const ending = '.run.json';
+const suffix = '.run.json';
 
 /** Records a run that this process controls. */
 export function recordRun(runtime: RunRecord['runtime'], runId: string, folder: string): RunRecord {
-  const path = join(ownFolder(), runId + ending);
+  const path = join(ownFolder(), runId + suffix);
   const controller = thisController();
   const record = { path, runId, runtime, controller, folder: resolve(folder), groups: [] };
   writeRecord(record);
@@ -58,7 +58,7 @@ export function removeRecord({ path }: Pick<RunRecord, 'path'>): void {
 
 export const readRecords = (): RunRecord[] =>
   ownEntries()
-    .filter((path) => path.endsWith(ending))
+    .filter((path) => path.endsWith(suffix))
     .flatMap(readRecord);
 
 /** Empty if the run has ended in the meantime, or the file is not a record. */

@@ -5,15 +5,15 @@ import { isGone, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
 import { ownEntries, ownFolder } from './own-folder.ts';
 
-const ending = '.folder-';
+const separator = '.folder-';
 
-/** Taking the lock starts a process, which is too slow to repeat for each run of a campaign. */
+/** Keeps the lock between the runs of a campaign, because taking it starts a process. */
 const keepLockMs = 1000;
 let release: NodeJS.Timeout | undefined;
 
 /** Creates a folder that is removed when it is disposed of, or by a later dsp. */
 export function temporaryFolder(): Disposable & { readonly path: string } {
-  const path = mkdtempSync(join(ownFolder(), thisController() + ending));
+  const path = mkdtempSync(join(ownFolder(), thisController() + separator));
   return {
     path,
     [Symbol.dispose]() {
@@ -27,10 +27,10 @@ export function temporaryFolder(): Disposable & { readonly path: string } {
 /** The folders whose process has ended. */
 export const abandonedFolders = (): string[] =>
   ownEntries().filter(
-    (path) => basename(path).includes(ending) && isGone(ownerOfFolder(path), path),
+    (path) => basename(path).includes(separator) && isGone(ownerOfFolder(path), path),
   );
 
 export const ownerOfFolder = (path: string): string =>
-  basename(path).slice(0, basename(path).lastIndexOf(ending));
+  basename(path).slice(0, basename(path).lastIndexOf(separator));
 
 export const removeFolder = (path: string): void => rmSync(path, { recursive: true, force: true });

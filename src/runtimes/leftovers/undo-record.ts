@@ -1,7 +1,8 @@
 /**
- * Undo records: which external nodes a run uses, and which of its external faults are not undone
- * yet. They keep two runs away from one cluster, and a run away from a fault that it does not know.
- * A record is only ever printed; nothing in it is executed.
+ * Undo records: files that list which external nodes a run uses, and which of its external faults
+ * are not undone yet. They prevent two runs from testing one cluster at once, and a run from
+ * starting while an earlier fault may be active. A record is only ever printed; nothing in it is
+ * executed.
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,7 +19,7 @@ export interface UndoRecord {
   /** `host:port` of each external node. */
   readonly addresses: readonly string[];
   readonly faults: readonly { readonly name: string; readonly undo: string }[];
-  /** The run is over, though its process may make more runs. */
+  /** The run is over, though its process may go on to other runs. */
   readonly hasEnded: boolean;
 }
 
@@ -28,11 +29,11 @@ interface Claim {
   release(): void;
 }
 
-const ending = '.undo.json';
+const suffix = '.undo.json';
 
 /** Throws an environment error if the nodes are not free. */
 export function claimNodes(folder: string, addresses: readonly string[]): Claim {
-  const path = join(ownFolder(), randomUUID() + ending);
+  const path = join(ownFolder(), randomUUID() + suffix);
   const identity = { path, controller: thisController(), folder: resolve(folder), addresses };
   let record: UndoRecord = { ...identity, faults: [], hasEnded: false };
   // Written first, so that of two runs that start together at least one sees the other.
@@ -71,7 +72,7 @@ export const unfinishedRecords = (alsoOwn = false): UndoRecord[] =>
       (isOver(record) || (alsoOwn && isThisController(record.controller))),
   );
 
-/** Those of runs that were killed between two faults. */
+/** Removes the records of runs that were killed while no fault was active. */
 export function removeEmptyRecords(): void {
   for (const record of readAll()) if (record.faults.length === 0 && isOver(record)) forget(record);
 }
@@ -81,7 +82,7 @@ export function forget({ path }: UndoRecord): void {
   releaseUnusedLocks();
 }
 
-/** What the user has to do; empty for no records. */
+/** Instructions for the user to undo the faults by hand. */
 export const undoLines = (records: readonly UndoRecord[]): string[] =>
   records.flatMap(({ folder, faults }) => [
     `${folder}: these faults may still be active; undo them, then run dsp clean --undone`,
@@ -98,14 +99,14 @@ function write(record: UndoRecord): void {
 
 const readAll = (): UndoRecord[] =>
   ownEntries()
-    .filter((path) => path.endsWith(ending))
+    .filter((path) => path.endsWith(suffix))
     .flatMap((path) => {
       try {
         const record = { ...(JSON.parse(readFileSync(path, 'utf8')) as UndoRecord), path };
         const hasLists = [record.addresses, record.faults].every((list) => Array.isArray(list));
         return hasLists && typeof record.controller === 'string' ? [record] : [];
       } catch {
-        // Its run has ended in the meantime.
+        // The record was removed in the meantime, because its run has ended.
         return [];
       }
     });

@@ -1,6 +1,6 @@
 /**
- * Finds processes that a controller has started and could not record, because it was killed in
- * between. They are known by their output, which goes to a log of the run. Linux only.
+ * Finds processes that a controller started but was killed before it could record. They are
+ * recognised by their stderr, which is a log file of the run. Linux only.
  */
 import { readlinkSync, realpathSync } from 'node:fs';
 import { relative } from 'node:path';

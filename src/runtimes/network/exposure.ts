@@ -1,4 +1,4 @@
-/** What nodes can reach without isolation, in the words of every warning and hint. */
+/** The wording that all warnings and hints use for what nodes can reach without isolation. */
 
 export const exposure =
   "nodes can reach and change this host's databases and any outside service, with the credentials that they have";

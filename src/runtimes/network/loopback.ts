@@ -10,14 +10,14 @@ import { environmentError } from '../../core/errors.ts';
 import type { Address } from '../../core/seams/system.ts';
 
 export async function freeAddresses(count: number): Promise<Address[]> {
-  return process.platform === 'linux' ? ownHost(count) : freePorts('127.0.0.1', count);
+  return process.platform === 'linux' ? portsOnFreeHost(count) : freePorts('127.0.0.1', count);
 }
 
 /** Returns `count` loopback addresses on each of which all the given ports are free. Linux only. */
 export async function freeHosts(count: number, ports: readonly number[]): Promise<string[]> {
   let takenEverywhere = new Set(ports);
   for (let attempt = 0; attempt < hostsTried; attempt++) {
-    const begin = (process.pid * 16 + runsOfThisProcess++) * hostsOfARun;
+    const begin = (process.pid * 16 + runsOfThisProcess++) * hostsPerRun;
     const hosts = Array.from({ length: count }, (_, i) => loopbackHost(manyHosts, begin + i));
     const addresses = hosts.flatMap((host) => ports.map((port) => ({ host, port })));
     const taken = await Promise.all(addresses.map(isTaken));
@@ -37,7 +37,7 @@ export async function freeHosts(count: number, ports: readonly number[]): Promis
 /** The first three bytes of loopback subnets that a run may try to reserve, from 127.128 up. */
 export function* loopbackSubnets(): Generator<string> {
   for (let attempt = 0; attempt < hostsTried; attempt++) {
-    const begin = (process.pid * 16 + runsOfThisProcess++) * hostsOfARun;
+    const begin = (process.pid * 16 + runsOfThisProcess++) * hostsPerRun;
     yield loopbackHost(manyHosts, begin).replace(/\.0$/, '');
   }
 }
@@ -46,14 +46,14 @@ export function* loopbackSubnets(): Generator<string> {
  * A run that needs more addresses extends into the next run's range. If one of them is in use, the
  * following range is tried.
  */
-const hostsOfARun = 256;
+const hostsPerRun = 256;
 
 /** Below the range that the system uses for outgoing connections. */
 const portFirst = 7001;
 const hostsTried = 64;
 let runsOfThisProcess = 0;
 
-async function ownHost(count: number): Promise<Address[]> {
+async function portsOnFreeHost(count: number): Promise<Address[]> {
   for (let attempt = 0; attempt < hostsTried; attempt++) {
     const host = loopbackHost(oneHost, process.pid * 16 + runsOfThisProcess++);
     const addresses = Array.from({ length: count }, (_, i) => ({ host, port: portFirst + i }));
@@ -67,15 +67,15 @@ async function ownHost(count: number): Promise<Address[]> {
 }
 
 /**
- * 127.0.0.1 is avoided, because people run their own servers there. 127.1 to 127.127 are for runs
- * that need one address each, the rest for those that need many.
+ * 127.0.0.1 is avoided, because users run their own servers there. 127.1 to 127.127 are for runs
+ * that need one address each, the rest for runs that need many.
  */
 const oneHost = { from: 1, count: 127 };
 const manyHosts = { from: 128, count: 127 };
 
 function loopbackHost(range: typeof oneHost, ordinal: number): string {
-  const place = ordinal % (range.count * 65_536);
-  return `127.${range.from + Math.floor(place / 65_536)}.${(place >>> 8) & 255}.${place & 255}`;
+  const index = ordinal % (range.count * 65_536);
+  return `127.${range.from + Math.floor(index / 65_536)}.${(index >>> 8) & 255}.${index & 255}`;
 }
 
 const isTaken = (address: Address): Promise<boolean> =>

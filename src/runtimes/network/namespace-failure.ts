@@ -1,9 +1,9 @@
-/** Says why a process got no namespaces of its own. */
+/** Explains why a process could not create namespaces. */
 import type { SpawnSyncReturns } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { hasCapability, ownStatus } from '../../core/host/privileges.ts';
 
-/** Ubuntu has it from 23.10 on, and it is 1 by default from 24.04 on. */
+/** Ubuntu has this setting from 23.10 on, and it is 1 by default from 24.04 on. */
 const restriction = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns';
 
 const causes = {
@@ -15,18 +15,18 @@ const causes = {
     '/proc/sys is read-only: in Docker, make it writable with --security-opt systempaths=unconfined',
 };
 
-/** The last line of the failed command, with the cause where this host names one. */
+/** Returns the failed command's last line of output, or a known cause if this host shows one. */
 export function namespaceFailure(
   { error, stderr }: Pick<SpawnSyncReturns<string>, 'error' | 'stderr'>,
   setting = restriction,
   status = ownStatus,
 ): string {
-  const words = error?.message ?? stderr.trim().split('\n').at(-1) ?? '';
-  if (/\/proc\/sys\/.*Read-only/.test(words)) return causes.readOnly;
-  if (hasCapability('SYS_ADMIN', status)) return words;
-  if (/^Seccomp:\s*2/m.test(status) && words.includes('unshare failed: Operation not permitted'))
+  const message = error?.message ?? stderr.trim().split('\n').at(-1) ?? '';
+  if (/\/proc\/sys\/.*Read-only/.test(message)) return causes.readOnly;
+  if (hasCapability('SYS_ADMIN', status)) return message;
+  if (/^Seccomp:\s*2/m.test(status) && message.includes('unshare failed: Operation not permitted'))
     return causes.seccomp;
-  return contentOf(setting) === '1' ? `${words}; ${causes.ubuntu}` : words;
+  return contentOf(setting) === '1' ? `${message}; ${causes.ubuntu}` : message;
 }
 
 function contentOf(path: string): string | undefined {

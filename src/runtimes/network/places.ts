@@ -1,10 +1,10 @@
 /**
- * The addresses at which all parts of a run listen on this host.
+ * The address plan of a run: where its nodes, links and Toxiproxy listen on this host.
  *
  * dsp's own nodes can listen at any configured address, so they and all links share one loopback
- * address of the run, with different ports. A server keeps its own ports and knows its peers by
- * name. So every node and every link has its own loopback address, and each node has a hosts file
- * that maps a peer's name to the link to that peer.
+ * address, with different ports. A server keeps its fixed ports and knows its peers by name. So for
+ * servers, every node and every link gets a separate loopback address, and each node has a hosts
+ * file that maps a peer's name to the link to that peer.
  */
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
 import { addressAt, type Deployment, portsOfLink, roleAt } from '../../core/model/roles.ts';
@@ -15,10 +15,11 @@ import { freeAddresses, freeHosts } from './loopback.ts';
 
 export interface Places {
   readonly toxiproxy: Address;
-  /** What the command that starts Toxiproxy begins with, where it runs in another network. */
+  /** A command prefix that enters Toxiproxy's network. Empty in the host's network. */
   readonly toxiproxyIn: readonly string[];
   /** The address at which the node listens for clients and for the controller. */
   node(node: NodeId): NodeAddress;
+  /** The network settings with which the node is launched. */
   nodeIn(node: NodeId): NodePlace;
   /** The address of the clients' link to the node. */
   client(node: NodeId): NodeAddress;
@@ -30,11 +31,11 @@ export interface Places {
 export interface NodePlace {
   /** The address that the node itself listens at. */
   readonly listenHost: string;
-  /** What the command that starts it begins with, where it runs in a network of its own. */
+  /** A command prefix that enters the node's network. Empty in the host's network. */
   readonly prefix: readonly string[];
-  /** Addresses of clients for which its hosts file has a name. */
+  /** The clients' addresses, which get a name in the node's hosts file. */
   readonly clientHosts: readonly string[];
-  /** Variables that override those of its role. */
+  /** Environment variables that override the role's. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
@@ -42,16 +43,16 @@ export interface NodePlace {
 export async function portsOfOneHost({ nodes, links }: Topology): Promise<Places> {
   const names = ['toxiproxy', ...nodes, ...links.map(linkName)];
   const addresses = await freeAddresses(names.length);
-  const at = tableOf(names, addresses);
-  const link = (each: Link) => at(linkName(each));
+  const addressOf = tableOf(names, addresses);
+  const link = (each: Link) => addressOf(linkName(each));
   return {
-    toxiproxy: at('toxiproxy'),
+    toxiproxy: addressOf('toxiproxy'),
     toxiproxyIn: [],
-    node: (node) => ({ ...at(node), others: {} }),
-    nodeIn: (node) => ({ listenHost: at(node).host, prefix: [], clientHosts: [] }),
+    node: (node) => ({ ...addressOf(node), others: {} }),
+    nodeIn: (node) => ({ listenHost: addressOf(node).host, prefix: [], clientHosts: [] }),
     client: (to) => ({ ...link({ from: clientsHost, to }), others: {} }),
     link,
-    proxyAddresses: (each) => [{ listen: link(each), upstream: at(each.to) }],
+    proxyAddresses: (each) => [{ listen: link(each), upstream: addressOf(each.to) }],
   };
 }
 
@@ -64,25 +65,26 @@ const proxyName = 'the proxy';
 export async function loopbackPerNode(deployment: Deployment): Promise<Places> {
   const { nodes, links } = deployment.topology;
   const names = [proxyName, ...nodes, ...links.map(linkName)];
-  const all = [...links.flatMap((link) => portsOfLink(deployment, link)), toxiproxyPort];
-  const at = tableOf(names, await freeHosts(names.length, [...new Set(all)]));
+  const allPorts = [...links.flatMap((link) => portsOfLink(deployment, link)), toxiproxyPort];
+  const hostOf = tableOf(names, await freeHosts(names.length, [...new Set(allPorts)]));
   const portsOf = (node: NodeId) => roleAt(deployment, node).ports;
   return {
-    toxiproxy: { host: at(proxyName), port: toxiproxyPort },
+    toxiproxy: { host: hostOf(proxyName), port: toxiproxyPort },
     toxiproxyIn: [],
-    node: (node) => addressAt(at(node), portsOf(node)),
-    nodeIn: (node) => ({ listenHost: at(node), prefix: [], clientHosts: [] }),
-    client: (to) => addressAt(at(linkName({ from: clientsHost, to })) ?? at(to), portsOf(to)),
-    link: (link) => ({ host: at(linkName(link)), port: portsOfLink(deployment, link)[0]! }),
+    node: (node) => addressAt(hostOf(node), portsOf(node)),
+    nodeIn: (node) => ({ listenHost: hostOf(node), prefix: [], clientHosts: [] }),
+    client: (to) =>
+      addressAt(hostOf(linkName({ from: clientsHost, to })) ?? hostOf(to), portsOf(to)),
+    link: (link) => ({ host: hostOf(linkName(link)), port: portsOfLink(deployment, link)[0]! }),
     proxyAddresses: (link) =>
       portsOfLink(deployment, link).map((port) => ({
-        listen: { host: at(linkName(link)), port },
-        upstream: { host: at(link.to), port },
+        listen: { host: hostOf(linkName(link)), port },
+        upstream: { host: hostOf(link.to), port },
       })),
   };
 }
 
-function tableOf<T>(names: readonly string[], places: readonly T[]): (name: string) => T {
-  const table = new Map(names.map((name, i) => [name, places[i]!]));
+function tableOf<T>(names: readonly string[], values: readonly T[]): (name: string) => T {
+  const table = new Map(names.map((name, i) => [name, values[i]!]));
   return (name) => table.get(name)!;
 }

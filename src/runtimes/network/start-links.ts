@@ -11,7 +11,7 @@ import { proberIn } from './namespaces/prober.ts';
 import type { Places } from './places.ts';
 import { relayFor, startRelay } from './start-relay.ts';
 
-interface LinksIn {
+interface LinkSettings {
   /** See `Plan`. */
   readonly toxiproxy: string;
   readonly places: Places;
@@ -27,7 +27,7 @@ interface StartedLinks extends AsyncDisposable {
 
 export async function startLinks(
   spec: ClusterSpec,
-  { toxiproxy, places, network, onSpawn }: LinksIn,
+  { toxiproxy, places: plan, network, onSpawn }: LinkSettings,
   signal: AbortSignal,
 ): Promise<StartedLinks> {
   const { topology, seed, runFolder } = spec;
@@ -35,14 +35,14 @@ export async function startLinks(
   await using starting = new AsyncDisposableStack();
   const relay = relayFor(
     spec,
-    () => starting.use(startRelay(places.toxiproxyIn, (pid) => onSpawn(pid, 'relay of links'))).api,
+    () => starting.use(startRelay(plan.toxiproxyIn, (pid) => onSpawn(pid, 'relay of links'))).api,
   );
   const server = starting.use(
     await startToxiproxy(
       {
         choice: toxiproxy,
-        ...places.toxiproxy,
-        prefix: places.toxiproxyIn,
+        ...plan.toxiproxy,
+        prefix: plan.toxiproxyIn,
         seed,
         logFile: join(runFolder, 'toxiproxy.log'),
         onSpawn: (pid) => onSpawn(pid, 'toxiproxy'),
@@ -53,9 +53,9 @@ export async function startLinks(
   const opened = await openLinks({
     server,
     links: topology.links,
-    proxyAddresses: (link) => places.proxyAddresses(link),
+    proxyAddresses: (link) => plan.proxyAddresses(link),
     prober: network ? proberIn(network, scripts, onSpawn) : proberFor(scripts),
-    // In separate networks the firewall sees them.
+    // In separate networks, refused connections are counted by the firewall instead.
     countsRefusals: network === undefined,
     relay,
   });

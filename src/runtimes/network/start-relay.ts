@@ -1,4 +1,7 @@
-/** Decides whether a run has a relay, and starts it as a process of this host. */
+/**
+ * Decides whether a run needs the relay (`src/network/relay`), which reads connections and injects
+ * faults into single ones, and starts it as a process of this host.
+ */
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { extname } from 'node:path';
@@ -19,7 +22,7 @@ export interface RelayProcess extends AsyncDisposable {
   readonly api: RelayApi;
 }
 
-/** Undefined, without a call of `start`, if the run has no use for a relay. */
+/** Returns undefined, without calling `start`, if the run does not need a relay. */
 export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions | undefined {
   const { seed, needs, readsLinks, decrypts, warn } = spec;
   if (!needsRelay(spec) && readsLinks !== true) return undefined;
@@ -32,7 +35,7 @@ export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions
   return needsRelay(spec) ? options : { ...options, onFailure };
 }
 
-/** `prefix` is what its command begins with, where it runs in another network. */
+/** `prefix` is a command prefix that enters the network in which the relay must run. */
 export function startRelay(
   prefix: readonly string[],
   onSpawn: (pid: number) => void,
@@ -43,7 +46,7 @@ export function startRelay(
     failed: (message) => environmentError(`${name} failed: ${message}`),
     exited: () => environmentError(`${name} has ended`),
   });
-  // If it has not started, its calls reject.
+  // If the process did not start, the API's calls reject.
   if (child.pid !== undefined) onSpawn(child.pid);
   return relay;
 }

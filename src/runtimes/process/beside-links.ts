@@ -1,4 +1,7 @@
-/** Finds what servers in the host's network have beside their links, or miss there. */
+/**
+ * For servers in the host's network: detects connections that bypass the links' proxies, and ports
+ * that the servers use but do not declare.
+ */
 import type { NodeId } from '../../core/model/ids.ts';
 import { isBetweenPeers, usesEnv } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
@@ -10,20 +13,20 @@ import type { NodeProcess } from './node-process.ts';
 import type { Places } from '../network/places.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 
-/** `processes` has those that run at the time of a call. Empty for dsp's own nodes. */
+/** `processes` is read at each call, so it may change. Returns no checks for dsp's own nodes. */
 export function besideLinks(
   { system, topology }: ClusterSpec,
-  places: Places,
+  plan: Places,
   processes: ReadonlyMap<NodeId, NodeProcess>,
 ): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts' | 'listeningPorts'> {
   if (usesEnv(system)) return {};
-  const ofRole = ({ name, nodes }: RoleNodes) =>
+  const undeclaredPortsOfRole = ({ name, nodes }: RoleNodes) =>
     undeclaredPorts({
       listening: nodes.map((node) => listeningPorts(processes.get(node)!.pid)),
       declared: system.roles[name]!.ports!.peers,
       links: topology.links
         .filter((link) => nodes.includes(link.to) && isBetweenPeers(topology, link))
-        .map((link) => ({ link, address: places.link(link) })),
+        .map((link) => ({ link, address: plan.link(link) })),
     });
   const listening = topology.roles.filter(
     ({ listens, job, external }) => listens && !job && !external,
@@ -35,7 +38,7 @@ export function besideLinks(
       const reachable = listenersAt(tcpTablesOf(pid), address.host);
       return listeningPorts(pid).filter((port) => reachable.includes(port));
     },
-    undeclaredPorts: async () => (await Promise.all(listening.map(ofRole))).flat(),
+    undeclaredPorts: async () => (await Promise.all(listening.map(undeclaredPortsOfRole))).flat(),
   };
 }
 

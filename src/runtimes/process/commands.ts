@@ -25,24 +25,24 @@ export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node
   resolve(nodeFolder(runFolder, node), 'data');
 
 /**
- * The command that starts the node. `temporaryFolder` is the run's; each server gets a folder in
- * it.
+ * Builds the command that starts the node. `temporaryFolder` belongs to the run, and each server
+ * gets a subfolder in it.
  */
 export function commandOf(
   spec: ClusterSpec,
-  places: Places,
+  plan: Places,
   node: NodeId,
   temporaryFolder: string,
   version?: Version,
   files?: PrivateFiles,
 ): NodeCommand {
   const folder = nodeFolder(spec.runFolder, node);
-  const common = { node, folder, dataFolder: dataFolderOf(spec, node), address: places.node(node) };
+  const common = { node, folder, dataFolder: dataFolderOf(spec, node), address: plan.node(node) };
   const { module } = roleAt(spec, node);
   const command =
     module === undefined
-      ? serverCommand(spec, places, common, join(temporaryFolder, node), version, files)
-      : demoCommand(module, spec, places, common);
+      ? serverCommand(spec, plan, common, join(temporaryFolder, node), version, files)
+      : demoCommand(module, spec, plan, common);
   const shared = assertionsFolder(spec.runFolder, node);
   const environment = withAssertions(spec, shared, command.environment, process.env);
   return { ...common, ...command, environment };
@@ -54,10 +54,10 @@ type Command = Omit<NodeCommand, keyof Common>;
 function demoCommand(
   module: URL,
   spec: ClusterSpec,
-  places: Places,
+  plan: Places,
   { node, folder, dataFolder, address }: Common,
 ): Command {
-  const peers = receiversOf(spec.topology, node).map((to) => [to, places.link({ from: node, to })]);
+  const peers = receiversOf(spec.topology, node).map((to) => [to, plan.link({ from: node, to })]);
   return {
     file: process.execPath,
     arguments: [...nodeFlags, fileURLToPath(module)],
@@ -73,7 +73,7 @@ function demoCommand(
 
 function serverCommand(
   spec: ClusterSpec,
-  places: Places,
+  plan: Places,
   { node, folder, dataFolder }: Common,
   temporaryFolder: string,
   version: Version | undefined,
@@ -81,15 +81,15 @@ function serverCommand(
 ): Command {
   rmSync(temporaryFolder, { recursive: true, force: true });
   mkdirSync(temporaryFolder, { recursive: true });
-  const { listenHost, prefix, clientHosts, variables } = places.nodeIn(node);
+  const { listenHost, prefix, clientHosts, variables } = plan.nodeIn(node);
   const ipAddressOf = (to: NodeId) =>
-    to === node ? listenHost : places.link({ from: node, to }).host;
-  const clientAddress = places.client(node);
+    to === node ? listenHost : plan.link({ from: node, to }).host;
+  const clientAddress = plan.client(node);
   const placement = { listenHost, clientAddress, dataFolder, temporaryFolder, ipAddressOf };
   const launched = launchSpec(spec, node, { runtime: 'process', ...placement }, version);
   const { command = [] } = launched;
   const { workingFolder } = roleAt(spec, node);
-  // MariaDB removes the temporary files of all servers that share a folder with it.
+  // Each server gets its own TMPDIR, because MariaDB deletes other servers' temporary files.
   const environment: Command['environment'] = {
     TMPDIR: temporaryFolder,
     ...launched.environment,
@@ -156,8 +156,8 @@ function withoutHostsFile(
 }
 
 /**
- * The lines of a hosts file that do not name a node. A resolver that finds two addresses for a name
- * may use either one, so the nodes' old entries must go.
+ * Returns the lines of a hosts file with the nodes' names removed. A resolver that finds two
+ * addresses for a name may use either, so existing entries for these names must go.
  */
 export function withoutNames(hostsFile: string, nodes: readonly string[]): string[] {
   const known = new Set(nodes.map((name) => name.toLowerCase()));

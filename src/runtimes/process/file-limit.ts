@@ -1,6 +1,6 @@
 /**
- * Checks the limit of open files. Toxiproxy needs two for each connection of a run, and one that it
- * cannot accept would look like a cluster that does not recover.
+ * Checks the limit on open files. Toxiproxy needs two for each connection of a run, and a
+ * connection that it cannot accept would look like a cluster that does not recover.
  */
 import { readFileSync } from 'node:fs';
 import { environmentError } from '../../core/errors.ts';
@@ -16,7 +16,7 @@ export function refuseFewFiles(links: number, clients: number): void {
     );
 }
 
-/** The hard limit, to which Node has raised its own. Only known on Linux. */
+/** The hard limit, to which Node.js raises its soft limit. Only known on Linux. */
 function filesMax(): number {
   if (process.platform !== 'linux') return Infinity;
   const hard = /^Max open files +\S+ +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];

@@ -1,4 +1,7 @@
-/** Finds the files of a node that are not the run's, and so would keep changes after it. */
+/**
+ * Finds paths through which a node could write outside the run's storage. Such changes would
+ * outlast the run.
+ */
 import { type Dirent, lstatSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isWithin, realPath } from '../../core/host/paths.ts';
@@ -6,7 +9,7 @@ import { isWithin, realPath } from '../../core/host/paths.ts';
 export interface RunStorage {
   /** The folders that the run has created. */
   readonly folders: readonly string[];
-  /** The paths at which the node finds a copy in place of this host's files. */
+  /** The paths at which the node sees a private copy instead of this host's files. */
   readonly copies: readonly string[];
 }
 
@@ -31,7 +34,7 @@ export function foreignPathIn(paths: readonly string[], storage: RunStorage): st
   return undefined;
 }
 
-/** None for a file, or for a folder that the server has just removed or keeps from this user. */
+/** Empty for a file, and for a folder that the server has just removed or made unreadable. */
 function entriesOf(path: string): readonly Dirent[] {
   try {
     return readdirSync(path, { withFileTypes: true });

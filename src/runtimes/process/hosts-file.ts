@@ -16,11 +16,12 @@ export function underHostsFile(hostsFile: string, command: readonly string[]): r
 }
 
 /**
- * A prefix for a command under `underHostsFile`, in a network whose guard answers DNS queries. The
- * host's settings could name an IPv6 server, which has no route there, or add search domains.
+ * A prefix for a command under `underHostsFile` that sends DNS queries to the node's guard
+ * (`../network/egress`). The host's settings could name an IPv6 server, which has no route in the
+ * node's network, or add search domains.
  */
 export function withGuardAsResolver(file: string): readonly string[] {
-  // Without the file, resolvers ask localhost, where the guard answers too.
+  // Without that file, resolvers query localhost, which also reaches the guard.
   if (!existsSync('/etc/resolv.conf')) return [];
   writeFileSync(file, 'nameserver 127.0.0.11\nsearch .\n');
   return ['sh', '-c', 'mount --bind "$0" /etc/resolv.conf && exec "$@"', file];
@@ -38,5 +39,5 @@ export function noHostsFile(): string | undefined {
 
 let isPossible: boolean | undefined;
 
-/** The same as a boolean, tried once. */
+/** Whether hosts files work on this host. The test runs only once. */
 export const hasHostsFiles = (): boolean => (isPossible ??= noHostsFile() === undefined);

@@ -1,15 +1,21 @@
-/** Finds the jobs that a snapshot of their databases might replace. */
+/**
+ * Finds the migration jobs that later runs may skip by starting from a snapshot of their databases;
+ * see `snapshots.ts`.
+ */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 
 export interface Migration {
   readonly jobs: readonly NodeId[];
   readonly databases: readonly NodeId[];
-  /** The databases that are ready when a job starts. */
+  /** For each job, the databases that it depends on, directly or indirectly. */
   readonly databasesOf: ReadonlyMap<NodeId, readonly NodeId[]>;
 }
 
-/** Undefined if there are none. They wait only for ready-made servers and for each other. */
+/**
+ * Returns undefined if no job qualifies. A job qualifies only if it depends on nothing but
+ * ready-made servers and other skippable jobs.
+ */
 export function migrationOf(
   { system, topology }: ClusterSpec,
   isolated: boolean,

@@ -1,9 +1,9 @@
 /**
- * Stands in for a node's hosts file where there are no mount namespaces: the names of other nodes
- * in its environment and command are replaced by the addresses of its links to them.
+ * A substitute for a node's hosts file where there are no mount namespaces: the names of other
+ * nodes in its environment and command are replaced by the addresses of its links to them.
  *
  * A name is replaced only where it must be a host. In `postgres://postgres@postgres/postgres` that
- * is the third one. A name in the node's code or files stays, and does not resolve.
+ * is the third occurrence. Names in the node's code or files are not replaced, and do not resolve.
  */
 import type { HostEntry } from '../network/host-entries.ts';
 
@@ -13,7 +13,7 @@ export interface NamedHost extends HostEntry {
   readonly ports: readonly number[];
 }
 
-/** Of several hosts with one name the first counts, as in a hosts file. */
+/** If several hosts have the same name, the first wins, as in a hosts file. */
 export const environmentWithAddresses = (
   environment: Environment,
   hosts: readonly NamedHost[],
@@ -29,8 +29,8 @@ export const commandWithAddresses = (
   command: readonly string[],
   hosts: readonly NamedHost[],
 ): readonly string[] =>
-  command.map((word, at) =>
-    withAddresses(word, hosts, /^-(h|.*-?host)$/.test(command[at - 1] ?? '')),
+  command.map((word, index) =>
+    withAddresses(word, hosts, /^-(h|.*-?host)$/.test(command[index - 1] ?? '')),
   );
 
 function withAddresses(text: string, hosts: readonly NamedHost[], isHost: boolean): string {
@@ -39,6 +39,7 @@ function withAddresses(text: string, hosts: readonly NamedHost[], isHost: boolea
   return hosts.reduce((result, each) => result.replaceAll(asHost(each), each.ipAddress), text);
 }
 
+/** Matches the name as the host of a URL, before one of its ports, or after `host=` or `-h`. */
 function asHost({ host, ports }: NamedHost): RegExp {
   const name = `${host.replaceAll(/\W/g, String.raw`\$&`)}(?![\\w.-])`;
   const notUser = String.raw`(?![^/\s,]*@)`;

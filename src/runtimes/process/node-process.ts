@@ -42,16 +42,16 @@ export interface NodeCommand {
   readonly file: string;
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** What it gets besides `environment` [all variables of dsp]. */
+  /** The variables that it gets besides `environment`. Defaults to all of dsp's. */
   readonly inherited?: Variables;
   readonly workingFolder?: string;
-  /** The address at which it will answer the controller. */
+  /** The address at which the controller will reach it. */
   readonly address: NodeAddress;
   /** Created before the node starts. */
   readonly dataFolder: string;
   /** The folder for its output. */
   readonly folder: string;
-  /** The caller reads its standard output, in place of a file. */
+  /** If set, the caller reads its standard output, which is then not written to a file. */
   readonly hasStdoutPipe?: true;
   /** An unused path. With it, standard input is a FIFO that stays open and empty. */
   readonly stdinFifo?: string;
@@ -84,7 +84,7 @@ export function startNode(
   subprocess.stdin?.on('error', () => {});
   let orphans: readonly number[] = [];
   let isPaused = false;
-  /** From then on its pid may be another process's. */
+  /** Once the process has exited, its pid may be reused by another. */
   let hasEnded = false;
   const ended = subprocess.then((result) => {
     hasEnded = true;
@@ -106,7 +106,7 @@ export function startNode(
     state: async () => nodeStates[hasEnded ? 'gone' : stateNow()],
     async kill() {
       const members = send('SIGKILL');
-      // A daemon may keep the pipe open.
+      // A daemon may keep the pipe open, so the wait for the last output is limited.
       const giveUp = setTimeout(() => subprocess.stdout?.destroy(), lastOutputMsMax);
       await ended;
       clearTimeout(giveUp);

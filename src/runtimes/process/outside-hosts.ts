@@ -1,6 +1,7 @@
 /**
- * Puts the allowed outside names into a node's hosts file. DNS alone would not do: the host's own
- * entries, systemd-resolved and nscd come first, and return real addresses, which are blocked.
+ * Adds the allowed outside names to a node's hosts file, with their placeholder addresses. DNS
+ * alone is not enough: the host's entries, systemd-resolved and nscd come first, and return real
+ * addresses, which are blocked.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,12 +13,12 @@ import { allowedNames } from '../network/egress/policy.ts';
 import { nodeFolder } from '../nodes.ts';
 import { withoutNames } from './commands.ts';
 
-/** A role that has the same name keeps it. */
+/** Names that also belong to a role are left to the role. */
 export function addOutsideHosts(spec: ClusterSpec, node: NodeId): void {
   const allowed = allowedNames(spec.system.outside ?? []);
   if (allowed.length === 0) return;
-  const ofRoles = spec.topology.nodes.flatMap((each) => hostNamesOf(spec, each));
-  const names = allowed.filter((name) => !ofRoles.some((each) => each.toLowerCase() === name));
+  const roleNames = spec.topology.nodes.flatMap((each) => hostNamesOf(spec, each));
+  const names = allowed.filter((name) => !roleNames.some((each) => each.toLowerCase() === name));
   const file = join(nodeFolder(spec.runFolder, node), 'hosts');
   const added = names.map((name) => `${placeholder(allowed.indexOf(name))} ${name}`);
   const others = withoutNames(readFileSync(file, 'utf8'), names);

@@ -92,7 +92,7 @@ export function processRuntime(plan: Planned): Runtime<AddressedCluster> {
 
 async function openBackend(
   spec: ClusterSpec,
-  { toxiproxy, network: asked }: Planned,
+  { toxiproxy, network: requested }: Planned,
   choice: ChosenNetwork,
   resources: AsyncDisposableStack,
   signal: AbortSignal,
@@ -108,20 +108,20 @@ async function openBackend(
   if (!spec.keepDisks) markDisks(runFolder);
   const supervisor = resources.use(superviseRun(runFolder));
   const onSpawn = (pid: number, what: string) => supervisor.started(pid, what);
-  // Configurations that work in the host's network also work in this one.
-  const asLocalhost = asked !== 'own';
+  // Unless `--network own` is explicit, configurations for the host's network must keep working.
+  const asLocalhost = requested !== 'own';
   const network =
     choice === 'own'
       ? resources.use(await openNetwork({ ...spec, asLocalhost, onSpawn }))
       : undefined;
-  const places = network?.places ?? (await placesOnHost(spec, resources, signal));
+  const plan = network?.places ?? (await addressPlanOnHost(spec, resources, signal));
   const { links, toxiproxy: proxy } = resources.use(
-    await startLinks(spec, { toxiproxy, places, network, onSpawn }, signal),
+    await startLinks(spec, { toxiproxy, places: plan, network, onSpawn }, signal),
   );
   const processes = new Map<NodeId, NodeProcess>();
-  const host = hostFaultsOfPrograms(spec);
+  const programFaults = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
-  const { files, disks } = await openStorage(spec, supervisor, places, resources, signal);
+  const { files, disks } = await openStorage(spec, supervisor, plan, resources, signal);
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
   const isolated = network !== undefined;
@@ -131,7 +131,7 @@ async function openBackend(
     launch: withSnapshots(spec, { links, files, disks, isolated }, async (node, variables) => {
       if (roleAt(spec, node).external) return launchExternal(node);
       const version = versions.of(node);
-      const command = commandOf(spec, places, node, supervisor.temporaryFolder, version, files);
+      const command = commandOf(spec, plan, node, supervisor.temporaryFolder, version, files);
       if (network) addOutsideHosts(spec, node);
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
@@ -149,8 +149,8 @@ async function openBackend(
     isolated,
     health: atTheirAddresses(spec),
     emptyDisk: async (node, readyAt) => emptyDataFolder(spec, node, readyAt),
-    clocks: clocks ?? host?.clocks,
-    disks: host ?? disks,
+    clocks: clocks ?? programFaults?.clocks,
+    disks: programFaults ?? disks,
     cluster: {
       clock: hostClock,
       links,
@@ -163,9 +163,9 @@ async function openBackend(
           copies: files.layout?.binds.get(node)?.map(({ to }) => to) ?? [],
         }),
       // In a separate network, a node has no way around the links.
-      ...(network ? inOwnNetwork(network) : besideLinks(spec, places, processes)),
+      ...(network ? inOwnNetwork(network) : besideLinks(spec, plan, processes)),
       toxiproxy: proxy,
-      ...clientsBy(spec, (node) => places.client(node)),
+      ...clientsBy(spec, (node) => plan.client(node)),
       lost: neverLost,
     },
   };
@@ -208,7 +208,7 @@ function emptyDataFolder(spec: ClusterSpec, node: NodeId, readyAt: Date): boolea
   return hasData;
 }
 
-function placesOnHost(
+function addressPlanOnHost(
   spec: ClusterSpec,
   resources: AsyncDisposableStack,
   signal: AbortSignal,

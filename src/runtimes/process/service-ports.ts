@@ -1,9 +1,11 @@
 /**
- * Lets services that listen at every address run in a container that allows no separate networks.
+ * Assigns ports to services that listen on every address, when dsp runs in a container that allows
+ * no separate networks.
  *
- * Such a service cannot share its port with its links, or with a second instance. So instances that
- * take their port from `PORT` each get another one. A single instance keeps its port, and the links
- * to it move instead, except those from nodes that were given its address.
+ * Such a service cannot share its port with its links, or with a second instance. So if a role has
+ * several instances that read their port from `PORT`, each gets a different one. A single instance
+ * keeps its port, and the links to it move to another port instead, except links from nodes that
+ * were given its address.
  */
 import { readFileSync } from 'node:fs';
 import { createServer, type ListenOptions, type Server } from 'node:net';
@@ -20,7 +22,9 @@ import { loopbackPerNode, type Places } from '../network/places.ts';
 import { listenersAt, tcpTablesOf } from '../tcp-table.ts';
 import { hasHostsFiles } from './hosts-file.ts';
 
-/** Whether installing `ip` and `nft` would not help. Elsewhere, the run advises that. */
+/**
+ * Whether this host forbids separate networks, so that installing `ip` and `nft` would not help.
+ */
 export function forbidsNetworks(): boolean {
   const mounts = readFileSync('/proc/self/mountinfo', 'utf8');
   return /^(\S+ ){4}\/proc\/sys ro\b/m.test(mounts) || !hasHostsFiles();
@@ -38,13 +42,13 @@ export async function placesForServices(
   );
   const portOf = (node: NodeId): number => roleAt(spec, node).ports!.client;
   const singles = services.flatMap(({ nodes }) => (nodes.length === 1 ? nodes : []));
-  const turns = new Map<number, Server>();
+  const portLocks = new Map<number, Server>();
   // In ascending order, so that two runs cannot wait for each other.
   for (const port of [...new Set(singles.map(portOf))].toSorted((a, b) => a - b))
-    turns.set(port, held(await awaitTurn(port, spec, signal), resources));
-  const places = await loopbackPerNode(spec);
+    portLocks.set(port, releaseWith(await lockPort(port, spec, signal), resources));
+  const plan = await loopbackPerNode(spec);
   for (const node of singles)
-    resources.use(releaseIfUnneeded(turns.get(portOf(node))!, places.node(node)));
+    resources.use(releaseIfUnneeded(portLocks.get(portOf(node))!, plan.node(node)));
   const linkPorts = new Map<NodeId, number>();
   for (const node of singles) linkPorts.set(node, await sparePort(resources));
   const nodePorts = new Map<NodeId, number>();
@@ -52,23 +56,23 @@ export async function placesForServices(
     if (portVariableOf(spec, node) !== undefined) nodePorts.set(node, await sparePort(resources));
   const linkPortOf = (link: Link): number | undefined =>
     linkPorts.has(link.to) && !knowsAddress(spec, link) ? linkPorts.get(link.to) : undefined;
-  const moved = <At extends Address>(address: At, node: NodeId, port: number | undefined): At =>
+  const moved = <T extends Address>(address: T, node: NodeId, port: number | undefined): T =>
     port !== undefined && address.port === portOf(node) ? { ...address, port } : address;
   const listenPorts = new Map(spec.topology.links.map((link) => [keyOf(link), linkPortOf(link)]));
-  const listenAt = <At extends Address>(address: At, link: Link): At =>
+  const listenAt = <T extends Address>(address: T, link: Link): T =>
     moved(address, link.to, listenPorts.get(keyOf(link)));
   return {
-    ...places,
-    node: (node) => moved(places.node(node), node, nodePorts.get(node)),
+    ...plan,
+    node: (node) => moved(plan.node(node), node, nodePorts.get(node)),
     nodeIn(node) {
       const port = nodePorts.get(node);
       const variables = port === undefined ? {} : { [portVariableOf(spec, node)!]: String(port) };
-      return { ...places.nodeIn(node), variables };
+      return { ...plan.nodeIn(node), variables };
     },
-    client: (to) => listenAt(places.client(to), { from: clientsHost, to }),
-    link: (link) => listenAt(places.link(link), link),
+    client: (to) => listenAt(plan.client(to), { from: clientsHost, to }),
+    link: (link) => listenAt(plan.link(link), link),
     proxyAddresses: (link) =>
-      places.proxyAddresses(link).map(({ listen, upstream }) => ({
+      plan.proxyAddresses(link).map(({ listen, upstream }) => ({
         listen: listenAt(listen, link),
         upstream: moved(upstream, link.to, nodePorts.get(link.to)),
       })),
@@ -92,7 +96,7 @@ function portVariableOf(spec: ClusterSpec, node: NodeId): string | undefined {
   return ['PORT', 'SERVER_PORT'].find((name) => environment[name] === port);
 }
 
-/** Whether the sender may connect to the declared port. Clients get theirs from `Places`. */
+/** Whether the sender may dial the declared port. Clients get their port from the address plan. */
 function knowsAddress(spec: ClusterSpec, { from, to }: Link): boolean {
   if (from === clientsHost || roleAt(spec, from).readyMade) return false;
   // With a hosts file, a name in the sender's code works too.
@@ -106,8 +110,11 @@ function knowsAddress(spec: ClusterSpec, { from, to }: Link): boolean {
 
 const pollMs = 200;
 
-/** Otherwise one run's service could take the port while that of another run is being restarted. */
-async function awaitTurn(port: number, spec: ClusterSpec, signal: AbortSignal): Promise<Server> {
+/**
+ * Waits for the lock on a port. Without it, one run's service could take the port while another
+ * run's service is restarting.
+ */
+async function lockPort(port: number, spec: ClusterSpec, signal: AbortSignal): Promise<Server> {
   for (let polls = 0; ; polls++) {
     const lock = await lockOn(port);
     if (lock !== undefined) return lock;
@@ -116,7 +123,10 @@ async function awaitTurn(port: number, spec: ClusterSpec, signal: AbortSignal): 
   }
 }
 
-/** A service that listens only at its own address does not get in the way of other runs. */
+/**
+ * Releases the lock once the service turns out to listen only on its own address, where it does not
+ * conflict with other runs.
+ */
 function releaseIfUnneeded(lock: Server, { host, port }: Address): Disposable {
   const timer = setInterval(() => {
     const table = tcpTablesOf(process.pid);
@@ -134,8 +144,8 @@ async function sparePort(resources: AsyncDisposableStack): Promise<number> {
   for (let port = spare.first; port <= spare.last; port++) {
     const lock = await lockOn(port);
     if (lock === undefined) continue;
-    held(lock, resources);
-    const trial = await listening({ port });
+    releaseWith(lock, resources);
+    const trial = await tryListen({ port });
     if (trial === undefined) continue;
     await new Promise((resolve) => trial.close(resolve));
     return port;
@@ -143,14 +153,17 @@ async function sparePort(resources: AsyncDisposableStack): Promise<number> {
   throw environmentError(`no port from ${spare.first} to ${spare.last} is free`);
 }
 
-/** An abstract socket has the scope of a port, the network namespace, and ends with its process. */
+/**
+ * The lock is an abstract socket: like a port, it is scoped to the network namespace and released
+ * when its process exits.
+ */
 const lockOn = (port: number): Promise<Server | undefined> =>
-  listening({ path: `\0dsp-port-${port}` });
+  tryListen({ path: `\0dsp-port-${port}` });
 
-const held = (lock: Server, resources: AsyncDisposableStack): Server =>
+const releaseWith = (lock: Server, resources: AsyncDisposableStack): Server =>
   resources.adopt(lock, () => void lock.close());
 
-const listening = (options: ListenOptions): Promise<Server | undefined> =>
+const tryListen = (options: ListenOptions): Promise<Server | undefined> =>
   new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());
     server.once('error', () => resolve(undefined));

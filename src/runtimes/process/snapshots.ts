@@ -1,8 +1,8 @@
 /**
- * Keeps the SQL databases as their migration jobs leave them, so that later runs of one command
+ * Snapshots the SQL databases after their migration jobs, so that later runs of the same command
  * start from a copy and skip the jobs.
  *
- * That is only right if the copy has all effects of the jobs, and none of other nodes. A job that
+ * That is correct only if the copy has all effects of the jobs, and none of other nodes. A job that
  * also fills Redis or writes a key to a shared volume runs every time.
  */
 import { createHash } from 'node:crypto';
@@ -38,7 +38,7 @@ export type LaunchWith = (
   variables?: Readonly<Record<string, string>>,
 ) => Promise<RunningNode>;
 
-/** Seeded rows age, such as a token that expires after an hour. */
+/** Snapshots expire, because seeded rows age, such as a token that is valid for an hour. */
 const ageMsMax = 600_000;
 
 export function withSnapshots(spec: ClusterSpec, host: Host, launch: LaunchWith): Launch {
@@ -50,7 +50,7 @@ export function withSnapshots(spec: ClusterSpec, host: Host, launch: LaunchWith)
   if (hostDate().getTime() - savedMs > ageMsMax) {
     // Only the latest is kept, because a job that gets the seed has a new key in each run.
     for (const name of fs.readdirSync(snapshots)) removeFolder(join(snapshots, name));
-    return saving({ spec, ...host, ...migration }, folder, launch);
+    return launchAndSave({ spec, ...host, ...migration }, folder, launch);
   }
   const { jobs, databases } = migration;
   spec.warn?.(
@@ -60,7 +60,7 @@ export function withSnapshots(spec: ClusterSpec, host: Host, launch: LaunchWith)
   const unstarted = new Set(databases);
   return async (node) =>
     jobs.includes(node)
-      ? finished(node)
+      ? skippedJob(node)
       : launch(node, unstarted.delete(node) ? { DSP_SNAPSHOT: join(folder, node) } : {});
 }
 
@@ -73,7 +73,7 @@ function keyOf(spec: ClusterSpec, { jobs, databases }: Migration, folder: string
   return createHash('sha256').update(JSON.stringify(inputs)).digest('hex');
 }
 
-const finished = (node: NodeId): RunningNode => ({
+const skippedJob = (node: NodeId): RunningNode => ({
   address: addressAt(node, undefined),
   ended: Promise.resolve('exit code 0'),
   state: async () => 'dead',
@@ -85,8 +85,11 @@ const finished = (node: NodeId): RunningNode => ({
 
 type Observed = Host & Migration & { readonly spec: ClusterSpec };
 
-/** The last job seems to end only after the copy, so the services that wait for it do not start. */
-function saving(observed: Observed, folder: string, launch: Launch): Launch {
+/**
+ * Wraps `launch` to save the snapshot. The last job's exit is reported only after the copy, so that
+ * the services which wait for it cannot change the databases first.
+ */
+function launchAndSave(observed: Observed, folder: string, launch: Launch): Launch {
   const { spec, jobs, databases, databasesOf, files, disks } = observed;
   const running = new Map<NodeId, RunningNode>();
   const settings = new Map<NodeId, Promise<string>>();
@@ -129,10 +132,10 @@ function saving(observed: Observed, folder: string, launch: Launch): Launch {
     const started = await launch(node);
     running.set(node, started);
     if (!jobs.includes(node)) return started;
-    const ended = started.ended.then(async (how) => {
-      if (how === 'exit code 0' && unfinished.delete(node) && unfinished.size === 0)
+    const ended = started.ended.then(async (status) => {
+      if (status === 'exit code 0' && unfinished.delete(node) && unfinished.size === 0)
         await save().catch(giveUp);
-      return how;
+      return status;
     });
     return {
       ...started,
@@ -142,6 +145,10 @@ function saving(observed: Observed, folder: string, launch: Launch): Launch {
   };
 }
 
+/**
+ * Throws if a job connected to anything but its databases, another node connected to those, or a
+ * job made assertions.
+ */
 async function refuseOtherEffects({ spec, links, jobs, databases }: Observed): Promise<void> {
   const { nodes } = spec.topology;
   for (const from of nodes)

@@ -1,6 +1,7 @@
 /**
- * What a system may be if its processes get no mount namespaces, as under Docker's default seccomp
- * profile. Services and their databases run; what would be unsafe or misleading is refused.
+ * Checks whether a system can run if its processes get no mount namespaces, as under Docker's
+ * default seccomp profile. Services and their databases can. Set-ups that would be unsafe or
+ * misleading are refused.
  */
 import { lookup } from 'node:dns/promises';
 import { environmentError } from '../../core/errors.ts';
@@ -21,11 +22,11 @@ export function clusterRoleOf(system: System): string | undefined {
   return role && nameOfRole(system, role.name);
 }
 
-/** A node that finds no other one fails in ways that look like a bug of the system. */
+/** Without this warning, a node that cannot find another would look like a bug in the system. */
 export const namesWarning =
   'nodes have no hosts files here: the names of roles work only in their commands and environment, not in code or files';
 
-/** Throws where a node could reach a server of this host in place of a role. */
+/** Throws if a node could reach a server of this host instead of a role. */
 export async function refuseHostServers(spec: ClusterSpec, whyNoNamespaces: string): Promise<void> {
   const [socket] = socketsToHide(spec);
   if (socket !== undefined)

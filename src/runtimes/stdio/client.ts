@@ -1,4 +1,4 @@
-/** A client of one node: it sends one request at a time, and checks the form of the response. */
+/** A client of one Maelstrom node. It sends one request at a time, and validates the response. */
 import type { DspError } from '../../core/errors.ts';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
 import type { Body, MessageCalls, ResponseFields } from '../../core/seams/stdio.ts';
@@ -18,11 +18,11 @@ interface Pending {
   readonly resolve: (response: Body) => void;
 }
 
-/** After `onMistake` the request stays open until its signal aborts. */
+/** After a protocol error, the request stays pending until its signal aborts. */
 export function messageClient(
   network: MessageNetwork,
   node: NodeId,
-  onMistake: (error: DspError) => void,
+  onProtocolError: (error: DspError) => void,
 ): MessageClient {
   const name = network.newClient();
   let lastId = 0;
@@ -32,7 +32,7 @@ export function messageClient(
     const body = exactBody(message, (digits) => digits);
     const expected = expectedInstead(body, pending);
     if (expected === undefined) pending.resolve(body);
-    else onMistake(protocolError(sender, message.line, expected));
+    else onProtocolError(protocolError(sender, message.line, expected));
     return true;
   });
   return {
@@ -43,27 +43,29 @@ export function messageClient(
       signal.throwIfAborted();
       const { promise, resolve, reject } = Promise.withResolvers<Body>();
       const abort = (): void => reject(signal.reason);
-      const own = (pending = { id: ++lastId, type: body.type, fields, resolve });
+      const current = { id: ++lastId, type: body.type, fields, resolve };
+      pending = current;
       signal.addEventListener('abort', abort);
-      network.send(clientsHost, messageOf(name, node, { ...body, msg_id: own.id }));
+      network.send(clientsHost, messageOf(name, node, { ...body, msg_id: current.id }));
       try {
         return await promise;
       } finally {
         signal.removeEventListener('abort', abort);
-        if (pending === own) pending = undefined;
+        if (pending === current) pending = undefined;
       }
     },
   };
 }
 
-/** Late responses are ignored, and so is gossip that a node sends to whichever name it knows. */
+/** Ignores late responses, and gossip that a node sends to every name it knows. */
 function isMeantAsResponse({ body }: Message, { id, type }: Pending): boolean {
-  const { in_reply_to: asked } = body;
-  if (asked === id) return true;
-  const isEarlier = typeof asked === 'number' && asked >= 1 && asked < id;
+  const { in_reply_to: repliesTo } = body;
+  if (repliesTo === id) return true;
+  const isEarlier = typeof repliesTo === 'number' && repliesTo >= 1 && repliesTo < id;
   return !isEarlier && (body.type === `${type}_ok` || body.type === 'error');
 }
 
+/** Describes what a valid response would have had, or returns undefined if this one is valid. */
 function expectedInstead(body: Body, { id, type, fields }: Pending): string | undefined {
   if (body['in_reply_to'] !== id)
     return `the number ${id} as in_reply_to in the body, the msg_id of the ${type}`;

@@ -1,6 +1,7 @@
 /**
- * What nodes that speak on standard input and output need in every runtime: their network, `init`
- * at each start, and their clients. The runtime only starts the program and passes lines.
+ * The runtime-independent part of a cluster of Maelstrom nodes, which exchange JSON messages on
+ * standard input and output: their network, the `init` handshake at each start, and their clients.
+ * A runtime only starts the program and passes lines.
  */
 import { type DspError, environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -13,7 +14,7 @@ import { messageClient } from './client.ts';
 import { type Message, messageOf, protocolPage } from './message.ts';
 import { MessageNetwork, type NetworkOptions } from './network.ts';
 
-/** One process of a node. */
+/** The callbacks through which a runtime reports on one process of a node. */
 export interface Attached {
   readonly onLine: (line: string) => void;
   readonly onEnd: () => void;
@@ -22,7 +23,7 @@ export interface Attached {
 }
 
 export interface StdioCluster extends Disposable {
-  /** Called at each start. `write` takes a line without its end, and is false if it has no room. */
+  /** Called at each start. `write` takes a line without its newline, and returns false if full. */
   attach(node: NodeId, write: (line: string) => boolean): Attached;
   readonly status: HealthChecks['status'];
   readonly members: Required<
@@ -31,7 +32,7 @@ export interface StdioCluster extends Disposable {
 }
 
 interface Start {
-  /** The request of the start that has no response yet. */
+  /** The handshake request that has no response yet. */
   awaited: Body | undefined;
   hasEnded: boolean;
   readonly ready: Promise<void>;
@@ -94,7 +95,7 @@ export function stdioCluster(
     },
     async status(running, _, node) {
       const start = starts.get(node)!;
-      if (start.awaited !== undefined) await within(start.ready, options);
+      if (start.awaited !== undefined) await waitBriefly(start.ready, options);
       if (start.awaited !== undefined || (await running.state()) !== 'running')
         throw new Error('it is not ready');
       return { node, role: 'member', leader: undefined, generation: 0 };
@@ -106,7 +107,7 @@ export function stdioCluster(
       messageCounts: () => network.counts,
       connect: async ({ node }) => messageClient(network, node, fail),
       explain: async (error) =>
-        (lost.signal.reason as unknown) ?? explained(error, starts, spec, exitHint),
+        (lost.signal.reason as unknown) ?? explainStartError(error, starts, spec, exitHint),
     },
     [Symbol.dispose]: () => network[Symbol.dispose](),
   };
@@ -115,26 +116,29 @@ export function stdioCluster(
 /** Short, so that a node that has ended is noticed soon. */
 const statusWaitMs = 100;
 
-async function within(ready: Promise<void>, { clock }: NetworkOptions): Promise<void> {
+async function waitBriefly(ready: Promise<void>, { clock }: NetworkOptions): Promise<void> {
   const late = Promise.withResolvers<void>();
   const cancel = clock.after(statusWaitMs * nsPerMs, late.resolve);
   await Promise.race([ready, late.promise]).finally(cancel);
 }
 
 /**
- * A node gets no request before it knows its name and its neighbours. Responses pass, because it
- * may ask a service or a peer while it starts.
+ * Holds back the messages to a node until its handshake is complete, so that it gets no request
+ * before it knows its name and neighbours. Responses pass, because the node may query a service or
+ * a peer while it starts.
  */
 function inboxOf(network: MessageNetwork, node: NodeId) {
   let held: Message[] | undefined = [];
-  let [write, greeter]: [((line: string) => boolean) | undefined, string] = [undefined, ''];
+  let write: ((line: string) => boolean) | undefined;
+  let greeter = '';
   let nextId = 0;
   // Maelstrom numbers its messages, and some nodes insist on the field.
   const pass = ({ line, hasId }: Message): boolean =>
     write?.(hasId ? line.trim() : `{"id":${nextId++},${line.trim().slice(1)}`) ?? false;
   network.listen(node, (message) => {
-    const isDue = message.src === greeter || (write !== undefined && 'in_reply_to' in message.body);
-    if (held === undefined || isDue) return pass(message);
+    const mayPass =
+      message.src === greeter || (write !== undefined && 'in_reply_to' in message.body);
+    if (held === undefined || mayPass) return pass(message);
     return held.length < heldMax && held.push(message) > 0;
   });
   const release = (): void => {
@@ -142,10 +146,16 @@ function inboxOf(network: MessageNetwork, node: NodeId) {
     held = undefined;
   };
   return {
-    open: (to: (line: string) => boolean, client: string): void =>
-      void ([write, greeter, held] = [to, client, held ?? []]),
+    open(writeLine: (line: string) => boolean, client: string): void {
+      write = writeLine;
+      greeter = client;
+      held ??= [];
+    },
     release,
-    close: (): void => void ([write, held] = [undefined, undefined]),
+    close(): void {
+      write = undefined;
+      held = undefined;
+    },
   };
 }
 
@@ -157,8 +167,8 @@ const refusal = (node: NodeId, request: Body, response: Body): DspError =>
     protocolPage,
   );
 
-/** Replaces advice about ports, which these nodes do not have. */
-function explained(
+/** Rewrites a startup error, whose usual advice is about ports, which these nodes do not have. */
+function explainStartError(
   error: unknown,
   starts: ReadonlyMap<NodeId, Start>,
   spec: ClusterSpec,

@@ -1,8 +1,10 @@
-/** Turns messages into the deliveries that a report's diagram is made from. */
+/** Converts messages into the deliveries from which the report draws its diagram. */
 import type { Delivery } from '../delivery.ts';
 import type { Transit } from './network.ts';
 
-/** Gossip may carry a node's whole state in every message, and thousands of them are kept. */
+/**
+ * Longer messages are summarised: gossip may carry a node's whole state, and thousands are kept.
+ */
 const wholeCharactersMax = 500;
 
 export const deliveryOf = ({ message, ...transit }: Transit): Delivery => {

@@ -10,15 +10,15 @@ export function echoLog(path: string, onLine: (line: string) => void): Disposabl
   const buffer = Buffer.alloc(2 ** 16);
   const decoder = new StringDecoder();
   let position = 0;
-  let rest = '';
+  let partialLine = '';
   const read = (): void => {
     for (
       let bytes;
       (bytes = readSync(file, buffer, 0, buffer.length, position)) > 0;
       position += bytes
     ) {
-      const lines = (rest + decoder.write(buffer.subarray(0, bytes))).split('\n');
-      rest = lines.pop()!;
+      const lines = (partialLine + decoder.write(buffer.subarray(0, bytes))).split('\n');
+      partialLine = lines.pop()!;
       for (const line of lines) onLine(line);
     }
   };
@@ -27,7 +27,7 @@ export function echoLog(path: string, onLine: (line: string) => void): Disposabl
     [Symbol.dispose]() {
       clearInterval(timer);
       read();
-      if (rest !== '') onLine(rest);
+      if (partialLine !== '') onLine(partialLine);
       closeSync(file);
     },
   };

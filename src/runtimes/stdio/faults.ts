@@ -1,4 +1,7 @@
-/** The faults of a network of messages, as the runtime seam's `Links`, and what they do to one. */
+/**
+ * Implements `Links` for the network of Maelstrom nodes, and decides for each message whether the
+ * active faults drop, delay or duplicate it.
+ */
 import { type HostId, type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind, Links } from '../../core/seams/runtime.ts';
@@ -10,7 +13,7 @@ export interface NetworkFaults {
   delaysMsOf(from: HostId, to: HostId): readonly number[];
 }
 
-/** A second copy comes up to this much later, when its sender may have moved on. */
+/** A duplicate arrives up to this much later, when its sender may have moved on. */
 const duplicateMsMax = 1000;
 
 export function networkFaults(all: readonly Link[], random: Random): NetworkFaults {
@@ -52,16 +55,17 @@ export function networkFaults(all: readonly Link[], random: Random): NetworkFaul
         ),
       heal: async (pair, kinds) => heal(linkName(pair), kinds),
       healAll: async (kinds) => installed.forEach((_, name) => heal(name, kinds)),
-      // A node would not understand a probe, so it asks the function that decides each message.
+      // A node would not understand a probe, so the probe applies the same rules as messages do.
       async probe(link) {
-        const there = delayMsOf(link);
-        const back = delayMsOf({ from: link.to, to: link.from });
-        const backward = back === undefined ? 'silent' : 'open';
-        if (there === undefined || back === undefined) return { link, forward: 'silent', backward };
-        return { link, forward: 'open', backward, roundTripMs: there + back };
+        const forwardMs = delayMsOf(link);
+        const backwardMs = delayMsOf({ from: link.to, to: link.from });
+        const backward = backwardMs === undefined ? 'silent' : 'open';
+        if (forwardMs === undefined || backwardMs === undefined)
+          return { link, forward: 'silent', backward };
+        return { link, forward: 'open', backward, roundTripMs: forwardMs + backwardMs };
       },
       closedPorts: async () => [],
-      // Nodes have no way around this network, so one that keeps silent has withstood the fault.
+      // Nodes cannot bypass this network, so a fault counts even on a link without messages.
       wasUsed: async () => true,
       messages: {
         set: (fault, share, pairs) =>

@@ -1,4 +1,6 @@
-/** Reads the lines that a node writes, and says what is wrong with one that is not a message. */
+/**
+ * Parses the lines that a Maelstrom node writes, and explains why a line is not a valid message.
+ */
 import { type DspError, environmentError } from '../../core/errors.ts';
 import type { Body } from '../../core/seams/stdio.ts';
 import { shortened } from '../../core/text/visible-text.ts';
@@ -7,12 +9,12 @@ export interface Message {
   readonly src: string;
   readonly dest: string;
   readonly body: Body;
-  /** As written. It is passed on unchanged, so that numbers keep all their digits. */
+  /** The original line. It is forwarded unchanged, so that numbers keep all their digits. */
   readonly line: string;
   readonly hasId: boolean;
 }
 
-/** A mistake in the node's program, which is never a verdict. */
+/** An error in the node's use of the protocol. It ends the run, and is never a verdict. */
 export const protocolError = (
   node: string,
   line: string,

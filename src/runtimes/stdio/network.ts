@@ -1,4 +1,7 @@
-/** The network of nodes that speak on standard input and output. It runs on any clock. */
+/**
+ * Routes the messages between Maelstrom nodes, their clients and the built-in services, with
+ * latency and faults. It runs on the host's clock or the simulator's.
+ */
 import { clientsHost, type HostId, type NodeId } from '../../core/model/ids.ts';
 import { type Random, seededRandom } from '../../core/random.ts';
 import type { ClusterSpec, Links } from '../../core/seams/runtime.ts';
@@ -12,21 +15,21 @@ export interface Transit {
   readonly from: HostId;
   readonly to: HostId;
   readonly sentMs: number;
-  /** Undefined if it was lost. */
+  /** Undefined if the message was lost. */
   readonly arrivedMs: number | undefined;
   readonly message: Message;
 }
 
 export interface NetworkOptions {
   readonly clock: Clock;
-  /** In virtual time nothing else takes time, so every message takes up to this much longer. */
+  /** The maximum random delay added to each message. In virtual time, nothing else takes time. */
   readonly jitterMs: number;
   readonly onTransit: ((transit: Transit) => void) | undefined;
   /** Writes a line to the terminal. */
   readonly echo: (line: string) => void;
 }
 
-/** A client or a node. False if it cannot take the message. */
+/** Delivers a message to a client or a node. Returns false if it cannot accept the message. */
 export type Receiver = (message: Message, sender: HostId) => boolean;
 
 export class MessageNetwork {
@@ -38,7 +41,7 @@ export class MessageNetwork {
   readonly #services: ReadonlyMap<string, Service>;
   readonly #receivers = new Map<string, Receiver>();
   readonly #counts = { clients: 0, servers: 0, dropped: 0 };
-  /** By sender and receiver: when the last message arrives. */
+  /** The arrival time of the last message, by sender and receiver. Used to preserve order. */
   readonly #lastArrivalMs = new Map<string, number>();
   readonly #timers = new Set<() => void>();
   #clientCount = 0;
@@ -89,16 +92,16 @@ export class MessageNetwork {
   send(from: HostId, message: Message): void {
     if (!this.#isOpen) return;
     const to = this.#hostOf(message.dest)!;
-    const isOfClient = from === clientsHost || to === clientsHost;
-    this.#counts[isOfClient ? 'clients' : 'servers']++;
+    const involvesClient = from === clientsHost || to === clientsHost;
+    this.#counts[involvesClient ? 'clients' : 'servers']++;
     if (this.#settings.echoed.has('send')) this.#options.echo(`send ${message.line}`);
     const sentMs = this.#options.clock.now() / nsPerMs;
-    const isOfService = this.#services.has(from) || this.#services.has(to);
-    const delays = isOfService ? [0] : this.#faults.delaysMsOf(from, to);
-    if (delays.length === 0) this.#ended({ from, to, sentMs, arrivedMs: undefined, message });
+    const involvesService = this.#services.has(from) || this.#services.has(to);
+    const delays = involvesService ? [0] : this.#faults.delaysMsOf(from, to);
+    if (delays.length === 0) this.#report({ from, to, sentMs, arrivedMs: undefined, message });
     for (const addedMs of delays) {
-      const usualMs = this.#usualDelayMs(from, to, sentMs, isOfClient);
-      this.#after(usualMs + addedMs, () => this.#arrive(from, to, sentMs, message));
+      const baseMs = this.#baseDelayMs(from, to, sentMs, involvesClient);
+      this.#after(baseMs + addedMs, () => this.#arrive(from, to, sentMs, message));
     }
   }
 
@@ -115,12 +118,12 @@ export class MessageNetwork {
       : undefined;
   }
 
-  #usualDelayMs(from: HostId, to: HostId, sentMs: number, isOfClient: boolean): number {
+  #baseDelayMs(from: HostId, to: HostId, sentMs: number, involvesClient: boolean): number {
     const { jitterMs } = this.#options;
-    const latencyMs = isOfClient ? 0 : this.#settings.latencyMs(this.#random);
+    const latencyMs = involvesClient ? 0 : this.#settings.latencyMs(this.#random);
     if (jitterMs === 0) return latencyMs;
     const delayMs = latencyMs + jitterMs * (0.1 + 0.9 * this.#random.fraction());
-    if (!this.#settings.keepsOrder && !isOfClient) return delayMs;
+    if (!this.#settings.keepsOrder && !involvesClient) return delayMs;
     const pair = `${from} ${to}`;
     const arrivalMs = Math.max(sentMs + delayMs, (this.#lastArrivalMs.get(pair) ?? 0) + 1e-3);
     this.#lastArrivalMs.set(pair, arrivalMs);
@@ -141,7 +144,7 @@ export class MessageNetwork {
     const service = this.#services.get(to);
     const isTaken =
       service !== undefined || this.#receivers.get(message.dest)?.(message, from) === true;
-    this.#ended({ from, to, sentMs, arrivedMs: isTaken ? nowMs : undefined, message });
+    this.#report({ from, to, sentMs, arrivedMs: isTaken ? nowMs : undefined, message });
     // Two services would otherwise send each other errors without end.
     if (service === undefined || this.#services.has(message.src)) return;
     const request = exactBody(message, (digits) => rawJson(digits));
@@ -149,7 +152,7 @@ export class MessageNetwork {
     this.send(to, messageOf(to, message.src, response));
   }
 
-  #ended(transit: Transit): void {
+  #report(transit: Transit): void {
     if (transit.arrivedMs === undefined) this.#counts.dropped++;
     else if (this.#settings.echoed.has('recv')) this.#options.echo(`recv ${transit.message.line}`);
     this.#options.onTransit?.(transit);

@@ -1,4 +1,4 @@
-/** Nodes that speak on standard input and output, as processes of this host. */
+/** Runs Maelstrom nodes, which use standard input and output, as processes of this host. */
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
@@ -22,7 +22,7 @@ import { dataVariable, executableOf, interpreterHint } from './program.ts';
 
 type OnDelivery = ((delivery: Delivery) => void) | undefined;
 
-/** The runtime, with this backend for the systems that need it. */
+/** Wraps a runtime so that it uses this backend for systems of such nodes. */
 export const withStdioNodes = (runtime: Runtime, onDelivery: OnDelivery): Runtime => ({
   ...runtime,
   start: (spec, signal) =>
@@ -77,14 +77,16 @@ function openBackend(
   };
 }
 
-/** What a node has not read yet, for example while it is paused; more is dropped. */
+/**
+ * Limits the input that a node has not read yet, as during a pause. Further messages are dropped.
+ */
 const unreadBytesMax = 2 ** 26;
 const lineCharactersMax = 2 ** 26;
 
 function launch(
   spec: ClusterSpec,
   node: NodeId,
-  [file, ...words]: readonly string[],
+  [file, ...args]: readonly string[],
   cluster: StdioCluster,
   supervisor: Supervisor,
 ): NodeProcess {
@@ -93,7 +95,7 @@ function launch(
     {
       node,
       file: file!,
-      arguments: words,
+      arguments: args,
       environment: { [dataVariable]: dataFolder },
       address: { host: node, port: 0, others: {} },
       dataFolder,
@@ -109,22 +111,26 @@ function launch(
     if (stdin.writable) stdin.write(unwritten);
     unwritten = '';
   };
-  const { onLine, onEnd, onMistake } = cluster.attach(node, (line) => {
+  const {
+    onLine,
+    onEnd,
+    onMistake: onProtocolError,
+  } = cluster.attach(node, (line) => {
     if (!stdin.writable || stdin.writableLength > unreadBytesMax) return false;
-    // Writes are most of dsp's cost, and each wakes the node: one for each turn of the event loop.
+    // Writes are most of dsp's cost and each wakes the node, so they are batched per loop turn.
     if (unwritten === '') setImmediate(flush);
     unwritten += `${line}\n`;
     return true;
   });
-  let rest = '';
-  stdout!.setEncoding('utf8').on('data', (text: string) => {
-    const lines = text.split('\n');
-    lines[0] = rest + lines[0]!;
-    rest = lines.pop()!;
+  let partialLine = '';
+  stdout!.setEncoding('utf8').on('data', (chunk: string) => {
+    const lines = chunk.split('\n');
+    lines[0] = partialLine + lines[0]!;
+    partialLine = lines.pop()!;
     for (const line of lines) onLine(line);
-    if (rest.length <= lineCharactersMax) return;
-    rest = '';
-    onMistake(
+    if (partialLine.length <= lineCharactersMax) return;
+    partialLine = '';
+    onProtocolError(
       environmentError(
         `${node} wrote a line of more than 64 MiB on stdout: expected a line break after each message`,
       ),

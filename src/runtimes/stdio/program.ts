@@ -1,14 +1,14 @@
-/** Finds the program of a node, and says why it cannot be started. */
+/** Finds the executable of a Maelstrom node, and explains why it cannot be started. */
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 
-/** Names a folder of the node's own, which is kept when the node is killed. */
+/** The variable that names the node's data folder, which survives a kill. */
 export const dataVariable = 'DSP_NODE_DATA';
 
 /** The command with the path of its program: in the working folder, or else on PATH. */
-export function executableOf([program = '', ...words]: readonly string[]): readonly string[] {
+export function executableOf([program = '', ...args]: readonly string[]): readonly string[] {
   const folders = program.includes('/') ? [] : (process.env['PATH'] ?? '').split(delimiter);
   const paths = [resolve(program), ...folders.map((folder) => join(folder, program))];
   const path = paths.find(isFile);
@@ -19,7 +19,7 @@ export function executableOf([program = '', ...words]: readonly string[]): reado
     );
   try {
     accessSync(path, constants.X_OK);
-    return [path, ...words];
+    return [path, ...args];
   } catch {
     throw environmentError(
       `--bin ${program} is not executable: expected a program, or a script that begins with #!`,
@@ -30,29 +30,29 @@ export function executableOf([program = '', ...words]: readonly string[]): reado
 
 /** Advice for a text file without `#!`, which the kernel leaves to `sh`. */
 export function interpreterHint(path: string): string | undefined {
-  const start = startOf(path);
+  const start = firstBytesOf(path);
   return start.startsWith('#!') || start.includes('\0')
     ? undefined
     : `${basename(path)} has no #! line, so it ran as a shell script: begin it with one, such as #!/usr/bin/env python3`;
 }
 
 /** The command as a call of `node`; undefined if its program is not for Node.js. */
-export function asNodeCall([program = '', ...words]: readonly string[]):
+export function asNodeCall([program = '', ...args]: readonly string[]):
   | readonly string[]
   | undefined {
   if (!isFile(program))
     return ['node', 'tsx', 'npm', 'npx'].includes(basename(program))
-      ? [program, ...words]
+      ? [program, ...args]
       : undefined;
-  if (/\.[cm]?[jt]s$/.test(program) || /^#!.*\bnode\b/.test(startOf(program)))
-    return ['node', resolve(program), ...words];
-  return basename(program) === 'node' && words.length > 0 ? [program, ...words] : undefined;
+  if (/\.[cm]?[jt]s$/.test(program) || /^#!.*\bnode\b/.test(firstBytesOf(program)))
+    return ['node', resolve(program), ...args];
+  return basename(program) === 'node' && args.length > 0 ? [program, ...args] : undefined;
 }
 
 const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-function startOf(path: string): string {
+function firstBytesOf(path: string): string {
   const file = openSync(path, 'r');
   const buffer = Buffer.alloc(200);
   try {

@@ -1,6 +1,7 @@
 /**
- * The services that nodes can build on: three key-value stores and a source of timestamps. Each is
- * as weak as its name allows, so that a node which relies on more fails.
+ * Maelstrom's built-in services, which nodes can use: three key-value stores and a timestamp
+ * oracle. Each is as weak as its consistency model allows, so that a node which relies on more
+ * fails.
  */
 import type { Random } from '../../core/random.ts';
 import type { Body } from '../../core/seams/stdio.ts';
@@ -24,8 +25,8 @@ export const servicesOf = (
 /** A value, or undefined for a key that does not exist. */
 type Cell = { readonly value: unknown } | undefined;
 
-/** The response, and the cell afterwards: the same object unless it was written. */
-function applied(request: Body, cell: Cell): [Body, Cell] {
+/** Returns the response and the new cell, which is the same object unless it was written. */
+function apply(request: Body, cell: Cell): [Body, Cell] {
   const { type, value, from, to } = request;
   if (type === 'write') return [{ type: 'write_ok' }, { value }];
   if (cell === undefined)
@@ -33,24 +34,29 @@ function applied(request: Body, cell: Cell): [Body, Cell] {
       ? [{ type: 'cas_ok' }, { value: to }]
       : [error(20, 'key does not exist'), cell];
   if (type === 'read') return [{ type: 'read_ok', value: cell.value }, cell];
-  if (textOf(cell.value) === textOf(from)) return [{ type: 'cas_ok' }, { value: to }];
-  return [error(22, `current value ${textOf(cell.value)} is not ${textOf(from)}`), cell];
+  if (canonicalJson(cell.value) === canonicalJson(from)) return [{ type: 'cas_ok' }, { value: to }];
+  return [
+    error(22, `current value ${canonicalJson(cell.value)} is not ${canonicalJson(from)}`),
+    cell,
+  ];
 }
 
 const error = (code: number, text: string): Body => ({ type: 'error', code, text });
 
-/** A value that a request leaves out is null, because serializers omit those. */
+/**
+ * Validates requests for a store. A missing value counts as null, because serializers omit nulls.
+ */
 function store(handle: (client: string, key: string, request: Body) => Body): Service {
   return (client, request) => {
     if (!['read', 'write', 'cas'].includes(request.type))
-      return error(10, `this service has read, write and cas, not ${textOf(request.type)}`);
+      return error(10, `this service has read, write and cas, not ${canonicalJson(request.type)}`);
     if (!('key' in request)) return error(12, `${request.type} needs a key`);
-    return handle(client, textOf(request['key']), { value: null, to: null, ...request });
+    return handle(client, canonicalJson(request['key']), { value: null, to: null, ...request });
   };
 }
 
 /** Equal for values that differ only in the order of their fields. */
-const textOf = (value: unknown): string =>
+const canonicalJson = (value: unknown): string =>
   JSON.stringify(value ?? null, (_, each: unknown) =>
     isObject(each) && Object.getPrototypeOf(each) !== null
       ? Object.fromEntries(Object.entries(each).toSorted(([a], [b]) => (a < b ? -1 : 1)))
@@ -60,7 +66,7 @@ const textOf = (value: unknown): string =>
 function linearizableStore(): Service {
   const cells = new Map<string, Cell>();
   return store((_, key, request) => {
-    const [response, cell] = applied(request, cells.get(key));
+    const [response, cell] = apply(request, cells.get(key));
     cells.set(key, cell);
     return response;
   });
@@ -70,25 +76,29 @@ function linearizableStore(): Service {
 const lagMax = 32;
 
 /**
- * A request runs on any state from its client's last one on. Only one that would change that state
- * runs on the newest instead, so writing an old value again does not make a client current.
+ * `seq-kv`. A request runs on a random state that is no older than the last one its client saw.
+ * Only a request that would change that state runs on the newest one instead, so rewriting an old
+ * value does not bring a client up to date.
  */
 function sequentialStore(random: Random): Service {
   const versions = new Map<string, { readonly since: number; readonly cell: Cell }[]>();
   const seen = new Map<string, number>();
   let newest = 0;
   return store((client, key, request) => {
-    const own = versions.get(key) ?? [];
+    const history = versions.get(key) ?? [];
     const state = random.integer(Math.max(seen.get(client) ?? 0, newest - lagMax), newest);
-    const past = own.findLast(({ since }) => since <= state)?.cell;
-    const [earlyResponse, early] = applied(request, past);
-    if (early === past || (past !== undefined && textOf(early!.value) === textOf(past.value))) {
+    const past = history.findLast(({ since }) => since <= state)?.cell;
+    const [staleResponse, staleResult] = apply(request, past);
+    if (
+      staleResult === past ||
+      (past !== undefined && canonicalJson(staleResult!.value) === canonicalJson(past.value))
+    ) {
       seen.set(client, state);
-      return earlyResponse;
+      return staleResponse;
     }
-    const [response, cell] = applied(request, own.at(-1)?.cell);
-    if (cell !== own.at(-1)?.cell)
-      versions.set(key, [...own.slice(-lagMax), { since: ++newest, cell }]);
+    const [response, cell] = apply(request, history.at(-1)?.cell);
+    if (cell !== history.at(-1)?.cell)
+      versions.set(key, [...history.slice(-lagMax), { since: ++newest, cell }]);
     seen.set(client, newest);
     return response;
   });
@@ -97,7 +107,7 @@ function sequentialStore(random: Random): Service {
 const replicaCount = 5;
 const gossipMs = 2;
 const clockErrorMs = 5;
-/** After this many exchanges the replicas have as good as certainly converged. */
+/** After this many gossip exchanges the replicas have almost certainly converged. */
 const exchangesMax = 200;
 
 interface Replicated {
@@ -105,33 +115,33 @@ interface Replicated {
   gossipedMs: number;
 }
 
-/** Each request goes to any replica. Their gossip is made up for when a key is used. */
+/** `lww-kv`. Each request goes to a random replica. Gossip is simulated when a key is used. */
 function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): Service {
   const keys = new Map<string, Replicated>();
   const anyReplica = (): number => random.integer(0, replicaCount - 1);
   const empty = { writtenMs: -Infinity, cell: undefined };
   return store((_, key, request) => {
     const nowMs = clock.now() / nsPerMs;
-    const own = keys.get(key) ?? {
+    const entry = keys.get(key) ?? {
       replicas: Array.from({ length: replicaCount }, () => empty),
       gossipedMs: nowMs,
     };
-    keys.set(key, own);
-    const { replicas } = own;
-    const exchanges = Math.floor((nowMs - own.gossipedMs) / gossipMs);
-    own.gossipedMs += exchanges * gossipMs;
+    keys.set(key, entry);
+    const { replicas } = entry;
+    const exchanges = Math.floor((nowMs - entry.gossipedMs) / gossipMs);
+    entry.gossipedMs += exchanges * gossipMs;
     for (let count = 0; count < Math.min(exchanges, exchangesMax); count++) {
       const from = anyReplica();
       const to = anyReplica();
       if (replicas[from]!.writtenMs > replicas[to]!.writtenMs) replicas[to] = replicas[from]!;
     }
-    const at = anyReplica();
-    const [response, cell] = applied(request, replicas[at]!.cell);
+    const index = anyReplica();
+    const [response, cell] = apply(request, replicas[index]!.cell);
     const writtenMs = Math.max(
       nowMs + clockErrorMs * random.fraction(),
-      replicas[at]!.writtenMs + 1e-3,
+      replicas[index]!.writtenMs + 1e-3,
     );
-    if (cell !== replicas[at]!.cell) replicas[at] = { writtenMs, cell };
+    if (cell !== replicas[index]!.cell) replicas[index] = { writtenMs, cell };
     return response;
   });
 }
@@ -141,5 +151,5 @@ function timestampOracle(): Service {
   return (_, { type }) =>
     type === 'ts'
       ? { type: 'ts_ok', ts: next++ }
-      : error(10, `this service has ts, not ${textOf(type)}`);
+      : error(10, `this service has ts, not ${canonicalJson(type)}`);
 }

@@ -1,7 +1,7 @@
 /**
- * The operating system's processes of a node. They share one process group, whose id is the pid of
- * its leader. Some servers start processes in other groups, as PostgreSQL does for every
- * connection: these are found as descendants. Processes are never looked up by name.
+ * Signals and inspects the operating system processes of a node. They share one process group,
+ * whose id is the pid of its leader. Some servers start processes in other groups, as PostgreSQL
+ * does for every connection; these are found as descendants. Processes are never looked up by name.
  */
 import { allProcesses, fromProc, probe, processStatus } from './process-table.ts';
 
@@ -53,8 +53,8 @@ function stopAll(find: () => readonly number[]): readonly number[] {
 }
 
 /**
- * A negative pid means a group. Processes that have ended are ignored, and so is a single process
- * that must not be signalled: the system does the same for members of a group.
+ * A negative pid means a group. Processes that have exited are ignored, and so is a single process
+ * that this user may not signal, as the system does for members of a group.
  */
 function send(pid: number, signal: NodeJS.Signals): void {
   try {
@@ -77,8 +77,8 @@ const hasProtectedMember = (leader: number): boolean =>
 export const groupState = (leader: number): GroupState => stateOf(processStatus(leader)?.state);
 
 /**
- * The same for a group that was not paused. A traced process stops briefly for its tracer, and
- * looks then as it does after SIGSTOP.
+ * Like `groupState`, for a group that was not paused. A traced process stops briefly for its
+ * tracer, and then looks as it does after SIGSTOP.
  */
 export function unpausedState(leader: number): GroupState {
   const letter = processStatus(leader)?.state;

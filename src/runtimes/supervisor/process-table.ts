@@ -8,7 +8,7 @@ export interface ProcessStatus {
   readonly group: number;
   /** The letter that `ps` prints. */
   readonly state: string;
-  /** Only for comparison with another value from this host. Empty if it cannot be read. */
+  /** The start time, only for comparison with another value from this host. Empty if unreadable. */
   readonly start: string;
 }
 

@@ -18,14 +18,17 @@ import { nodeTag } from './tags.ts';
 
 export interface Supervisor extends AsyncDisposable {
   /**
-   * For temporary files. Not created here; removed at the end of the run, by the reaper if
-   * necessary.
+   * The run's folder for temporary files. It is not created here, but is removed at the end of the
+   * run, by the reaper if necessary.
    */
   readonly temporaryFolder: string;
   /** Reports that a process that leads its own group has been started. */
   started(pid: number, what: string): void;
   ended(pid: number): void;
-  /** The tag of a node or client, the same at each start. Whatever has it ends with the run. */
+  /**
+   * The tag (`tags.ts`) of a node or client, stable across restarts. Tagged processes end with the
+   * run.
+   */
   tagOf(what: string): string;
 }
 
@@ -38,9 +41,9 @@ export function superviseRun(folder: string): Supervisor {
   const current = () => ({ ...record, groups: [...groups.values()] });
   return {
     temporaryFolder: temporaryFolderOf(record),
-    started(pid, what) {
+    started(pid, description) {
       reaper.stdin.write(`+${pid}\n`);
-      groups.set(pid, { pid, start: startOf(pid) ?? '', what });
+      groups.set(pid, { pid, start: startOf(pid) ?? '', what: description });
       updateRecord(current());
     },
     ended(pid) {
@@ -48,9 +51,9 @@ export function superviseRun(folder: string): Supervisor {
       groups.delete(pid);
       updateRecord(current());
     },
-    tagOf(what) {
-      if (!tags.has(what)) tags.set(what, nodeTag(record.path, tags.size));
-      return tags.get(what)!;
+    tagOf(name) {
+      if (!tags.has(name)) tags.set(name, nodeTag(record.path, tags.size));
+      return tags.get(name)!;
     },
     async [Symbol.asyncDispose]() {
       for (const pid of groups.keys()) signalNode(pid, 'SIGKILL');

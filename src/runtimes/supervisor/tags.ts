@@ -2,9 +2,9 @@
  * Finds the daemons that a run has started. A daemon such as `epmd` leaves its node's process group
  * and is adopted by init, so it is recognised by a tag that only descendants inherit.
  *
- * The tag is a variable. On Linux a server also has it as its limit of file locks, which the kernel
- * has not enforced since 2.4.25. That survives `env -i`, a change of user, and programs such as
- * Redis and nginx that overwrite their environment with a process title.
+ * The tag is an environment variable. On Linux a server also carries it as its limit of file locks,
+ * which the kernel has not enforced since 2.4.25. That survives `env -i`, a change of user, and
+ * programs such as Redis and nginx that overwrite their environment with a process title.
  */
 import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';

@@ -21,8 +21,8 @@ export function envFilesIn(
   const { NODE_ENV, RAILS_ENV, APP_ENV } = environment;
   const mode = NODE_ENV ?? RAILS_ENV ?? APP_ENV ?? 'development';
   const named = [...command.join(' ').matchAll(/--env-file(?:-if-exists)?[= ](\S+)/g)];
-  const usual = ['.env', '.env.local', `.env.${mode}`, `.env.${mode}.local`];
-  return [...new Set([...usual, ...named.map(([, path]) => path!)])].map((name) =>
+  const standard = ['.env', '.env.local', `.env.${mode}`, `.env.${mode}.local`];
+  return [...new Set([...standard, ...named.map(([, path]) => path!)])].map((name) =>
     readEnvFile(resolve(folder, name), environment),
   );
 }
@@ -46,7 +46,7 @@ export function readEnvFile(path: string, environment: Variables): VariableSourc
 }
 
 const reference = /\$\{(\w+)(?::?-([^{}]*))?\}|\$(\w+)/g;
-/** Limits the number of expansions, also of empty values. */
+/** The minimum cost of one reference. It limits the number of expansions, even of empty values. */
 const referenceBytesMin = 64;
 const depthMax = 20;
 const bytesMax = 4 * 2 ** 20;

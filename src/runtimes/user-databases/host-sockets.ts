@@ -8,13 +8,13 @@ import { type Guarded, isAllowed } from './stray-addresses.ts';
 
 const found = new WeakMap<Guarded, readonly string[]>();
 
-/** Goes before a command that runs as root of a private mount namespace. */
+/** A command prefix that hides the sockets. It must run as root of a private mount namespace. */
 export function hidingSockets(spec: Guarded): readonly string[] {
   const paths = socketsToHide(spec);
   return paths.length === 0 ? [] : ['sh', '-c', hide, 'sh', ...paths, '--'];
 }
 
-/** They are listed at a run's first call, when none of its nodes has one yet. */
+/** The list is cached at a run's first call, before any of its nodes has created a socket. */
 export function socketsToHide(spec: Guarded): readonly string[] {
   if (!hasDatabaseRole(spec.system)) return [];
   const paths = found.get(spec) ?? databaseSockets().filter((path) => !isAllowed(spec, { path }));
@@ -33,11 +33,11 @@ exec "$@"`;
 function databaseSockets(): string[] {
   const bound = [...readFileSync('/proc/net/unix', 'utf8').matchAll(/ \d+ (\/.*)$/gm)];
   // The table lacks the sockets of other network namespaces, such as a container's.
-  const usual = globSync('/run/{postgresql,mysqld,redis,valkey}/{.s.PGSQL.*[0-9],*.sock}');
-  return [...new Set([...bound.map(([, path]) => path!), ...usual])].filter((path) =>
-    ofDatabase.test(path),
+  const wellKnown = globSync('/run/{postgresql,mysqld,redis,valkey}/{.s.PGSQL.*[0-9],*.sock}');
+  return [...new Set([...bound.map(([, path]) => path!), ...wellKnown])].filter((path) =>
+    databaseSocket.test(path),
   );
 }
 
-/** Port 1 is that of a server in which dsp builds a template. */
-const ofDatabase = /\/\.s\.PGSQL\.\d\d+$|(mysql|mariadb|redis|valkey|mongo|memcache)[^/]*$/i;
+/** Matches database sockets. PostgreSQL's port 1 is excluded: dsp builds its templates there. */
+const databaseSocket = /\/\.s\.PGSQL\.\d\d+$|(mysql|mariadb|redis|valkey|mongo|memcache)[^/]*$/i;

@@ -1,4 +1,7 @@
-/** Keeps the init files of ready-made databases away from the user's own, in every runtime. */
+/**
+ * Keeps the init scripts of ready-made databases from reaching the user's own databases, in every
+ * runtime. They run in separate namespaces, or are checked for stray addresses if they cannot.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -13,7 +16,7 @@ import { describeStray, type Guarded, howToAllow, strayAddresses } from './stray
 
 type Spec = Guarded & Pick<ClusterSpec, 'warn'>;
 
-/** They reach their own server through a Unix socket, so they need no network and no firewall. */
+/** Init scripts reach their server through a Unix socket, so they need no network. */
 export const confineInitFiles =
   (spec: Spec): Confine =>
   (paths, variables = {}) => {

@@ -1,6 +1,7 @@
 /**
- * Refuses to start nodes that are set up for a database outside the run. In a system that brings
- * its own database, any other is probably the developer's, and a migration would wipe it.
+ * Refuses to start nodes that are configured with a stray address: a database outside the run
+ * (`stray-addresses.ts`). In a system that brings its own database, any other is probably the
+ * developer's, and a migration would wipe it.
  */
 import { usageError } from '../../core/errors.ts';
 import { isDatabase } from '../../core/model/roles.ts';
@@ -20,7 +21,7 @@ export function hasDatabaseRole({ roles }: System): boolean {
 
 type Found = RoleStray & { readonly role: string };
 
-/** `isolated`: TCP connections cannot leave the run. Throws a usage error. */
+/** Throws a usage error. `isolated` says that TCP connections cannot leave the run. */
 export function refuseStrays(
   spec: Launched & Pick<ClusterSpec, 'rules' | 'warn'>,
   runtime: RuntimeName,
@@ -56,21 +57,23 @@ function straysOfRoles(spec: Launched, runtime: RuntimeName): Found[] {
   });
 }
 
-/** The first address, with all roles that get it. */
+/** Describes the first stray address, with all roles that have it. */
 function describe(strays: readonly Found[]): string {
   const first = describeStray(strays[0]!);
   const roles = strays.filter((each) => describeStray(each) === first).map(({ role }) => role);
   return `${[...new Set(roles)].join(', ')}: ${first}`;
 }
 
-/** One line for all variables, so that the next attempt is not refused for another. */
+/** Suggests one change that covers all variables, so that the next attempt is not refused again. */
 function howToFix(system: System, strays: readonly Found[]): string {
   if (strays[0]!.variable === '') return "use a role's name as the host in that command";
   const variables = strays.filter(({ variable }) => variable !== '');
   const changes = Array.from(
     Map.groupBy(variables, ({ role }) => role),
-    ([role, own]) => {
-      const entries = own.map((stray) => `${key(stray.variable)}: ${replacement(system, stray)}`);
+    ([role, roleStrays]) => {
+      const entries = roleStrays.map(
+        (stray) => `${key(stray.variable)}: ${replacement(system, stray)}`,
+      );
       const object = `{ ${[...new Set(entries)].join(', ')} }`;
       const environment = object.includes(': nodes[') ? `({ nodes }) => (${object})` : object;
       return `${key(role)}: { environment: ${environment} }`;
@@ -85,9 +88,11 @@ const key = (name: string): string => (/^[a-z_]\w*$/i.test(name) ? name : `'${na
 function replacement({ roles }: System, { value, usualPort, address }: Found): string {
   const wanted = usualPort || ('port' in address && address.port);
   const databases = Object.keys(roles).filter((name) => isDatabase(roles[name]!));
-  const at = (...ports: readonly unknown[]): string | undefined =>
+  const databaseWithPort = (...ports: readonly unknown[]): string | undefined =>
     databases.find((name) => ports.includes(roles[name]!.ports!.client));
-  const host = at(wanted) ?? (usualPort === 0 ? (at(5432, 3306) ?? databases[0]) : undefined);
+  const host =
+    databaseWithPort(wanted) ??
+    (usualPort === 0 ? (databaseWithPort(5432, 3306) ?? databases[0]) : undefined);
   if (host === undefined) return "''";
   const port = roles[host]!.ports!.client;
   if (!/[=@]|:\/\//.test(value)) return /:\d+$/.test(value) ? `'${host}:${port}'` : `'${host}'`;

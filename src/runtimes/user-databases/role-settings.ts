@@ -1,4 +1,7 @@
-/** The stray addresses that a node will get from its definition, the shell and `.env`. */
+/**
+ * Finds the stray database addresses (`stray-addresses.ts`) that a node would get from its
+ * definition, the shell and `.env` files.
+ */
 import type { Variables } from '../../core/host/database-addresses.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { addressAt, clientPortsOf, roleAt } from '../../core/model/roles.ts';
@@ -15,7 +18,7 @@ export const inheritedBy = ({ service }: Role): Variables =>
   service === undefined ? process.env : withoutConnections(process.env);
 
 export interface RoleStray extends StrayAddress {
-  /** The role's definition has it literally, not from the shell or a file. */
+  /** The address is written literally in the role's definition. */
   readonly isWritten?: true;
 }
 
@@ -26,7 +29,7 @@ export function straysOf(
   version: Version,
 ): RoleStray[] {
   const role = roleAt(spec, node);
-  // A definition may write a file there. In the simulator it gets paths that this host lacks.
+  // A definition may write files into its folder. In the simulator, that path is virtual.
   using scratch = runtime === 'sim' ? undefined : scratchFolder();
   const folder = scratch?.path ?? `/var/lib/${node}`;
   // Names stand in for the IP addresses, so that a setting made from one still names a role.
@@ -59,13 +62,16 @@ export function straysOf(
   return [...defined.map((stray) => withOrigin(stray, role)), ...ambient];
 }
 
-/** A socket in the node's folders, or one of its own ports. */
+/** Whether the address is a socket in the node's folders, or one of the node's own ports. */
 const isOwn = ({ address }: StrayAddress, { ports }: Role, folder: string): boolean =>
   'path' in address
     ? address.path.startsWith(folder)
     : isLocalhost(address) && clientPortsOf(ports).includes(address.port);
 
-/** Definitions interpolate and compute their values, so the origin is found by comparing them. */
+/**
+ * Finds where a value came from by comparing it with the sources, because definitions interpolate
+ * and compute their values.
+ */
 function withOrigin(stray: StrayAddress, { service }: Role): RoleStray {
   const { address, variable, value } = stray;
   const host = ('path' in address ? address.path : address.host).toLowerCase();

@@ -1,4 +1,7 @@
-/** A stray address is that of a database or broker which is neither a role nor in `outside`. */
+/**
+ * Finds stray addresses in variables. A stray address belongs to a database or broker that is
+ * neither a role of the system nor listed in its `outside`.
+ */
 import { dirname } from 'node:path';
 import {
   type DatabaseAddress,
@@ -21,7 +24,7 @@ export interface StrayAddress extends DatabaseAddress {
   readonly source: string;
 }
 
-/** `others` are variables that complete those of the source. */
+/** `others` are further variables that may complete an address, such as a separate port. */
 export function strayAddresses(
   spec: Guarded,
   { name: source, variables }: VariableSource,
@@ -39,7 +42,7 @@ export function strayAddresses(
   );
 }
 
-/** Whether the configuration names it: in `outside`, or as a node of a running cluster. */
+/** Whether the configuration lists the address in `outside`, or as a node of a running cluster. */
 export function isAllowed({ system }: Guarded, address: OutsideAddress): boolean {
   const running = Object.values(system.roles).flatMap(({ external = {} }) =>
     Object.values(external),

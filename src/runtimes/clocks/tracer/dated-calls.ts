@@ -1,6 +1,6 @@
 /**
- * The system calls that take or return a date, and the seccomp filter that stops a thread at them.
- * No other call stops.
+ * Lists the system calls that take or return an absolute wall-clock time (a "date"), and builds the
+ * seccomp filter that stops a thread for the tracer at exactly these calls.
  */
 import { calls, realtime, wallClocks } from './kernel.ts';
 import { argumentRegisters, register, type Registers } from './thread.ts';
@@ -16,9 +16,12 @@ export interface DatedCall {
   readonly number: number;
   readonly kind: 'wait' | 'timer' | 'reading';
   readonly when: readonly Condition[];
-  /** The argument that points to the date. The call is left alone if it is null, except `time`. */
+  /**
+   * The index of the argument that points to the date. If it is null, the call is not intercepted,
+   * except for `time`.
+   */
   readonly date: number;
-  /** CLOCK_REALTIME if absent; a timer has its own. */
+  /** Defaults to CLOCK_REALTIME. A timer uses the clock that it was created with. */
   readonly clock?: number;
 }
 
@@ -26,7 +29,10 @@ export interface DatedCall {
 const isAbsolute: Condition = { argument: 1, mask: 1, value: 1 };
 const futexPrivate = 128;
 const futexRealtime = 256;
-/** WAIT_BITSET, WAIT_REQUEUE_PI and LOCK_PI2 by the wall clock, and LOCK_PI, which has no other. */
+/**
+ * WAIT_BITSET, WAIT_REQUEUE_PI and LOCK_PI2 with FUTEX_CLOCK_REALTIME, and LOCK_PI, which always
+ * uses the wall clock.
+ */
 const futexOperations = [9 | futexRealtime, 11 | futexRealtime, 13 | futexRealtime, 6];
 
 const wait = (number: number, date: number, ...when: readonly Condition[]): DatedCall => ({
@@ -66,8 +72,8 @@ export function datedCallOf(registers: Registers): DatedCall | undefined {
     const half = BigInt.asIntN(32, argumentOf(registers, argument));
     return (Number(half) & mask) === value;
   };
-  const made = Number(registers[register.call]);
-  return datedCalls.find(({ number, when }) => number === made && when.every(holds));
+  const callNumber = Number(registers[register.call]);
+  return datedCalls.find(({ number, when }) => number === callNumber && when.every(holds));
 }
 
 /** An instruction of classic BPF. A jump to `next` goes to the test for the next call. */
@@ -81,15 +87,17 @@ const finish = 0x06;
 const allow = 0x7fff_0000;
 const trace = 0x7ff0_0000;
 const x64 = 0xc000_003e;
-/** The upper half of the first argument, where `vdso-clock.c` calls clock_gettime. */
-const ownCall = 0x647370;
+/**
+ * `vdso-clock.c` marks its clock_gettime calls with this in the upper half of the first argument.
+ */
+const bypassMarker = 0x647370;
 /** Offsets in `struct seccomp_data`. */
 const numberAt = 0;
 const architectureAt = 4;
 const argumentAt = (n: number, isUpperHalf = false): number => 16 + 8 * n + (isUpperHalf ? 4 : 0);
 
 function testFor({ number, when, date }: DatedCall): readonly Instruction[] {
-  // glibc also waits without a limit by the wall clock, and far more often than with one.
+  // glibc makes these calls far more often without a deadline, so a null pointer does not stop.
   const hasDate: readonly Instruction[] = [
     [load, argumentAt(date)],
     [compare, 0, 0, 2],
@@ -131,7 +139,7 @@ export const filter: Buffer = Buffer.concat([
     [load, numberAt],
     [compare, calls.clockGettime, 0, 'next'],
     [load, argumentAt(0, true)],
-    [compare, ownCall, 0, 'next'],
+    [compare, bypassMarker, 0, 'next'],
     [finish, allow],
   ]),
   ...datedCalls.map((call) => assemble(testFor(call))),

@@ -1,4 +1,4 @@
-/** Has a trapped thread make system calls for the tracer, and leaves it as it was. */
+/** Executes system calls inside a stopped thread for the tracer, and then restores the thread. */
 import { argumentRegisters, Killed, register, type Stop, type Thread } from './thread.ts';
 
 /** Resolves with the negated `errno` after a failure. */
@@ -22,24 +22,25 @@ export async function injecting(
     changed[register.call] = -1n;
     for (const [n, index] of argumentRegisters.entries()) changed[index] = BigInt(args[n] ?? 0);
     thread.registers = changed;
-    await until(thread, 'system-call');
-    await until(thread, 'system-call');
+    await runUntil(thread, 'system-call');
+    await runUntil(thread, 'system-call');
     return Number(thread.registers[register.result]);
   });
   thread.registers = registers;
   // The kernel restarts an interrupted call on its way out of a trap, and not out of other stops.
-  thread.held = await until(thread, 'trap');
+  thread.held = await runUntil(thread, 'trap');
   thread.blockedSignals = blockedSignals;
 }
 
-async function until(thread: Thread, kind: Stop['kind']): Promise<Stop> {
+/** Resumes the thread until it reports a stop of this kind. */
+async function runUntil(thread: Thread, kind: Stop['kind']): Promise<Stop> {
   for (let signal = 0; ;) {
     if (kind === 'trap') thread.interrupt();
     thread.step(signal);
     const stop = await new Promise<Stop>((resolve) => (thread.onStop = resolve));
     if (stop.kind === kind) return stop;
     if (stop.kind === 'ended') throw new Killed();
-    // SIGSTOP cannot be blocked. The last trap shows whether it is still in force.
+    // SIGSTOP cannot be blocked, so it is passed on. The last trap shows whether it still applies.
     signal = stop.kind === 'signal' ? stop.signal : 0;
   }
 }

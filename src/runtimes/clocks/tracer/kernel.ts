@@ -1,6 +1,6 @@
 /** System calls of the tracer itself, through the addon `native.c`. */
 
-/** A buffer stands for its address. */
+/** An argument of a system call. A buffer is passed as its address. */
 export type Word = number | bigint | Buffer;
 type SystemCall = (number: number, ...args: readonly Word[]) => number;
 
@@ -15,7 +15,7 @@ export function loadNative(path: string): void {
 /** Returns the negated `errno` after a failure. */
 export const systemCall: SystemCall = (number, ...args) => native(number, ...args);
 
-/** The numbers of x86-64. */
+/** System call numbers on x86-64. */
 export const calls = {
   mmap: 9,
   wait4: 61,
@@ -53,7 +53,7 @@ export const words = (...values: readonly bigint[]): Buffer =>
 
 export const timespecOf = (ns: bigint): Buffer => words(ns / second, ns % second);
 
-/** A clock of the host. */
+/** Reads one of the host's clocks. */
 export function hostNs(clock: number): bigint {
   const timespec = Buffer.alloc(timespecBytes);
   systemCall(calls.clockGettime, clock, timespec);

@@ -1,9 +1,11 @@
 /**
- * The tracer: a process that gives the processes of nodes their clocks, through ptrace(2). Its
- * argument is the path of the compiled `native.c`.
+ * The entry point of the tracer, a process that skews the clocks of the nodes' processes through
+ * ptrace(2). It patches each process's vDSO (`patch.ts`) and translates the system calls that take
+ * or return a wall-clock time (`translate.ts`). Its argument is the path of the compiled
+ * `native.c`.
  *
  * It is separate from the controller because a stopped thread waits for it, and because Node.js
- * would take the stops of its own children for their ends. It ends when the controller does, and
+ * would mistake the ptrace stops of its own children for exits. It exits with the controller, and
  * the kernel then kills every process that it traces.
  */
 import { messageOf } from '../../../core/errors.ts';

@@ -1,6 +1,7 @@
 /**
- * The memory of a traced process, as far as the process itself may read and write it. Kernels with
- * `proc_mem.force_override=ptrace` or `never` allow no more through /proc; see `Thread.writeCode`.
+ * Reads and writes the memory of a traced process, with the process's own page permissions. Kernels
+ * with `proc_mem.force_override=ptrace` or `never` allow no more than that through /proc, so
+ * read-only pages are written with `Thread.writeCode`.
  */
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 
@@ -12,7 +13,7 @@ export class Memory {
     this.#file = openSync(`/proc/${thread}/mem`, 'r+');
   }
 
-  /** The result ends where the memory does; it is empty after the process has ended. */
+  /** Returns fewer bytes if the mapping ends first, and none after the process has exited. */
   read(address: number, length: number): Buffer {
     const bytes = Buffer.alloc(length);
     const count = unlessUnmapped(address, () => readSync(this.#file, bytes, 0, length, address));
@@ -28,7 +29,7 @@ export class Memory {
   }
 }
 
-/** Addresses come from the server, so they may be anything. */
+/** Returns the number of bytes transferred, or 0 for an invalid address: a server may pass any. */
 function unlessUnmapped(address: number, transfer: () => number): number {
   if (!Number.isSafeInteger(address) || address <= 0) return 0;
   try {

@@ -1,9 +1,9 @@
 /**
- * Replaces the clock functions of a process: maps `vdso-clock.c` into it, and writes a jump of five
- * bytes over the beginning of each function of its vDSO. Some kernels' functions are no longer.
+ * Replaces the clock functions of a process: maps `vdso-clock.c` into it, and overwrites the start
+ * of each vDSO function with a five-byte jump. On some kernels the functions are only that long.
  *
- * The kernel gives the process a copy of the changed page, so no other process is affected.
- * Processes that it forks inherit the copy; a program that it executes gets the original again.
+ * The changed page is copied on write, so no other process is affected. Forked children inherit the
+ * copy, while an exec restores the original.
  */
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -23,7 +23,7 @@ const jumpBytes = 5;
 /** After the code come writable pages: the settings, the tracer's scratch space, and the slots. */
 const scratchAt = settingsAt + 256;
 const slotsAt = 2 * settingsAt + 4096;
-/** A slot has the host's date for a call in progress. Untouched pages cost nothing. */
+/** A slot holds the translated date of a system call in progress. Untouched pages cost nothing. */
 const slotBytes = 32;
 const slotsMax = 32_768;
 const mappedBytes = slotsAt + slotsMax * slotBytes;
@@ -48,7 +48,7 @@ function jumpBy(distance: number): Buffer {
   return bytes;
 }
 
-/** The replacement in one process. */
+/** The replaced clock functions of one process. */
 export class Patch {
   readonly memory: Memory;
   readonly #vdso: Vdso;
@@ -62,7 +62,7 @@ export class Patch {
     this.#address = address;
   }
 
-  /** The one that a process has inherited. */
+  /** Finds the patch that a forked process has inherited, if any. */
   static find(memory: Memory, vdso: Vdso): Patch | undefined {
     const from = entryOf(vdso, 'clock_gettime')!;
     const jump = memory.read(from, jumpBytes);
@@ -72,7 +72,7 @@ export class Patch {
     return patch.readSettings() === undefined ? undefined : patch;
   }
 
-  /** All threads must be stopped, and none inside a jump. The settings are a correct clock's. */
+  /** All threads must be stopped, and none inside a jump. The clock starts without skew. */
   static async install(thread: Thread, inject: Inject, memory: Memory, vdso: Vdso): Promise<Patch> {
     const address = freeNear(thread, vdso.address);
     const map = async (at: number, length: number, protection: number): Promise<void> => {
@@ -89,7 +89,7 @@ export class Patch {
     return new Patch(memory, vdso, address);
   }
 
-  /** Undefined unless the jumps and the code are in place. */
+  /** Returns undefined unless the jumps and the code are intact. */
   readSettings(): Buffer | undefined {
     if (!this.memory.read(this.#address, code.length).equals(code)) return undefined;
     for (const name of names) {
@@ -101,7 +101,7 @@ export class Patch {
     return settings.length === settingsBytes ? settings : undefined;
   }
 
-  /** The new state comes first, then the number of changes, which puts it into use. */
+  /** Writes the inactive copy of the state first, and then the counter that activates it. */
   writeSettings(settings: Buffer): void {
     const changes = settings.readUInt8(changesOffset);
     const write = (at: number, length: number): void =>
@@ -111,7 +111,7 @@ export class Patch {
     write(stateOffset(changes + 1), stateBytes);
   }
 
-  /** For the arguments of injected calls. */
+  /** The address of scratch space for the arguments of injected calls. */
   get scratch(): number {
     return this.#address + scratchAt;
   }
@@ -157,22 +157,22 @@ const reach = 2 ** 31 - 2 * mappedBytes;
 const stackRoom = 2 ** 30;
 const addressMax = 2 ** 47 - 4096;
 
-/** The free place that is closest to the vDSO. */
+/** Returns the address of the unmapped region that is closest to the vDSO. */
 function freeNear(thread: Thread, vdso: number): number {
-  const places: number[] = [];
-  let free = 0;
+  const candidates: number[] = [];
+  let gapStart = 0;
   const gapUntil = (end: number): void => {
-    if (end - free >= mappedBytes) places.push(free, end - mappedBytes);
+    if (end - gapStart >= mappedBytes) candidates.push(gapStart, end - mappedBytes);
   };
   for (const line of readFileSync(`/proc/${thread.id}/maps`, 'latin1').trim().split('\n')) {
     const [begin, end] = line.split(/[- ]/, 2).map((hex) => parseInt(hex, 16)) as [number, number];
     if (begin > addressMax) break;
     gapUntil(line.endsWith('[stack]') ? begin - stackRoom : begin);
-    free = end;
+    gapStart = end;
   }
   gapUntil(addressMax);
-  const distance = (place: number): number => Math.abs(place - vdso);
-  const [closest] = places.toSorted((a, b) => distance(a) - distance(b));
+  const distance = (address: number): number => Math.abs(address - vdso);
+  const [closest] = candidates.toSorted((a, b) => distance(a) - distance(b));
   if (closest === undefined || distance(closest) > reach)
     throw new Error('it has no free memory near its vDSO');
   return closest;

@@ -1,4 +1,4 @@
-/** Converts between the dates of a node and those of the host. All times are in nanoseconds. */
+/** Converts between a node's skewed wall-clock time and the host's. All times are nanoseconds. */
 import type { Skew } from '../settings.ts';
 
 /** The host's clocks at one moment. */
@@ -7,8 +7,10 @@ export interface Moment {
   readonly monotonic: bigint;
 }
 
+/** `Skew.rate` is a fixed-point number with 32 fractional bits. */
 const unit = 1n << 32n;
 
+/** A strobe applies its offset in every other period. Without a period, it always applies. */
 const hasOffset = ({ period }: Skew, elapsed: bigint): boolean =>
   period === 0n || (elapsed / period) % 2n === 0n;
 
@@ -18,7 +20,9 @@ export function nodeDate(skew: Skew, now: Moment): bigint {
   return now.date + ((elapsed * skew.rate) >> 32n) + (hasOffset(skew, elapsed) ? skew.offset : 0n);
 }
 
-/** The host's date when the node's clock first shows `date` or later; now at the earliest. */
+/**
+ * Returns the host's date when the node's clock first shows `date` or later, but not before now.
+ */
 export function hostDateOf(date: bigint, skew: Skew, now: Moment): bigint {
   const { rate, period } = skew;
   const elapsed = now.monotonic - skew.since;
@@ -27,11 +31,11 @@ export function hostDateOf(date: bigint, skew: Skew, now: Moment): bigint {
     const distance = left - (isOffset ? skew.offset : 0n);
     const wait = distance <= 0n ? 0n : (distance * unit + unit + rate - 1n) / (unit + rate);
     const then = elapsed + wait;
-    // A strobe that is in its other state then reaches the date with its next jump.
+    // If the strobe is in its other state by then, the date is reached at its next jump.
     return hasOffset(skew, then) === isOffset ? wait : wait + period - (then % period);
   };
   if (period === 0n) return now.date + waitWith(true);
-  const one = waitWith(true);
-  const other = waitWith(false);
-  return now.date + (one < other ? one : other);
+  const withOffset = waitWith(true);
+  const withoutOffset = waitWith(false);
+  return now.date + (withOffset < withoutOffset ? withOffset : withoutOffset);
 }

@@ -1,4 +1,4 @@
-/** A traced thread: the requests of ptrace(2), and the stops that it reports. */
+/** Wraps the ptrace(2) requests for one traced thread, and decodes the stops that it reports. */
 import { constants } from 'node:os';
 import { calls, systemCall, type Word } from './kernel.ts';
 
@@ -22,7 +22,7 @@ const options = 0x1 | 0x2 | 0x4 | 0x8 | 0x10 | 0x80 | 0x10_0000;
 
 export interface Stop {
   readonly thread: number;
-  /** `trap`: it was interrupted, is new, or its process was stopped or continued by a signal. */
+  /** `trap`: the thread was interrupted or is new, or a signal stopped or continued its process. */
   readonly kind: 'ended' | 'child' | 'exec' | 'filter' | 'system-call' | 'signal' | 'trap';
   readonly signal: number;
 }
@@ -56,28 +56,28 @@ export const register = { result: 10, call: 15, instruction: 16 } as const;
 export const argumentRegisters: readonly number[] = [14, 13, 12, 7, 9, 8];
 export type Registers = BigInt64Array;
 
-/** The thread was killed while it was stopped. Its end is still reported. */
+/** The thread was killed while it was stopped. Its exit is still reported. */
 export class Killed extends Error {}
 
 export class Thread {
   readonly id: number;
-  /** The trap in which it is kept until all threads of its process have stopped. */
+  /** The trap in which the thread is held until all threads of its process have stopped. */
   held: Stop | undefined;
-  /** Completes the system call that it is making. */
+  /** Called when the thread's current system call returns. It may change the registers. */
   atExit: ((registers: Registers) => void) | undefined;
-  /** Takes its next stop, while it makes system calls for the tracer. */
+  /** Receives the thread's next stop while system calls are being injected. */
   onStop: ((stop: Stop) => void) | undefined;
 
   constructor(id: number) {
     this.id = id;
   }
 
-  /** Whether it is traced now. Its future threads and children then are too. */
+  /** Attaches, and returns whether that worked. Future threads and children are traced too. */
   seize(): boolean {
     return this.#try(requests.seize, 0, options) === 0;
   }
 
-  /** Asks for a trap. Any other stop that comes first takes its place. */
+  /** Requests a trap. If another stop comes first, it replaces the trap. */
   interrupt(): void {
     this.#try(requests.interrupt);
   }
@@ -92,7 +92,7 @@ export class Thread {
     else this.#try(requests.listen);
   }
 
-  /** Resumes it until a system call begins or ends. */
+  /** Resumes the thread until it enters or leaves a system call. */
   step(signal = 0): void {
     this.#request(requests.systemCall, 0, signal);
   }

@@ -1,6 +1,7 @@
 /**
- * The timers of one process that are set to a date: those of timerfd_create(2) and timer_create(2).
- * When the node's clock changes, they are set again, as the kernel would move them.
+ * Tracks the timers of one process, from timerfd_create(2) and timer_create(2), that are set to an
+ * absolute wall-clock time. When the node's clock changes they are re-armed, as the kernel does
+ * when the real clock is set.
  */
 import { readFileSync } from 'node:fs';
 import type { Inject } from './inject.ts';
@@ -8,13 +9,13 @@ import { calls, hostNs, nsOf, timespecBytes, timespecOf } from './kernel.ts';
 import type { Patch } from './patch.ts';
 
 export interface Timer {
-  /** The call that has set it, with its first two arguments. */
+  /** The system call that armed the timer. `id` and `flags` are its first two arguments. */
   readonly call: number;
   readonly id: number;
   readonly flags: number;
   readonly clock: number;
   readonly interval: Buffer;
-  /** Of its first expiry, by the node's clock and by the host's. */
+  /** The first expiry, by the node's clock and by the host's. */
   readonly date: bigint;
   readonly hostDate: bigint;
 }
@@ -46,14 +47,14 @@ export class Timers {
     this.#timers.delete(`${call} ${id}`);
   }
 
-  /** Those that have not expired. */
+  /** Drops the expired timers and returns the others. */
   pending(): readonly Timer[] {
     for (const { call, id, clock, hostDate } of this.#timers.values())
       if (hostDate <= hostNs(clock)) this.delete(call, id);
     return [...this.#timers.values()];
   }
 
-  /** All threads must be stopped. */
+  /** Re-arms the pending timers at their new host dates. All threads must be stopped. */
   async move(inject: Inject, patch: Patch, hostDateOf: (timer: Timer) => bigint): Promise<void> {
     for (const timer of this.pending()) {
       const { call, id, flags, interval } = timer;
@@ -66,13 +67,16 @@ export class Timers {
   }
 }
 
-/** The filter does not show when a timer is closed, disarmed or set to a duration. */
+/**
+ * Asks the kernel whether the timer still has the recorded expiry. The seccomp filter does not see
+ * a timer being closed, disarmed or set to a relative time.
+ */
 async function isStillSet(inject: Inject, patch: Patch, timer: Timer): Promise<boolean> {
   const get = timer.call === calls.timerfdSettime ? calls.timerfdGettime : calls.timerGettime;
   const before = hostNs(timer.clock);
   if ((await inject(get, timer.id, patch.scratch)) !== 0) return false;
   const bytes = patch.memory.read(patch.scratch + timespecBytes, timespecBytes);
-  const left = bytes.length === timespecBytes ? nsOf(bytes) : 0n;
-  const askedAt = timer.hostDate - left;
-  return left > 0n && before <= askedAt && askedAt <= hostNs(timer.clock);
+  const remaining = bytes.length === timespecBytes ? nsOf(bytes) : 0n;
+  const queriedAt = timer.hostDate - remaining;
+  return remaining > 0n && before <= queriedAt && queriedAt <= hostNs(timer.clock);
 }

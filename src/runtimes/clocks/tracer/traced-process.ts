@@ -26,7 +26,7 @@ export class TracedProcess {
   #settings: Buffer;
   #skew: Skew;
   #hasFilter = false;
-  /** What follows belongs to the program that it runs. */
+  // The following fields describe the current program, and are reset by an exec.
   #memory: Memory | undefined;
   #vdso: Vdso | undefined;
   #patch: Patch | undefined;
@@ -43,7 +43,7 @@ export class TracedProcess {
     this.#onFailure = onFailure;
   }
 
-  /** Whether it has work that must be done before it runs on. */
+  /** Whether the process needs patching or re-armed timers before it may continue. */
   get isDue(): boolean {
     return this.#obstacle === undefined && (!this.#hasClock || this.#hasStaleTimers);
   }
@@ -52,18 +52,18 @@ export class TracedProcess {
     return this.#patch !== undefined && this.#hasFilter;
   }
 
-  /** For a new process, before it runs. */
+  /** Copies the parent's state into a forked process, before it runs. */
   inherit(parent: TracedProcess): void {
     this.#hasFilter = parent.#hasFilter;
     if (parent.#patch === undefined) return;
     this.#open(this.pid);
-    // It has its parent's clock, which could never be corrected.
+    // The child has inherited the skewed clock, and the tracer could never update it.
     if (this.#obstacle === 'denied') throw new Error('this user may not write to its memory');
     if (this.#vdso !== undefined) this.#patch = Patch.find(this.#memory!, this.#vdso);
     this.#patch?.writeSettings(this.#settings);
   }
 
-  /** Forgets its program, after it has ended or become another. */
+  /** Resets the state of the current program, after an exit or an exec. */
   forget(): void {
     this.#memory?.close();
     this.#memory = this.#vdso = this.#patch = this.#obstacle = undefined;
@@ -76,24 +76,24 @@ export class TracedProcess {
     this.#skew = skewOf(settings);
     this.#patch?.writeSettings(settings);
     this.#hasStaleTimers ||= this.#timers.pending().length > 0;
-    // An interrupted wait begins again, and is translated by the new clock.
+    // An interrupted wait restarts, and its deadline is then translated with the new skew.
     for (const thread of this.threads)
       if (!this.#isWorking && !thread.held && (this.isDue || thread.atExit)) thread.interrupt();
   }
 
-  /** Undefined if it has ended, or cannot run before it has its clock. */
+  /** Returns undefined if the process has exited, or is still waiting to be patched. */
   read(): ProcessClock | undefined {
     const clock = { node: this.node, name: nameOf(this.pid), obstacle: this.#obstacle };
     if (this.#obstacle !== undefined)
       return isGone(this.pid) ? undefined : { ...clock, settings: undefined };
     if (this.#patch === undefined) return undefined;
     const settings = this.#patch.readSettings();
-    // The memory is gone as soon as it begins to exit or to become another program.
+    // The memory is gone as soon as an exit or an exec begins.
     const hasMemory = this.#memory!.read(this.#vdso!.address, 1).length > 0;
     return hasMemory ? { ...clock, settings } : undefined;
   }
 
-  /** Handles a stop that concerns this process alone, and lets the thread go on if it may. */
+  /** Handles a stop that concerns only this process, and resumes the thread unless it is held. */
   onStop(thread: Thread, stop: Stop): void {
     if (stop.kind === 'trap') {
       if (!this.isDue) return thread.leave(stop);
@@ -139,7 +139,8 @@ export class TracedProcess {
   }
 
   async #work(held: readonly Thread[]): Promise<void> {
-    // A thread in a system call is in no restartable sequence, which a detour would break.
+    // Prefer a thread in a system call: it is not in a restartable sequence (rseq), which an
+    // injected call would break.
     const thread = held.find((each) => each.registers[register.call]! >= 0n) ?? held[0]!;
     if (this.#memory === undefined) this.#open(thread.id);
     const vdso = this.#vdso;
@@ -179,7 +180,7 @@ export class TracedProcess {
   }
 }
 
-/** Makes a wait that began before there was a filter pass through it. */
+/** Restarts a wait that began before the seccomp filter was installed, so that it is translated. */
 function repeatWait(thread: Thread): void {
   const { registers } = thread;
   if (datedCallOf(registers)?.kind !== 'wait') return;

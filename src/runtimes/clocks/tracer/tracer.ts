@@ -1,4 +1,7 @@
-/** Follows the processes of all nodes, with their threads and children, and no other process. */
+/**
+ * Tracks the processes of all nodes, with their threads and children, and dispatches each ptrace
+ * stop to its `TracedProcess`.
+ */
 import { readdirSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '../../../core/errors.ts';
@@ -8,9 +11,9 @@ import { launcherName, type ProcessClock, waitingName } from '../messages.ts';
 import { Killed, nextStop, type Stop, Thread } from './thread.ts';
 import { fromProc, isDying, isGone, nameOf, TracedProcess } from './traced-process.ts';
 
-/** A reading waits for new programs to get their clocks, but those of a frozen container cannot. */
+/** How long `read` waits for new programs to be patched. In a paused container they never are. */
 const settleMsMax = 500;
-/** Requests must be answered even while the nodes stop without a break. */
+/** Limits the work per event loop turn, so that requests are served even if stops never cease. */
 const stopsPerTurn = 256;
 
 export class Tracer {
@@ -19,7 +22,7 @@ export class Tracer {
   readonly #processes = new Map<number, TracedProcess>();
   readonly #threads = new Map<number, { thread: Thread; owner: TracedProcess }>();
   /** The first stops of new threads whose parents have not reported them yet. */
-  readonly #early = new Map<number, Stop>();
+  readonly #earlyStops = new Map<number, Stop>();
   readonly #denied = new Map<number, NodeId>();
 
   constructor(onFailure: (why: string, hint?: string) => void) {
@@ -37,6 +40,7 @@ export class Tracer {
     if (leader <= 1) return;
     while (nameOf(leader) === launcherName && !isGone(leader)) await pause(1);
     const seen = new Set<number>();
+    // Threads may be created during the scan, so it is repeated until it finds no new ones.
     for (let before = -1; before < seen.size;) {
       before = seen.size;
       for (const pid of new Set([leader, ...membersOf(leader)]))
@@ -75,7 +79,7 @@ export class Tracer {
     setImmediate(() => this.drain());
   }
 
-  /** The end of a main thread is not reported, so work that waits for it is looked at again. */
+  /** Rechecks pending work. It may be waiting for a main thread, whose exit is not reported. */
   advance(): void {
     for (const each of this.#processes.values()) each.advance();
   }
@@ -84,7 +88,7 @@ export class Tracer {
     if (thread.seize()) {
       this.#add(this.#processes.get(pid) ?? this.#newProcess(pid, node), thread);
       thread.interrupt();
-    } else if (fieldOf(thread.id, 'TracerPid') !== process.pid && !isDying(thread.id))
+    } else if (statusField(thread.id, 'TracerPid') !== process.pid && !isDying(thread.id))
       this.#denied.set(pid, node);
   }
 
@@ -110,8 +114,8 @@ export class Tracer {
   #onStop(stop: Stop): void {
     const known = this.#threads.get(stop.thread);
     if (known === undefined) {
-      if (stop.kind === 'ended') this.#early.delete(stop.thread);
-      else this.#early.set(stop.thread, stop);
+      if (stop.kind === 'ended') this.#earlyStops.delete(stop.thread);
+      else this.#earlyStops.set(stop.thread, stop);
       return;
     }
     const { thread, owner } = known;
@@ -143,9 +147,9 @@ export class Tracer {
   }
 
   #adopt(parent: TracedProcess, id: number): void {
-    const pid = fieldOf(id, 'Tgid');
-    // It was killed before it ran.
-    if (pid === undefined || fieldOf(id, 'TracerPid') !== process.pid) return;
+    const pid = statusField(id, 'Tgid');
+    // The child was killed before it ran.
+    if (pid === undefined || statusField(id, 'TracerPid') !== process.pid) return;
     const owner = this.#processes.get(pid) ?? this.#newProcess(pid, parent.node);
     this.#add(owner, new Thread(id));
     try {
@@ -153,12 +157,12 @@ export class Tracer {
     } catch (error) {
       this.#fail(owner, error);
     }
-    const first = this.#early.get(id);
-    this.#early.delete(id);
+    const first = this.#earlyStops.get(id);
+    this.#earlyStops.delete(id);
     if (first !== undefined) this.#onStop(first);
   }
 
-  /** Whatever fails for a process that is being killed does not matter. */
+  /** Reports an error, unless the process is being killed anyway. */
   #fail({ pid, node, threads }: TracedProcess, error: unknown): void {
     if (error instanceof Killed || [...threads].every(({ id }) => isDying(id))) return;
     this.#onFailure(
@@ -175,7 +179,7 @@ function threadsOf(pid: number): readonly number[] {
   }
 }
 
-function fieldOf(thread: number, name: string): number | undefined {
+function statusField(thread: number, name: string): number | undefined {
   const value = new RegExp(`^${name}:\\t(\\d+)`, 'm').exec(fromProc(thread, 'status'))?.[1];
   return value === undefined ? undefined : Number(value);
 }

@@ -1,6 +1,7 @@
 /**
- * Makes a system call with a date behave as on a host whose clock is the node's: the kernel gets
- * the host's date for the same moment, and the process gets the node's.
+ * Translates the wall-clock times in an intercepted system call. A deadline is converted from the
+ * node's skewed clock to the host's before the kernel sees it, and a clock reading is converted the
+ * other way.
  */
 import type { Skew } from '../settings.ts';
 import { argumentOf, type DatedCall, datedCallOf } from './dated-calls.ts';
@@ -26,7 +27,7 @@ export interface Caller {
   readonly patch: Patch;
   readonly timers: Timers;
   readonly skew: () => Skew;
-  /** Called when a timer was set by a clock that has changed since. */
+  /** Called when the skew changed while a timer was being armed. */
   readonly onStaleTimer: () => void;
 }
 
@@ -35,7 +36,7 @@ export const momentOf = (clock: number): Moment => ({
   monotonic: hostNs(monotonic),
 });
 
-/** For a thread that the filter has stopped. */
+/** Translates the call at which the seccomp filter has stopped the thread. */
 export function translate(thread: Thread, caller: Caller): void {
   const { registers } = thread;
   const call = datedCallOf(registers);
@@ -58,27 +59,38 @@ const timer: Translation = (thread, registers, call, { patch, timers, skew, onSt
   const setting = patch.memory.read(Number(argumentOf(registers, call.date)), 2 * timespecBytes);
   const interval = setting.subarray(0, timespecBytes);
   const date = dateIn(setting, timespecBytes);
-  // A date of zero disarms it.
+  // A date of zero disarms the timer.
   if (date === undefined || date === 0n) return;
-  const skewThen = skew();
-  const hostDate = firstExpiry(date, nsOf(interval), skewThen, momentOf(clock));
-  const set: Timer = { call: call.number, id: id!, flags: flags!, clock, interval, date, hostDate };
+  const skewAtEntry = skew();
+  const hostDate = firstExpiry(date, nsOf(interval), skewAtEntry, momentOf(clock));
+  const armed: Timer = {
+    call: call.number,
+    id: id!,
+    flags: flags!,
+    clock,
+    interval,
+    date,
+    hostDate,
+  };
   const bytes = Buffer.concat([interval, timespecOf(hostDate)]);
   substitute(thread, registers, call, patch, bytes, (after) => {
     if (after[register.result] !== 0n) return;
-    timers.add(set);
-    if (skew() !== skewThen) onStaleTimer();
+    timers.add(armed);
+    if (skew() !== skewAtEntry) onStaleTimer();
   });
 };
 
-/** A periodic timer whose date has passed keeps its phase, and counts the periods since. */
+/**
+ * Returns the host date of a timer's first expiry. A periodic timer that is overdue keeps its
+ * phase, and counts the missed periods.
+ */
 export function firstExpiry(date: bigint, interval: bigint, skew: Skew, now: Moment): bigint {
   const overdue = nodeDate(skew, now) - date;
   if (interval <= 0n || overdue <= 0n) return hostDateOf(date, skew, now);
   return overdue < now.date ? now.date - overdue : 1n;
 }
 
-/** A program may ask the kernel for the time and leave the vDSO out. */
+/** Handles programs that read the clock with a system call and bypass the vDSO. */
 const reading: Translation = (thread, registers, call, { patch, skew }) => {
   const address = Number(argumentOf(registers, call.date));
   thread.atExit = (after) => {
@@ -95,7 +107,7 @@ const reading: Translation = (thread, registers, call, { patch, skew }) => {
 
 const translations: Readonly<Record<DatedCall['kind'], Translation>> = { wait, timer, reading };
 
-/** The kernel takes later dates for "never". */
+/** The kernel treats later dates as "never". */
 const secondsMax = 2n ** 33n;
 
 /** Undefined if the kernel will refuse the date, or never reach it. */
@@ -106,7 +118,10 @@ function dateIn(bytes: Buffer, at = 0): bigint | undefined {
   return seconds < secondsMax && ns < second ? nsOf(bytes, at) : undefined;
 }
 
-/** The caller's own date stays as it is, because programs wait for the same one again. */
+/**
+ * Points the call's date argument at a copy with `bytes`. The caller's buffer is left unchanged,
+ * because programs reuse it to wait again.
+ */
 function substitute(
   thread: Thread,
   registers: Registers,
@@ -132,7 +147,10 @@ function substitute(
 const continueWait = -516n;
 const repeatCall = -514n;
 
-/** An interrupted futex would go on with its old date, and would not pass the filter again. */
+/**
+ * Makes an interrupted call restart with its original arguments. Otherwise a futex would resume
+ * with its old deadline, without passing the filter again.
+ */
 export function restartFromTheBeginning(registers: Registers): void {
   if (registers[register.result] === continueWait) registers[register.result] = repeatCall;
 }

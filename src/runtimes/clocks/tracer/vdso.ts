@@ -1,6 +1,6 @@
 /**
- * The vDSO: code of the kernel that is mapped into every process, with which programs read the
- * clocks.
+ * Finds the functions of a process's vDSO, the kernel code that is mapped into every process and
+ * through which programs read the clocks.
  */
 import { readFileSync } from 'node:fs';
 import type { Memory } from './memory.ts';
@@ -13,7 +13,7 @@ export interface Vdso {
   readonly systemCall: number;
 }
 
-/** Its type among the values that the kernel gives to a program, from `linux/auxvec.h`. */
+/** AT_SYSINFO_EHDR of `linux/auxvec.h`: the auxiliary vector entry with the vDSO's address. */
 const sysinfoHeader = 33n;
 
 function vdsoAddress(thread: number): number | undefined {
@@ -28,7 +28,7 @@ const imageBytesMax = 4 * 4096;
 const elf64 = Buffer.from('\x7fELF\x02', 'latin1');
 const syscallInstruction = Buffer.from([0x0f, 0x05]);
 
-/** Undefined if the process has no vDSO of 64 bits. */
+/** Returns undefined if the process has no 64-bit vDSO. */
 export function readVdso(thread: number, memory: Memory): Vdso | undefined {
   const address = vdsoAddress(thread);
   if (address === undefined) return undefined;
@@ -44,9 +44,13 @@ const stringTable = 5n;
 const symbolTable = 6n;
 const symbolBytes = 24;
 
-/** The linker puts the strings directly after the symbols, so that they mark the end of these. */
+/**
+ * Reads the ELF symbol table. The linker puts the string table directly after it, which marks its
+ * end.
+ */
 function functionsOf(image: Buffer, address: number): Vdso['functions'] {
   const numberAt = (at: number): number => Number(image.readBigUInt64LE(at));
+  // The ELF header has e_phoff at offset 32, e_phentsize at 54 and e_phnum at 56.
   const headers = Array.from(
     { length: image.readUInt16LE(56) },
     (_, n) => numberAt(32) + n * image.readUInt16LE(54),

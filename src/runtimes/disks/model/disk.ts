@@ -24,7 +24,9 @@ export class DiskError extends Error {
 
 export interface DiskLoss {
   readonly loss: PowerLoss;
-  /** By how much all files shrank together, which runs of rules 1 and 2 record as the loss. */
+  /**
+   * The total shrinkage of all files. Runs under rules versions 1 and 2 record this as the loss.
+   */
   readonly bytesShrunk: number;
 }
 
@@ -32,14 +34,14 @@ export interface DiskLoss {
 const attemptsMax = 100;
 
 export class SimulatedDisk {
-  /** The duration of a sync without a fault, and with the current one. */
+  /** The duration of a sync without a fault. `syncMs` is the current duration. */
   readonly usualSyncMs: number;
   syncMs: number;
-  /** Whether nothing gets new space. */
+  /** Whether writes that need new space fail. */
   isFull = false;
   #writes = 0;
   readonly #hits = { full: 0, slow: 0 };
-  /** What programs that use `node:fs` have. dsp's own only have the names of `files`. */
+  /** The files of programs that use `node:fs`. dsp's own programs use the flat `#files` instead. */
   readonly tree: FileTree;
   readonly #isHarsh: boolean;
   #files = new Map<string, SimulatedFile>();
@@ -47,9 +49,9 @@ export class SimulatedDisk {
   #errors: (DiskErrors & { readonly random: Random; met: number }) | undefined;
 
   /**
-   * `isHarsh` adds two effects that depend on the file system. A power failure may leave zeros
-   * where appended bytes were lost, as when a file's length is stored before its data. And what a
-   * failed sync of a file of `tree` has lost may be readable until the power fails.
+   * `isHarsh` adds two effects that only some file systems have. A power failure may leave zeros
+   * where appended bytes were lost, as when a file's length is stored before its data. And data
+   * that a failed sync has lost from a file of `tree` may stay readable until the power fails.
    */
   constructor(syncMs: number, tree: FileTree = new FileTree(), isHarsh = true) {
     this.tree = tree;
@@ -179,11 +181,11 @@ export class SimulatedDisk {
       ...this.tree.losePower(random, zeros),
     ]);
     const after = new Map(this.#allFiles());
-    const left = new Set(after.values());
+    const surviving = new Set(after.values());
     let bytesLost = 0;
     let zerosLeft = 0;
     for (const file of before.values())
-      bytesLost += left.has(file) ? (losses.get(file)?.bytesLost ?? 0) : file.size;
+      bytesLost += surviving.has(file) ? (losses.get(file)?.bytesLost ?? 0) : file.size;
     for (const loss of losses.values()) zerosLeft += loss.zerosLeft;
     return {
       loss: { bytesLost, ...nameChanges(before, after) },
@@ -198,19 +200,19 @@ export class SimulatedDisk {
     return { of, lasting };
   }
 
-  /** Makes operations fail; `random` decides what is written nevertheless. */
+  /** Makes operations fail. `random` decides how much of a failed operation still takes effect. */
   fail(errors: DiskErrors, random: Random): void {
     this.#errors = { ...errors, random, met: 0 };
   }
 
-  /** Whether a program may refuse to run on it. */
+  /** Whether the disk has a fault because of which a program may refuse to run. */
   get isFaulty(): boolean {
     return this.isFull || this.#errors !== undefined || this.damage.length > 0;
   }
 
   /** The flipped bits: `bit 1234 of log`. */
   get damage(): readonly string[] {
-    return this.#allFiles().flatMap(([name, { flipped }]) => flipped.map(wordsOf(name)));
+    return this.#allFiles().flatMap(([name, { flipped }]) => flipped.map(describeBitIn(name)));
   }
 
   /**
@@ -224,7 +226,7 @@ export class SimulatedDisk {
       const bit = random.integer(0, file.damageable * 8 - 1);
       if (file.isFresh(bit)) continue;
       file.flipBit(bit);
-      return wordsOf(name)(bit);
+      return describeBitIn(name)(bit);
     }
     return undefined;
   }
@@ -240,15 +242,15 @@ export class SimulatedDisk {
   }
 
   /**
-   * Throws if operations of this kind must fail. Before that, `leave` applies the part of the
-   * operation that takes effect nevertheless.
+   * Throws if operations of this kind must fail. Before that, `applyPartially` applies the part of
+   * the operation that still takes effect.
    */
-  #attempt(of: DiskErrors['of'], leave?: (random: Random) => void): void {
+  #attempt(kind: DiskErrors['of'], applyPartially?: (random: Random) => void): void {
     const errors = this.#errors;
-    if (errors === undefined || errors.of !== of || (errors.met > 0 && !errors.lasting)) return;
+    if (errors === undefined || errors.of !== kind || (errors.met > 0 && !errors.lasting)) return;
     errors.met += 1;
-    leave?.(errors.random);
-    throw new DiskError('EIO', `i/o error, ${of}`);
+    applyPartially?.(errors.random);
+    throw new DiskError('EIO', `i/o error, ${kind}`);
   }
 
   #bytes(): number {
@@ -256,8 +258,8 @@ export class SimulatedDisk {
   }
 
   #allFiles(): [name: string, file: SimulatedFile][] {
-    const own = this.list().map((name): [string, SimulatedFile] => [name, this.#files.get(name)!]);
-    return [...own, ...this.tree.files()];
+    const flat = this.list().map((name): [string, SimulatedFile] => [name, this.#files.get(name)!]);
+    return [...flat, ...this.tree.files()];
   }
 
   #file(name: string): SimulatedFile {
@@ -275,7 +277,7 @@ export class SimulatedDisk {
   }
 }
 
-const wordsOf =
+const describeBitIn =
   (name: string) =>
   (bit: number): string =>
     `bit ${bit} of ${name}`;

@@ -13,7 +13,7 @@ export interface Remainder {
 
 /** Must be notified of every change to the file except appends. */
 export class Durability {
-  /** This many bytes survive a power failure, and perhaps some of those after them. */
+  /** The length of the prefix that survives a power failure. Later bytes may or may not. */
   #syncedLength = 0;
   /** Synced bytes that were truncated. Until the next sync, a power failure may restore them. */
   #truncated: { readonly from: number; readonly bytes: Uint8Array } | undefined;
@@ -29,14 +29,14 @@ export class Durability {
   }
 
   /**
-   * The number of bytes that may be damaged: those that no program can mistake for an unfinished
-   * write.
+   * The length of the prefix in which bits may be flipped: the bytes whose damage no program can
+   * mistake for an unfinished write.
    */
   get settledLength(): number {
     return this.#settled.length;
   }
 
-  /** `cut` are the bytes after `length`. */
+  /** `cut` holds the removed bytes, from `length` on. */
   truncate(length: number, cut: Uint8Array): void {
     const intact = this.intactLength;
     if (length < intact) {
@@ -60,8 +60,8 @@ export class Durability {
   }
 
   /**
-   * Either undoes an unsynced truncation, or keeps a random part of the unsynced bytes: those after
-   * `kept`.
+   * Either undoes an unsynced truncation, or keeps a random prefix of the unsynced bytes, which
+   * begin at offset `kept`.
    */
   losePower(length: number, random: Random, kept: number = this.#syncedLength): Remainder {
     if (this.#truncated !== undefined && random.chance(0.5))

@@ -1,10 +1,10 @@
-/** Where the current content of a simulated file is kept: by default, in memory. */
+/** The storage for the current content of a simulated file. The default keeps it in memory. */
 
 export interface FileBytes {
   readonly length: number;
   /** At most `length` bytes from `position`, valid until the next change. */
   read(position: number, length: number): Uint8Array;
-  /** Writes over existing bytes and behind them; `position` is not after the end. */
+  /** Overwrites or appends bytes. `position` must not be past the end. */
   write(position: number, bytes: Uint8Array): void;
   /** Truncates the file, or extends it with zeros. */
   resize(length: number): void;

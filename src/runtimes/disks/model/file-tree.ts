@@ -25,8 +25,8 @@ export class FileTree {
   readonly #bytesOf: ((inode: number) => FileBytes) | undefined;
 
   /**
-   * By default, programs find the files of this host in it. If `bytesOf` returns where the content
-   * of a new file is kept, the tree is empty.
+   * By default, the tree is an overlay on the real file system of this host. With `bytesOf`, which
+   * supplies the storage for each new file, the tree starts empty.
    */
   constructor(bytesOf?: (inode: number) => FileBytes) {
     this.#bytesOf = bytesOf;
@@ -90,7 +90,10 @@ export class FileTree {
     return [...names].filter((name) => this.child(folder, name) !== undefined).toSorted();
   }
 
-  /** Changes names, all or none of which survive a power failure. Each was looked up before. */
+  /**
+   * Applies changes that a power failure keeps or undoes together. Each name must have been looked
+   * up before.
+   */
   change(...changes: readonly NameChange[]): void {
     this.#changes += 1;
     this.#journal.change(changes);
@@ -131,7 +134,7 @@ export class FileTree {
     return losses;
   }
 
-  /** The unshared files that programs have opened, by path, or by the first of several. */
+  /** The unshared files that programs have opened, by path. A hard-linked file appears once. */
   files(): ReadonlyMap<string, SimulatedFile> {
     const found = new Map<SimulatedFile, string>();
     // A folder may be mounted below itself.

@@ -1,4 +1,11 @@
-/** One file of a simulated disk: its bytes, and which of them survive a power failure. */
+/**
+ * One file of a simulated disk: its bytes, and which of them survive a power failure.
+ *
+ * Three helpers track what is not yet durable: `Durability` the length (appends and truncations),
+ * `OverwrittenSectors` the writes in place, and `UnwrittenPages` the pages that a failed sync left
+ * in the cache. The file also remembers the bits that a fault has flipped, so that they can be
+ * repaired.
+ */
 import type { Random } from '../../../core/random.ts';
 import { Durability } from './durability.ts';
 import { BytesInMemory, type FileBytes } from './file-bytes.ts';
@@ -10,7 +17,7 @@ const zerosChance = 0.25;
 export interface FileLoss {
   /** The bytes that are gone or have changed. */
   readonly bytesLost: number;
-  /** Those of them that became zeros at the file's end. */
+  /** How many of the lost bytes remain as zeros at the end of the file. */
   readonly zerosLeft: number;
 }
 
@@ -52,7 +59,7 @@ export class SimulatedFile {
     return this.#bytes.read(position, length);
   }
 
-  /** Writes over existing bytes and behind them. A gap after the end is filled with zeros. */
+  /** Overwrites or appends bytes. A gap after the end is filled with zeros. */
   write(position: number, bytes: Uint8Array): void {
     if (bytes.length === 0) return;
     if (position > this.size) this.resize(position);
@@ -69,7 +76,7 @@ export class SimulatedFile {
   #keepSynced(start: number, end: number): void {
     const intact = Math.min(this.intactLength, this.size);
     if (start >= Math.min(end, intact)) return;
-    // Damage must not come back after it was repaired.
+    // The content is saved without flipped bits, or a restore would bring back repaired damage.
     this.#toggleFlipped();
     this.#overwritten.keep(start, Math.min(end, intact), (from, to) =>
       this.#bytes.read(from, Math.min(to, intact) - from),
@@ -136,16 +143,16 @@ export class SimulatedFile {
   }
 
   /**
-   * The number of bytes that may be damaged: those that no program can mistake for an unfinished
-   * write.
+   * The length of the prefix in which bits may be flipped: the bytes whose damage no program can
+   * mistake for an unfinished write.
    */
   get damageable(): number {
     return this.#durability.settledLength;
   }
 
   /**
-   * Whether the bit, one of those `damageable` bytes, was overwritten lately. Databases write their
-   * log over reserved space, and drop a damaged record at its end as an unfinished one.
+   * Whether the bit's sector was overwritten recently. Such a bit must not be flipped: databases
+   * write their log over preallocated space, and drop a damaged record at its end as unfinished.
    */
   isFresh(bit: number): boolean {
     const sector = Math.floor(bit / 8 / sectorBytes);
@@ -168,14 +175,14 @@ export class SimulatedFile {
   }
 
   /**
-   * At least `kept` bytes are left, by default those that were synced. With `zeros`, some of the
-   * lost bytes after them may have become zeros.
+   * Discards unsynced data at random. At least `kept` bytes remain, by default the synced ones.
+   * With `zeros`, some of the lost bytes may remain as zeros.
    */
   losePower(random: Random, { kept, zeros }: { readonly kept?: number; zeros: boolean }): FileLoss {
     const { size } = this;
     const { length, restored } = this.#durability.losePower(size, random, kept);
     let bytesLost = size - length;
-    const counting: Pick<FileBytes, 'write'> = {
+    const countingWriter: Pick<FileBytes, 'write'> = {
       write: (position, older) => {
         const current = this.slice(
           position,
@@ -185,14 +192,14 @@ export class SimulatedFile {
         this.#bytes.write(position, older);
       },
     };
-    if (!this.#unwritten.isEmpty) this.#withoutDamage(() => this.#unwritten.evict(counting));
+    if (!this.#unwritten.isEmpty) this.#withoutDamage(() => this.#unwritten.evict(countingWriter));
     this.#bytes.resize(length);
     const leavesZeros =
       zeros && restored.length === 0 && length < size && random.chance(zerosChance);
     if (leavesZeros) this.#bytes.resize(random.integer(length, size));
     const zerosLeft = this.size - length;
     this.append(restored);
-    this.#restoreSectors(random, counting);
+    this.#restoreSectors(random, countingWriter);
     this.sync();
     return { bytesLost, zerosLeft };
   }

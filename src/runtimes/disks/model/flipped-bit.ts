@@ -1,11 +1,14 @@
-/** A flipped bit of a file, recognised by the bytes around it until they are overwritten. */
+/**
+ * Flips one bit of a real file. The surrounding bytes are remembered, to detect later whether the
+ * damage is still there or was overwritten.
+ */
 import { closeSync, existsSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface FlippedBit {
   readonly path: string;
   readonly bit: number;
-  /** The bytes around it, including the damage. */
+  /** The bytes around the bit, including the damage. */
   readonly around: Buffer;
   /** `bit 1234 of log`. */
   readonly description: string;

@@ -40,12 +40,15 @@ export class HostDisk {
     return readdirSync(this.#folders.files).length > 0;
   }
 
-  /** Loses some or all of the unsynced data. */
+  /**
+   * Loses some or all of the unsynced data. All files are first moved to the `removed` folder. The
+   * files with durable names are then moved back, and cut to a length that could have survived.
+   */
   losePower(random: Random): PowerLoss {
     const { files, removed } = this.#folders;
     this.#journal.update();
     const before = new Map(Object.entries(fileNumbers(files)));
-    const lost = new Map(
+    const lostBytesByFile = new Map(
       [...before].map(([name, number]) => [number, statSync(join(files, name)).size]),
     );
     for (const [name, number] of before) {
@@ -59,13 +62,14 @@ export class HostDisk {
       renameSync(join(removed, `${number}`), path);
       const durability = this.#journal.durabilityOf(number);
       const { length, restored } = durability.losePower(statSync(path).size, random);
-      if (lost.has(number)) lost.set(number, lost.get(number)! - length);
+      if (lostBytesByFile.has(number))
+        lostBytesByFile.set(number, lostBytesByFile.get(number)! - length);
       truncateSync(path, length);
       appendFileSync(path, restored);
     }
     emptyFolder(removed);
     this.#journal = this.#beginJournal();
-    const bytesLost = lost.values().reduce((sum, bytes) => sum + bytes, 0);
+    const bytesLost = lostBytesByFile.values().reduce((sum, bytes) => sum + bytes, 0);
     return { bytesLost, ...nameChanges(before, after) };
   }
 

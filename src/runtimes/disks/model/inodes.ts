@@ -1,4 +1,4 @@
-/** The files and folders of a `FileTree`, apart from their names. */
+/** The inodes of a `FileTree`: its files and folders, independent of their names. */
 import type { FileBytes } from './file-bytes.ts';
 import { SimulatedFile } from './file.ts';
 
@@ -13,31 +13,31 @@ export interface Attributes {
   gid: number;
 }
 
-interface Numbered {
+interface InodeBase {
   /** Unique on its disk. */
   readonly number: number;
   readonly attributes: Attributes;
-  /** How many names it has. */
+  /** The number of hard links. */
   links: number;
-  /** It is on a volume of several hosts, which the power failure of one does not affect. */
+  /** Set on a volume shared by several hosts, which one host's power failure does not affect. */
   isShared?: true;
-  /** Where it is on the real host, without symbolic links; undefined if a program made it. */
+  /** The resolved path on the real host. Undefined if a simulated program created the inode. */
   readonly real: string | undefined;
 }
 
-export interface FolderInode extends Numbered {
+export interface FolderInode extends InodeBase {
   readonly kind: 'folder';
   /**
-   * By name. Undefined is a name that does not exist; those that are not in here are looked up in
-   * `real`.
+   * The children by name. An `undefined` value means that the name does not exist. Names missing
+   * from the map are looked up in `real`.
    */
   readonly entries: Map<string, Inode | undefined>;
 }
 
-export interface FileInode extends Numbered {
+export interface FileInode extends InodeBase {
   readonly kind: 'file';
   readonly size: number;
-  /** A real file is read when this is called first. */
+  /** A real file is loaded on the first call. */
   readonly content: () => SimulatedFile;
   /** False for a real file that was never opened. */
   readonly isLoaded: boolean;

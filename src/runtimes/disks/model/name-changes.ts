@@ -1,8 +1,8 @@
-/** What a power failure did to the names of a disk's files. */
+/** Lists the files that a power failure removed or brought back. */
 import { basename } from 'node:path';
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 
-/** A folder that is lost may have any number of files. */
+/** Limits the lists, because a lost folder may contain any number of files. */
 const namesMax = 100;
 
 /** Compares the files by their paths, before and after. */

@@ -1,11 +1,12 @@
 /**
- * The changes to the names in folders that are not synced yet. A power failure undoes the last of
- * them: any number, but always whole changes, as file systems with a journal do.
+ * An undo log of the unsynced changes to folder entries (creations, renames and removals). A power
+ * failure undoes a random number of the most recent changes, each atomically, as a journaling file
+ * system does.
  */
 import type { Random } from '../../../core/random.ts';
 import type { FolderInode, Inode } from './inodes.ts';
 
-/** What one name of a folder means from now on; undefined removes it. */
+/** Points a name in a folder at an inode, or removes the name if `inode` is undefined. */
 export interface NameChange {
   readonly folder: FolderInode;
   readonly name: string;
@@ -13,16 +14,16 @@ export interface NameChange {
 }
 
 /**
- * File systems sync the oldest changes by themselves every few seconds. This also limits how many
- * removed files are kept.
+ * Older changes count as synced, because file systems commit their journal every few seconds. This
+ * also limits how many removed files are kept.
  */
 const unsyncedMax = 32;
 
 export class NameJournal {
-  /** In order, each as the changes that undo it. */
+  /** The undo record of each unsynced change, oldest first. */
   #unsynced: (readonly NameChange[])[] = [];
 
-  /** Applies these changes, which take place together or not at all. */
+  /** Applies these changes as one atomic step. */
   change(changes: readonly NameChange[]): void {
     const undo = changes.map(({ folder, name }) => ({
       folder,
@@ -41,12 +42,12 @@ export class NameJournal {
    */
   sync(folder: FolderInode): void {
     const synced = new Set([folder]);
-    const left = this.#unsynced.toReversed().filter((changes) => {
+    const remaining = this.#unsynced.toReversed().filter((changes) => {
       if (!changes.some((each) => synced.has(each.folder))) return true;
       for (const each of changes) synced.add(each.folder);
       return false;
     });
-    this.#unsynced = left.toReversed();
+    this.#unsynced = remaining.toReversed();
   }
 
   /** Makes all names durable. */

@@ -1,6 +1,6 @@
 /**
- * The synced content of sectors that were overwritten since. A disk writes whole sectors in any
- * order, so a power failure may bring back each of them.
+ * Saves the synced content of sectors that have been overwritten since the last sync. A disk writes
+ * whole sectors in any order, so a power failure may restore each one independently.
  */
 import type { Random } from '../../../core/random.ts';
 import type { FileBytes } from './file-bytes.ts';
@@ -35,9 +35,9 @@ export class OverwrittenSectors {
 
   truncate(length: number): void {
     for (const [sector, bytes] of this.#synced) {
-      const left = length - sector * sectorBytes;
-      if (left <= 0) this.#synced.delete(sector);
-      else if (left < bytes.length) this.#synced.set(sector, bytes.subarray(0, left));
+      const bytesKept = length - sector * sectorBytes;
+      if (bytesKept <= 0) this.#synced.delete(sector);
+      else if (bytesKept < bytes.length) this.#synced.set(sector, bytes.subarray(0, bytesKept));
     }
   }
 
@@ -45,7 +45,7 @@ export class OverwrittenSectors {
     if (this.#synced.size > 0) this.#synced.clear();
   }
 
-  /** Writes some of the sectors back, and returns which. */
+  /** Restores each sector with a chance of one half, and returns the restored sector numbers. */
   restore(file: Pick<FileBytes, 'write'>, random: Random): ReadonlySet<number> {
     const restored = [...this.#synced].filter(() => random.chance(0.5));
     for (const [sector, bytes] of restored) file.write(sector * sectorBytes, bytes);

@@ -1,6 +1,6 @@
 /**
- * The files of this host as simulated programs find them: their own sources, templates and so on.
- * Programs see them as they were when first looked up, and change only their own disk's copy.
+ * Exposes this host's real files, such as sources and templates, to simulated programs. A program
+ * sees a file as it was at the first look-up, and changes only the copy on its simulated disk.
  */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,16 +21,16 @@ export const realNames = (folder: string): string[] =>
   readdirSync(folder).filter((name) => isVisible(join(folder, name)));
 
 /**
- * What other programs leave in the folder for temporary files would differ from run to run. If the
- * working folder is in there, so are the program's sources.
+ * Hides the content of the temporary folder, which would differ from run to run. The entry that
+ * contains the working folder stays visible, because the program's sources are there.
  */
 function isVisible(path: string): boolean {
   // On macOS the folder is behind a symbolic link, so it has two paths.
   const real = existsSync(tmpdir()) ? realpathSync.native(tmpdir()) : tmpdir();
-  const [own] = firstNameBelow(real, process.cwd());
+  const [workingEntry] = firstNameBelow(real, process.cwd());
   return [tmpdir(), real].every((temporary) => {
     const [name, isOutside] = firstNameBelow(temporary, path);
-    return isOutside || name === own;
+    return isOutside || name === workingEntry;
   });
 }
 

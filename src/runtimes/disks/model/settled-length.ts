@@ -11,7 +11,7 @@
 export class SettledLength {
   #length = 0;
   /** The file's lengths at the last two syncs that found it longer. */
-  #before = 0;
+  #secondLast = 0;
   #last = 0;
 
   get length(): number {
@@ -20,21 +20,21 @@ export class SettledLength {
 
   sync(length: number): void {
     if (length <= this.#last) return;
-    this.#length = Math.max(this.#length, this.#before);
-    this.#before = this.#last;
+    this.#length = Math.max(this.#length, this.#secondLast);
+    this.#secondLast = this.#last;
     this.#last = length;
   }
 
   /** Resets the settled length: the later writes that proved earlier bytes complete may be gone. */
   truncate(length: number): void {
     this.#length = 0;
-    this.#before = 0;
+    this.#secondLast = 0;
     this.#last = Math.min(this.#last, length);
   }
 
   complete(length: number): void {
     this.#length = length;
-    this.#before = length;
+    this.#secondLast = length;
     this.#last = length;
   }
 }

@@ -1,22 +1,22 @@
 /**
- * The names of a folder that a power failure leaves: those of the last sync, and perhaps the first
- * of the changes since, in their order. File systems with a journal do so, and may keep a new name
- * before the file has its data.
+ * Tracks which file names of a flat folder survive a power failure: the names at the last sync,
+ * plus a random prefix of the changes since. Journaling file systems behave this way, and may keep
+ * a new name even though the file's data was lost.
  */
 import type { Random } from '../../../core/random.ts';
 import type { SimulatedFile } from './file.ts';
 
-/** What a name means from now on; undefined removes it. */
+/** Points a name at a file, or removes the name if `file` is undefined. */
 export type NameOfFile = readonly [name: string, file: SimulatedFile | undefined];
 
-/** File systems sync the oldest changes by themselves after a few seconds. */
+/** Older changes count as synced, because file systems commit every few seconds. */
 const unsyncedMax = 32;
 
 export class UnsyncedNames {
   #synced = new Map<string, SimulatedFile>();
   #changes: (readonly NameOfFile[])[] = [];
 
-  /** Notes changes that take place together or not at all. */
+  /** Records changes as one atomic step. */
   change(changes: readonly NameOfFile[]): void {
     this.#changes.push(changes);
     if (this.#changes.length > unsyncedMax) applyNames(this.#synced, this.#changes.shift()!);
@@ -27,7 +27,7 @@ export class UnsyncedNames {
     this.#changes = [];
   }
 
-  /** Returns the names that are left. */
+  /** Returns the surviving files by name. */
   losePower(random: Random): Map<string, SimulatedFile> {
     if (this.#changes.length > 0) this.#changes.length = random.integer(0, this.#changes.length);
     this.sync();

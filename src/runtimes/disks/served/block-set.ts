@@ -1,6 +1,6 @@
 /** A set of block numbers, kept as ranges because files have few holes and many blocks. */
 
-/** From `start` to before `end`. */
+/** Includes `start` and excludes `end`. */
 export type Range = readonly [start: number, end: number];
 
 export class BlockSet {
@@ -15,25 +15,26 @@ export class BlockSet {
 
   add([start, end]: Range): void {
     if (this.covers([start, end])) return;
-    const [at, met] = this.#touching([start, end]);
+    const [index, touching] = this.#touching([start, end]);
     const merged: Range = [
-      Math.min(start, met[0]?.[0] ?? start),
-      Math.max(end, met.at(-1)?.[1] ?? end),
+      Math.min(start, touching[0]?.[0] ?? start),
+      Math.max(end, touching.at(-1)?.[1] ?? end),
     ];
-    this.#ranges.splice(at, met.length, merged);
+    this.#ranges.splice(index, touching.length, merged);
   }
 
   delete([start, end]: Range): void {
     if (start >= end) return;
-    const [at, met] = this.#touching([start, end]);
-    const rest: Range[] = [
-      [met[0]?.[0] ?? start, start],
-      [end, met.at(-1)?.[1] ?? end],
+    const [index, touching] = this.#touching([start, end]);
+    const remainders: Range[] = [
+      [touching[0]?.[0] ?? start, start],
+      [end, touching.at(-1)?.[1] ?? end],
     ];
-    this.#ranges.splice(at, met.length, ...rest.filter(([from, to]) => from < to));
+    this.#ranges.splice(index, touching.length, ...remainders.filter(([from, to]) => from < to));
   }
 
-  #touching([start, end]: Range): [at: number, ranges: readonly Range[]] {
+  /** Returns the ranges that overlap or adjoin this one, and the index of the first. */
+  #touching([start, end]: Range): [index: number, ranges: readonly Range[]] {
     const first = this.#firstEndingFrom(start);
     let after = first;
     while (after < this.#ranges.length && this.#ranges[after]![0] <= end) after += 1;

@@ -1,7 +1,8 @@
 /**
- * Serves the disk of one node until its controller ends. It runs in a mount namespace of its own,
- * in which the node is started too, so the disk is not seen elsewhere and vanishes with the last
- * process that uses it. Arguments: the node's data folder, and a seed.
+ * The entry point of the process that serves one node's disk over FUSE, until the controller exits.
+ * It runs in a separate mount namespace, in which the node is started too, so the disk is invisible
+ * elsewhere and disappears with the last process that uses it. Arguments: the node's data folder,
+ * and a seed.
  */
 import { serveParent } from '../../../core/host/rpc.ts';
 import { unmountedStatus } from './mount.ts';

@@ -1,4 +1,4 @@
-/** The controller's side of a process that serves a node's disk. */
+/** Starts the process that serves a node's disk (`disk-main.ts`), and connects to it by RPC. */
 import { spawn } from 'node:child_process';
 import { extname, resolve as resolvePath } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,9 +10,9 @@ import type { ServedDisk } from './served-disk.ts';
 
 export interface DiskProcess {
   readonly pid: number;
-  /** Runs a program in the mount namespace where the disk is, with the same working folder. */
+  /** A command prefix that enters the disk's mount namespace and keeps the working folder. */
   readonly prefix: readonly string[];
-  /** The same with another working folder. */
+  /** Like `prefix`, with another working folder. */
   prefixIn(workingFolder: string): readonly string[];
   readonly disk: Remote<ServedDisk>;
   /** Resolves with the reason when the process has ended. */
@@ -28,21 +28,21 @@ export function startDiskProcess(
   const main = fileURLToPath(new URL(`./disk-main${extname(import.meta.url)}`, import.meta.url));
   const namespaces = ['--mount', ...userNamespaceFlags];
   const [file, ...args] = [...networkPrefix, 'unshare', ...namespaces, process.execPath, main];
-  const started = spawn(file, [...args, folder, seed], {
+  const child = spawn(file, [...args, folder, seed], {
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     detached: true,
   });
-  const { pid } = started;
+  const { pid } = child;
   if (pid === undefined) throw environmentError(`no disk can be served: unshare is not installed`);
   let errors = '';
-  started.stderr!.on('data', (data: Buffer) => (errors += data.toString()));
+  child.stderr!.on('data', (data: Buffer) => (errors += data.toString()));
   const failed = (message: string) =>
     environmentError(`the disk over ${folder} failed: ${message}`);
   const exited = () => failed(`its process ended: ${errors.trim()}`);
-  const disk = connectChild<ServedDisk>(started, { failed, exited }).api;
+  const disk = connectChild<ServedDisk>(child, { failed, exited }).api;
   const prefixIn = (workingFolder: string) => inNamespaceOf(pid, workingFolder);
   const ended = new Promise<string>((resolve) => {
-    started.once('exit', (status, signal) =>
+    child.once('exit', (status, signal) =>
       resolve(
         status === unmountedStatus
           ? 'it was unmounted'
@@ -53,7 +53,7 @@ export function startDiskProcess(
   return { pid, prefix: prefixIn('.'), prefixIn, disk, ended };
 }
 
-/** Entering a mount namespace changes the working folder. */
+/** Entering a mount namespace resets the working folder, so a shell changes back to it. */
 const inNamespaceOf = (pid: number, workingFolder: string): readonly string[] => [
   'nsenter',
   ...joinUserNamespace(pid),

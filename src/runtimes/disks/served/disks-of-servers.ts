@@ -1,6 +1,7 @@
 /**
- * The runtime seam's `Disks` for servers: each has its data folder on a disk of its own, served by
- * another process. Only runs with faults of disks have them.
+ * Implements disk faults for unmodified servers. Each server's data folder is a "served disk": a
+ * FUSE file system that a separate process serves from a `SimulatedDisk`. Only runs with disk
+ * faults use them.
  */
 import { mkdirSync } from 'node:fs';
 import { execa } from 'execa';
@@ -31,9 +32,9 @@ export const needServedDisks = ({ system, needs }: ClusterSpec): boolean =>
   !usesEnv(system) && needs.some((need) => need.startsWith('disks.'));
 
 /**
- * For servers that run as processes; undefined if they need no served disks. `networkPrefix` enters
- * any namespace of the run's network: without root, a node can only join a disk's user namespace if
- * it is nested in that of the network.
+ * Starts the served disks of servers that run as processes, or returns undefined if they need none.
+ * `networkPrefix` enters any namespace of the run's network: without root, a node can only join a
+ * disk's user namespace if that is nested in the network's.
  */
 export async function disksOfServers(
   spec: ClusterSpec,
@@ -82,7 +83,7 @@ export function serveDisks(
     }),
   );
   const of = (node: NodeId) => processes.get(node)!;
-  /** Those with errors or damage, as far as they were read. */
+  /** The nodes whose disks have injected errors or damage. */
   const faulty = new Set<NodeId>();
   const full = new Set<NodeId>();
   return {

@@ -1,10 +1,10 @@
-/** Changes to the content of a served disk's files, with the space and the journaling they need. */
+/** Changes the content of a served disk's files, and updates their space and the journal. */
 import type { FileInode } from '../model/inodes.ts';
 import type { Volume } from './volume.ts';
 
 /**
- * `isMapped` are pages that a program has changed in memory. They are taken on a full disk too:
- * ext4 would have refused the change itself, and FUSE could only lose it afterwards.
+ * `isMapped` marks the write-back of memory-mapped pages. It succeeds even on a full disk: ext4
+ * would have refused the change in memory, whereas FUSE could only lose it afterwards.
  */
 export function writeFile(
   volume: Volume,
@@ -27,7 +27,7 @@ export function writeFile(
   }
 }
 
-/** A longer file ends in a hole, which needs no space. */
+/** Extending a file creates a hole, which needs no space. */
 export function resizeFile(volume: Volume, inode: FileInode, size: number): void {
   const space = volume.spaceOf(inode);
   const before = inode.size;
@@ -43,7 +43,7 @@ export interface Allocation {
   readonly keepsSize: boolean;
 }
 
-/** `fallocate` */
+/** Implements `fallocate`. */
 export function allocateFile(
   volume: Volume,
   inode: FileInode,

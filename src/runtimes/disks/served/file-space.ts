@@ -1,5 +1,5 @@
 /**
- * Which parts of a file have space on the disk. As on ext4, a block is a hole, or reserved by
+ * Tracks which parts of a file have space on the disk. As on ext4, a block is a hole, reserved by
  * `fallocate`, or written. Positions are in bytes.
  */
 import { BlockSet, type Range } from './block-set.ts';
@@ -12,7 +12,7 @@ export class FileSpace {
   readonly #written = new BlockSet();
   /** How far `fallocate` has reserved space, which may be after the file's end. */
   #reservedEnd = 0;
-  /** From where on space was freed since the last sync. A power failure may undo that. */
+  /** The lowest position freed since the last sync. A power failure may undo the freeing. */
   #freedFrom = Infinity;
 
   /** The first `size` bytes are written. */
@@ -67,7 +67,7 @@ export class FileSpace {
     this.#freedFrom = Infinity;
   }
 
-  /** `size` is what the power failure has left. Data that may have come back has space. */
+  /** `size` is the length after the power failure. Data that may have come back gets its space. */
   losePower(size: number): void {
     this.zero(size, Infinity);
     this.#allocated.delete(enclosed(Math.max(size, this.#reservedEnd), Infinity));
@@ -76,9 +76,11 @@ export class FileSpace {
   }
 }
 
+/** The blocks that the byte range overlaps. */
 const touched = (start: number, end: number): Range =>
   start < end ? [Math.floor(start / blockBytes), Math.ceil(end / blockBytes)] : [0, 0];
 
+/** The blocks that lie entirely within the byte range. */
 const enclosed = (start: number, end: number): Range => [
   Math.ceil(start / blockBytes),
   Math.floor(end / blockBytes),

@@ -1,7 +1,7 @@
 /**
- * Moves files between a served disk and the folder that it is mounted over. What a configuration
- * has written there belongs to the disk, and what the disk holds at the end of a run may be kept
- * there.
+ * Moves files between a served disk and the host folder that it is mounted over. Files that the
+ * configuration has written there are imported before a start, and the disk's files can be exported
+ * there at the end of a run.
  */
 import {
   chmodSync,
@@ -24,7 +24,7 @@ import { join } from 'node:path';
 import type { FileInode, FolderInode, Inode } from '../model/inodes.ts';
 import type { Volume } from './volume.ts';
 
-/** Holds the content of the disk's files, inside of the folder that the disk is mounted over. */
+/** The subfolder of the host folder in which `FileStore` keeps the content of the disk's files. */
 export const storeName = '.dsp-disk';
 
 export const hasNewFiles = (folder: string): boolean =>
@@ -33,7 +33,7 @@ export const hasNewFiles = (folder: string): boolean =>
 /** Moves everything in the folder to the disk, where it is durable. */
 export function importFiles(volume: Volume, folder: string): void {
   const { tree } = volume.disk;
-  // Later, the disk's own folder may have other permissions, which the server has set.
+  // The root's attributes are copied only once, because the server may change them later.
   if (volume.store.create()) Object.assign(tree.root.attributes, attributesOf(lstatSync(folder)));
   for (const name of readdirSync(folder)) {
     if (name === storeName) continue;

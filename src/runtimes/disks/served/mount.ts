@@ -7,13 +7,13 @@ import { answerRequests } from './fuse/connection.ts';
 import type { Served } from './fuse/handler.ts';
 
 export interface Mount {
-  /** Writes what the operating system still has in its cache to the disk, and unmounts it. */
+  /** Flushes the operating system's cache to the disk, and unmounts it. */
   unmount(): Promise<void>;
-  /** Unmounts the disk, and loses what the operating system has in its cache. */
+  /** Unmounts the disk and discards the operating system's cache. */
   abandon(): Promise<void>;
   /** Mounts the disk over the same folder in the mount namespace of another process, too. */
   mountFor(pid: number): Promise<void>;
-  /** Unmounts it there. Mounts that were cloned from that one remain. */
+  /** Undoes `mountFor`. Mounts that were cloned from that one remain. */
   unmountFor(pid: number): Promise<void>;
 }
 
@@ -21,7 +21,7 @@ export interface Mount {
 export const mountOptions =
   'fd=3,rootmode=40000,user_id=0,group_id=0,allow_other,default_permissions';
 
-/** A process that has detached itself from its node may still use the disk, and is ignored. */
+/** How long to wait for an unmount. A process that has left its node may still use the disk. */
 const releaseMsMax = 5000;
 
 /** The exit status of a disk's process whose disk was unmounted by something else. */
@@ -30,7 +30,7 @@ export const unmountedStatus = 69;
 /** `onLost` is called if something else ends the mount. */
 export async function mount(folder: string, served: Served, onLost?: () => void): Promise<Mount> {
   const device = openSync('/dev/fuse', 'r+');
-  // Mounting may ask for the folder's attributes, so it is answered meanwhile.
+  // The request loop starts first, because mounting may request the folder's attributes.
   const unmounted = answerRequests(device, served).finally(() => closeSync(device));
   const disk = ['-t', 'fuse', '-o', mountOptions, 'dsp', folder];
   await run(device, 'mount', '--internal-only', ...disk);
@@ -44,8 +44,8 @@ export async function mount(folder: string, served: Served, onLost?: () => void)
   const inNamespaceOf = (pid: number) => ['--internal-only', '--namespace', `/proc/${pid}/ns/mnt`];
   return {
     async unmount() {
-      // Where the disk is in use in another namespace, unmounting it here writes nothing. An error
-      // of the disk is not one of this call.
+      // If another namespace still uses the disk, unmounting it here flushes nothing, so sync
+      // first. An injected disk error must not fail this call.
       await run('ignore', 'sync', '--file-system', folder).catch(() => {});
       await end('--lazy');
     },
@@ -64,13 +64,17 @@ export async function unmountFrom(folder: string): Promise<void> {
 }
 
 /** Runs a program with one more file descriptor, number 3. */
-function run(third: number | 'ignore', program: string, ...args: readonly string[]): Promise<void> {
+function run(
+  descriptor3: number | 'ignore',
+  program: string,
+  ...args: readonly string[]
+): Promise<void> {
   return new Promise((resolve, reject) => {
-    const started = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe', third] });
+    const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe', descriptor3] });
     let errors = '';
-    started.stderr!.on('data', (data: Buffer) => (errors += data.toString()));
-    started.on('error', reject);
-    started.on('close', (status) =>
+    child.stderr!.on('data', (data: Buffer) => (errors += data.toString()));
+    child.on('error', reject);
+    child.on('close', (status) =>
       status === 0 ? resolve() : reject(environmentError(errors.trim() || `${program} failed`)),
     );
   });

@@ -1,4 +1,4 @@
-/** Whether a process can mount a file system of its own (FUSE) here, found out by trying it. */
+/** Tests whether this host supports served disks, by trying to mount a FUSE file system. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -19,11 +19,11 @@ export interface TrialLimits {
 /**
  * Mounts one file system over each of its arguments, and prints `mounted` or `failed`.
  *
- * Nothing answers that file system, so whatever looks at it waits forever. Therefore it is mounted
- * where no program or library is searched, and the script does not wait for `mount`, which may
- * look at what it has mounted. The second `/dev` exists in this mount namespace only.
+ * No process serves that file system, so any access to it blocks forever. It is therefore mounted
+ * where no program or library is searched for, and the script does not wait for `mount`, which may
+ * access what it has mounted. The second `/dev` exists only in this mount namespace.
  */
-const trial = `
+const trialScript = `
   exec 3<>/dev/fuse
   mount --internal-only -t tmpfs dsp /dev && mkdir "$@" && : >/dev/null || exit
   for folder; do
@@ -34,7 +34,7 @@ const trial = `
 `;
 
 /** Runs its arguments, and kills its own process group when its input ends, also if dsp dies. */
-const guard = `
+const guardScript = `
   exec 3<&0
   { read -r _ <&3; kill -s KILL 0; } &
   "$@" || echo failed
@@ -71,25 +71,25 @@ async function whyNotMounted(
     ...userNamespaceFlags,
     'sh',
     '-c',
-    trial,
+    trialScript,
     'sh',
     ...folders,
   ];
-  const started = spawn('/bin/sh', ['-c', guard, 'sh', ...command], { detached: true });
+  const child = spawn('/bin/sh', ['-c', guardScript, 'sh', ...command], { detached: true });
   let stderr = '';
-  started.stderr.on('data', (data: Buffer) => (stderr += data.toString()));
-  const closed = new Promise((resolve) => started.on('close', resolve));
+  child.stderr.on('data', (data: Buffer) => (stderr += data.toString()));
+  const closed = new Promise((resolve) => child.on('close', resolve));
   const outcome = await Promise.race([
-    once(started.stdout, 'data').then(([data]) => String(data).trim()),
-    once(started, 'error').then(([error]) => void (stderr += String(error))),
+    once(child.stdout, 'data').then(([data]) => String(data).trim()),
+    once(child, 'error').then(([error]) => void (stderr += String(error))),
     closed.then(() => 'failed'),
     sleep(msMax, 'late', { ref: false, ...(signal && { signal }) }).catch(() => 'aborted'),
   ]);
-  started.stdin.destroy();
+  child.stdin.destroy();
   await Promise.race([closed, sleep(endMsMax, undefined, { ref: false })]);
-  started.stdout.destroy();
-  started.stderr.destroy();
-  started.unref();
+  child.stdout.destroy();
+  child.stderr.destroy();
+  child.unref();
   signal?.throwIfAborted();
   if (outcome === 'mounted') return undefined;
   if (outcome === 'late') return `mounting one did not end within ${msMax / 1000} s`;

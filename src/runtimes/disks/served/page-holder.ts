@@ -1,9 +1,10 @@
 /**
- * A process that maps the first page of a file, and changes it on request. It is written in Perl
- * because Node.js cannot map files, and Debian and Ubuntu always have Perl.
+ * Starts a process that maps the first page of a file and dirties it on request, for
+ * `sync-watch.ts`. It is written in Perl because Node.js cannot map files, and Debian and Ubuntu
+ * always have Perl.
  *
- * The process that serves the file could not map it anyway: if it were killed, it would wait
- * forever for itself to take the page.
+ * The process that serves the file must not map it: if it were killed, it would deadlock, waiting
+ * for itself to accept the write of the page.
  */
 import { spawn, spawnSync } from 'node:child_process';
 
@@ -29,7 +30,7 @@ const program = `
   syswrite(STDOUT, '.') while $page != -1 && syscall($read, 0, $page, 1) == 1;
 `;
 
-/** The user's settings for Perl do not apply. */
+/** Passes only PATH, so that the user's Perl settings do not apply. */
 const environment = (): NodeJS.ProcessEnv => ({ PATH: process.env['PATH'] });
 
 /** Why no page can be held on this host; undefined if one can. */
@@ -41,22 +42,22 @@ export function noPageHolder(): string | undefined {
 
 export function holdPage(path: string): PageHolder {
   if (calls === undefined) return { touch: async () => false, end: async () => {} };
-  const started = spawn('perl', ['-e', program, path, ...calls], {
+  const child = spawn('perl', ['-e', program, path, ...calls], {
     stdio: ['pipe', 'pipe', 'ignore'],
     env: environment(),
   });
   const waiting: ((isTouched: boolean) => void)[] = [];
   let hasEnded = false;
-  // Every failure also closes the process.
-  started.on('error', () => {});
-  started.stdin.on('error', () => {});
-  started.stdout.on('data', ({ length }: Buffer) => {
-    for (const answer of waiting.splice(0, length)) answer(true);
+  // Errors need no handling, because every failure also emits `close`.
+  child.on('error', () => {});
+  child.stdin.on('error', () => {});
+  child.stdout.on('data', ({ length }: Buffer) => {
+    for (const settle of waiting.splice(0, length)) settle(true);
   });
   const ended = new Promise<void>((resolve) => {
-    started.on('close', () => {
+    child.on('close', () => {
       hasEnded = true;
-      for (const answer of waiting.splice(0)) answer(false);
+      for (const settle of waiting.splice(0)) settle(false);
       resolve();
     });
   });
@@ -65,10 +66,10 @@ export function holdPage(path: string): PageHolder {
       new Promise((resolve) => {
         if (hasEnded) return resolve(false);
         waiting.push(resolve);
-        started.stdin.write('.');
+        child.stdin.write('.');
       }),
     end() {
-      started.stdin.end();
+      child.stdin.end();
       return ended;
     },
   };

@@ -1,6 +1,7 @@
 /**
- * One node's disk, mounted over the node's data folder. A change from outside needs the disk to be
- * unmounted, because the operating system would still show what it has in its cache.
+ * One node's disk, mounted with FUSE over the node's data folder, with the methods that inject its
+ * faults. Faults that change files unmount the disk first, because the operating system would
+ * otherwise keep serving its cached content.
  */
 import { join } from 'node:path';
 import { type Random, seededRandom } from '../../../core/random.ts';
@@ -16,23 +17,23 @@ import { Volume } from './volume.ts';
 
 export class ServedDisk {
   readonly #folder: string;
-  /** The same folder, seen from below the mounted disk. */
-  readonly #below = '.';
+  /** The same folder as it is beneath the mount, reachable through the working folder. */
+  readonly #hostFolder = '.';
   readonly #volume: Volume;
   readonly #random: Random;
   readonly #onLost: (() => void) | undefined;
   #mount: Mount | undefined;
-  /** That of the last mount. */
+  /** The sync watch of the most recent mount. */
   #syncWatch: SyncWatch | undefined;
   /** The disk's number of writes when the server finished its startup; undefined until then. */
   #writesAtReady: number | undefined;
   #isUsed = false;
 
-  /** The working folder of this process has to be `folder`, and stays so. */
+  /** The working folder of this process must be `folder`, and must not change. */
   constructor(folder: string, seed: string, onLost?: () => void) {
     this.#folder = folder;
     this.#onLost = onLost;
-    this.#volume = new Volume(join(this.#below, storeName));
+    this.#volume = new Volume(join(this.#hostFolder, storeName));
     this.#random = seededRandom(seed);
   }
 
@@ -41,10 +42,10 @@ export class ServedDisk {
     this.#isUsed = this.activity().isUsed;
     this.#writesAtReady = undefined;
     if (this.#mount !== undefined) {
-      if (!hasNewFiles(this.#below)) return;
+      if (!hasNewFiles(this.#hostFolder)) return;
       await this.#unmount();
     }
-    importFiles(this.#volume, this.#below);
+    importFiles(this.#volume, this.#hostFolder);
     this.#syncWatch = new SyncWatch(this.#folder, () => this.settle());
     this.#mount = await mount(
       this.#folder,
@@ -55,8 +56,8 @@ export class ServedDisk {
   }
 
   /**
-   * Mounts the open disk in the mount namespace of another process, too. A container that is
-   * started there gets a mount of its own, which ends with the container.
+   * Also mounts the open disk in the mount namespace of another process. A container that is
+   * started there gets a copy of the mount, which ends with the container.
    */
   async show(pid: number): Promise<void> {
     await this.#mount!.mountFor(pid);
@@ -72,7 +73,7 @@ export class ServedDisk {
     this.#volume.settle();
   }
 
-  /** The server has started: what it writes from now on is its data. */
+  /** Marks the end of the server's startup. Only later writes count as use of the disk. */
   ready(): void {
     this.#writesAtReady ??= this.#volume.disk.writes;
   }
@@ -125,7 +126,7 @@ export class ServedDisk {
   /** Leaves the files in the folder that the disk was mounted over. */
   async keep(): Promise<void> {
     await this.#unmount();
-    exportFiles(this.#volume, this.#below);
+    exportFiles(this.#volume, this.#hostFolder);
   }
 
   async #unmount(): Promise<void> {

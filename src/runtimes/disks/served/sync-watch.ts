@@ -1,15 +1,16 @@
 /**
- * Notices `sync` and `syncfs` on one mount. The kernel does not pass them on to an ordinary FUSE
- * file system, but it does write all dirty pages. So a hidden file, the marker, has a dirty page
- * whenever the disk has unsynced changes, and a write of that page stands for the call.
+ * Detects `sync` and `syncfs` calls on one mount. The kernel does not pass them on to an ordinary
+ * FUSE file system, but it does write back all dirty pages. So a hidden file, the marker, is kept
+ * dirty by a helper process (`page-holder.ts`) whenever the disk has unsynced changes, and a write
+ * of the marker's page is treated as the call.
  */
 import { join } from 'node:path';
 import { type FileInode, newFile } from '../model/inodes.ts';
 import { holdPage, type PageHolder } from './page-holder.ts';
 
 /**
- * The kernel also writes a page that has been dirty for 30 s. That would make recent changes
- * durable too, and hide a missing sync, so the marker is replaced before.
+ * The kernel also writes back a page that has been dirty for 30 s. That would make recent changes
+ * durable and hide a missing sync, so the marker is replaced sooner.
  */
 const markerMsMax = 10_000;
 
@@ -31,14 +32,14 @@ export class SyncWatch {
   readonly #onSync: () => void;
   /** By name, oldest first. There are two while one replaces the other. */
   readonly #markers = new Map<string, Marker>();
-  /** The markers whose writes count. That of an ending holder does not. */
+  /** The markers whose writes count as syncs. The last write of an exiting holder does not. */
   readonly #watched = new Set<Marker>();
   /**
-   * The marker that changes wait for. Its holder has opened it already: a change of a name locks
-   * the folder until it is confirmed, and would wait forever for a holder that looks into it.
+   * The marker that changes wait for. Its holder must have opened it already: a name change locks
+   * the folder until its reply, and would deadlock with a holder that looks up the marker.
    */
   #current: Marker | undefined;
-  #made = 0;
+  #markersCreated = 0;
   #replacing: Promise<void> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
   #hasFailed = false;
@@ -53,13 +54,13 @@ export class SyncWatch {
     return this.#hasFailed;
   }
 
-  /** The disk has to be mounted. */
+  /** The disk must be mounted. */
   async start(): Promise<void> {
     await this.#replaceMarker();
     this.#timer = setInterval(() => void this.#replaceMarker(), markerMsMax).unref();
   }
 
-  /** Handles the calls that have returned, and releases the mount. */
+  /** Processes the sync calls that have already returned, and ends the holders. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
     await this.#replacing;
@@ -74,21 +75,21 @@ export class SyncWatch {
       const marker = this.#newMarker();
       await this.#touch(marker);
       this.#current = marker;
-      // A sync may have cleaned it meanwhile, and a later change only have touched the old one.
+      // A sync may have cleaned the new marker while a later change touched only the old one.
       await this.afterChange();
       await this.#retire(old);
     });
     return this.#replacing;
   }
 
-  /** The marker with this name in the disk's top folder, where no listing shows it. */
+  /** Looks up a marker by name. Markers are in the disk's root folder, hidden from listings. */
   named(name: string): FileInode | undefined {
     return this.#markers.get(name)?.inode;
   }
 
   /** Handles a write to this inode if it is a marker, and returns whether it is. */
   takeWrite(inode: FileInode): boolean {
-    if (inode.number <= numberFirst - this.#made) return false;
+    if (inode.number <= numberFirst - this.#markersCreated) return false;
     const marker = [...this.#watched].find((each) => each.inode === inode);
     if (marker === undefined) return true;
     marker.isDirty = false;
@@ -105,10 +106,15 @@ export class SyncWatch {
 
   #newMarker(): Marker {
     const times = { accessedMs: 0, modifiedMs: 0, changedMs: 0, bornMs: 0 };
-    const inode = newFile(numberFirst - this.#made, { ...times, mode: 0o100_600, uid: 0, gid: 0 });
+    const inode = newFile(numberFirst - this.#markersCreated, {
+      ...times,
+      mode: 0o100_600,
+      uid: 0,
+      gid: 0,
+    });
     inode.links = 1;
     inode.content().resize(1);
-    const name = `${namePrefix}${(this.#made += 1)}`;
+    const name = `${namePrefix}${(this.#markersCreated += 1)}`;
     const holder = holdPage(join(this.#folder, name));
     const marker: Marker = { inode, holder, isDirty: false, touching: undefined };
     this.#markers.set(name, marker);

@@ -1,26 +1,27 @@
 /**
  * Decides whether the sync of a file also makes all earlier changes of names durable.
  *
- * ext4 collects all changes of metadata in one running transaction. A sync commits it only if it
- * has a change of the synced file that the sync has to store (`ext4_fsync_journal` in the kernel).
- * Overwriting data in place is none. It may change the file's time, which `fsync` stores, but not
- * within one tick of the kernel's clock and not with `lazytime`, so no program can rely on that.
+ * ext4 collects all metadata changes in one running transaction. A sync commits it only if it
+ * contains a change of the synced file that the sync must store (`ext4_fsync_journal` in the
+ * kernel). Overwriting data in place is not such a change. It may update the file's modification
+ * time, which `fsync` stores, but not within one tick of the kernel's clock and not with
+ * `lazytime`, so no program can rely on that.
  */
 import type { Inode } from '../model/inodes.ts';
 
-/** `layout` is needed to read the data: that the file exists, its size and its blocks. */
+/** `layout` changes are needed to read the data: the file's existence, size and blocks. */
 type Change = 'layout' | 'attributes';
 
 export class Transaction {
   #changed = new WeakMap<Inode, Change>();
-  /** Files whose new blocks enter the transaction that is running when their data is written. */
+  /** Files with delayed allocation: their new blocks join the transaction at write-back. */
   #delayed = new WeakSet<Inode>();
 
   change(inode: Inode, change: Change): void {
     if (this.#changed.get(inode) !== 'layout') this.#changed.set(inode, change);
   }
 
-  /** The file was appended to, or written where it never was before. */
+  /** Records that the file was appended to, or written in blocks that had never been written. */
   delayAllocation(inode: Inode): void {
     this.#delayed.add(inode);
   }
@@ -36,7 +37,7 @@ export class Transaction {
     this.#changed = new WeakMap();
   }
 
-  /** The data of all files is on the disk, or lost. */
+  /** Called when the data of all files has been written to the disk, or lost. */
   forgetDelayed(): void {
     this.#delayed = new WeakSet();
   }

@@ -20,10 +20,10 @@ export class Volume {
   readonly disk: SimulatedDisk;
   readonly transaction = new Transaction();
   readonly #spaces = new Map<FileInode, FileSpace>();
-  /** What the kernel knows, with the number of its look-ups. */
+  /** The inodes that the kernel references, with their FUSE look-up counts. */
   readonly #known = new Map<number, { readonly inode: Inode; lookUps: number }>();
-  /** Files without a name that are still kept. */
-  readonly #nameless = new Set<Inode>();
+  /** Unlinked files that are still kept. */
+  readonly #unlinked = new Set<Inode>();
 
   constructor(folder: string) {
     this.store = new FileStore(folder);
@@ -50,7 +50,7 @@ export class Volume {
     return inode;
   }
 
-  /** Must be called before the file changes. What it holds until then counts as written. */
+  /** Must be called before the file changes. Its content until then counts as written. */
   spaceOf(inode: FileInode): FileSpace {
     const space = this.#spaces.get(inode) ?? new FileSpace(inode.size);
     this.#spaces.set(inode, space);
@@ -92,7 +92,7 @@ export class Volume {
     return loss;
   }
 
-  /** The kernel knows the inode from now on. */
+  /** Counts a kernel reference to the inode. */
   lookedUp(inode: Inode): void {
     const known = this.#known.get(inode.number) ?? { inode, lookUps: 0 };
     known.lookUps += 1;
@@ -107,7 +107,7 @@ export class Volume {
     this.removeUnneeded();
   }
 
-  /** The kernel knows nothing any more, because the file system is not mounted. */
+  /** Drops all kernel references after an unmount, and deletes the content of unreachable files. */
   forgetAll(): void {
     this.#known.clear();
     const numbers = new Set<number>();
@@ -118,12 +118,12 @@ export class Volume {
       }
     };
     visit(this.disk.tree.root);
-    for (const { number } of this.#nameless) numbers.add(number);
+    for (const { number } of this.#unlinked) numbers.add(number);
     this.store.keepOnly(numbers);
     this.removeUnneeded();
   }
 
-  /** Changes names, all or none of which survive a power failure. */
+  /** Applies name changes that a power failure keeps or undoes together. */
   change(nowMs: number, ...changes: readonly NameChange[]): void {
     const replaced = changes.map(({ folder, name }) => folder.entries.get(name));
     this.disk.tree.change(...changes);
@@ -138,16 +138,16 @@ export class Volume {
       if (inode === undefined) continue;
       inode.attributes.changedMs = nowMs;
       this.transaction.change(inode, 'attributes');
-      if (inode.links === 0) this.#nameless.add(inode);
+      if (inode.links === 0) this.#unlinked.add(inode);
     }
     this.removeUnneeded();
   }
 
   removeUnneeded(): void {
-    for (const inode of this.#nameless) {
+    for (const inode of this.#unlinked) {
       if (inode.links === 0 && (this.#known.has(inode.number) || this.disk.tree.isNeeded(inode)))
         continue;
-      this.#nameless.delete(inode);
+      this.#unlinked.delete(inode);
       if (inode.links > 0 || inode.kind !== 'file') continue;
       this.store.remove(inode.number);
       this.#spaces.delete(inode);

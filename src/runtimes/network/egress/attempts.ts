@@ -1,4 +1,4 @@
-/** Reads from a node's firewall what it has blocked. */
+/** Lists the outbound connections and DNS look-ups that were blocked for a node. */
 import type { BlockedTarget } from '../../../core/model/blocked-calls.ts';
 import type { OutsideNames } from './names.ts';
 import type { EgressPolicy } from './policy.ts';
@@ -29,9 +29,9 @@ export function attemptsIn(
       ...udp,
     }));
   const remote = [...targets('blocked'), ...targets('discarded', { isUdp: true })];
-  // A node that polls one of its own ports while it starts is refused there too.
-  const own = new Set([...ownPorts, ...elements('accepted')]);
-  const local = (elements('refused') as readonly number[]).filter((port) => !own.has(port));
+  // Ports on which the node listens are ignored: it may poll them during startup and be refused.
+  const listening = new Set([...ownPorts, ...elements('accepted')]);
+  const local = (elements('refused') as readonly number[]).filter((port) => !listening.has(port));
   const lookedUp = names.unknown.difference(new Set(remote.map(({ host }) => host)));
   return [
     ...remote,

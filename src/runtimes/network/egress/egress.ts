@@ -1,4 +1,8 @@
-/** Closes the networks of all nodes to the outside, except for `outside` of their system. */
+/**
+ * Blocks outbound connections from all nodes, except to the addresses in the system's `outside`. A
+ * guard process in each node's network (`guard-main.ts`) installs the firewall and reports what was
+ * blocked.
+ */
 import { type BlockedCall, describeBlocked } from '../../../core/model/blocked-calls.ts';
 import { DspError, environmentError, messageOf } from '../../../core/errors.ts';
 import type { Link, NodeId } from '../../../core/model/ids.ts';
@@ -41,17 +45,18 @@ export async function closeEgress(
     const running = await start(node, JSON.stringify({ ...policy, hosts } satisfies GuardConfig));
     guards.set(node, starting.use(attachGuard(running, policy.routes, warn)));
   }
-  await callsOf(guards, (node, why) => {
+  await collectBlockedCalls(guards, (node, why) => {
     throw environmentError(
       `cannot close the network of ${node} to the outside: ${why}`,
       `that needs a kernel with nftables; ${hostNetworkHint}`,
     );
   });
   let isReported = false;
-  // Always a warning too: a failed run shows no notes, and a campaign neither notes nor hints.
+  // Blocked calls are always logged as a warning too, because a failed run shows no notes, and a
+  // campaign shows neither notes nor hints.
   const report = async (onFailure: OnFailure): Promise<readonly BlockedCall[]> => {
     isReported = true;
-    const calls = await callsOf(guards, onFailure);
+    const calls = await collectBlockedCalls(guards, onFailure);
     if (calls.length > 0) warn(describeBlocked(calls));
     return calls;
   };
@@ -69,7 +74,7 @@ export async function closeEgress(
 
 type OnFailure = (node: NodeId, why: string) => void;
 
-async function callsOf(
+async function collectBlockedCalls(
   guards: ReadonlyMap<NodeId, Guard>,
   onFailure: OnFailure,
 ): Promise<readonly BlockedCall[]> {
@@ -80,7 +85,7 @@ async function callsOf(
   return (await Promise.all(calls)).flat();
 }
 
-/** Only an error of the environment can be caused by a blocked call; an interruption cannot. */
+/** Adds the blocked calls to an environment error's hint. They cannot cause other errors. */
 async function withBlocked(
   thrown: unknown,
   blockedCalls: () => Promise<readonly BlockedCall[]>,

@@ -1,7 +1,7 @@
 /**
- * The guard, which runs in one node's network. It installs the firewall, answers the node's DNS
- * queries, and passes allowed connections to the controller, as JSON lines on standard input and
- * output. Exits with its input; the firewall stays.
+ * The entry point of the guard, which runs in one node's network. It installs the firewall, serves
+ * the node's DNS queries, and tunnels allowed connections to the controller as JSON lines on
+ * standard input and output. It exits when its input ends; the firewall stays.
  */
 import { execFileSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';

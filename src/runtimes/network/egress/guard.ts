@@ -1,4 +1,7 @@
-/** The controller's side of one guard; see `guard-main.ts`. */
+/**
+ * The controller's side of one guard (`guard-main.ts`). It connects tunnelled connections to their
+ * real targets, and requests the list of blocked ones.
+ */
 import { connect } from 'node:net';
 import { extname } from 'node:path';
 import { createInterface } from 'node:readline';

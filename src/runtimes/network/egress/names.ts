@@ -1,6 +1,7 @@
 /**
- * The names outside the cluster that one node looks up. Each resolves to a placeholder address, so
- * that the firewall's record of a connection gives both name and port. No real resolver is asked.
+ * Resolves the names outside the cluster that one node looks up. Each gets a placeholder address,
+ * so that the firewall's record of a connection yields both name and port. No real resolver is
+ * queried.
  */
 
 /** From 240.0.0.0/4, which is reserved and never routed. */

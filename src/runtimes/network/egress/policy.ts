@@ -7,7 +7,7 @@ import { placeholder } from './names.ts';
 export interface Boundary {
   /** The addresses of the run. */
   readonly subnet: string;
-  /** The one among them that belongs to the host. */
+  /** The host's address in that subnet. */
   readonly hostAddress: string;
 }
 
@@ -19,7 +19,7 @@ export interface EgressPolicy extends Boundary {
   readonly ownPorts: readonly number[];
 }
 
-/** Connections to `address` in the node's network, at the target's port, continue on this host. */
+/** Connections to `address` at the target's port are forwarded to `target` from this host. */
 export interface Route {
   readonly address: string;
   readonly target: Address;

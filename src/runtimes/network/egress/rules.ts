@@ -1,19 +1,19 @@
 /**
- * The firewall that closes one node's network to the outside, for `nft`. It only acts on the first
- * packet of what the node itself starts, so replies to clients and the faults of links pass it.
+ * The `nft` rules that close one node's network to the outside. They act only on the first packet
+ * of connections that the node opens, so they affect neither replies to clients nor link faults.
  */
 import type { Boundary, Route } from './policy.ts';
 
 export const egressTable = 'dsp_egress';
 
 export interface Redirect extends Route {
-  /** Where the guard listens for it, on loopback. */
+  /** The loopback port at which the guard listens for this route. */
   readonly listenPort: number;
 }
 
 /**
- * Datagrams go to a closed port, because dropping them here would make `sendto` fail with EPERM,
- * which few clients of metrics expect. The priority precedes that of Docker's own resolver.
+ * Datagrams are redirected to a closed port, because dropping them would make `sendto` fail with
+ * EPERM, which few metrics clients expect. The NAT chain runs before that of Docker's resolver.
  */
 export function egressRules(
   { subnet, hostAddress }: Boundary,

@@ -1,7 +1,7 @@
 /**
- * One end of many TCP connections that share a channel of messages. Data, half-closes and resets
- * pass. Each chunk is acknowledged before the next is read, so a slow reader neither fills memory
- * nor holds up other connections.
+ * One end of a tunnel that multiplexes TCP connections over a message channel. It carries data,
+ * half-closes and resets. Each chunk is acknowledged before the next is read, so a slow reader
+ * neither fills memory nor holds up other connections.
  */
 import type { Socket } from 'node:net';
 import { resetSocket } from '../../../network/links/reset-socket.ts';

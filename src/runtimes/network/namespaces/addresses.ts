@@ -1,27 +1,30 @@
 /**
- * The addresses in a run's network. Each run has 256 of 198.18.0.0/15, the range that RFC 2544
- * reserves for measurements, so that neither the internet nor a company's network uses them.
- * Without root they are loopback addresses; see `../rootless/gateway.ts`.
+ * The IP addresses in a run's network. Each run gets a /24 of 198.18.0.0/15, which RFC 2544
+ * reserves for benchmarks, so that neither the internet nor a company's network uses it. Without
+ * root, loopback addresses are used instead; see `../rootless/gateway.ts`.
  */
 import { clientsHost, type HostId, type Link, type NodeId } from '../../../core/model/ids.ts';
 
-/** Addresses below it are the nodes'; the same with this added reaches a node without its links. */
-const directFrom = 100;
+/** Nodes are numbered below this. A node's number plus this is its address that bypasses links. */
+const directOffset = 100;
 
-export const nodesMax = directFrom - 1;
+export const nodesMax = directOffset - 1;
 export const networksMax = 512;
 
 export interface NetworkAddresses {
   /** This host's end of the network, where the clients are. */
   readonly clients: string;
-  /** The middle of the network, where the links' proxies are. */
+  /** The router in the middle of the network, where the links' proxies run. */
   readonly hub: string;
   /** All of the network's addresses. */
   readonly subnet: string;
   of(host: HostId): string;
   /** Reaches the node without the clients' link. From this host only. */
   direct(node: NodeId): string;
-  /** Where the proxy of a link reaches its receiver, which sees the sender's address. */
+  /**
+   * The address that a link's proxy dials. The hub translates it, so that the packet reaches the
+   * receiver with the sender's address as its source.
+   */
   behind(link: Link): string;
 }
 
@@ -36,17 +39,17 @@ export const hubOf = (prefix: string): string => `${prefix}.254`;
  */
 export const probeSource = '192.0.0.8';
 
-/** The addresses of the network whose first three bytes are `start`. */
-export function addressesOf(start: string, nodes: readonly NodeId[]): NetworkAddresses {
+/** The addresses of the network whose first three bytes are `prefix`. */
+export function addressesOf(prefix: string, nodes: readonly NodeId[]): NetworkAddresses {
   const numbers = new Map<HostId, number>(nodes.map((node, i) => [node, i + 1]));
   const numberOf = (host: HostId): number => numbers.get(host) ?? 0;
-  const clients = `${start}.253`;
+  const clients = `${prefix}.253`;
   return {
     clients,
-    hub: hubOf(start),
-    subnet: `${start}.0/24`,
-    of: (host) => (host === clientsHost ? clients : `${start}.${numberOf(host)}`),
-    direct: (node) => `${start}.${numberOf(node) + directFrom}`,
+    hub: hubOf(prefix),
+    subnet: `${prefix}.0/24`,
+    of: (host) => (host === clientsHost ? clients : `${prefix}.${numberOf(host)}`),
+    direct: (node) => `${prefix}.${numberOf(node) + directOffset}`,
     behind: ({ from, to }) => `10.${numberOf(from)}.${numberOf(to)}.1`,
   };
 }

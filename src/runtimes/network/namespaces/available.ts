@@ -1,4 +1,4 @@
-/** Whether this host can give nodes separate networks, found out by trying it. */
+/** Tests whether this host can give nodes separate networks, by setting up a throwaway one. */
 import { spawnSync } from 'node:child_process';
 import { whyUnprivileged } from '../../../core/host/privileges.ts';
 import { egressRules } from '../egress/rules.ts';
@@ -15,9 +15,9 @@ export const requirements =
 export function noNetworks(nodes = 1): string | undefined {
   if (process.platform !== 'linux') return 'only Linux has network namespaces';
   if (nodes > nodesMax) return `a network has at most ${nodesMax} nodes`;
-  // Root of a user namespace may have networks, but not connect them with this host.
+  // The root user of a user namespace can create networks, but cannot connect them to this host.
   const script = `${isRootless ? '' : 'ip link set lo up && '}exec unshare "$@"`;
-  const command = [...newNetworkFlags, 'sh', '-c', trial, 'sh', trialRules()];
+  const command = [...newNetworkFlags, 'sh', '-c', trialScript, 'sh', trialRules()];
   const tried = spawnSync('sh', ['-c', script, 'sh', ...command], {
     encoding: 'utf8',
     env: { ...process.env, ...toolsEnvironment() },
@@ -32,12 +32,12 @@ export function noNetworks(nodes = 1): string | undefined {
   });
 }
 
-/** The same for containers, whose namespaces belong to root. */
+/** Like `noNetworks`, for containers, whose namespaces belong to root. */
 export const noContainerNetworks = (nodes = 1): string | undefined =>
   isRootless ? whyUnprivileged : noNetworks(nodes);
 
-/** Needs the programs, privileges and kernel modules that a run needs. `$1` is the firewall. */
-const trial = [
+/** Exercises the programs, privileges and kernel modules that a run needs. `$1` is the firewall. */
+const trialScript = [
   'ip link add host type veth peer name other',
   'nft "$1"',
   hubSettings,

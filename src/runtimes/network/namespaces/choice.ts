@@ -14,7 +14,10 @@ import { noNetworks, requirements } from './available.ts';
 import type { Network } from './network.ts';
 import { NoSeparateNetworks } from './no-separate-networks.ts';
 
-/** `shared` is the fallback of `auto`, which a runtime closes to the outside if it can. */
+/**
+ * `own`: a separate network for each node. `shared`: the fallback of `auto`, one network that the
+ * runtime closes to the outside if it can. `host`: no isolation.
+ */
 export type ChosenNetwork = 'own' | 'shared' | 'host';
 
 type Opened = Backend<AddressedCluster>;
@@ -32,18 +35,21 @@ export function inBestNetwork(
   spec: ClusterSpec,
   choice: NetworkChoice,
   open: Open,
-  { usual, whyNot }: RuntimeNetworks = { usual: "the host's network", whyNot: noNetworks },
+  { usual: sharedName, whyNot }: RuntimeNetworks = {
+    usual: "the host's network",
+    whyNot: noNetworks,
+  },
 ): (resources: AsyncDisposableStack) => Promise<Opened> {
   return async (resources) => {
     const share = async (network: ChosenNetwork, why: string): Promise<Opened> => {
       const backend = await open(network, resources);
-      const cluster = { ...backend.cluster, network: `all nodes use ${usual}: ${why}` };
+      const cluster = { ...backend.cluster, network: `all nodes use ${sharedName}: ${why}` };
       if (backend.isolated === true) return { ...backend, cluster };
       const remedy = network === 'shared' ? `; isolation needs ${requirements}` : '';
       spec.warn?.(`this run is not isolated (${why}): ${exposure}${remedy}`);
       if (network === 'host') return { ...backend, cluster };
       const explain = async (error: unknown) =>
-        withRemedy(error, `all nodes share ${usual} (${why})`);
+        withRemedy(error, `all nodes share ${sharedName} (${why})`);
       return { ...backend, cluster: { ...cluster, explain } };
     };
     if (usesEnv(spec.system) || startsNoNode(spec.system)) return open('host', resources);
@@ -71,7 +77,7 @@ function withRemedy(error: unknown, cause: string): unknown {
   return environmentError(error.message, hint, error);
 }
 
-/** The members of a cluster that say what its own network means for it. */
+/** The cluster members of a run in which each node has a separate network. */
 export const inOwnNetwork = ({
   egress,
   addresses,

@@ -1,6 +1,7 @@
 /**
- * Links whose cuts are made by the kernel: nothing confirms or answers what it drops, whatever port
- * or protocol is used. All other faults are the proxies'.
+ * Wraps the links so that cuts are made by the hub's firewall. The kernel drops packets of any port
+ * and protocol without acknowledging them, which a proxy cannot do. All other faults are left to
+ * the proxies.
  */
 import { clientsHost, type HostPair, type NodeId } from '../../../core/model/ids.ts';
 import type { LinkFaultKind } from '../../../core/seams/runtime.ts';
@@ -18,9 +19,9 @@ const setFor: Partial<Record<LinkFaultKind, FirewallSet>> = {
 };
 
 export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: Network): OpenLinks {
-  const inTurn = createMutex();
+  const exclusively = createMutex();
   const change = (rules: string): Promise<unknown> =>
-    inTurn(() => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
+    exclusively(() => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
   const setsOf = (kinds: readonly LinkFaultKind[] = ['blackhole', 'disconnect']): FirewallSet[] =>
     kinds.flatMap((kind) => setFor[kind] ?? []);
   const setRefused = async (

@@ -12,13 +12,13 @@ import type { NodeId } from '../../../core/model/ids.ts';
 import { type NetworkAddresses, networksMax, probeSource } from './addresses.ts';
 import { isRootless, newNetworkFlags, toolsEnvironment } from './privileges.ts';
 
-/** The processes that keep the namespaces open. */
+/** The pids of the keepers: idle processes that keep the namespaces open. */
 export interface Namespaces {
   readonly hub: number;
   readonly nodes: ReadonlyMap<NodeId, number>;
 }
 
-/** The command that runs another one in the namespace of this process. */
+/** A command prefix that enters the network namespace of the process `pid`. */
 export const inNetworkOf = (pid: number): readonly string[] => [
   'nsenter',
   ...joinUserNamespace(pid),
@@ -27,35 +27,43 @@ export const inNetworkOf = (pid: number): readonly string[] => [
 
 /** Not a valid name for a node. */
 const hubName = ':hub';
-const keeper = 'echo "$0" $$; exec tail -f /dev/null';
-/** Waits until it has been recorded, and ends if the controller is killed before that. */
-const keepers = `echo; read recorded || exit; for node; do unshare --net sh -c '${keeper}' "$node" & done; ${keeper}`;
+const keeperScript = 'echo "$0" $$; exec tail -f /dev/null';
+/**
+ * Starts one keeper per argument, and then becomes the hub's keeper. It first waits until the
+ * controller has recorded it, and exits if the controller is killed before that.
+ */
+const keepersScript = `echo; read recorded || exit; for node; do unshare --net sh -c '${keeperScript}' "$node" & done; ${keeperScript}`;
 
-/** Opens the namespaces. `onSpawn` receives the process whose group has all keepers. */
+/** Opens the namespaces. `onSpawn` receives the leader of the process group of all keepers. */
 export async function openNamespaces(
   nodes: readonly NodeId[],
   onSpawn: (pid: number) => void,
 ): Promise<Namespaces> {
-  const started = execa('unshare', [...newNetworkFlags, 'sh', '-c', keepers, hubName, ...nodes], {
-    stdin: 'pipe',
-    stderr: 'pipe',
-    buffer: false,
-    reject: false,
-    killDescendants: true,
-  });
-  if (started.pid === undefined) throw environmentError('unshare could not be started');
-  // Its first line says that it has left this host's network, where nothing may be cleaned up.
-  await Promise.race([once(started.stdout, 'data'), started]);
-  onSpawn(started.pid);
-  started.stdin.end('\n');
+  const child = execa(
+    'unshare',
+    [...newNetworkFlags, 'sh', '-c', keepersScript, hubName, ...nodes],
+    {
+      stdin: 'pipe',
+      stderr: 'pipe',
+      buffer: false,
+      reject: false,
+      killDescendants: true,
+    },
+  );
+  if (child.pid === undefined) throw environmentError('unshare could not be started');
+  // Record it only after its first line, which shows that it has left this host's network. Before
+  // that, a clean-up could act on the host's interfaces.
+  await Promise.race([once(child.stdout, 'data'), child]);
+  onSpawn(child.pid);
+  child.stdin.end('\n');
   const pids = new Map<string, number>();
-  const lines = createInterface(started.stdout);
+  const lines = createInterface(child.stdout);
   lines.on('line', (line) => {
     const [name = '', pid] = line.split(' ');
     pids.set(name, Number(pid));
     if (pids.size > nodes.length) lines.close();
   });
-  await Promise.race([once(lines, 'close'), started]);
+  await Promise.race([once(lines, 'close'), child]);
   if (pids.size <= nodes.length)
     throw environmentError('cannot create separate networks for the nodes');
   return { hub: pids.get(hubName)!, nodes: new Map(nodes.map((node) => [node, pids.get(node)!])) };
@@ -77,7 +85,7 @@ export async function inNetwork(
   return stdout;
 }
 
-/** The name of this host's end of a network; it exists once, so it also reserves the number. */
+/** The name of this host's end of a network. Names are unique, so it also reserves the number. */
 export const interfaceOf = (network: number): string => `dsp${network}`;
 
 /**
@@ -122,7 +130,7 @@ export async function configure(
   { hub, nodes }: Namespaces,
   addresses: NetworkAddresses,
 ): Promise<void> {
-  const ways = Array.from(nodes, ([node, pid], i) => [
+  const nodeLinks = Array.from(nodes, ([node, pid], i) => [
     `link add node${i} type veth peer name eth0 netns ${pid}`,
     `link set node${i} up`,
     `route add ${addresses.of(node)} dev node${i} src ${addresses.hub}`,
@@ -135,10 +143,10 @@ export async function configure(
       `address add ${addresses.hub}/32 dev host scope global`,
       'link set host up',
       `route add ${addresses.clients} dev host src ${addresses.hub}`,
-      // Where proxies reach nodes; replaced before a packet leaves.
+      // The addresses that proxies dial. NAT replaces them before a packet leaves.
       `route add 10.0.0.0/8 via ${addresses.clients} dev host src ${addresses.hub}`,
       `route add default via ${addresses.clients} dev host`,
-      ...ways.flat(),
+      ...nodeLinks.flat(),
     ]),
   );
   await Promise.all(
@@ -175,8 +183,8 @@ const rootlessSettings: readonly string[] = isRootless
   : [];
 
 /**
- * After a cut, a connection goes on with numbers that the firewall would take for wrong ones. The
- * second file appears with the first rule.
+ * Connection tracking must be liberal, because after a cut a connection resumes with sequence
+ * numbers that it would reject. That setting's file appears only once a firewall rule exists.
  */
 export const hubSettings = [
   'echo 1 >/proc/sys/net/ipv4/ip_forward',

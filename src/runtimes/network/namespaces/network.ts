@@ -1,6 +1,7 @@
 /**
- * A run's own network: every node has an address and all ports to itself. The controller reaches
- * the nodes from this host; the links' proxies are in the middle.
+ * Sets up the separate networks of a run: each node gets a network namespace with its own address
+ * and all ports. The namespaces are connected through a hub, where the links' proxies run, and the
+ * controller reaches the nodes from this host.
  */
 import { type Link, linkName, type NodeId } from '../../../core/model/ids.ts';
 import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/model/roles.ts';
@@ -37,8 +38,7 @@ export interface NetworkSpec extends EgressSpec {
   readonly asLocalhost: boolean;
   readonly onSpawn: (pid: number, what: string) => void;
   /**
-   * Opens the nodes' namespaces, and returns a process in each. By default they are those of
-   * processes that do nothing.
+   * Opens the nodes' namespaces, and returns a pid in each. By default, idle processes hold them.
    */
   readonly openNodes?: (addresses: NetworkAddresses) => Promise<ReadonlyMap<NodeId, number>>;
 }
@@ -81,19 +81,19 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(spec, link)[0]! }),
     proxyAddresses: proxies,
   };
-  const places = gateway ? await exposeNodes(gateway, inside, topology, namespaces) : inside;
+  const plan = gateway ? await exposeNodes(gateway, inside, topology, namespaces) : inside;
   const started = starting.move();
   return {
     addresses,
     namespaces,
     gateway,
-    places,
+    places: plan,
     egress,
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }
 
-/** The proxies listen at these ports of the hub and above, below those of outgoing connections. */
+/** The first port of the proxies in the hub. It is below the range for outgoing connections. */
 const proxyPortFirst = 10_000;
 
 function proxiesIn(

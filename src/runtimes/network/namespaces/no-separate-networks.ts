@@ -1,4 +1,4 @@
-/** The error of a host that turns out to have no separate networks while they are being set up. */
+/** Thrown when set-up reveals that this host cannot give nodes separate networks after all. */
 import { DspError } from '../../../core/errors.ts';
 
 export class NoSeparateNetworks extends DspError {

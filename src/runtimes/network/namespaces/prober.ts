@@ -1,7 +1,8 @@
 /**
- * Probes links from where their senders are: a link between nodes from inside the sender's network,
- * by a program that starts there with the first probe. Without root, the clients have a network
- * too; a probe through the relay would seem connected even if its packets are dropped.
+ * Probes each link from its sender's position. A link between nodes is probed by a program in the
+ * sender's network, which is started on first use. Without root, the clients' links are probed from
+ * the clients' namespace too, because a probe through the relay would appear connected even if its
+ * packets are dropped.
  */
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -26,9 +27,9 @@ export interface ProberApi {
   probe(link: Link, address: Address, script: ProbeScript, timeoutMs: number): Promise<LinkProbe>;
 }
 
-/** `onSpawn` receives each program that it starts. */
+/** `onSpawn` is called for each probe program that is started. */
 export function proberIn(
-  { places, namespaces, addresses, gateway }: Network,
+  { places: plan, namespaces, addresses, gateway }: Network,
   scripts: ProbeScripts,
   onSpawn: (pid: number, what: string) => void,
 ): Prober {
@@ -49,12 +50,14 @@ export function proberIn(
   return {
     async probe(link, _, timeoutMs, bytesMin) {
       const script = scriptFor(scripts, link, bytesMin);
-      const address = places.link(link);
+      const address = plan.link(link);
       if (link.from === clientsHost && gateway === undefined)
         return probeLink(link, address, script, timeoutMs);
       return probesFrom(link.from).probe(link, address, script, timeoutMs);
     },
-    /** The address is the one at which only the link's proxy reaches the node. */
+    /**
+     * Gets a proxy's upstream address, which only works in the hub, and checks the node behind it.
+     */
     async accepts({ host, port }, timeoutMs) {
       const node = nodeBehind.get(host)!;
       return gateway === undefined

@@ -1,13 +1,14 @@
 /**
- * The firewall rules of a run's network, for `nft`.
+ * The `nft` firewall rules of a run's network.
  *
- * All packets between nodes pass the hub. There a connection to a declared port is led through the
- * link's proxy: its destination is replaced by the proxy's address, and the proxy reaches the
- * receiver at an address of that link alone, which is replaced by the receiver's, and the source by
- * the sender's. So both ends see each other's own addresses. All else goes straight on, UDP too.
+ * All packets between nodes pass through the hub, which routes a TCP connection to a declared port
+ * through the link's proxy in two steps. First, DNAT replaces the destination with the proxy's
+ * address. Then the proxy dials an address that is unique to the link, and NAT replaces the
+ * destination with the receiver's address and the source with the sender's. So both ends see each
+ * other's real addresses. All other traffic, including UDP, is forwarded directly.
  *
- * A cut drops packets before and after these replacements, so that no kernel on the way confirms
- * anything: both ends notice it as they would notice a pulled cable.
+ * A cut drops packets both before and after these translations, so that no kernel on the way
+ * acknowledges anything. Both ends experience it like a pulled cable.
  */
 import { type HostPair, type Link, type NodeId } from '../../../core/model/ids.ts';
 import type { ProxyAddresses } from '../../../network/links/links.ts';
@@ -26,7 +27,7 @@ export function hubRules(
   links: readonly LedLink[],
 ): string {
   const { hub, subnet } = addresses;
-  const led = links.flatMap(({ link, proxies }) =>
+  const proxied = links.flatMap(({ link, proxies }) =>
     proxies.map(
       ({ listen, upstream }) =>
         `${pair(addresses, link)} . ${upstream.port} : ${listen.host} . ${listen.port}`,
@@ -39,7 +40,7 @@ export function hubRules(
   return `table ip ${table} {
   set cut { type ipv4_addr . ipv4_addr; counter; }
   set refused { type ipv4_addr . ipv4_addr; }
-  ${map('proxies', 'ipv4_addr . ipv4_addr . inet_service : ipv4_addr . inet_service', led)}
+  ${map('proxies', 'ipv4_addr . ipv4_addr . inet_service : ipv4_addr . inet_service', proxied)}
   ${map('receivers', 'ipv4_addr : ipv4_addr', [...behind('to'), ...direct])}
   ${map('senders', 'ipv4_addr : ipv4_addr', [...behind('from'), ...viaHub])}
   chain arriving {
@@ -75,9 +76,9 @@ export function hubRules(
 }
 
 /**
- * A node's own rules record the hosts that it contacts, except by probes. With `asLocalhost`, it
- * sees all connections as coming from there, as in the host's network: many servers let clients in
- * without a password from there only.
+ * The rules inside a node's namespace. They record the hosts that the node contacts, excluding
+ * probes. With `asLocalhost`, the node sees all connections as coming from localhost, as in the
+ * host's network: many servers accept clients without a password only from there.
  */
 export const nodeRules = (
   { subnet }: NetworkAddresses,
@@ -102,7 +103,9 @@ export const nodeRules = (
 
 export type FirewallSet = 'cut' | 'refused';
 
-/** Adding what is there is no error, removing what is not there is one. */
+/**
+ * Adding an existing element is harmless, but deleting a missing one fails, so removal adds first.
+ */
 export const addPair = (set: FirewallSet, addresses: NetworkAddresses, link: HostPair): string =>
   `add element ip ${table} ${set} { ${pair(addresses, link)} }\n`;
 

@@ -16,7 +16,7 @@ export async function spawnGuard(
 ): Promise<GuardProcess> {
   const program = [process.execPath, ...nodeFlags, fileURLToPath(guardProgram)];
   const [file, ...args] = [...inNetworkOf(keeper), ...program, argument] as const;
-  // A module that the user preloads could write to standard output, or call out itself.
+  // NODE_OPTIONS is cleared: a preloaded module could write to stdout or open connections.
   const env = { ...process.env, ...toolsEnvironment(), NODE_OPTIONS: '' };
   const child = spawn(file, args, { env, detached: true });
   await once(child, 'spawn').catch((cause: unknown) => {

@@ -6,7 +6,7 @@ import type { Namespaces } from '../namespaces/namespaces.ts';
 import type { Places } from '../places.ts';
 import type { Gateway } from './gateway.ts';
 
-/** Returns the places with the ports that the controller and its clients must use. */
+/** Returns `inside` with the node addresses that the controller and its clients must use. */
 export async function exposeNodes(
   gateway: Gateway,
   inside: Places,

@@ -1,14 +1,15 @@
 /**
- * Connects this host with a run's network without root, which a veth pair would need.
+ * Connects this host to a run's network without root, which a veth pair would need.
  *
  * The network uses a /24 of loopback addresses, so every address in it also exists on this host.
- * The controller listens at those that it and its clients connect to, and the relay continues each
- * connection from the clients' namespace, to the same address. From there on, packets take the same
- * path as under root. An address that a server advertises is thus valid on both sides.
+ * The controller listens on the addresses that it and its clients connect to. It hands each
+ * accepted connection to a relay (`relay-main.ts`) in the clients' namespace, which dials the same
+ * address there. From then on, packets take the same path as under root. An address that a server
+ * advertises is therefore valid on both sides.
  *
- * A relay accepts before it connects. To keep "connection refused" definite, a port is open on this
- * host only while it is open inside: a proxy's unless its link is disconnected, a node's while the
- * node listens there. TCP only.
+ * The relay accepts before it connects, which would hide "connection refused". So a port is open on
+ * this host only while it is open inside: a proxy's port unless its link is disconnected, and a
+ * node's port while the node listens on it. Only TCP is supported.
  */
 import { environmentError } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
@@ -31,16 +32,16 @@ export interface Gateway extends Disposable {
   expose(node: NodeId, exposed: ExposedNode): Promise<void>;
   /** Where this host reaches an address inside the network. */
   onHost(address: Address): Address;
-  /** Refuses new connections of clients to the node, or to all nodes; or accepts them again. */
+  /** Refuses or accepts new client connections to the node, by default to all nodes. */
   setRefused(isRefused: boolean, node?: NodeId): Promise<void>;
   isListening(node: NodeId, port: number): Promise<boolean>;
 }
 
 export interface ExposedNode {
-  /** A process in its namespace. */
+  /** A process in the node's namespace. */
   readonly pid: number;
   readonly address: NodeAddress;
-  /** The host at which it is reached without the clients' link. */
+  /** The node's IP address that bypasses the clients' link. */
   readonly directHost: string;
   /** The ports of `address` that lead to a proxy of the clients' link. */
   readonly proxied: readonly number[];
@@ -78,7 +79,7 @@ export async function openGateway(hub: number, onSpawn: (pid: number) => void): 
   };
 }
 
-/** The port of Toxiproxy's API can be bound once, so it also reserves the subnet. */
+/** Reserves a subnet by binding Toxiproxy's API port in it, which only one run can do. */
 async function reserveSubnet(ports: HostPorts): Promise<string> {
   for (const prefix of loopbackSubnets())
     if (await ports.set(hubOf(prefix), new Set([toxiproxyPort]))) return prefix;
@@ -98,7 +99,7 @@ interface Mirror {
 
 function mirrorOf({ pid, address, directHost, proxied }: ExposedNode, ports: HostPorts): Mirror {
   const listening = new ListeningPorts(pid, address);
-  const inTurn = createMutex();
+  const exclusively = createMutex();
   let isRefused = false;
   let isPolling = false;
   const apply = async (): Promise<void> => {
@@ -106,7 +107,7 @@ function mirrorOf({ pid, address, directHost, proxied }: ExposedNode, ports: Hos
     await ports.set(directHost, listening.ports);
   };
   const refresh = (): Promise<ReadonlySet<number>> =>
-    inTurn(async () => {
+    exclusively(async () => {
       await listening.read();
       await apply();
       return listening.ports;
@@ -123,7 +124,7 @@ function mirrorOf({ pid, address, directHost, proxied }: ExposedNode, ports: Hos
     refresh,
     setRefused(refused) {
       isRefused = refused;
-      return inTurn(apply);
+      return exclusively(apply);
     },
   };
 }

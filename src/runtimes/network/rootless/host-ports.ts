@@ -1,4 +1,4 @@
-/** Listeners on this host, each of which stands for one address inside the run's network. */
+/** Manages the gateway's listeners on this host. Each mirrors one address in the run's network. */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import type { Address } from '../../../core/seams/system.ts';
@@ -15,8 +15,8 @@ export class HostPorts implements Disposable {
   }
 
   /**
-   * Chooses a substitute if the port cannot be bound on this host: it is privileged, or a server
-   * listens there at every address, such as the developer's own copy of the service.
+   * Chooses a substitute port if this one cannot be bound on this host: it is privileged, or a
+   * server listens on it at every address, such as the developer's own copy of the service.
    */
   async reserve({ host, port }: Address): Promise<void> {
     if (this.#substitutes.has(port)) return;
@@ -60,7 +60,7 @@ export class HostPorts implements Disposable {
 
 /** Undefined if the address cannot be bound. */
 async function listen(address: Address): Promise<Server | undefined> {
-  // A failed accept concerns one connection, whose client sees it.
+  // Errors are ignored: a failed accept affects only one connection, whose client notices it.
   const server = createServer({ pauseOnConnect: true }).on('error', () => {});
   server.listen({ ...address, exclusive: true, backlog: 4096 });
   return once(server, 'listening').then(

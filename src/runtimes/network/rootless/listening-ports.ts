@@ -66,7 +66,7 @@ export class ListeningPorts {
 
 /** A row whose state, the fourth field, is not LISTEN. */
 const connectionRow = /^ *\d+: \S+ \S+ (?!0A)\w\w /m;
-/** About one row: the kernel looks for as many rows as a read has room for. */
+/** About one row, because the kernel does as much work as it takes to fill the buffer. */
 const chunkBytes = 150;
 
 /** A table up to its first connection. Listeners come first; see the kernel's proc_net_tcp.rst. */

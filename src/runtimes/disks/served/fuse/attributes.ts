@@ -1,4 +1,4 @@
-/** How the attributes of files are laid out in requests and replies. */
+/** Encodes file attributes for FUSE replies, and decodes them from `setattr` requests. */
 import type { Attributes, Inode } from '../../model/inodes.ts';
 import { blockBytes } from '../file-space.ts';
 import { uint64, writeUint64 } from './protocol.ts';
@@ -8,27 +8,27 @@ const validSeconds = 1_000_000;
 const attributesBytes = 88;
 
 /** `struct fuse_attr` */
-function writeAttributes(reply: Buffer, at: number, inode: Inode): void {
+function writeAttributes(reply: Buffer, offset: number, inode: Inode): void {
   const { attributes } = inode;
   const size = inode.kind === 'file' ? inode.size : blockBytes;
-  writeUint64(reply, inode.number, at);
-  writeUint64(reply, size, at + 8);
-  writeUint64(reply, Math.ceil(size / blockBytes) * (blockBytes / 512), at + 16);
+  writeUint64(reply, inode.number, offset);
+  writeUint64(reply, size, offset + 8);
+  writeUint64(reply, Math.ceil(size / blockBytes) * (blockBytes / 512), offset + 16);
   const times = [attributes.accessedMs, attributes.modifiedMs, attributes.changedMs];
   for (const [i, ms] of times.entries()) {
     const seconds = Math.floor(ms / 1000);
-    reply.writeBigInt64LE(BigInt(seconds), at + 24 + 8 * i);
+    reply.writeBigInt64LE(BigInt(seconds), offset + 24 + 8 * i);
     reply.writeUInt32LE(
       Math.min(999_999_999, Math.round((ms - seconds * 1000) * 1e6)),
-      at + 48 + 4 * i,
+      offset + 48 + 4 * i,
     );
   }
-  reply.writeUInt32LE(attributes.mode, at + 60);
+  reply.writeUInt32LE(attributes.mode, offset + 60);
   // For a folder, 1 means that its subfolders are not counted.
-  reply.writeUInt32LE(inode.kind === 'file' ? inode.links : 1, at + 64);
-  reply.writeUInt32LE(attributes.uid, at + 68);
-  reply.writeUInt32LE(attributes.gid, at + 72);
-  reply.writeUInt32LE(blockBytes, at + 80);
+  reply.writeUInt32LE(inode.kind === 'file' ? inode.links : 1, offset + 64);
+  reply.writeUInt32LE(attributes.uid, offset + 68);
+  reply.writeUInt32LE(attributes.gid, offset + 72);
+  reply.writeUInt32LE(blockBytes, offset + 80);
 }
 
 /** `struct fuse_attr_out` */
@@ -39,7 +39,7 @@ export function attributesReply(inode: Inode): Buffer {
   return reply;
 }
 
-/** `struct fuse_entry_out`; without an inode, it says that there is no such name. */
+/** `struct fuse_entry_out`. Without an inode it is a negative entry: the name does not exist. */
 export function entryReply(inode: Inode | undefined): Buffer {
   const reply = Buffer.alloc(40 + attributesBytes);
   writeUint64(reply, validSeconds, 16);
@@ -50,6 +50,7 @@ export function entryReply(inode: Inode | undefined): Buffer {
   return reply;
 }
 
+/** The FATTR_* bits, which say what a `setattr` request changes. */
 const sets = { mode: 1, uid: 2, gid: 4, size: 8, accessed: 16, modified: 32 } as const;
 const setsNow = { accessed: 128, modified: 256 } as const;
 
@@ -60,8 +61,8 @@ export function decodeChanges(
 ): { readonly attributes: Partial<Attributes>; readonly size: number | undefined } {
   const valid = body.readUInt32LE(0);
   const has = (bit: number): boolean => (valid & bit) !== 0;
-  const time = (seconds: number, nanoseconds: number): number =>
-    Number(body.readBigInt64LE(seconds)) * 1000 + body.readUInt32LE(nanoseconds) / 1e6;
+  const time = (secondsOffset: number, nanosecondsOffset: number): number =>
+    Number(body.readBigInt64LE(secondsOffset)) * 1000 + body.readUInt32LE(nanosecondsOffset) / 1e6;
   return {
     size: has(sets.size) ? uint64(body, 16) : undefined,
     attributes: {

@@ -1,4 +1,4 @@
-/** Answers the kernel's requests on a connection of `/dev/fuse`, in the order of their arrival. */
+/** The FUSE request loop: reads requests from `/dev/fuse` and handles them in order of arrival. */
 import { read, writevSync } from 'node:fs';
 import { DiskError } from '../../model/disk.ts';
 import { CachedPages } from './cached-pages.ts';
@@ -26,7 +26,7 @@ export async function answerRequests(device: number, served: Served): Promise<vo
   for (;;) {
     const length = await nextRequest(device, buffer);
     if (length === 'unmounted') return cached.idle();
-    if (length > 0) answer(device, served, cached, decodeRequest(buffer));
+    if (length > 0) handleRequest(device, served, cached, decodeRequest(buffer));
   }
 }
 
@@ -43,7 +43,12 @@ function nextRequest(device: number, buffer: Buffer): Promise<number | 'unmounte
   });
 }
 
-function answer(device: number, served: Served, cached: CachedPages, request: Request): void {
+function handleRequest(
+  device: number,
+  served: Served,
+  cached: CachedPages,
+  request: Request,
+): void {
   const { operation } = request;
   const reply = (body?: Uint8Array | void, error?: ErrorName): void => {
     if (operation === undefined || !withoutReply.has(operation))
@@ -53,21 +58,25 @@ function answer(device: number, served: Served, cached: CachedPages, request: Re
   if (run === undefined) return reply(undefined, 'ENOSYS');
   try {
     cached.note(request);
-    const result = watched(served, request, () => run(served, request));
+    const result = runWatched(served, request, () => run(served, request));
     if (result instanceof Promise)
       result.then(reply, (error: unknown) => reply(undefined, errorNameOf(error)));
     else reply(result);
   } catch (error) {
     const name = errorNameOf(error);
-    // The kernel locks the pages that it writes back, and they hold what the program wants.
+    // A failed write is first dropped from the kernel's cache. Mapped writes are exempt: their
+    // pages are locked during write-back, and hold what the program wants.
     if (operation !== 'write' || name === 'ESTALE' || isMappedWrite(request))
       reply(undefined, name);
     else void cached.drop(request).then(() => reply(undefined, name));
   }
 }
 
-/** Confirms a change only when a `syncfs` that follows it would be noticed. */
-function watched(
+/**
+ * Runs the operation. If it changes the disk, the reply waits until `SyncWatch` would notice a
+ * following `syncfs`.
+ */
+function runWatched(
   { volume: { disk }, syncWatch }: Served,
   request: Request,
   run: () => ReturnType<Operation>,

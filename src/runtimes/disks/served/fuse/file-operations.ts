@@ -1,4 +1,4 @@
-/** Operations on the content and attributes of files, and on the file system as a whole. */
+/** FUSE operations on file content and attributes, and on the file system as a whole. */
 import { constants, statfsSync } from 'node:fs';
 import type { Inode } from '../../model/inodes.ts';
 import { allocateFile, resizeFile, writeFile } from '../file-changes.ts';
@@ -6,7 +6,7 @@ import { attributesReply, decodeChanges } from './attributes.ts';
 import type { Operations, Served } from './handler.ts';
 import { isMappedWrite, OperationError, uint64, writeUint64 } from './protocol.ts';
 
-/** What `fallocate` is asked for, besides reserving space. */
+/** The mode flags of `fallocate`. */
 const keepSize = 1;
 const punchHole = 2;
 const zeroRange = 16;

@@ -1,4 +1,7 @@
-/** Reading folders. The names are those at the time of opening, or of rewinding to the start. */
+/**
+ * FUSE operations that list folders. The names are a snapshot, taken whenever a listing starts from
+ * its beginning.
+ */
 import { constants } from 'node:fs';
 import type { Operations } from './handler.ts';
 import { uint64, writeUint64 } from './protocol.ts';

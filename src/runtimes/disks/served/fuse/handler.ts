@@ -10,14 +10,14 @@ export type Operations = Partial<Readonly<Record<OperationName, Operation>>>;
 
 type Reply = Uint8Array | void;
 
-/** What operations work on. */
+/** The state of one mounted file system, which is passed to every handler. */
 export interface Served {
   readonly volume: Volume;
   readonly syncWatch: SyncWatch;
   /** The names in each open folder, by its handle. */
   readonly openFolders: Map<number, readonly string[]>;
   readonly nowMs: () => number;
-  /** Calls `sync` when the disk has had the time that it takes, unless the request is cancelled. */
+  /** Calls `sync` after the disk's sync latency, unless the request is cancelled first. */
   readonly afterSync: (request: bigint, sync: () => void) => Promise<void> | void;
   readonly cancel: (request: bigint) => void;
 }

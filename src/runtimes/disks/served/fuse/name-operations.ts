@@ -1,4 +1,7 @@
-/** Operations on the names of files and folders. The kernel has checked permissions and types. */
+/**
+ * FUSE operations that look up, create, rename and remove names. The kernel has already checked
+ * permissions and types.
+ */
 import { constants } from 'node:fs';
 import type { FolderInode, Inode } from '../../model/inodes.ts';
 import { entryReply } from './attributes.ts';
@@ -7,6 +10,7 @@ import { OperationError, stringsAt, uint64 } from './protocol.ts';
 
 const { S_IFMT, S_IFIFO, S_IFREG, S_IFSOCK, S_IFLNK } = constants;
 const setGroupId = 0o2000;
+/** The flags of `renameat2`. */
 const exchange = 2;
 const noReplace = 1;
 /** ext4 keeps the target of a symbolic link in the inode if it is no longer than this. */
@@ -26,8 +30,8 @@ export const nameOperations = {
   mknod(served, request) {
     const mode = request.body.readUInt32LE(0);
     if (![S_IFREG, S_IFIFO, S_IFSOCK].includes(mode & S_IFMT)) throw new OperationError('EPERM');
-    const made = served.volume.disk.tree.newFile(served.nowMs(), mode);
-    return add(served, request, stringsAt(request.body, 16)[0]!, made);
+    const created = served.volume.disk.tree.newFile(served.nowMs(), mode);
+    return add(served, request, stringsAt(request.body, 16)[0]!, created);
   },
 
   /** Unlike an empty file, a folder needs a block. */
@@ -35,17 +39,17 @@ export const nameOperations = {
     served.volume.disk.allocate();
     const parent = served.volume.folder(request.inode);
     const mode = request.body.readUInt32LE(0) | (parent.attributes.mode & setGroupId);
-    const made = served.volume.disk.tree.newFolder(served.nowMs(), mode);
-    return add(served, request, stringsAt(request.body, 8)[0]!, made);
+    const created = served.volume.disk.tree.newFolder(served.nowMs(), mode);
+    return add(served, request, stringsAt(request.body, 8)[0]!, created);
   },
 
   symlink(served, request) {
     const [name, target] = stringsAt(request.body, 0);
     if (Buffer.byteLength(target!) > inlineBytesMax) served.volume.disk.allocate();
-    const made = served.volume.disk.tree.newFile(served.nowMs(), S_IFLNK | 0o777);
-    made.content().append(Buffer.from(target!));
-    made.content().sync();
-    return add(served, request, name!, made);
+    const created = served.volume.disk.tree.newFile(served.nowMs(), S_IFLNK | 0o777);
+    created.content().append(Buffer.from(target!));
+    created.content().sync();
+    return add(served, request, name!, created);
   },
 
   readlink: ({ volume }, { inode }) => volume.file(inode).content().content(),
@@ -78,22 +82,22 @@ function add(
   { volume, nowMs }: Served,
   { inode, uid, gid }: Parameters<Operation>[1],
   name: string,
-  made: Inode,
+  created: Inode,
 ): Buffer {
   const folder = volume.folder(inode);
   const { attributes } = folder;
-  made.attributes.uid = uid;
-  made.attributes.gid = (attributes.mode & setGroupId) === 0 ? gid : attributes.gid;
-  volume.change(nowMs(), { folder, name, inode: made });
-  volume.transaction.change(made, 'layout');
-  volume.lookedUp(made);
-  return entryReply(made);
+  created.attributes.uid = uid;
+  created.attributes.gid = (attributes.mode & setGroupId) === 0 ? gid : attributes.gid;
+  volume.change(nowMs(), { folder, name, inode: created });
+  volume.transaction.change(created, 'layout');
+  volume.lookedUp(created);
+  return entryReply(created);
 }
 
 function remove({ volume, nowMs }: Served, { inode, body }: Parameters<Operation>[1]): undefined {
   const folder = volume.folder(inode);
   const name = stringsAt(body, 0)[0]!;
-  refuseFullFolder(folder.entries.get(name));
+  refuseNonEmptyFolder(folder.entries.get(name));
   volume.change(nowMs(), { folder, name, inode: undefined });
 }
 
@@ -109,7 +113,7 @@ function rename(
   const target = { folder: volume.folder(uint64(body, 0)), name: to! };
   const moved = source.folder.entries.get(source.name);
   const replaced = target.folder.entries.get(target.name);
-  if (flags !== exchange) refuseFullFolder(replaced);
+  if (flags !== exchange) refuseNonEmptyFolder(replaced);
   volume.change(
     nowMs(),
     { ...source, inode: flags === exchange ? replaced : undefined },
@@ -119,7 +123,7 @@ function rename(
   if (moved?.kind === 'file') moved.content().renamed();
 }
 
-function refuseFullFolder(inode: Inode | undefined): void {
+function refuseNonEmptyFolder(inode: Inode | undefined): void {
   if (inode?.kind === 'folder' && hasNames(inode)) throw new OperationError('ENOTEMPTY');
 }
 

@@ -1,4 +1,4 @@
-/** What the operations of the file system have in common, and the table of all of them. */
+/** The table of all FUSE operations, and the handlers of the protocol's control requests. */
 import { fileOperations } from './file-operations.ts';
 import { folderOperations } from './folder-operations.ts';
 import type { Operations } from './handler.ts';
@@ -29,13 +29,13 @@ export const withoutReply: ReadonlySet<OperationName> = new Set([
   'interrupt',
 ]);
 
-/** The version of the protocol that is spoken here, and that a kernel of 2019 or later knows. */
+/** The implemented protocol version, which kernels since 2019 support. */
 const major = 7;
 const minor = 31;
 export const writeBytesMax = 1 << 20;
 const pageBytes = 4096;
 
-const wanted = {
+const wantedFlags = {
   asyncRead: 1 << 0,
   bigWrites: 1 << 5,
   parallelFolderOperations: 1 << 18,
@@ -45,8 +45,8 @@ const wanted = {
 } as const;
 
 /**
- * `struct fuse_init_out`. Without the flag for a write-back cache, the kernel sends each write at
- * once. Locks are not wanted either: the kernel then keeps them itself.
+ * `struct fuse_init_out`. The write-back cache is not requested, so the kernel sends each write at
+ * once. Locking is not requested either, so the kernel handles locks itself.
  */
 function initReply(body: Buffer): Buffer {
   const reply = Buffer.alloc(64);
@@ -54,11 +54,14 @@ function initReply(body: Buffer): Buffer {
   reply.writeUInt32LE(major, 0);
   reply.writeUInt32LE(minor, 4);
   reply.writeUInt32LE(body.readUInt32LE(8), 8);
-  reply.writeUInt32LE(offered & Object.values(wanted).reduce((all, flag) => all | flag, 0), 12);
-  reply.writeUInt16LE(64, 16);
-  reply.writeUInt16LE(48, 18);
-  reply.writeUInt32LE(writeBytesMax, 20);
-  reply.writeUInt32LE(1, 24);
-  reply.writeUInt16LE(writeBytesMax / pageBytes, 28);
+  reply.writeUInt32LE(
+    offered & Object.values(wantedFlags).reduce((all, flag) => all | flag, 0),
+    12,
+  );
+  reply.writeUInt16LE(64, 16); // max_background
+  reply.writeUInt16LE(48, 18); // congestion_threshold
+  reply.writeUInt32LE(writeBytesMax, 20); // max_write
+  reply.writeUInt32LE(1, 24); // time_gran
+  reply.writeUInt16LE(writeBytesMax / pageBytes, 28); // max_pages
   return reply;
 }

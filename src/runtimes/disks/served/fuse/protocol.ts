@@ -40,10 +40,10 @@ const namesByNumber = new Map<number, OperationName>(
 
 /** One request of the kernel. `body` is only valid until the next one is read. */
 export interface Request {
-  /** Undefined for operations that this file system does not have. */
+  /** Undefined for operations that this file system does not implement. */
   readonly operation: OperationName | undefined;
   readonly id: bigint;
-  /** The number of the inode that it is about. */
+  /** The number of the inode that the request applies to. */
   readonly inode: number;
   readonly uid: number;
   readonly gid: number;
@@ -89,7 +89,7 @@ export function encodeInvalidation(inode: number, start: number, length: number)
 
 export type ErrorName = keyof typeof constants.errno;
 
-/** An operation's failure, as its caller sees it. */
+/** The failure of an operation, with the errno that the calling program gets. */
 export class OperationError extends Error {
   readonly code: ErrorName;
 
@@ -100,11 +100,12 @@ export class OperationError extends Error {
 }
 
 /** Sizes, positions and inode numbers are far below 2 ** 53. */
-export const uint64 = (bytes: Buffer, at: number): number => Number(bytes.readBigUInt64LE(at));
+export const uint64 = (bytes: Buffer, offset: number): number =>
+  Number(bytes.readBigUInt64LE(offset));
 
-export const writeUint64 = (bytes: Buffer, value: number, at: number): void =>
-  void bytes.writeBigUInt64LE(BigInt(value), at);
+export const writeUint64 = (bytes: Buffer, value: number, offset: number): void =>
+  void bytes.writeBigUInt64LE(BigInt(value), offset);
 
-/** The strings in a request from position `at`, each of which ends with a zero byte. */
-export const stringsAt = (body: Buffer, at: number): readonly string[] =>
-  body.toString('utf8', at).split('\0');
+/** Returns the zero-terminated strings in a request body, starting at `offset`. */
+export const stringsAt = (body: Buffer, offset: number): readonly string[] =>
+  body.toString('utf8', offset).split('\0');
