@@ -1,4 +1,4 @@
-/** A throwaway X.509 certificate, which needs neither openssl nor a key file. */
+/** Creates a throwaway self-signed X.509 certificate, without openssl or a key file. */
 import { generateKeyPairSync, sign, X509Certificate } from 'node:crypto';
 
 export function selfSigned(): { readonly key: string; readonly cert: string } {
@@ -6,7 +6,7 @@ export function selfSigned(): { readonly key: string; readonly cert: string } {
   const ecdsaWithSha256 = sequence(der(6, Buffer.from('2a8648ce3d040302', 'hex')));
   const commonName = sequence(der(6, Buffer.from('550403', 'hex')), der(12, Buffer.from('dsp')));
   const name = sequence(der(0x31, commonName));
-  // Connector/J checks these dates even when it verifies nothing else. The second means never.
+  // Connector/J checks these dates even when it verifies nothing else. The second means "never".
   const validity = sequence(
     der(23, Buffer.from('000101000000Z')),
     der(24, Buffer.from('99991231235959Z')),
@@ -23,6 +23,7 @@ export function selfSigned(): { readonly key: string; readonly cert: string } {
 
 const sequence = (...parts: readonly Buffer[]): Buffer => der(0x30, ...parts);
 
+/** Encodes one ASN.1 DER element: its tag, its length and its content. */
 function der(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   const { length } = content;

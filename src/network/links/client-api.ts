@@ -12,7 +12,7 @@ export type ClientApi = Client['api'];
 
 /** Any status but 2xx throws a ToxiproxyRefusal. */
 export function apiOver(transport: Transport): ClientApi {
-  async function accepted(method: string, url: string, body?: unknown): Promise<string> {
+  async function sendChecked(method: string, url: string, body?: unknown): Promise<string> {
     const reply = await transport.send(method, url, { body });
     if (reply.status >= 200 && reply.status < 300) return reply.body;
     throw new ToxiproxyRefusal(`${method} ${decodeURIComponent(new URL(url).pathname)}`, reply);
@@ -21,12 +21,11 @@ export function apiOver(transport: Transport): ClientApi {
     data: (body === '' ? undefined : JSON.parse(body)) as never,
   });
   const api = {
-    get: async (url: string) => data(await accepted('GET', url)),
-    post: async (url: string, body?: unknown) => data(await accepted('POST', url, body)),
-    delete: async (url: string) => void (await accepted('DELETE', url)),
-    getText: (url: string) => accepted('GET', url),
+    get: async (url: string) => data(await sendChecked('GET', url)),
+    post: async (url: string, body?: unknown) => data(await sendChecked('POST', url, body)),
+    delete: async (url: string) => void (await sendChecked('DELETE', url)),
+    getText: (url: string) => sendChecked('GET', url),
   };
-  // The client's type has private members, which only its own class can have; they are never called
-  // from outside.
+  // The cast is needed because the client's type has private members, which are never used here.
   return api as unknown as ClientApi;
 }

@@ -1,7 +1,7 @@
 /**
- * A ClientHello for TLS 1.3 (RFC 8446, section 4.1.2) and 1.2. A server answers with a ServerHello,
- * or with an alert if it shares no parameters with it. The handshake is never completed, so its
- * random value and key need not be secret.
+ * Builds a ClientHello for TLS 1.3 (RFC 8446, section 4.1.2) and 1.2, to probe TLS servers. A
+ * server responds with a ServerHello, or with an alert if it supports none of the parameters. The
+ * handshake is never completed, so the random value and the key need not be secret.
  */
 
 export function clientHello(): Uint8Array {

@@ -1,11 +1,11 @@
 /**
  * Translates a fault of a directed link into toxics, and finds the proxies that they belong to.
  *
- * Messages from A to B travel in two places: upstream through the proxy A→B, on connections that A
- * opened, and downstream through the proxy B→A, on connections that B opened. A fault of the link
- * A→B affects both, so it covers every message from A to B, and none from B to A. Its toxics are
- * named after the link and the kind of fault. So faults of A→B and of B→A can coexist in one proxy,
- * and each can be removed separately.
+ * Messages from A to B take two paths, called lanes: upstream through the proxy A→B, on connections
+ * that A opened, and downstream through the proxy B→A, on connections that B opened. A fault of the
+ * link A→B affects both lanes, so it covers every message from A to B, and none from B to A. Its
+ * toxics are named after the link and the kind of fault, so faults of A→B and of B→A can coexist in
+ * one proxy, and each can be removed separately.
  */
 import { clientsHost, type HostPair, linkName } from '../../core/model/ids.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
@@ -25,7 +25,7 @@ export type ProxiesOf = (pair: HostPair) => readonly string[];
  * link, if there is one.
  */
 export function lanesOf(link: HostPair, proxiesOf: ProxiesOf): Lane[] {
-  const back = wayBack(link);
+  const back = reverseLink(link);
   return [
     ...proxiesOf(link).map((proxy) => ({ proxy, stream: 'upstream' }) as const),
     ...(back === undefined ? [] : proxiesOf(back)).map(
@@ -38,15 +38,15 @@ export function lanesOf(link: HostPair, proxiesOf: ProxiesOf): Lane[] {
 export const ownProxies = (lanes: readonly Lane[]): readonly string[] =>
   lanes.filter(({ stream }) => stream === 'upstream').map(({ proxy }) => proxy);
 
-/** No node connects to the clients. */
-const wayBack = ({ from, to }: HostPair): HostPair | undefined =>
+/** Undefined for a link from the clients, because no node connects to the clients. */
+const reverseLink = ({ from, to }: HostPair): HostPair | undefined =>
   from === clientsHost ? undefined : { from: to, to: from };
 
-/** The toxic's name on every lane: at most one fault of each kind is in force. */
+/** The toxic's name on every lane. At most one fault of each kind is active on a link. */
 export const toxicName = (link: HostPair, kind: LinkFaultKind): string =>
   `${linkName(link)}:${kind}`;
 
-/** A fault that is a toxic; a disconnected link is one whose proxies are disabled. */
+/** A fault that is implemented by a toxic. A disconnect disables the link's proxies instead. */
 export type ToxicFault = Exclude<LinkFault, { readonly kind: 'disconnect' }>;
 
 /** The toxic for this fault of the link, on one of its lanes. */

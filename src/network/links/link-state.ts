@@ -1,6 +1,6 @@
 /**
- * Installs faults on a link, and removes all that the server lists: toxics named after the link,
- * and disabled proxies.
+ * Installs and removes the faults of one link in Toxiproxy. Removal relies only on the server's
+ * state: toxics that are named after the link, and disabled proxies.
  */
 import type { HostPair } from '../../core/model/ids.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
@@ -50,13 +50,13 @@ export async function installFault(
  * does in front of a dead node. The server logs those connections; refused ones leave no trace.
  */
 export async function logRefusals(toxiproxy: Toxiproxy, lanes: readonly Lane[]): Promise<void> {
-  const shown = await toxiproxy.proxies();
-  const missing = ownProxies(lanes).filter((proxy) => !shown.has(refusingProxy(proxy)));
+  const states = await toxiproxy.proxies();
+  const missing = ownProxies(lanes).filter((proxy) => !states.has(refusingProxy(proxy)));
   if (missing.length === 0) return;
   await toxiproxy.populate(
     missing.map((proxy) => ({
       name: refusingProxy(proxy),
-      listen: shown.get(proxy)!.listen,
+      listen: states.get(proxy)!.listen,
       upstream: invalidAddress,
       enabled: true,
     })),
@@ -75,18 +75,18 @@ export async function undoFaults(
   lanes: readonly Lane[],
   kinds: readonly LinkFaultKind[],
 ): Promise<void> {
-  const shown = await toxiproxy.proxies();
+  const states = await toxiproxy.proxies();
   const isUndone = toxicsOf(link, kinds);
   for (const lane of lanes) {
-    const { toxics = [] } = shown.get(lane.proxy) ?? {};
+    const { toxics = [] } = states.get(lane.proxy) ?? {};
     await changeChain(toxiproxy, lane, toxics, (chain) =>
       chain.filter((toxic) => !isUndone(toxic)),
     );
   }
   if (!kinds.includes('disconnect')) return;
   for (const proxy of ownProxies(lanes)) {
-    if (shown.has(refusingProxy(proxy))) await toxiproxy.removeProxy(refusingProxy(proxy));
-    if (shown.get(proxy)?.enabled !== true) await enable(toxiproxy, proxy);
+    if (states.has(refusingProxy(proxy))) await toxiproxy.removeProxy(refusingProxy(proxy));
+    if (states.get(proxy)?.enabled !== true) await enable(toxiproxy, proxy);
   }
 }
 
@@ -95,11 +95,11 @@ export const isWhole = (
   link: HostPair,
   lanes: readonly Lane[],
   kinds: readonly LinkFaultKind[],
-  shown: ShownProxies,
+  states: ShownProxies,
 ): boolean =>
   (!kinds.includes('disconnect') ||
-    ownProxies(lanes).every((proxy) => shown.get(proxy)?.enabled === true)) &&
-  lanes.every(({ proxy }) => shown.get(proxy)?.toxics.some(toxicsOf(link, kinds)) === false);
+    ownProxies(lanes).every((proxy) => states.get(proxy)?.enabled === true)) &&
+  lanes.every(({ proxy }) => states.get(proxy)?.toxics.some(toxicsOf(link, kinds)) === false);
 
 /** Matches the toxics of these kinds of faults. */
 function toxicsOf(
@@ -114,8 +114,8 @@ const portFreeMsMax = 5000;
 const retryMs = 50;
 
 /**
- * While the proxy did not listen, the system may have assigned its port to an outgoing connection;
- * the port becomes free again.
+ * Enables a proxy, and retries while its port is in use. While the proxy was disabled, the system
+ * may have assigned the port to an outgoing connection.
  */
 async function enable(toxiproxy: Toxiproxy, name: string): Promise<void> {
   const deadline = AbortSignal.timeout(portFreeMsMax);

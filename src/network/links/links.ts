@@ -4,8 +4,8 @@
  * applies to all of them.
  *
  * The server is the only record of faults. So healing also removes a fault that was installed
- * partially, twice, or by a call whose answer was lost, and healing a whole link changes nothing.
- * Changes of one link are serialised; different links change concurrently.
+ * partially, twice, or by a call whose response was lost, and healing a healthy link changes
+ * nothing. Changes of one link are serialised; different links change concurrently.
  */
 import { environmentError, harnessError, messageOf } from '../../core/errors.ts';
 import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
@@ -39,7 +39,9 @@ export interface LinksOptions {
   readonly prober: Prober;
   /** Whether `wasUsed` must also see a sender that connects only while it is disconnected. */
   readonly countsRefusals?: boolean;
-  /** Listens in place of the proxies, which get free ports. It needs fixed ports to listen at. */
+  /**
+   * The relay listens at the links' addresses, which must be fixed, and the proxies at free ports.
+   */
   readonly relay?: RelayOptions | undefined;
 }
 
@@ -56,10 +58,7 @@ export interface OpenLinks extends Links, AsyncDisposable {
   address(link: Link): Address;
 }
 
-/**
- * Creates all proxies in one call. Disposing of the links removes them, if the server still
- * answers.
- */
+/** Creates all proxies in one call. Disposal removes them, if the server still responds. */
 export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
   const { server, links, prober, proxyAddresses, countsRefusals = false } = options;
   const traffic = trafficIn(server.logFile);
@@ -81,8 +80,8 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     link: HostPair,
     kinds: readonly LinkFaultKind[] = allFaultKinds,
   ): Promise<void> {
-    const { lanes, inTurn } = linkOf(link);
-    await inTurn(async () => {
+    const { lanes, mutex } = linkOf(link);
+    await mutex(async () => {
       await undoFaults(toxiproxy, link, lanes, kinds);
       if (kinds.includes('disconnect')) await relayed?.setRefused(link, false);
     });
@@ -99,8 +98,8 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     }),
     address: (link) => linkOf(link).address,
     async install(link, fault) {
-      const { lanes, inTurn } = linkOf(link);
-      await inTurn(async () => {
+      const { lanes, mutex } = linkOf(link);
+      await mutex(async () => {
         if (fault.kind !== 'disconnect') return installFault(toxiproxy, link, lanes, fault);
         // The relay goes first, or a sender that reconnects at once would be reset, not refused.
         await relayed?.setRefused(link, true);
@@ -114,10 +113,11 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     async healAll(kinds = allFaultKinds) {
       const all = [...known.values()];
       // A change in progress may still install a fault.
-      await Promise.all(all.map(({ inTurn }) => inTurn(async () => {})));
-      const shown = await toxiproxy.proxies();
+      await Promise.all(all.map(({ mutex }) => mutex(async () => {})));
+      const states = await toxiproxy.proxies();
       const faulty = all.filter(
-        ({ link, lanes }) => relayed?.refuses(link) === true || !isWhole(link, lanes, kinds, shown),
+        ({ link, lanes }) =>
+          relayed?.refuses(link) === true || !isWhole(link, lanes, kinds, states),
       );
       const outcomes = await Promise.allSettled(faulty.map(({ link }) => heal(link, kinds)));
       const failures = outcomes.filter((outcome) => outcome.status === 'rejected');
@@ -145,20 +145,21 @@ interface OpenLink {
   readonly link: HostPair;
   readonly address: Address;
   readonly lanes: readonly Lane[];
-  readonly inTurn: Mutex;
+  readonly mutex: Mutex;
 }
 
 async function openProxies(
   toxiproxy: Toxiproxy,
   { links, proxyAddresses, relay }: Pick<LinksOptions, 'links' | 'proxyAddresses' | 'relay'>,
 ): Promise<{ known: ReadonlyMap<string, OpenLink>; relayed: Relayed | undefined }> {
-  const addressesOf = (link: Link) => proxyAddresses(link).map(relay ? atFreePort : (own) => own);
+  const addressesOf = (link: Link) =>
+    proxyAddresses(link).map(relay ? atFreePort : (addresses) => addresses);
   const proxies = new Map(
     links.map((link) => [linkName(link), proxiesFor(link, addressesOf(link))]),
   );
-  const shown = await toxiproxy.populate([...proxies.values()].flat());
+  const states = await toxiproxy.populate([...proxies.values()].flat());
   const proxiesOf = (link: HostPair) => (proxies.get(linkName(link)) ?? []).map(({ name }) => name);
-  const listenOf = (proxy: string): Address => parseAddress(shown.get(proxy)!.listen);
+  const listenOf = (proxy: string): Address => parseAddress(states.get(proxy)!.listen);
   const routes = links.flatMap((link) =>
     proxyAddresses(link).map(({ listen }, i) => ({
       link,
@@ -167,7 +168,7 @@ async function openProxies(
     })),
   );
   const relayed = relay && (await openRoutes(relay, routes).catch(relay.onFailure));
-  // Populating again moves the proxies to the addresses that the relay would have had.
+  // The relay failed to start, so the proxies are moved to the addresses that it would have had.
   if (relay && !relayed) return openProxies(toxiproxy, { links, proxyAddresses });
   const known = new Map(
     hostPairsOf(links).map((pair) => {
@@ -177,7 +178,7 @@ async function openProxies(
       const { listen, proxy } = (routeOf(name) ?? routeOf(back))!;
       const address = relay ? listen : proxy;
       const lanes = lanesOf(pair, proxiesOf);
-      return [name, { link: pair, address, lanes, inTurn: createMutex() }];
+      return [name, { link: pair, address, lanes, mutex: createMutex() }];
     }),
   );
   return { known, relayed };
@@ -188,7 +189,7 @@ const atFreePort = ({ listen, upstream }: ProxyAddresses): ProxyAddresses => ({
   upstream,
 });
 
-/** The first has the link's name, the others the link's name and their port. */
+/** The first proxy is named after the link, and the others after the link and their port. */
 const proxiesFor = (link: Link, proxyAddresses: readonly ProxyAddresses[]): ProxySpec[] =>
   proxyAddresses.map(({ listen, upstream }, i) => ({
     name: i === 0 ? linkName(link) : `${linkName(link)}:${upstream.port}`,
@@ -197,14 +198,14 @@ const proxiesFor = (link: Link, proxyAddresses: readonly ProxyAddresses[]): Prox
     enabled: true,
   }));
 
-/** Time limit for removing them; they end with the server in any case. */
+/** The time limit for removing the proxies, which end with the server in any case. */
 const closeMsMax = 2000;
 
 async function removeProxies(apiUrl: string, names: readonly string[]): Promise<void> {
   using toxiproxy = toxiproxyAt(apiUrl, closeMsMax);
-  const shown = await toxiproxy.proxies().catch(() => new Map());
+  const states = await toxiproxy.proxies().catch(() => new Map());
   const all = names
     .flatMap((name) => [name, refusingProxy(name)])
-    .filter((name) => shown.has(name));
+    .filter((name) => states.has(name));
   await Promise.allSettled(all.map((name) => toxiproxy.removeProxy(name)));
 }

@@ -1,4 +1,4 @@
-/** Resolves members' names, for drivers that connect to the addresses that members announce. */
+/** Resolves node names, for drivers that connect to the addresses that cluster members announce. */
 import { lookup } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import type { NodeAddresses } from '../../core/seams/system.ts';

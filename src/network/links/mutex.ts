@@ -1,4 +1,4 @@
-/** Runs asynchronous work one at a time, in the order of the calls. */
+/** A mutex that runs asynchronous tasks one at a time, in the order of the calls. */
 
 export type Mutex = <T>(work: () => Promise<T>) => Promise<T>;
 

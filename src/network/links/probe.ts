@@ -1,10 +1,10 @@
 /**
- * A probe: a connection through a link that shows what gets through, each way.
+ * Probes a link: opens a connection through it to find out what gets through in each direction.
  *
  * The backward direction, from the node to the prober, is proved by the greeting that the node
- * sends on accepting. The forward direction is proved by the answer to a request. An answer needs
- * both directions, so while backward is silent, forward cannot be observed and counts as silent
- * too. So a link that is cut in one direction, A→B, gives:
+ * sends on accepting. The forward direction is proved by the response to a request. A response
+ * needs both directions, so while backward is silent, forward cannot be observed and counts as
+ * silent too. So a link that is cut in one direction, A→B, gives:
  *
  *   probe of A→B: forward silent, backward open (B's greeting comes, what we ask is swallowed);
  *   probe of B→A: forward silent, backward silent (A's greeting is swallowed, because it goes from
@@ -19,7 +19,7 @@ import type { LinkProbe, ProbeResult } from '../../core/seams/runtime.ts';
 import { realSurroundings, type Surroundings } from '../../core/seams/surroundings.ts';
 import type { Address, ProbeScript } from '../../core/seams/system.ts';
 
-/** Connects to links and nodes from a place that can reach their addresses. */
+/** Connects to links and nodes from a network in which their addresses are reachable. */
 export interface Prober {
   /** Probes the link whose proxy listens at the address. */
   probe(link: Link, address: Address, timeoutMs: number, bytesMin?: number): Promise<LinkProbe>;
@@ -30,7 +30,7 @@ export interface Prober {
   accepts(address: Address, timeoutMs: number): Promise<boolean>;
 }
 
-/** The request that the receiver of a link answers. */
+/** Returns the request to which the receiver of a link will respond. */
 export type ProbeScripts = (link: Link) => ProbeScript;
 
 /** A prober that connects from this process. */
@@ -48,8 +48,8 @@ export function scriptFor(scripts: ProbeScripts, link: Link, bytesMin = 0): Prob
 }
 
 /**
- * Waits for the greeting, and then for the answer, at most `timeoutMs` each. Never rejects because
- * of the link's state.
+ * Waits for the greeting, and then for the response, at most `timeoutMs` each. Never rejects
+ * because of the link's state.
  */
 export function probeLink(
   link: Link,
@@ -62,24 +62,24 @@ export function probeLink(
     const socket = surroundings.connect(address);
     let connected = false;
     let greeted = false;
-    let askedMs: number | undefined;
+    let sentMs: number | undefined;
 
     /** Ends the probe; `unseen` is the result for each direction that is not known to be open. */
-    function finish(unseen: ProbeResult, answered = false): void {
+    function finish(unseen: ProbeResult, responded = false): void {
       socket.destroy();
       const roundTrip =
-        answered && askedMs !== undefined ? { roundTripMs: surroundings.now() - askedMs } : {};
+        responded && sentMs !== undefined ? { roundTripMs: surroundings.now() - sentMs } : {};
       resolve({
         link,
-        forward: answered ? 'open' : unseen,
-        backward: answered || greeted ? 'open' : unseen,
+        forward: responded ? 'open' : unseen,
+        backward: responded || greeted ? 'open' : unseen,
         ...roundTrip,
         ...(!connected && { unconnected: true }),
       });
     }
 
-    function ask(): void {
-      askedMs = surroundings.now();
+    function sendRequest(): void {
+      sentMs = surroundings.now();
       socket.write(script.ask);
       socket.setTimeout(timeoutMs);
     }
@@ -88,12 +88,12 @@ export function probeLink(
     socket.on('timeout', () => finish('silent'));
     socket.on('connect', () => {
       connected = true;
-      if (!script.greets) ask();
+      if (!script.greets) sendRequest();
     });
     socket.on('data', () => {
-      if (askedMs !== undefined) return finish('open', true);
+      if (sentMs !== undefined) return finish('open', true);
       greeted = true;
-      ask();
+      sendRequest();
     });
     socket.on('end', () => finish(greeted ? 'reset' : 'refused'));
     socket.on('error', () => finish(connected ? 'reset' : 'refused'));

@@ -1,6 +1,6 @@
 /**
- * Requests that make servers of well-known protocols answer a new connection. None of these
- * requests authenticates or changes anything.
+ * Probe requests for well-known protocols. Each makes a server respond on a new connection, and
+ * none authenticates or changes anything.
  */
 import type { ProbeScript } from '../../core/seams/system.ts';
 import { clientHello } from './client-hello.ts';
@@ -8,7 +8,7 @@ import { clientHello } from './client-hello.ts';
 const text = (ask: string): ProbeScript => ({ greets: false, ask: Buffer.from(ask, 'latin1') });
 const hex = (ask: string): Uint8Array => Buffer.from(ask.replaceAll(' ', ''), 'hex');
 
-/** Any HTTP server answers this, possibly with an error. */
+/** Any HTTP server responds to this, possibly with an error. */
 export const httpProbe = (host: string): ProbeScript =>
   text(`GET / HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`);
 
@@ -34,7 +34,7 @@ function mysqlLogin(): Uint8Array {
   return Buffer.concat([Buffer.of(payload.length, 0, 0, 1), payload]);
 }
 
-/** `{ hello: 1, $db: 'admin' }` as an OP_MSG, which MongoDB answers before any login. */
+/** `{ hello: 1, $db: 'admin' }` as an OP_MSG, which MongoDB accepts before any login. */
 function mongodbHello(): Uint8Array {
   const elements = Buffer.from('\x10hello\0\x01\0\0\0\x02$db\0\x06\0\0\0admin\0\0', 'latin1');
   const documentLength = 4 + elements.length;

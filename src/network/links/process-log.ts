@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { environmentError, messageOf } from '../../core/errors.ts';
 
 export interface ProcessLog extends Disposable {
-  /** For the process to inherit. The process keeps it when the log is disposed of. */
+  /** The stream for the process to inherit. It stays open there after this log is disposed of. */
   readonly output: WriteStream;
   /** Everything written after the log was opened. */
   written(): Promise<string>;

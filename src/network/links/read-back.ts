@@ -1,48 +1,48 @@
-/** Verifies changes: compares the server's state with what was requested. */
+/** Verifies a change to Toxiproxy by comparing the server's state with what was requested. */
 import { isDeepStrictEqual } from 'node:util';
 import { harnessError } from '../../core/errors.ts';
 import type { ShownProxy, ShownToxic } from './shown.ts';
 import type { ProxySpec, ToxicSpec } from './toxics.ts';
 
 /** Throws unless the server's proxy matches the request. */
-export function mustShowProxy(wanted: ProxySpec, shown: ShownProxy | undefined): void {
+export function mustShowProxy(wanted: ProxySpec, actual: ShownProxy | undefined): void {
   const { name, listen, upstream, enabled } = wanted;
-  const asked = { name, upstream, enabled, ...(isExact(listen) ? { listen } : {}) };
-  mustShow(`proxy ${name}`, asked, shown);
+  const expected = { name, upstream, enabled, ...(isExact(listen) ? { listen } : {}) };
+  verifyFields(`proxy ${name}`, expected, actual);
 }
 
 /** Throws unless the server's toxic matches the request. */
-export function mustShowToxic(proxy: string, wanted: ToxicSpec, shown: ShownProxy): void {
-  const found = shown.toxics.find(({ name }) => name === wanted.name);
-  mustShow(
+export function mustShowToxic(proxy: string, wanted: ToxicSpec, actual: ShownProxy): void {
+  const found = actual.toxics.find(({ name }) => name === wanted.name);
+  verifyFields(
     `toxic ${wanted.name} of proxy ${proxy}`,
-    inShortFloat(wanted),
-    found && inShortFloat(found),
+    withFloat32Toxicity(wanted),
+    found && withFloat32Toxicity(found),
   );
 }
 
 /** Throws if the server still has a toxic with that name. */
-export function mustNotShowToxic(name: string, shown: ShownProxy): void {
-  if (!shown.toxics.some((toxic) => toxic.name === name)) return;
-  throw harnessError(`Toxiproxy still shows toxic ${name} of ${shown.name} after its removal`);
+export function mustNotShowToxic(name: string, actual: ShownProxy): void {
+  if (!actual.toxics.some((toxic) => toxic.name === name)) return;
+  throw harnessError(`Toxiproxy still shows toxic ${name} of ${actual.name} after its removal`);
 }
 
-function mustShow(what: string, asked: object, shown: object | undefined): void {
-  const wanted = Object.entries(asked);
-  const found = new Map<string, unknown>(Object.entries(shown ?? {}));
+function verifyFields(subject: string, expected: object, actual: object | undefined): void {
+  const wanted = Object.entries(expected);
+  const found = new Map<string, unknown>(Object.entries(actual ?? {}));
   const wrong = wanted.filter(([key, value]) => !isDeepStrictEqual(found.get(key), value));
   if (wrong.length === 0) return;
   const differences = wrong.map(
     ([key, value]) => `${key} is ${JSON.stringify(found.get(key))}, not ${JSON.stringify(value)}`,
   );
-  throw harnessError(`Toxiproxy did not change ${what} as asked: ${differences.join('; ')}`);
+  throw harnessError(`Toxiproxy did not change ${subject} as asked: ${differences.join('; ')}`);
 }
 
 /** A listening address that the server returns unchanged: numeric, with a fixed port. */
 const isExact = (listen: string): boolean => /^[\d.]+:0*[1-9]\d*$/.test(listen);
 
 /** The server stores toxicities as 32-bit floats. */
-const inShortFloat = <T extends Pick<ShownToxic, 'toxicity'>>(toxic: T): T => ({
+const withFloat32Toxicity = <T extends Pick<ShownToxic, 'toxicity'>>(toxic: T): T => ({
   ...toxic,
   toxicity: Math.fround(toxic.toxicity),
 });

@@ -1,12 +1,13 @@
 /**
- * Starts a Toxiproxy for a run: a process in its own group, with its output in a file, ready when
- * it answers.
+ * Starts a Toxiproxy server for a run, in a separate process group with its output in a file, and
+ * waits until it is ready.
  *
- * An answer on the port proves nothing, because another server may be listening there, and the real
- * one keeps running when its port is taken. So the first request contains a marker, which must
- * appear in the log of this process. The embedded server exits when its stdin ends. The real one
- * does not notice that its controller is gone, so the caller must end its process group, which it
- * receives through `onSpawn`.
+ * A response on the port proves nothing, because another server may be listening there, and the
+ * real Toxiproxy keeps running when its port is taken. So the first request contains a marker,
+ * which must appear in this process's log.
+ *
+ * The embedded server exits when its stdin ends. The real one does not notice that the controller
+ * is gone, so the caller must kill its process group, which it receives through `onSpawn`.
  */
 import { randomUUID } from 'node:crypto';
 import { execa } from 'execa';
@@ -29,9 +30,9 @@ export interface ToxiproxyOptions {
   /** 0 selects any free port. */
   readonly port: number;
   readonly seed: number | string;
-  /** Appended to. */
+  /** The file to which the server's output is appended. */
   readonly logFile: string;
-  /** What its command begins with, where it runs in another network. */
+  /** A command prefix that enters the network in which the server must run. */
   readonly prefix?: readonly string[];
   /** Called immediately with the process's id, which is also that of its group. */
   readonly onSpawn?: (pid: number) => void;
@@ -52,24 +53,24 @@ export interface RunningToxiproxy extends AsyncDisposable {
 
 const portsTried = 10;
 const readyMsMax = 15_000;
-const answerMsMax = 500;
+const responseMsMax = 500;
 const endMsMax = 2000;
 const pollMs = 10;
 const quotedLengthMax = 200;
 
-/** Starts a server and waits until it answers. A failure, or the signal, leaves nothing running. */
+/** Starts a server and waits until it responds. A failure or an abort leaves nothing running. */
 export async function startToxiproxy(
   options: ToxiproxyOptions,
   signal: AbortSignal,
 ): Promise<RunningToxiproxy> {
   const program = await serverProgram(options.choice);
-  const chosen = options.port !== 0;
+  const isPortFixed = options.port !== 0;
   for (let tried = 1; ; tried++) {
     signal.throwIfAborted();
-    const port = chosen ? options.port : await freePort(options.host);
+    const port = isPortFixed ? options.port : await freePort(options.host);
     const running = await start(program, { ...options, port }, signal);
     if (running !== 'port taken') return running;
-    if (chosen || tried === portsTried) {
+    if (isPortFixed || tried === portsTried) {
       throw environmentError(`Toxiproxy's port ${port} on ${options.host} is taken`);
     }
   }
@@ -94,14 +95,14 @@ async function start(
   };
   await using starting = new AsyncDisposableStack();
   starting.defer(end);
-  const version = await ready({ program, apiUrl, log, hasEnded: () => state.gone }, signal);
-  if (version === 'port taken') return version;
+  const outcome = await ready({ program, apiUrl, log, hasEnded: () => state.gone }, signal);
+  if (outcome === 'port taken') return outcome;
   starting.move();
   return {
     kind: program.kind,
     address: { host, port },
     apiUrl,
-    version: version.said,
+    version: outcome.version,
     pid: child.pid,
     logFile: options.logFile,
     ended,
@@ -144,26 +145,26 @@ interface Starting {
 async function ready(
   { program, apiUrl, log, hasEnded }: Starting,
   signal: AbortSignal,
-): Promise<{ readonly said: string } | 'port taken'> {
-  using transport = createTransport(answerMsMax);
+): Promise<{ readonly version: string } | 'port taken'> {
+  using transport = createTransport(responseMsMax);
   const mark = `dsp/${randomUUID()}`;
   const deadline = AbortSignal.timeout(readyMsMax);
   for (;;) {
     signal.throwIfAborted();
     const ended = hasEnded();
-    const answer = await askVersion(apiUrl, mark, transport);
+    const result = await requestVersion(apiUrl, mark, transport);
     const written = await log.written();
-    if (answer.reply !== undefined && written.includes(mark))
-      return { said: versionIn(answer.reply, program) };
+    if (result.reply !== undefined && written.includes(mark))
+      return { version: versionIn(result.reply, program) };
     if (/address already in use|is taken/.test(written)) return 'port taken';
     if (ended || written.includes('Server finished with error')) {
       throw environmentError(`${program.file} exited during startup: ${lastLine(written)}`);
     }
     if (deadline.aborted) {
       const last =
-        answer.reply === undefined
-          ? `the last request failed: ${answer.failure}`
-          : `the last response was ${quoted(answer.reply)}, but its log does not show the request`;
+        result.reply === undefined
+          ? `the last request failed: ${result.failure}`
+          : `the last response was ${quoted(result.reply)}, but its log does not show the request`;
       throw environmentError(
         `${program.file} did not start within ${readyMsMax / 1000} s; ${last}`,
         program.kind === 'real' ? versionHint : undefined,
@@ -173,9 +174,15 @@ async function ready(
   }
 }
 
-type Answer = { readonly reply: Reply } | { readonly reply?: never; readonly failure: string };
+type VersionResult =
+  | { readonly reply: Reply }
+  | { readonly reply?: never; readonly failure: string };
 
-const askVersion = (apiUrl: string, mark: string, transport: Transport): Promise<Answer> =>
+const requestVersion = (
+  apiUrl: string,
+  mark: string,
+  transport: Transport,
+): Promise<VersionResult> =>
   transport.send('GET', `${apiUrl}/version`, { headers: { 'User-Agent': mark } }).then(
     (reply) => ({ reply }),
     (error: unknown) => ({ failure: messageOf(error) }),

@@ -20,16 +20,16 @@ export interface ServerProgram {
 /** The values of `--toxiproxy` besides a path. */
 export const toxiproxyChoices = ['auto', 'embedded'] as const;
 
-/** Older servers do not answer `GET /version` with valid JSON. */
+/** Older servers do not respond to `GET /version` with valid JSON. */
 export const versionHint = 'Toxiproxy 2.7 or newer is needed; --toxiproxy embedded needs none';
 
 const realName = 'toxiproxy-server';
-const answerMsMax = 10_000;
+const responseMsMax = 10_000;
 
 /** Throws an environment error (exit 69) if a required server is missing, or is another program. */
 export async function serverProgram(choice: string): Promise<ServerProgram> {
   if (choice === 'embedded') return embeddedProgram;
-  if (choice !== 'auto') return realProgram(await demanded(choice), `--toxiproxy ${choice}`);
+  if (choice !== 'auto') return realProgram(await findRequired(choice), `--toxiproxy ${choice}`);
   const found = await findOnPath(realName);
   return found === undefined ? embeddedProgram : realProgram(found, found);
 }
@@ -48,8 +48,8 @@ const embeddedProgram: ServerProgram = {
 };
 
 /** The real server's seed is a number. (2.12 accepts it, but draws from another source.) */
-async function realProgram(file: string, named: string): Promise<ServerProgram> {
-  await mustBeToxiproxy(file, named);
+async function realProgram(file: string, label: string): Promise<ServerProgram> {
+  await mustBeToxiproxy(file, label);
   return {
     kind: 'real',
     file,
@@ -60,7 +60,7 @@ async function realProgram(file: string, named: string): Promise<ServerProgram> 
 const flags = (dashes: string, values: Readonly<Record<string, string | number>>): string[] =>
   Object.entries(values).flatMap(([flag, value]) => [dashes + flag, String(value)]);
 
-async function demanded(choice: string): Promise<string> {
+async function findRequired(choice: string): Promise<string> {
   const file = resolve(choice);
   if (await isExecutable(file)) return file;
   const found = /[/\\]/.test(choice) ? undefined : await findOnPath(choice);
@@ -71,19 +71,19 @@ async function demanded(choice: string): Promise<string> {
   );
 }
 
-async function mustBeToxiproxy(file: string, named: string): Promise<void> {
+async function mustBeToxiproxy(file: string, label: string): Promise<void> {
   const { stdout, failed } = await execa(file, ['-version'], {
     stdin: 'ignore',
-    timeout: answerMsMax,
+    timeout: responseMsMax,
     maxBuffer: 100_000,
     reject: false,
   });
   const [, oldVersion] = /^toxiproxy-server version v?(2\.[0-6]\.\d+)/.exec(stdout) ?? [];
   if (oldVersion !== undefined)
-    throw environmentError(`${named} is Toxiproxy ${oldVersion}, which is too old`, versionHint);
+    throw environmentError(`${label} is Toxiproxy ${oldVersion}, which is too old`, versionHint);
   if (!failed && stdout.startsWith(`${realName} version `)) return;
   throw environmentError(
-    `${named} is not a Toxiproxy server: it does not respond to -version as Toxiproxy does`,
+    `${label} is not a Toxiproxy server: it does not respond to -version as Toxiproxy does`,
     versionHint,
   );
 }

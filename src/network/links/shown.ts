@@ -26,7 +26,7 @@ export type ShownProxy = z.infer<typeof shownProxy>;
 export type ShownProxies = ReadonlyMap<string, ShownProxy>;
 export type ShownToxic = z.infer<typeof shownToxic>;
 
-/** Parses an answer; throws if it does not have the expected shape. */
+/** Parses a response. Throws if it does not have the expected shape. */
 export function readShown<T>(schema: z.ZodType<T>, data: unknown, call: string): T {
   const read = schema.safeParse(data);
   if (read.success) return read.data;

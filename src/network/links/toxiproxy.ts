@@ -2,8 +2,8 @@
  * The façade: everything that dsp needs from a Toxiproxy server, real or embedded.
  *
  * toxiproxy-node-client implements the API. This module adds what it lacks: time limits and the
- * server's error messages (its transport is replaced), names in paths (they are encoded first),
- * toxics in answers, types, and verification: every change is read back and compared.
+ * server's error messages (by replacing its transport), encoding of names in paths, toxics in
+ * responses, types, and verification: every change is read back and compared.
  */
 import {
   Proxy as ProxyClient,
@@ -68,9 +68,9 @@ export function toxiproxyAt(apiUrl: string, timeoutMs = requestMsMax): Toxiproxy
     },
     async populate(specs) {
       await client.populate([...specs]);
-      const shown = await proxies();
-      for (const spec of specs) mustShowProxy(spec, shown.get(spec.name));
-      return shown;
+      const states = await proxies();
+      for (const spec of specs) mustShowProxy(spec, states.get(spec.name));
+      return states;
     },
     async setEnabled(name, enabled) {
       const { listen, upstream } = await proxy(name);

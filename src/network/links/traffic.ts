@@ -11,7 +11,7 @@ import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LinkProbe } from '../../core/seams/runtime.ts';
 
 export interface Traffic {
-  /** Runs a probe of the link, whose connection does not count. */
+  /** Runs a probe of the link, without counting its connection as use. */
   discount(link: Link, probe: () => Promise<LinkProbe>): Promise<LinkProbe>;
   wasUsed(link: HostPair): Promise<boolean>;
 }
@@ -26,16 +26,16 @@ export function trafficIn(logFile: string): Traffic {
 
   /** Synchronous: on a busy host, each turn of the event loop would delay the start of a fault. */
   function readLog(): void {
-    let rest = Buffer.alloc(0);
+    let partialLine = Buffer.alloc(0);
     for (const chunk of chunksOf(logFile, position)) {
-      const bytes = Buffer.concat([rest, chunk]);
+      const bytes = Buffer.concat([partialLine, chunk]);
       const end = bytes.lastIndexOf('\n') + 1;
       for (const line of bytes.toString('utf8', 0, end).split('\n')) {
         const link = acceptingLink(line);
         if (link !== undefined) add(accepted, link, 1);
       }
       position += end;
-      rest = bytes.subarray(end);
+      partialLine = bytes.subarray(end);
     }
     for (const [link, count] of accepted) if (count > (probes.get(link) ?? 0)) used.add(link);
   }
@@ -61,10 +61,10 @@ function* chunksOf(file: string, start: number): Generator<Buffer> {
   const buffer = Buffer.allocUnsafe(chunkBytes);
   const descriptor = openSync(file, 'r');
   try {
-    for (let at = start; ;) {
-      const length = readSync(descriptor, buffer, 0, chunkBytes, at);
+    for (let offset = start; ;) {
+      const length = readSync(descriptor, buffer, 0, chunkBytes, offset);
       if (length === 0) return;
-      at += length;
+      offset += length;
       yield buffer.subarray(0, length);
     }
   } finally {

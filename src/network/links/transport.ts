@@ -17,7 +17,7 @@ export interface Reply {
 }
 
 export interface Transport extends Disposable {
-  /** Resolves for every status; throws only if there is no answer in time (exit 69). */
+  /** Resolves for every status. Throws an environment error only if no response comes in time. */
   send(method: string, url: string, options?: SendOptions): Promise<Reply>;
 }
 
@@ -91,9 +91,9 @@ export class ToxiproxyRefusal extends DspError {
   readonly status: number;
   readonly reason: string;
 
-  constructor(what: string, { status, body }: Reply) {
+  constructor(call: string, { status, body }: Reply) {
     const reason = reasonOf(body);
-    super('harness', `Toxiproxy refused ${what}: ${reason} (status ${status})`);
+    super('harness', `Toxiproxy refused ${call}: ${reason} (status ${status})`);
     this.name = 'ToxiproxyRefusal';
     this.status = status;
     this.reason = reason;

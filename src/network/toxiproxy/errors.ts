@@ -15,4 +15,4 @@ export const badRequestBody = (why: string): ApiError =>
 export const missingField = (field: string): ApiError =>
   new ApiError(`missing required field: ${field}`, 400);
 /** An error of the network, for example a missing port or one that is in use. */
-export const networkError = (text: string): ApiError => new ApiError(text, 500);
+export const networkError = (message: string): ApiError => new ApiError(message, 500);

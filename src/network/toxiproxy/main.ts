@@ -1,9 +1,9 @@
 /**
  * The embedded Toxiproxy as a separate process: `main.ts --host 127.0.0.1 --port 8474 --seed 1`.
  *
- * Runs until SIGINT or SIGTERM, and with --exit-with-stdin until stdin ends, because the parent
- * is gone then. Logs to stdout, one JSON object a line; a failure is one sentence on
- * stderr.
+ * Runs until SIGINT or SIGTERM. With --exit-with-stdin it also exits when stdin ends, which means
+ * that its parent is gone. It logs one JSON object per line to stdout, and reports a failure as one
+ * sentence on stderr.
  */
 import { once } from 'node:events';
 import { parseArgs } from 'node:util';
@@ -19,7 +19,7 @@ interface Arguments extends EmbeddedOptions {
 async function main(): Promise<number> {
   try {
     const options = readArguments(process.argv.slice(2));
-    const end = endOf(options);
+    const end = untilShutdown(options);
     await using _server = await serveEmbedded({ ...options, log: logTo(process.stdout) });
     await end;
     return exitStatus.valid;
@@ -30,7 +30,7 @@ async function main(): Promise<number> {
 }
 
 /** Resolves at a signal, or when stdin ends. */
-async function endOf({ exitWithStdin }: Arguments): Promise<void> {
+async function untilShutdown({ exitWithStdin }: Arguments): Promise<void> {
   const ends = [once(process, 'SIGINT'), once(process, 'SIGTERM')];
   if (exitWithStdin) {
     process.stdin.resume();

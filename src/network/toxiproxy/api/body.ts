@@ -19,7 +19,7 @@ interface Values {
 }
 
 type Fields = Readonly<Record<string, keyof Values>>;
-type Given<F extends Fields> = { readonly [Name in keyof F]?: Values[F[Name]] };
+type FieldValues<F extends Fields> = { readonly [Name in keyof F]?: Values[F[Name]] };
 
 /** Throws an ApiError for invalid JSON. */
 export function parseBody(body: string): unknown {
@@ -34,13 +34,13 @@ export function parseBody(body: string): unknown {
  * The values of these fields in the object. Null counts as absent, and other fields are ignored.
  * Throws an ApiError for a value of another type.
  */
-export function readFields<const F extends Fields>(object: unknown, fields: F): Given<F> {
+export function readFields<const F extends Fields>(object: unknown, fields: F): FieldValues<F> {
   const values = membersOf(object);
-  const given = Object.entries(fields).filter(([name]) => (values[name] ?? null) !== null);
-  for (const [name, kind] of given)
+  const present = Object.entries(fields).filter(([name]) => (values[name] ?? null) !== null);
+  for (const [name, kind] of present)
     if (!kinds[kind].accepts(values[name]))
       throw badRequestBody(`${name} must be ${kinds[kind].description}`);
-  return Object.fromEntries(given.map(([name]) => [name, values[name]])) as Given<F>;
+  return Object.fromEntries(present.map(([name]) => [name, values[name]])) as FieldValues<F>;
 }
 
 /** The members of an object; empty for null. Throws an ApiError for anything else. */

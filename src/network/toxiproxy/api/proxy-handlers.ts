@@ -1,8 +1,7 @@
 /**
- * The calls of the HTTP API about proxies.
+ * The handlers of the embedded Toxiproxy's HTTP API for proxies.
  *
- * The order of the checks is the real server's, because it decides which of several mistakes is
- * reported.
+ * They validate in the real server's order, which decides which of several errors is reported.
  */
 import { ApiError, badRequestBody, missingField } from '../errors.ts';
 import { encodeEntries, encodeJson } from '../go/encode.ts';
@@ -20,7 +19,7 @@ const proxyFields = { name: 'text', listen: 'text', upstream: 'text', enabled: '
 
 /** Creates a proxy, enabled by default. */
 export const createProxy: Handler = async ({ proxies, body }) => {
-  const proxy = await proxies.add(complete(readFields(parseBody(body), proxyFields), ''));
+  const proxy = await proxies.add(withDefaults(readFields(parseBody(body), proxyFields), ''));
   return jsonReply(201, encodeJson(showProxy(proxy)));
 };
 
@@ -49,15 +48,15 @@ export const deleteProxy: Handler = async ({ proxies, variables }) => {
  * earlier ones.
  */
 export const populate: Handler = async ({ proxies, body, log }) => {
-  const made: Proxy[] = [];
+  const created: Proxy[] = [];
   try {
-    for (const request of populateRequests(body)) made.push(await proxies.addOrReplace(request));
+    for (const request of populateRequests(body)) created.push(await proxies.addOrReplace(request));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     log('warn', 'Populate errors', { error: error.message });
-    return populated(made, error);
+    return populateReply(created, error);
   }
-  return populated(made);
+  return populateReply(created);
 };
 
 /** Enables every proxy and removes every toxic. It stops at a proxy that cannot listen. */
@@ -74,24 +73,24 @@ export const proxyOf = ({ proxies, variables }: ApiCall): Proxy => proxies.get(v
 type ProxyBody = Partial<ProxyRequest>;
 
 /** Fills in optional fields; `where` identifies the proxy in error messages. */
-function complete(given: ProxyBody, where: string): ProxyRequest {
-  const { name = '', listen = '', upstream = '', enabled = true } = given;
+function withDefaults(body: ProxyBody, where: string): ProxyRequest {
+  const { name = '', listen = '', upstream = '', enabled = true } = body;
   if (name === '') throw missingField(`name${where}`);
   if (upstream === '') throw missingField(`upstream${where}`);
   return { name, listen, upstream, enabled };
 }
 
 function populateRequests(body: string): ProxyRequest[] {
-  const given = parseBody(body) ?? [];
-  if (!Array.isArray(given)) throw badRequestBody('a list of proxies is expected');
-  return given
+  const parsed = parseBody(body) ?? [];
+  if (!Array.isArray(parsed)) throw badRequestBody('a list of proxies is expected');
+  return parsed
     .map((each) => readFields(each, proxyFields))
-    .map((each, index) => complete(each, ` at proxy ${index + 1}`));
+    .map((each, index) => withDefaults(each, ` at proxy ${index + 1}`));
 }
 
 /** In the real server's format: `proxies` is null if there are none or the request was refused. */
-function populated(made: readonly Proxy[], error?: ApiError): Reply {
+function populateReply(created: readonly Proxy[], error?: ApiError): Reply {
   const refusal = error === undefined ? {} : { error: error.message, status: error.status };
-  const proxies = made.length === 0 ? null : made.map(showProxy);
+  const proxies = created.length === 0 ? null : created.map(showProxy);
   return jsonReply(error?.status ?? 201, encodeJson({ ...refusal, proxies }));
 }

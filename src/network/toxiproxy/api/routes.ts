@@ -1,4 +1,4 @@
-/** Maps paths and methods to calls. The names are those in the real server's log. */
+/** Maps paths and methods to handlers. The routes' names are the ones in the real server's log. */
 import { jsonReply } from './reply.ts';
 import type { Handler } from './request.ts';
 import {
@@ -26,7 +26,7 @@ export const servedVersion = '2.13.0+embedded';
 const showVersion: Handler = async () =>
   jsonReply(200, `{"version": "${servedVersion}"}\n`, 'application/json;charset=utf-8');
 
-/** Path → method → call. */
+/** The routes by path and method. */
 export const routes = {
   '/reset': { POST: ['ResetState', resetAll] },
   '/proxies': { GET: ['ProxyIndex', listProxies], POST: ['ProxyCreate', createProxy] },

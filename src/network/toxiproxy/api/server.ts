@@ -40,20 +40,20 @@ const bodyBytesMax = 16 * 1024 * 1024;
 /** A server that is not listening yet. */
 export function createApiServer(parts: ApiParts): Server {
   let requests = 0;
-  const server = createLocalServer((request, response) => void answer(request, response));
+  const server = createLocalServer((request, response) => void respond(request, response));
   server.requestTimeout = requestMsMax;
   server.headersTimeout = requestMsMax;
   server.keepAliveTimeout = keepAliveMs;
   return server;
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const reply = await routed(request, response);
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const reply = await route(request, response);
     if (reply === undefined) request.socket.end(malformedReply);
     else sendReply(response, reply);
   }
 
   /** Undefined if the path is malformed. */
-  async function routed(
+  async function route(
     request: IncomingMessage,
     response: ServerResponse,
   ): Promise<Reply | undefined> {
@@ -65,10 +65,10 @@ export function createApiServer(parts: ApiParts): Server {
     const match = matchRoute(request.method ?? '', path);
     if (match === undefined) return textReply(404, '404 page not found');
     if (match.route === undefined) return emptyReply(405);
-    return called(match.route, match.variables, request, response);
+    return callHandler(match.route, match.variables, request, response);
   }
 
-  async function called(
+  async function callHandler(
     [name, handler]: Route,
     variables: Match['variables'],
     request: IncomingMessage,
@@ -101,7 +101,8 @@ export function createApiServer(parts: ApiParts): Server {
 }
 
 /**
- * The real server's own rule; `createLocalServer` has already refused what web pages cannot hide.
+ * The real server's rule for browsers. `createLocalServer` has already refused requests with the
+ * headers that a web page cannot hide.
  */
 const isBrowser = (request: IncomingMessage): boolean =>
   request.headers['user-agent']?.startsWith('Mozilla/') === true;

@@ -1,4 +1,4 @@
-/** Proxies and toxics as the HTTP API shows them, fields in the real server's order. */
+/** Serialises proxies and toxics for the HTTP API, with the fields in the real server's order. */
 import type { Proxy } from '../proxy/proxy.ts';
 import type { Toxic } from '../proxy/toxic.ts';
 
@@ -16,8 +16,7 @@ export const showProxy = ({ spec, enabled, chain }: Proxy) => ({
   listen: spec.listen,
   upstream: spec.upstream,
   enabled,
-  // The real server includes this field by mistake; clients that compare whole answers would miss
-  // it.
+  // The real server includes this field by accident, and some clients compare whole responses.
   Logger: {},
   toxics: chain.all().map(showToxic),
 });

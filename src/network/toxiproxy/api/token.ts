@@ -4,12 +4,12 @@ import type { IncomingMessage } from 'node:http';
 import { ApiError } from '../errors.ts';
 import { errorReply, type Reply } from './reply.ts';
 
-/** Undefined if the request has the token, or if `token` is blank. */
+/** Returns a 401 reply, or undefined if the request has the token or `token` is blank. */
 export function tokenRefusal({ headers }: IncomingMessage, token: string): Reply | undefined {
   if (token.trim() === '') return undefined;
   // Node decodes headers as Latin-1.
-  const given = Buffer.from(headers.authorization ?? '', 'latin1');
-  if (timingSafeEqual(digest(given), digest(`Bearer ${token.trim()}`))) return undefined;
+  const received = Buffer.from(headers.authorization ?? '', 'latin1');
+  if (timingSafeEqual(digest(received), digest(`Bearer ${token.trim()}`))) return undefined;
   const reply = errorReply(new ApiError('missing or invalid auth token', 401));
   return { ...reply, headers: { ...reply.headers, 'Www-Authenticate': 'Bearer' } };
 }

@@ -1,8 +1,7 @@
 /**
- * The calls of the HTTP API about a proxy's toxics.
+ * The handlers of the embedded Toxiproxy's HTTP API for a proxy's toxics.
  *
- * The order of the checks is the real server's, because it decides which of several mistakes is
- * reported.
+ * They validate in the real server's order, which decides which of several errors is reported.
  */
 import { ApiError, badRequestBody } from '../errors.ts';
 import { encodeJson } from '../go/encode.ts';
@@ -24,13 +23,13 @@ const toxicFields = { name: 'text', type: 'text', stream: 'text', toxicity: 'num
 export const createToxic: Handler = async (call) => {
   const { chain } = proxyOf(call);
   const body = parseBody(call.body);
-  const given = readFields(body, toxicFields);
+  const fields = readFields(body, toxicFields);
   const settings = settingsIn(body);
-  const { type = '', stream = 'downstream', toxicity = 1 } = given;
+  const { type = '', stream = 'downstream', toxicity = 1 } = fields;
   const direction = directions.find((each) => each === stream.toLowerCase());
   if (direction === undefined)
     throw new ApiError('stream was invalid, can be either upstream or downstream', 400);
-  const name = given.name || `${type}_${stream}`;
+  const name = fields.name || `${type}_${stream}`;
   const kind = toxicKindOf(type);
   if (kind === undefined) throw new ApiError('invalid toxic type', 400);
   if (chain.find(name) !== undefined) throw new ApiError('toxic already exists', 409);

@@ -14,7 +14,7 @@ export interface TcpAddress {
   readonly port: number;
 }
 
-/** A refusal in Go's words. */
+/** An invalid address, with Go's error message. */
 export class AddressError extends Error {}
 
 /** Resolves `host:port` to an address. IPv4 is preferred; an empty part is any host or any port. */

@@ -3,7 +3,7 @@ import { Socket, connect } from 'node:net';
 import { parseHostPort } from '../go/address.ts';
 import { withFastReads } from '../stream/fast-socket.ts';
 
-/** A client that is waiting for its upstream. */
+/** A connection attempt to the upstream server, for which a client is waiting. */
 export interface Dialling {
   /** Stops connecting, and closes both sockets. */
   destroy(): void;
@@ -12,7 +12,7 @@ export interface Dialling {
 export interface DialHandlers {
   /** Both sockets are open; the upstream's is paused. */
   onOpen(upstream: Socket): void;
-  /** The client has been closed. */
+  /** The attempt has failed, and the client has been closed. */
   onRefused(why: Error): void;
 }
 

@@ -1,4 +1,4 @@
-/** A listening socket for a proxy's clients, which are passed on paused. */
+/** The listening socket of a proxy. Accepted clients are passed on with reading paused. */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { networkError } from '../errors.ts';
@@ -32,7 +32,7 @@ export interface ListenerEvents {
 
 /** Listens; throws an ApiError with the real server's message if that fails. */
 export async function listen(text: string, events: ListenerEvents): Promise<Listener> {
-  const address = await resolved(text);
+  const address = await resolveListenAddress(text);
   const server = createServer(
     { allowHalfOpen: true, pauseOnConnect: true, noDelay: true },
     (accepted) => events.onClient(adopt(accepted)),
@@ -56,7 +56,7 @@ export async function listen(text: string, events: ListenerEvents): Promise<List
   };
 }
 
-async function resolved(text: string): Promise<TcpAddress> {
+async function resolveListenAddress(text: string): Promise<TcpAddress> {
   try {
     return await resolveTcpAddress(text);
   } catch (error) {

@@ -32,7 +32,8 @@ export interface Proxy {
   /** Whether the addresses differ; throws for an invalid listening address. */
   differs(spec: Pick<ProxySpec, 'listen' | 'upstream'>): Promise<boolean>;
   /**
-   * Moves it if the addresses differ, which closes its connections; then enables or disables it.
+   * Changes the addresses if they differ, which closes all connections, and then enables or
+   * disables the proxy.
    */
   update(change: Omit<ProxySpec, 'name'> & { readonly enabled: boolean }): Promise<void>;
 }
@@ -44,11 +45,11 @@ export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy
   let spec = initial;
   let listener: Listener | undefined;
   let connections = 0;
-  const about = () => ({ name: spec.name, listen: spec.listen, upstream: spec.upstream });
+  const logFields = () => ({ name: spec.name, listen: spec.listen, upstream: spec.upstream });
 
   function onClient(client: Socket): void {
     const clientAddress = `${client.remoteAddress}:${client.remotePort}`;
-    log('info', 'Accepted client', { ...about(), client: clientAddress });
+    log('info', 'Accepted client', { ...logFields(), client: clientAddress });
     const forConnection = random.fork(`connection ${++connections}`);
     const dialled = dial(spec.upstream, client, {
       onOpen(upstream) {
@@ -62,7 +63,7 @@ export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy
         dialling.delete(dialled);
         const error = why.message;
         const message = 'Unable to open connection to upstream';
-        log('error', message, { ...about(), client: clientAddress, error });
+        log('error', message, { ...logFields(), client: clientAddress, error });
       },
     });
     dialling.add(dialled);
@@ -71,10 +72,10 @@ export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy
   async function start(): Promise<void> {
     if (listener !== undefined) return;
     const onError = ({ message: error }: Error) =>
-      log('warn', 'Error while accepting client', { ...about(), error });
+      log('warn', 'Error while accepting client', { ...logFields(), error });
     listener = await listen(spec.listen, { onClient, onError });
     spec = { ...spec, listen: listener.address };
-    log('info', 'Started proxy', about());
+    log('info', 'Started proxy', logFields());
   }
 
   async function stop(): Promise<void> {
@@ -84,7 +85,7 @@ export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy
     for (const each of dialling) each.destroy();
     for (const connection of chain.connections) connection.destroy();
     await closed;
-    log('info', 'Terminated proxy', about());
+    log('info', 'Terminated proxy', logFields());
   }
 
   async function differs(other: Pick<ProxySpec, 'listen' | 'upstream'>): Promise<boolean> {

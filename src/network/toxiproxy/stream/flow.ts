@@ -1,6 +1,6 @@
 /**
- * One direction of one connection: from the source socket, through the stages, to the receiving
- * socket.
+ * One direction of one connection: from the source socket, through one stage per toxic
+ * (`stage.ts`), to the receiving socket.
  *
  * Without a toxic, bytes go directly from socket to socket; an added toxic applies from the next
  * byte that is read. Order is preserved through every change: a stage is removed only after it has
@@ -38,7 +38,7 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
   /** Whether data from the source still enters the flow. */
   let open = true;
 
-  const after = (stage: Stage): Outlet => stages[stages.indexOf(stage) + 1] ?? sink;
+  const outletAfter = (stage: Stage): Outlet => stages[stages.indexOf(stage) + 1] ?? sink;
 
   function onData(data: Buffer): void {
     if (!open) return;
@@ -54,9 +54,11 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
     (stages[0] ?? sink).end();
   }
 
-  /** Removes the stages up to this one: data that has not passed them yet never arrives. */
-  function cutBehind(stage: Stage): void {
-    const outlet = after(stage);
+  /**
+   * Ends the stream at this stage. It and all earlier stages are removed, and their data is lost.
+   */
+  function endAt(stage: Stage): void {
+    const outlet = outletAfter(stage);
     open = false;
     source.pause();
     for (const cut of stages.splice(0, stages.indexOf(stage) + 1)) cut.abandon();
@@ -66,15 +68,15 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
   function append(toxic: Toxic): Stage {
     const stage = createStage(toxic, {
       random: random.fork(toxic.name),
-      next: () => after(stage),
-      onClosed: () => cutBehind(stage),
+      next: () => outletAfter(stage),
+      onClosed: () => endAt(stage),
     });
     stages.push(stage);
     return stage;
   }
 
-  /** The toxic's stage, once it holds no data; undefined if the stream has already ended there. */
-  async function interrupted(toxic: Toxic): Promise<Stage | undefined> {
+  /** Interrupts the toxic and returns its stage, or undefined if the stream has ended there. */
+  async function interrupt(toxic: Toxic): Promise<Stage | undefined> {
     const stage = stages.find((each) => each.toxic === toxic);
     await stage?.interrupt();
     return stages.find((each) => each === stage);
@@ -99,13 +101,13 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
       if (open) source.resume();
     },
     async update(toxic) {
-      const stage = await interrupted(toxic);
+      const stage = await interrupt(toxic);
       stage?.run();
     },
     async remove(toxic) {
-      const stage = await interrupted(toxic);
+      const stage = await interrupt(toxic);
       if (stage === undefined) return;
-      if (toxic.kind.closesWhenRemoved) return cutBehind(stage);
+      if (toxic.kind.closesWhenRemoved) return endAt(stage);
       stage.flush();
       stages.splice(stages.indexOf(stage), 1);
     },

@@ -1,9 +1,10 @@
 /**
- * Runs one toxic on one direction of one connection, over the chunks that wait for it.
+ * A stage runs one toxic on one direction of one connection, and queues the chunks that wait for
+ * it.
  *
- * An interrupt makes the toxic pass on its data and return; then it can be run again with new
- * settings, or removed. Whether it affects this connection at all is drawn again at every run, by
- * its toxicity.
+ * An interrupt makes the toxic pass on its data and return. It can then be run again with new
+ * settings, or removed. At every run, a random draw against the toxicity decides whether the toxic
+ * affects this connection at all.
  */
 import type { Random } from '../../../core/random.ts';
 import type { Toxic } from '../proxy/toxic.ts';
@@ -16,7 +17,7 @@ export interface Stage extends Outlet {
   run(): void;
   /** Resolves when the toxic has passed on its data and returned. */
   interrupt(): Promise<void>;
-  /** Passes all waiting data on, past the toxic, and the end of the stream if it has arrived. */
+  /** Forwards all queued data without the toxic, and the end of the stream if it has arrived. */
   flush(): void;
   /** Stops the toxic; the data that it holds is lost. */
   abandon(): void;

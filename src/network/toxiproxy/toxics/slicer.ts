@@ -39,8 +39,8 @@ export function slices(
     if (part.length <= bytesMax) return [part];
     const shift = variation > 0 ? random.integer(-variation, variation - 1) : 0;
     const middle = Math.floor(part.length / 2) + shift;
-    const within = Math.min(part.length - 1, Math.max(1, middle));
-    return [...halve(part.subarray(0, within)), ...halve(part.subarray(within))];
+    const splitAt = Math.min(part.length - 1, Math.max(1, middle));
+    return [...halve(part.subarray(0, splitAt)), ...halve(part.subarray(splitAt))];
   };
   return halve(data);
 }

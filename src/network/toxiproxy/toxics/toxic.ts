@@ -19,9 +19,7 @@ export interface Chunk {
  */
 export type NoChunk = 'ended' | 'interrupted' | 'late';
 
-/**
- * The toxic's position in the stream. Iterating over it reads chunks until the end or an interrupt.
- */
+/** A toxic's access to the stream. Iterating over it reads chunks until the end or an interrupt. */
 export interface Stub extends AsyncIterable<Chunk> {
   /** The next chunk; waits for at most `withinMs` if that is given. */
   read(withinMs?: number): Promise<Chunk | NoChunk>;
