@@ -1,4 +1,6 @@
-/** One request on a new connection: enough for a readiness check, without a driver. */
+/**
+ * Sends one request on a new connection, which is enough for a readiness check without a driver.
+ */
 import { addAbortSignal } from 'node:stream';
 import type { Address } from '../core/seams/system.ts';
 import { formatAddress } from '../network/links/addresses.ts';
@@ -10,11 +12,11 @@ export function firstReply(
   { host, port }: Address,
   request: Uint8Array | string,
   isComplete: (reply: string) => boolean,
-  asked: StatusContext,
+  context: StatusContext,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
-    const socket = surroundingsOf(asked).connect({ host, port }).setEncoding('latin1');
-    addAbortSignal(asked.signal, socket);
+    const socket = surroundingsOf(context).connect({ host, port }).setEncoding('latin1');
+    addAbortSignal(context.signal, socket);
     let reply = '';
     socket.on('data', (chunk: string) => {
       reply += chunk;

@@ -1,4 +1,8 @@
-/** `SteppedServer.flush` of the SQL servers. */
+/**
+ * Flushes a SQL server to disk before its data folder is copied (`SteppedServer.flush`). Each
+ * function throws if a copy would be incomplete, and returns the server's settings so that the
+ * caller can detect changes.
+ */
 import type { Address } from '../core/seams/system.ts';
 import type { Account } from './postgres-template.ts';
 

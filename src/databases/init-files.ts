@@ -1,4 +1,7 @@
-/** The `init` option: which files it names, in which order, and where containers find them. */
+/**
+ * Handles the `init` option of the SQL roles: lists its files, hashes them for the template cache,
+ * and mounts them in containers.
+ */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
@@ -40,20 +43,20 @@ export function initDigest(init: Init): string {
 }
 
 /**
- * The variables of a Compose service, if an init file can read them, with a digest of the secrets'
- * files. Otherwise every edit of a shared env file would cost a new template.
+ * Returns a Compose service's variables and a digest of their secret files, but only if an init
+ * file can read them. Otherwise every edit of a shared env file would require a new template.
  */
-export function initVariables(init: Init, given: ServiceVariables | undefined): InitVariables {
+export function initVariables(init: Init, variables: ServiceVariables | undefined): InitVariables {
   const reads = (path: string): boolean =>
     path.endsWith('.sh') || ['\\getenv ', '\\set '].some((word) => sqlOf(path).includes(word));
-  if (given === undefined || !initFiles(init).some(reads)) return {};
-  redactor().addVariables(given.values, 'project');
-  return { variables: given.values, variableFiles: initDigest(given.files) };
+  if (variables === undefined || !initFiles(init).some(reads)) return {};
+  redactor().addVariables(variables.values, 'project');
+  return { variables: variables.values, variableFiles: initDigest(variables.files) };
 }
 
 export interface ServiceVariables {
   readonly values: Environment;
-  /** The mounted files that they name. */
+  /** The mounted files that the values name. */
   readonly files: readonly string[];
 }
 

@@ -1,6 +1,7 @@
 /**
- * The program of `mail()`. It accepts every message by SMTP, and sends all of them as JSON to each
- * connection at a second port. It imports nothing of dsp, because a container gets only this file.
+ * The server program of the `mail()` role. It accepts every message by SMTP, and sends all stored
+ * messages as JSON to each connection on a second port. It imports nothing from dsp, because a
+ * container gets only this file.
  */
 import { appendFileSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';

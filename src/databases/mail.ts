@@ -14,9 +14,9 @@ export interface MailOptions {
 }
 
 /** An SMTP server that accepts any login and message. `nodes.NAME.messages()` returns them. */
-export function mail(given: MailOptions = {}): RoleDefinition {
-  checkOptions('mail', given, ['port']);
-  const client = portOf('mail', given.port ?? 1025);
+export function mail(options: MailOptions = {}): RoleDefinition {
+  checkOptions('mail', options, ['port']);
+  const client = portOf('mail', options.port ?? 1025);
   const messages = client === 8025 ? 8026 : 8025;
   const extension = extname(import.meta.url);
   const program = fileURLToPath(new URL(`./mail-main${extension}`, import.meta.url));

@@ -1,8 +1,9 @@
 /**
- * Gives the installed MySQL or MariaDB the defaults of an image that decide verdicts.
+ * Gives the installed MySQL or MariaDB those defaults of an image that can change a verdict.
  *
- * Two transactions read a balance of 10 under REPEATABLE READ, and each writes 11. MySQL commits
- * both, so an update is lost. MariaDB from 11.6 on rejects the second, which would hide the bug.
+ * For example, two transactions read a balance of 10 under REPEATABLE READ, and each writes 11.
+ * MySQL commits both, so an update is lost. MariaDB from 11.6 on rejects the second, which would
+ * hide the bug.
  */
 import { tagOf } from '../compose/project/images.ts';
 import type { Settings } from './options.ts';
@@ -14,9 +15,9 @@ export interface StandIn {
 }
 
 /** `server` is the installed one: `MariaDB 11.8.3`. */
-export function standInFor(image: string, server: string, given: Settings): StandIn {
+export function standInFor(image: string, server: string, requested: Settings): StandIn {
   const valueOf = (name: RegExp): string | undefined =>
-    Object.entries(given)
+    Object.entries(requested)
       .findLast(([each]) => name.test(each))?.[1]
       .toString();
   const isMariadb = /mariadb/.test(image);
@@ -27,23 +28,23 @@ export function standInFor(image: string, server: string, given: Settings): Stan
     valueOf(/character.set.server$/) ??
     /^(?!uca)\w+?(?=_)/.exec(valueOf(/collation.server$/) ?? '')?.[0] ??
     (isAtLeast(tag, isMariadb ? [10, 5] : [8]) ? 'utf8mb4' : 'latin1');
-  const snapshots =
+  const snapshotIsolation =
     valueOf(/innodb.snapshot.isolation$/) ?? (isMariadb && isAtLeast(tag, [11, 6]) ? 'ON' : 'OFF');
   const canIsolate = hasSnapshotIsolation(server);
   const defaults = {
     character_set_server: characterSet,
-    ...(canIsolate && { innodb_snapshot_isolation: snapshots }),
+    ...(canIsolate && { innodb_snapshot_isolation: snapshotIsolation }),
   };
   const shown = Object.entries(defaults).map((entry) => entry.join('='));
   const caveat =
-    !canIsolate && /^(on|1|true)$/i.test(snapshots)
+    !canIsolate && /^(on|1|true)$/i.test(snapshotIsolation)
       ? '; it has no innodb_snapshot_isolation, so it allows lost updates that the image rejects'
       : '';
-  const known = Object.entries(given).filter(
+  const supported = Object.entries(requested).filter(
     (entry) => !(server.startsWith('MariaDB') && onlyInMysql.test(entry.join('='))),
   );
   return {
-    settings: { ...defaults, ...Object.fromEntries(known) },
+    settings: { ...defaults, ...Object.fromEntries(supported) },
     note: `${server} stands in for ${image}, with ${shown.join(' and ')}${caveat}`,
   };
 }
@@ -61,7 +62,7 @@ function hasSnapshotIsolation(server: string): boolean {
   return name === 'MariaDB' && isAtLeast(version, (first ?? '11.4.2').split('.').map(Number));
 }
 
-/** A missing part is the newest, as in the tags `11` and `latest`. */
+/** A missing part counts as the newest, as in the tags `11` and `latest`. */
 function isAtLeast(version: string, least: readonly number[]): boolean {
   const parts = /^\d+(\.\d+)*/.exec(version)?.[0].split('.') ?? [];
   const differences = least.map((part, index) => Number(parts[index] ?? Infinity) - part);

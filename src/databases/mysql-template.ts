@@ -1,4 +1,7 @@
-/** Initialises a data folder for MySQL or MariaDB as their official images do. */
+/**
+ * Builds a template: a cached data folder for MySQL or MariaDB, initialised as their official
+ * images do, which each node starts from.
+ */
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError, usageError } from '../core/errors.ts';
@@ -56,7 +59,7 @@ export async function mysqlTemplate(
   });
 }
 
-/** Ignores the host's my.cnf, and keeps every file in the two folders. */
+/** The server's command. It ignores the host's my.cnf, and keeps all files in the two folders. */
 export const serverCommand = (
   server: string,
   settings: Settings,
@@ -104,7 +107,7 @@ function mariadbInstall(
 ): readonly string[] {
   mkdirSync(dataFolder);
   symlinkSync(dataFolder, join(scratch, 'data'));
-  // Only these cannot change once the folder exists.
+  // Only these settings are passed, because they cannot change once the folder exists.
   const fixed = /^(loose.)?(innodb.page.size|lower.case.table.names|innodb.data.file.path)$/;
   return [
     toolOf(server, ['mariadb-install-db', 'mysql_install_db']),

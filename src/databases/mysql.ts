@@ -66,8 +66,8 @@ export function mysqlService(
       const standIn =
         run.followsImages === false ? undefined : standInFor(image, version, run.settings);
       run.note?.(standIn?.note ?? `${version} stands in for ${image}`);
-      const asked = standIn?.settings ?? run.settings;
-      const settings = isSimulated ? { ...smallFiles, ...asked } : asked;
+      const requested = standIn?.settings ?? run.settings;
+      const settings = isSimulated ? { ...smallFiles, ...requested } : requested;
       const content = {
         accounts,
         settings,
@@ -81,7 +81,7 @@ export function mysqlService(
         command: ({ listenHost, temporaryFolder }, dataFolder) => [
           ...serverCommand(server, settings, dataFolder, temporaryFolder),
           ...flagsOf({ 'bind-address': listenHost, port }),
-          ...(isSimulated ? whenStepped : []),
+          ...(isSimulated ? steppedFlags : []),
         ],
       };
     }),
@@ -97,7 +97,7 @@ export function mysqlService(
   };
 }
 
-/** MySQL spins at its start when it is stepped, and uses `ppoll` and POSIX timers. */
+/** The simulator cannot step MySQL: it spins during startup, and uses `ppoll` and POSIX timers. */
 function refuseUnsimulated(server: string, version: string): void {
   if (!version.startsWith('MariaDB'))
     throw environmentError(
@@ -107,13 +107,15 @@ function refuseUnsimulated(server: string, version: string): void {
   refuseUnsteppable(server);
 }
 
-/** Each simulated run copies the template, and starts the server. */
+/**
+ * Keeps files and buffers small, because each simulated run copies the template and starts anew.
+ */
 const smallFiles = { 'loose-innodb-log-file-size': '8M', 'innodb-buffer-pool-size': '32M' };
 
-const whenStepped = [
-  // The kernel would work between the server's turns.
+const steppedFlags = [
+  // With native AIO, the kernel would do work between the server's turns.
   '--innodb-use-native-aio=0',
-  // Its handler of SIGSEGV would replace the one that answers for the cycle counter.
+  // The server's SIGSEGV handler would replace the one that emulates the cycle counter.
   '--skip-stack-trace',
 ];
 

@@ -25,17 +25,21 @@ export interface SqlOptions extends StockOptions {
   readonly init?: string | readonly string[] | undefined;
 }
 
-/** Throws a usage error that names the option. `maker` is the function's name: `postgres`. */
-export function checkOptions(maker: string, given: unknown, names: readonly OptionName[]): void {
-  if (!isRecord(given))
-    throw usageError(`${maker}() takes an object of options`, `it got ${shown(given)}`);
-  for (const [typed, value] of Object.entries(given)) {
-    const name = names.find((each) => each === typed);
+/** Throws a usage error that names the invalid option. `factory` is a name such as `postgres`. */
+export function checkOptions(
+  factory: string,
+  options: unknown,
+  names: readonly OptionName[],
+): void {
+  if (!isRecord(options))
+    throw usageError(`${factory}() takes an object of options`, `it got ${shown(options)}`);
+  for (const [key, value] of Object.entries(options)) {
+    const name = names.find((each) => each === key);
     if (name === undefined)
-      throw usageError(`${maker}() has no option ${typed}`, nearestHint(typed, names));
+      throw usageError(`${factory}() has no option ${key}`, nearestHint(key, names));
     const [expected, test] = rules[name];
     if (value !== undefined && !test(value))
-      throw usageError(`${maker}(): ${name} must be ${expected}`, `it is ${shown(value)}`);
+      throw usageError(`${factory}(): ${name} must be ${expected}`, `it is ${shown(value)}`);
   }
 }
 
@@ -46,11 +50,11 @@ export function settingsOf({ settings = {} }: StockOptions, options: OptionValue
   throw usageError(`settings must return ${settingsShape}`, `it returned ${shown(result)}`);
 }
 
-/** A role's port is fixed before the values of `--option` are known. */
-export function portOf(maker: string, given: string | number): number {
-  const port = Number(given);
+/** Validates a role's port, which is fixed before the values of `--option` are known. */
+export function portOf(factory: string, value: string | number): number {
+  const port = Number(value);
   if (Number.isInteger(port) && port > 0 && port < 65_536) return port;
-  throw usageError(`${maker}(): the port must be from 1 to 65535`, `it is ${shown(given)}`);
+  throw usageError(`${factory}(): the port must be from 1 to 65535`, `it is ${shown(value)}`);
 }
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>

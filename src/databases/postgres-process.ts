@@ -3,7 +3,7 @@ import { otherUser, otherUserId } from '../core/host/other-user.ts';
 import type { ServerNode } from '../core/seams/role.ts';
 import { flagsOf } from './postgres-template.ts';
 
-/** No server is running on `dataFolder`, so a pid file in it is stale. */
+/** Wraps the server's command. No server is running on `dataFolder`, so any pid file is stale. */
 export function asProcess(
   node: ServerNode,
   dataFolder: string,

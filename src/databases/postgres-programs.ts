@@ -35,7 +35,7 @@ export async function findPostgres(
 
 const packages = { vector: 'pgvector', postgis: 'postgis-3', timescaledb: 'timescaledb' };
 
-/** Without pg_config, `CREATE EXTENSION` has to report it. */
+/** Whether the server may have the extension. Without pg_config, `CREATE EXTENSION` will tell. */
 async function mayHave(server: string, extension: string, signal: AbortSignal): Promise<boolean> {
   const command = [join(dirname(server), 'pg_config'), '--sharedir'];
   const { ok, output } = await runTool(command, { signal });

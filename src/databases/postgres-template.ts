@@ -1,4 +1,7 @@
-/** Initialises a data folder for PostgreSQL in the way that its official image does. */
+/**
+ * Builds a template: a cached data folder for PostgreSQL, initialised as its official image does,
+ * which each node starts from.
+ */
 import { appendFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -35,7 +38,7 @@ export interface ImageScript {
 
 let hostLocale: string | undefined;
 
-/** The image's locale where it is installed: it decides the order of strings. */
+/** The image's locale if this host has it, because the locale decides how strings sort. */
 async function localeOfHost(signal: AbortSignal): Promise<string> {
   const { output } = await runTool(['locale', '-a'], { signal });
   return /^en_US\.utf-?8$/im.exec(output)?.[0] ?? 'C.UTF-8';
@@ -112,7 +115,7 @@ function hasPasswdEntry(): boolean {
   }
 }
 
-/** Only names the socket. With 5432, `psql -h localhost` in a script could reach a real server. */
+/** This port only names the socket. With 5432, `psql -h localhost` could reach a real server. */
 const setupPort = '1';
 
 async function initdb(
@@ -148,8 +151,12 @@ async function populate(
   const { account, init, script } = content;
   // The user's rules may not admit this client.
   const { hba_file: _, ...settings } = content.settings;
-  const own = { listen_addresses: '', port: setupPort, unix_socket_directories: socketFolder };
-  const flags = flagsOf({ ...settings, ...own, fsync: 'off' });
+  const overrides = {
+    listen_addresses: '',
+    port: setupPort,
+    unix_socket_directories: socketFolder,
+  };
+  const flags = flagsOf({ ...settings, ...overrides, fsync: 'off' });
   const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
   const server = {
     command: [

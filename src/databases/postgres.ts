@@ -37,7 +37,7 @@ export function postgres(given: PostgresOptions = {}): RoleDefinition {
   return postgresService(given, {});
 }
 
-/** What only the service of a Compose file has. */
+/** The additional options of a role that comes from a Compose service. */
 export interface PostgresService {
   readonly variables?: ServiceVariables | undefined;
   readonly extension?: Extension;
@@ -84,9 +84,14 @@ export function postgresService(
         version,
         template: await postgresTemplate(server, content, signal, confine),
         command(node, dataFolder) {
-          const own = { port, listen_addresses: node.listenHost, unix_socket_directories: '' };
-          const command = [server, ...flagsOf(settings), ...flagsOf(own)];
-          if (isSimulated) return [...command, ...flagsOf(whenStepped(version)), '-D', dataFolder];
+          const overrides = {
+            port,
+            listen_addresses: node.listenHost,
+            unix_socket_directories: '',
+          };
+          const command = [server, ...flagsOf(settings), ...flagsOf(overrides)];
+          if (isSimulated)
+            return [...command, ...flagsOf(steppedSettings(version)), '-D', dataFolder];
           return asProcess(node, dataFolder, command);
         },
       };
@@ -99,13 +104,13 @@ export function postgresService(
       files: initMounts(init),
       startPeriodMs,
     }),
-    ready: (address, asked) => acceptsSessions(address, account, asked),
+    ready: (address, context) => acceptsSessions(address, account, context),
     url: (address) => urlOf('postgres', address, account),
   };
 }
 
-/** Shared memory that ends with the server, and no reads that complete between its turns. */
-const whenStepped = (version: string): Settings => ({
+/** For the simulator: shared memory that ends with the server, and no I/O between its turns. */
+const steppedSettings = (version: string): Settings => ({
   shared_memory_type: 'mmap',
   dynamic_shared_memory_type: 'mmap',
   huge_pages: 'off',
@@ -113,18 +118,18 @@ const whenStepped = (version: string): Settings => ({
 });
 
 /**
- * Sends a StartupMessage, as pg_isready does. The probe is not enough: the server answers an
- * SSLRequest during crash recovery too.
+ * Sends a StartupMessage, as pg_isready does. The probe is not enough, because the server also
+ * responds to an SSLRequest during crash recovery.
  */
 async function acceptsSessions(
   address: Address,
   { user, database }: Account,
-  asked: StatusContext,
+  context: StatusContext,
 ): Promise<void> {
   const message = Buffer.from(`\0\0\0\0\0\x03\0\0user\0${user}\0database\0${database}\0\0`);
   message.writeInt32BE(message.length);
   const isComplete = (reply: string): boolean => !reply.startsWith('E') || reply.endsWith('\0\0');
-  const reply = await firstReply(address, message, isComplete, asked);
+  const reply = await firstReply(address, message, isComplete, context);
   const fields = reply.slice(5).split('\0');
   if (fields.includes(`C${cannotConnectNow}`))
     throw new Error(fields.find((field) => field.startsWith('M'))?.slice(1));

@@ -53,8 +53,10 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
     },
     command({ runtime, options, listenHost, dataFolder }) {
       if (traitsOf(runtime).usesImages) return [];
-      const own = { ...ownSettings, port, bind: listenHost, dir: dataFolder };
-      const flags = flagsOf(traitsOf(runtime).isVirtual ? { ...own, ...whenStepped } : own);
+      const overrides = { ...fixedSettings, port, bind: listenHost, dir: dataFolder };
+      const flags = flagsOf(
+        traitsOf(runtime).isVirtual ? { ...overrides, ...steppedSettings } : overrides,
+      );
       return [findRedis(given.image), ...argumentsFor(options), ...flags];
     },
     // Given only arguments, each image starts its own server: redis-server or valkey-server.
@@ -62,13 +64,13 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
       file === undefined
         ? { command: argumentsFor(options) }
         : { command: argumentsFor(options, fileInContainer), files: { [fileInContainer]: file } },
-    ready: (address, asked) => hasLoaded(address, password, asked),
+    ready: (address, context) => hasLoaded(address, password, context),
     url: (address) => urlOf('redis', address, { password }),
   };
 }
 
-const ownSettings = {
-  // As in the images. It would refuse clients on other addresses.
+const fixedSettings = {
+  // As in the images. Protected mode would refuse clients from other addresses.
   'protected-mode': 'no',
   // A configuration file may name the files of a server that runs on this host.
   daemonize: 'no',
@@ -78,7 +80,7 @@ const ownSettings = {
 };
 
 /** jemalloc's background thread cannot be stepped, and I/O threads spin while they wait. */
-const whenStepped = { 'jemalloc-bg-thread': 'no', 'io-threads': 1 };
+const steppedSettings = { 'jemalloc-bg-thread': 'no', 'io-threads': 1 };
 /** With more arenas, the figures in INFO would depend on the number of processors. */
 const oneArena = { MALLOC_CONF: 'narenas:1', JE_MALLOC_CONF: 'narenas:1' };
 
@@ -116,13 +118,13 @@ function findRedis(image = ''): string {
 async function hasLoaded(
   address: Address,
   password: string | undefined,
-  asked: StatusContext,
+  context: StatusContext,
 ): Promise<void> {
   const commands = [...(password ? [['AUTH', password]] : []), ['PING']];
   const bulk = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`;
   const request = commands.map((words) => `*${words.length}\r\n${words.map(bulk).join('')}`);
   const isComplete = (reply: string): boolean => reply.split('\r\n').length > commands.length;
-  const reply = await firstReply(address, request.join(''), isComplete, asked);
+  const reply = await firstReply(address, request.join(''), isComplete, context);
   const refusal = /^-((?:LOADING|DENIED) .*)/m.exec(reply);
   if (refusal !== null) throw new Error(refusal[1]);
 }

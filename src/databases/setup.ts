@@ -15,7 +15,7 @@ export interface Setup {
   /** Folders that go before those of PATH. */
   readonly path?: readonly string[];
   readonly workingFolder?: string;
-  /** Goes before the command; see `Confine`. */
+  /** A command prefix that isolates the program; see `Confine`. */
   readonly prefix?: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export async function runTool(
     try {
       if (child.pid !== undefined && child.exitCode === null) process.kill(-child.pid, 'SIGKILL');
     } catch {
-      // It has just ended. macOS gives EPERM for a group in which only zombies are left.
+      // The process has just exited. macOS gives EPERM for a group in which only zombies are left.
     }
   };
   setup.signal.addEventListener('abort', kill);
@@ -50,7 +50,7 @@ export async function runTool(
 
 const versions = new Map<string, string>();
 
-/** The output of `--version`. It is kept, because a campaign asks before each of its runs. */
+/** The output of `--version`. It is cached, because a campaign needs it before each run. */
 export async function versionOf(program: string, signal: AbortSignal): Promise<string> {
   const key = `${statSync(program).mtimeMs} ${program}`;
   if (versions.has(key)) return versions.get(key)!;
@@ -125,7 +125,7 @@ const pollsMax = 2400;
 const shutdownMsMax = 60_000;
 const outputLengthMax = 65_536;
 
-/** The pipe also closes when dsp is killed, so the server never outlives it. */
+/** Runs the server until stdin closes. That also happens if dsp is killed, so none is left. */
 const untilStdinCloses = `exec 3<&0
 { read -r _ <&3; kill -s "$0" 0; } >/dev/null 2>&1 &
 exec "$@" </dev/null 3<&-`;

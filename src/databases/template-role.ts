@@ -1,4 +1,7 @@
-/** `prepare` and `command` of a role whose nodes start from a copy of a template. */
+/**
+ * Implements `prepare` and `command` for a database role whose nodes start from a copy of a
+ * template, a data folder that is initialised once and cached.
+ */
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
@@ -16,7 +19,9 @@ export interface Prepared {
   command(node: ServerNode, dataFolder: string): readonly string[];
 }
 
-/** In a container there is no template: the image initialises an empty disk and runs `init`. */
+/**
+ * Extra time to start in a container, where the image initialises an empty disk and runs `init`.
+ */
 export const startPeriodMs = 60_000;
 
 export interface Preparation extends PrepareContext {
@@ -26,16 +31,16 @@ export interface Preparation extends PrepareContext {
 }
 
 export function fromTemplate(
-  given: SqlOptions,
+  roleOptions: SqlOptions,
   stepped: Omit<SteppedServer, 'prepared'>,
   prepare: (preparation: Preparation) => Promise<Prepared>,
 ): Required<Pick<RoleDefinition, 'prepare' | 'command' | 'stepped'>> {
   // One definition serves all runs of a campaign, whose options may give different settings.
-  const all = new Map<string, Prepared>();
+  const byKey = new Map<string, Prepared>();
   const keyOf = (runtime: RuntimeName, options: OptionValues): string =>
-    JSON.stringify([runtime, settingsOf(given, options)]);
+    JSON.stringify([runtime, settingsOf(roleOptions, options)]);
   const preparedFor = (runtime: RuntimeName, options: OptionValues): Prepared => {
-    const prepared = all.get(keyOf(runtime, options));
+    const prepared = byKey.get(keyOf(runtime, options));
     if (prepared === undefined) throw harnessError('a ready-made role was not prepared');
     return prepared;
   };
@@ -43,12 +48,12 @@ export function fromTemplate(
     stepped: { ...stepped, prepared: (options) => preparedFor('sim', options) },
     async prepare(context) {
       const { runtime, options } = context;
-      initFiles(given.init);
-      const settings = settingsOf(given, options);
+      initFiles(roleOptions.init);
+      const settings = settingsOf(roleOptions, options);
       const { usesImages, isVirtual } = traitsOf(runtime);
       if (usesImages) return;
       const prepared = await prepare({ ...context, settings, isSimulated: isVirtual });
-      all.set(keyOf(runtime, options), prepared);
+      byKey.set(keyOf(runtime, options), prepared);
     },
     command(node) {
       if (traitsOf(node.runtime).usesImages) return [];

@@ -9,11 +9,13 @@ import type { Project } from './project.ts';
 import type { Build, Service } from './service.ts';
 import { at } from './values.ts';
 
-/** A service may name the image that another one builds. */
+/** The service's `build`, or that of another service which builds the image that this one names. */
 export const buildOf = ({ build, image }: Service, { services }: Project): Build | undefined =>
   build ?? services.find((other) => other.build && other.image === image)?.build;
 
-/** Undefined for a service that is not built here. */
+/**
+ * Parses the Dockerfile stage that the service runs. Undefined if the service is not built here.
+ */
 export function stageOf(service: Service, project: Project): Stage | undefined {
   const build = buildOf(service, project);
   if (build === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** Traces the files of an image back to this host, through each `COPY` of its stages. */
+/**
+ * Traces the files of an image back to their sources on this host, by following each `COPY` of its
+ * Dockerfile's stages. This lets a service run without building the image.
+ */
 import { existsSync, globSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { isFolder, isWithin, realPath } from '../../core/host/paths.ts';
@@ -10,21 +13,24 @@ export interface Placed {
   readonly target: string;
 }
 
-/** Where `path` of the image is on this host, if it is a part of `placed`. */
+/**
+ * The host path for `path` of the image, as a list that is empty if the mapping does not cover it.
+ */
 export const sourceIn = ({ source, target }: Placed, path: string): string[] =>
   isWithin(path, target) ? [join(source, relative(target, path))] : [];
 
-/** Stages that copy each other twice would double the list with each stage. */
-const placedMax = 1000;
+/** Limits the list, which stages that copy each other twice would double with each stage. */
+const mappingsMax = 1000;
 
-/** In the order of the instructions, without what is missing in the build context. */
+/** Lists the copied files in the order of the instructions, skipping any that the context lacks. */
 export function copiedFiles(last: Stage, context: string): readonly Placed[] {
-  const known = new Map<Stage, readonly Placed[]>();
+  const cache = new Map<Stage, readonly Placed[]>();
   const filesOf = (stage: Stage): readonly Placed[] => {
-    if (!known.has(stage)) known.set(stage, (stage.copies ?? []).flatMap(apply).slice(-placedMax));
-    return known.get(stage)!;
+    if (!cache.has(stage))
+      cache.set(stage, (stage.copies ?? []).flatMap(apply).slice(-mappingsMax));
+    return cache.get(stage)!;
   };
-  // What `RUN` builds in a stage is expected where the same command puts it on this host.
+  // Files that `RUN` builds in a stage are assumed to be where the same command puts them here.
   const withOutput = (stage: Stage): readonly Placed[] => {
     const [source = context] = foldersFor(stage.workingFolder, filesOf(stage));
     return [{ source, target: stage.workingFolder }, ...filesOf(stage)];
@@ -45,26 +51,27 @@ export function copiedFiles(last: Stage, context: string): readonly Placed[] {
   return filesOf(last);
 }
 
-function matches(placed: Placed, pattern: string): readonly string[] {
-  const [path] = sourceIn(placed, pattern);
+function matches(mapping: Placed, pattern: string): readonly string[] {
+  const [path] = sourceIn(mapping, pattern);
   if (path === undefined) return [];
   if (existsSync(path)) return [path];
-  if (!/[*?[]/.test(pattern) || !isFolder(placed.source)) return [];
+  if (!/[*?[]/.test(pattern) || !isFolder(mapping.source)) return [];
   // Docker has no `**` and no braces.
-  const glob = relative(placed.target, pattern).replaceAll(/\*+/g, '*').replaceAll(/[{(]/g, '?');
-  return globSync(glob, { cwd: placed.source })
-    .map((name) => join(placed.source, name))
+  const glob = relative(mapping.target, pattern).replaceAll(/\*+/g, '*').replaceAll(/[{(]/g, '?');
+  return globSync(glob, { cwd: mapping.source })
+    .map((name) => join(mapping.source, name))
     .filter((each) => existsSync(each))
     .toSorted();
 }
 
 /**
- * The folders of this host that may stand for `folder` of the image, the best first: those that are
- * copied whole, then by their parts, as `api` is for `/app` after `COPY api/src /app/src`.
+ * Returns the host folders that may correspond to `folder` of the image, best first: folders that
+ * are copied whole, then those whose parts are copied, as `api` matches `/app` after `COPY api/src
+ * /app/src`.
  */
-export function foldersFor(folder: string, placed: readonly Placed[]): readonly string[] {
-  const whole = placed.flatMap((each) => sourceIn(each, folder)).filter(isFolder);
-  const byParts = placed.flatMap(({ source, target }) => {
+export function foldersFor(folder: string, mappings: readonly Placed[]): readonly string[] {
+  const whole = mappings.flatMap((each) => sourceIn(each, folder)).filter(isFolder);
+  const byParts = mappings.flatMap(({ source, target }) => {
     const tail = `/${relative(folder, target)}`;
     return isWithin(target, folder) && source.endsWith(tail) ? [source.slice(0, -tail.length)] : [];
   });

@@ -1,6 +1,6 @@
 /**
- * What a Dockerfile says about running its image. A base image is not at hand, so only the stages
- * of the file itself contribute.
+ * Parses a Dockerfile for what is needed to run its image: command, environment, ports, volumes and
+ * copied files. Base images are not available, so only the file's own stages contribute.
  */
 import { posix } from 'node:path';
 import { DspError, usageError } from '../../core/errors.ts';
@@ -23,7 +23,7 @@ export interface Stage {
   readonly workingFolder: string;
   readonly stopSignal?: string;
   readonly copies?: readonly Copy[];
-  /** `SHELL` has chosen bash for commands in shell form. */
+  /** Whether `SHELL` has selected bash for commands in shell form. */
   readonly usesBash?: boolean;
 }
 
@@ -34,11 +34,11 @@ export interface Copy {
   /** An absolute path in `from`, which may have wildcards. */
   readonly pattern: string;
   readonly target: string;
-  /** A file keeps its name, below `target`. */
+  /** Whether `target` is a folder, in which a copied file keeps its name. */
   readonly intoFolder: boolean;
 }
 
-/** The stage called `target`, or else the last. `args` are the values of build arguments. */
+/** Returns the stage called `target`, by default the last. `args` are the build arguments. */
 export function parseDockerfile(
   text: string,
   args: Readonly<Record<string, string>> = {},
@@ -52,8 +52,10 @@ export function parseDockerfile(
   let hasCommand = false;
   const get = (key: string) => own(stage.environment, key) ?? declared.get(key);
   const expand = (word: string): string => orElse(word, () => interpolate(word, { get }));
-  for (const [instruction, rest] of instructionsIn(text)) {
-    const words = orElse(rest.split(/\s+/), () => shellWords(protectDollars(rest))).map(expand);
+  for (const [instruction, operands] of instructionsIn(text)) {
+    const words = orElse(operands.split(/\s+/), () => shellWords(protectDollars(operands))).map(
+      expand,
+    );
     if (instruction === 'FROM') {
       const [base = '', , alias = ''] = words.filter((word) => !word.startsWith('--'));
       stage = stages.get(base.toLowerCase()) ?? emptyStage(base);
@@ -66,19 +68,19 @@ export function parseDockerfile(
         if (value !== undefined) declared.set(key, value);
       }
     } else if (instruction === 'CMD') {
-      stage = { ...stage, command: commandOf(rest, stage) };
+      stage = { ...stage, command: commandOf(operands, stage) };
       hasCommand = true;
     } else if (instruction === 'ENTRYPOINT') {
-      // It discards a CMD that was inherited, but not one of the same stage.
+      // ENTRYPOINT discards an inherited CMD, but not one from the same stage.
       stage = {
         ...stage,
-        entrypoint: commandOf(rest, stage),
+        entrypoint: commandOf(operands, stage),
         ...(hasCommand ? {} : { command: [] }),
       };
     } else if (instruction === 'COPY' || instruction === 'ADD') {
-      const list = jsonList(rest.replace(/^(--\S+\s+)+/, ''))?.map(expand);
+      const list = jsonList(operands.replace(/^(--\S+\s+)+/, ''))?.map(expand);
       stage = withCopies(stage, words, list, stages);
-    } else stage = apply(stage, instruction, jsonList(rest)?.map(expand) ?? words);
+    } else stage = apply(stage, instruction, jsonList(operands)?.map(expand) ?? words);
     stages.set(name, stage).set(String(index), stage);
   }
   const chosen = target === undefined ? stage : stages.get(target.toLowerCase());
@@ -94,6 +96,7 @@ const emptyStage = (base: string): Stage => ({
   workingFolder: '/',
 });
 
+/** Splits the file into instructions, after removing heredocs, comments and line continuations. */
 const instructionsIn = (text: string): (readonly [string, string])[] =>
   text
     .replaceAll(/<<-?["']?([A-Za-z_]\w*)["']?.*\n[^]*?^\s*\1$/gm, '')
@@ -102,7 +105,7 @@ const instructionsIn = (text: string): (readonly [string, string])[] =>
     .split('\n')
     .map((line) => /^\s*(\w+)\s+(.*)/.exec(line))
     .filter((match) => match !== null)
-    .map(([, instruction = '', rest = '']) => [instruction.toUpperCase(), rest.trim()]);
+    .map(([, instruction = '', operands = '']) => [instruction.toUpperCase(), operands.trim()]);
 
 function apply(stage: Stage, instruction: string, words: readonly string[]): Stage {
   const [first = '', ...others] = words;
@@ -136,10 +139,13 @@ function apply(stage: Stage, instruction: string, words: readonly string[]): Sta
   }
 }
 
-/** Far more than an image can have layers. */
+/** Far more than the number of layers that an image can have. */
 const copiesMax = 1000;
 
-/** `list` has the paths of the JSON form. The files of other images are not at hand. */
+/**
+ * Adds a `COPY` or `ADD`. `list` has the paths of the JSON form. Copies from other images are
+ * skipped, because their files are not available.
+ */
 function withCopies(
   stage: Stage,
   words: readonly string[],
@@ -154,7 +160,7 @@ function withCopies(
   const last = paths.at(-1) ?? '';
   const target = posix.resolve(workingFolder, last);
   const intoFolder = /(^|\/)\.{0,2}$/.test(last) || isWithin(workingFolder, target);
-  // With --parents, everything keeps its place relative to the root.
+  // With --parents, every file keeps its path relative to the root.
   const sources = words.includes('--parents') ? ['.'] : paths.slice(0, -1);
   const added = sources.map((path) => ({
     from,
@@ -165,12 +171,12 @@ function withCopies(
   return { ...stage, copies: [...copies, ...added] };
 }
 
-const commandOf = (rest: string, { usesBash }: Stage): readonly string[] =>
-  jsonList(rest) ?? [usesBash ? '/bin/bash' : '/bin/sh', '-c', rest];
+const commandOf = (operands: string, { usesBash }: Stage): readonly string[] =>
+  jsonList(operands) ?? [usesBash ? '/bin/bash' : '/bin/sh', '-c', operands];
 
-function jsonList(rest: string): readonly string[] | undefined {
+function jsonList(operands: string): readonly string[] | undefined {
   try {
-    const list: unknown = JSON.parse(rest);
+    const list: unknown = JSON.parse(operands);
     return Array.isArray(list) && list.every((word) => typeof word === 'string') ? list : undefined;
   } catch {
     return undefined;
@@ -178,12 +184,12 @@ function jsonList(rest: string): readonly string[] | undefined {
 }
 
 /** A dollar sign after a backslash or between single quotes is literal. */
-const protectDollars = (rest: string): string =>
-  rest.replaceAll(/\\.|"(?:\\.|[^\\"])*"|'[^']*'/g, (part) =>
+const protectDollars = (operands: string): string =>
+  operands.replaceAll(/\\.|"(?:\\.|[^\\"])*"|'[^']*'/g, (part) =>
     part.replaceAll(part.startsWith("'") ? '$' : String.raw`\$`, () => '$$'),
   );
 
-/** Docker accepts more than is understood here, such as `${A%.*}`; such a word is kept. */
+/** Returns `fallback` if parsing fails. Docker accepts more than this parser, such as `${A%.*}`. */
 function orElse<T>(fallback: T, read: () => T): T {
   try {
     return read();

@@ -32,7 +32,7 @@ export function readText(path: string, { isLimited = true } = {}): string {
 export function parseComposeDocument(text: string, variables: Variables): ComposeDocument {
   const replaced: KeyPath[] = [];
   const convert = (value: unknown, path: KeyPath, ancestors: readonly unknown[]): unknown => {
-    // An alias inside its own anchor has no end.
+    // An alias inside its own anchor would recurse forever.
     if (ancestors.includes(value)) throw usageError(`${path[0]} contains itself`);
     const inner = [...ancestors, value];
     if (typeof value === 'string') return at(path.join('.'), () => interpolate(value, variables));

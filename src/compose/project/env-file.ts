@@ -1,5 +1,5 @@
 /**
- * Parses `.env` and `env_file` in the dialect of Compose. `parseEnv` of Node.js does not do: it
+ * Parses `.env` and `env_file` files in Compose's dialect. Node.js's `parseEnv` is not suitable: it
  * does not interpolate, and cuts `A=b#c` at the `#`.
  */
 import { usageError } from '../../core/errors.ts';
@@ -12,22 +12,22 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
   const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? parsed.get(name) };
   const lines = text.split('\n');
   let offset = -1;
-  const ends = lines.map(({ length }) => (offset += length + 1));
+  const lineEnds = lines.map(({ length }) => (offset += length + 1));
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index]!.trimStart();
     if (line === '' || line.startsWith('#')) continue;
     at(`line ${index + 1}`, () => {
       const match = /^(?:export\s+)?([\p{L}\p{N}_.[\]-]+)\s*(?:[=:]([^]*))?$/u.exec(line);
       if (match === null) throw usageError('expected NAME=value');
-      const [, name = '', written] = match;
-      let value = written ?? outer.get(name);
-      if (written !== undefined && !raw) {
+      const [, name = '', rawValue] = match;
+      let value = rawValue ?? outer.get(name);
+      if (rawValue !== undefined && !raw) {
         const quoted = quotedValue(
-          text.slice(ends[index]! - written.trimStart().length),
+          text.slice(lineEnds[index]! - rawValue.trimStart().length),
           variables,
         );
         index += quoted?.extraLines ?? 0;
-        value = quoted?.value ?? interpolate(written.trim().replace(/(?<! ) +#.*/, ''), variables);
+        value = quoted?.value ?? interpolate(rawValue.trim().replace(/(?<! ) +#.*/, ''), variables);
       }
       if (value !== undefined) parsed.set(name, value);
     });

@@ -1,6 +1,7 @@
 /**
- * Brings the keys of a service that dsp reads into one long form each, with absolute paths, so that
- * definitions from several files can be merged. Other keys are kept as they are, to be reported.
+ * Normalises each service key that dsp reads into one long form with absolute paths, so that
+ * definitions from several files can be merged. Other keys are kept unchanged, to be reported as
+ * ignored.
  */
 import { present } from '../../core/data/present.ts';
 import { hostPath, parseMount, type Mount } from './mounts.ts';
@@ -26,14 +27,14 @@ export type ServiceFields = {
   readonly [Key in keyof typeof readers]?: ReturnType<(typeof readers)[Key]>;
 };
 
-/** Null stands for the value that the variable has where dsp runs. */
+/** Null means that the variable takes its value from dsp's own environment. */
 export type Assignments = Readonly<Record<string, string | null>>;
 
-/** `location` is the service's, for errors. `folder` is what relative paths start from. */
+/** `location` names the service in errors. Relative paths are resolved against `folder`. */
 export function readFields(service: Mapping, folder: string, location: string): ServiceFields {
   const entries = Object.entries(service).flatMap(([key, value]) => {
     const read = own<(value: unknown, folder: string) => unknown>(readers, key);
-    // `command: null` restores the image's command; any other key without a value says nothing.
+    // `command: null` restores the image's command. Any other null value is ignored.
     if (value === null) return key === 'command' || key === 'entrypoint' ? [[key, undefined]] : [];
     return [[key, read ? at(`${location}.${key}`, () => read(value, folder)) : value]];
   });
@@ -158,8 +159,9 @@ const byName = (value: unknown): Readonly<Record<string, Mapping>> =>
     ? Object.fromEntries(asStrings(value).map((name) => [name, {}]))
     : mapValues(asMapping(value), asMapping);
 
-function withOthers<Read extends object>(written: Mapping, read: Read) {
-  const others = Object.entries(written).filter(([key]) => !Object.hasOwn(read, key));
+/** Returns the mapping with the keys of `read` replaced by their parsed values. */
+function withOthers<Read extends object>(raw: Mapping, read: Read) {
+  const others = Object.entries(raw).filter(([key]) => !Object.hasOwn(read, key));
   const typed = present(read);
   return { ...Object.fromEntries(others), ...typed } as typeof typed;
 }

@@ -1,6 +1,7 @@
 /**
- * Finds the services that form a cluster. `etcd1`, `etcd2` and `etcd3` do: they run one image, and
- * their names differ in a number or a last letter. `api` and `worker` from one image do not.
+ * Groups Compose services that form a cluster into one role. `etcd1`, `etcd2` and `etcd3` form one:
+ * they run the same image, and their names differ only in a number or a last letter. `api` and
+ * `worker` from the same image do not.
  */
 import { readyMadeFor } from './images.ts';
 import { settingsOf, type Service } from './service.ts';
@@ -11,7 +12,7 @@ export interface Group {
   readonly members: readonly [Service, ...Service[]];
 }
 
-/** In the order of the file. Services without replicas are left out. */
+/** Returns the groups in the order of the file. Services with zero replicas are left out. */
 export function groupServices(all: readonly Service[]): Group[] {
   const services = all.filter(({ replicas }) => replicas > 0);
   const taken = new Set(services.flatMap(({ name, aliases }) => [name, ...aliases]));
@@ -42,7 +43,7 @@ function isCluster(members: readonly Service[], services: readonly Service[]): b
   // The nodes of a role listen on the same ports, though often only one member publishes them.
   const firstPorts = new Set(members.flatMap(({ ports }) => ports.slice(0, 1)));
   if (members.length < 2 || firstPorts.size > 1) return false;
-  // An alias belongs to a whole role, so a member that is addressed by its own one stays separate.
+  // An alias belongs to a whole role, so members that are addressed individually stay separate.
   const words = new Set(settingsOf(services).split(/[^\w.-]+/));
   const aliases = members.flatMap((member) => member.aliases).filter((alias) => words.has(alias));
   if (aliases.some((alias) => members.some((each) => !each.aliases.includes(alias)))) return false;

@@ -1,4 +1,6 @@
-/** What dsp knows about widely used images, whose ports a Compose file need not declare. */
+/**
+ * Built-in knowledge about widely used images, such as ports that a Compose file need not declare.
+ */
 import { own } from './values.ts';
 
 export interface KnownImage {
@@ -19,11 +21,14 @@ export interface KnownImage {
 
 export type ReadyMade = 'postgres' | 'mysql' | 'redis';
 
-/** By the last part of the name, from any publisher. */
+/** Looks an image up by the last part of its name, whatever its publisher. */
 export const knownImage = (image: string | undefined): KnownImage | undefined =>
   own(known, imageName(image ?? ''));
 
-/** Official images and those built on them, also from a mirror. Bitnami's have other variables. */
+/**
+ * The ready-made role that can replace the image: an official one, or one built on it, also from a
+ * mirror. Bitnami's images are excluded, because they use other variables.
+ */
 export const readyMadeFor = (image: string | undefined): ReadyMade | undefined =>
   extensionOf(image) ? 'postgres' : own(official, nameOf(image));
 
@@ -49,6 +54,7 @@ export function postgresDataFolderOf(image: string | undefined): string {
 export const tagOf = (image: string): string =>
   /:([^/]*)$/.exec(image.replace(/@.*/, ''))?.[1] ?? 'latest';
 
+/** The repository without a registry host or `library/`. */
 const nameOf = (image = ''): string =>
   repositoryOf(image)
     .replace(/^[^/]*[.:][^/]*\//, '')

@@ -9,7 +9,7 @@ export interface Variables {
   get(name: string): string | undefined;
   /** Called for a variable that has no value and no default, and so becomes an empty string. */
   onUnset?(name: string): void;
-  /** Gets the length of each result, and may throw. */
+  /** Receives the length of each result, and may throw to enforce a limit. */
   readonly countCharacters?: (length: number) => void;
 }
 

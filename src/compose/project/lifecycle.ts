@@ -25,10 +25,11 @@ export function lifecycleOf(service: ServiceFields): Lifecycle & { ignored: stri
     if (value !== undefined && seconds === undefined) ignored.push(key);
     return seconds;
   };
-  const [key, { condition: name = 'any', max_attempts = 0, delay, ...rest }] = policyIn(service);
+  const [key, policy] = policyIn(service);
+  const { condition: name = 'any', max_attempts = 0, delay, ...otherKeys } = policy;
   const attempts = typeof max_attempts === 'object' ? Number.NaN : Number(max_attempts);
   const isUsable = conditions.has(name) && Number.isSafeInteger(attempts) && attempts >= 0;
-  ignored.push(...(isUsable ? Object.keys(rest).map((other) => `${key}.${other}`) : [key]));
+  ignored.push(...(isUsable ? Object.keys(otherKeys).map((other) => `${key}.${other}`) : [key]));
   const condition = isUsable ? conditions.get(name) : undefined;
   const limits = {
     attemptsMax: attempts || undefined,

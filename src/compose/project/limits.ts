@@ -1,4 +1,4 @@
-/** The limits on a project's files, in which a few lines can stand for any amount of data. */
+/** Limits for parsing a Compose project, in which a few lines can expand to any amount of data. */
 import { type DspError, usageError } from '../../core/errors.ts';
 
 const limits = {
@@ -23,7 +23,7 @@ export function checkLimit(limit: Limit, amount: number): void {
   if (amount > limits[limit][0]) throw exceeded(limit);
 }
 
-/** The result adds up amounts, and throws when their sum exceeds the limit. */
+/** Returns a function that adds up amounts, and throws when their sum exceeds the limit. */
 export function counterFor(limit: Limit): (amount: number) => void {
   let sum = 0;
   return (amount) => checkLimit(limit, (sum += amount));

@@ -1,6 +1,6 @@
 /**
- * Works out the ports of a role. In Compose every port of a service is reachable, declared or not,
- * but dsp needs a link for each. So it also looks at the image, and at the addresses in the other
+ * Infers the ports of a role. In Compose every port of a service is reachable, declared or not, but
+ * dsp needs a proxy for each. So this also considers the image, and the addresses in other
  * services' settings, such as `http://etcd1:2380`.
  */
 import { present } from '../../core/data/present.ts';
@@ -10,7 +10,7 @@ import { knownImage, type KnownImage } from './images.ts';
 import { settingsOf, type Service } from './service.ts';
 import { unique } from './values.ts';
 
-/** These fields of a role. */
+/** The fields of a role definition that describe its ports. */
 export interface Listening {
   readonly ports?: {
     readonly client: number;
@@ -21,7 +21,7 @@ export interface Listening {
   readonly clientProbe?: NonNullable<KnownImage['probe']>;
 }
 
-/** Empty for a job or a worker. `stage` is that of the Dockerfile, if the role is built here. */
+/** Empty for a job or a worker. `stage` is the role's Dockerfile stage, if it is built here. */
 export function listeningOf(
   { members }: Group,
   services: readonly Service[],
@@ -43,14 +43,14 @@ export function listeningOf(
     (first.command === undefined && first.entrypoint === undefined) ||
     services.some(({ dependsOn }) => dependsOn.includes(first.name)) ||
     (known !== undefined && /^-|server|d$|^(postgres|redis)$/.test(first.command?.[0] ?? ''));
-  const usual = [configured ?? readyMadePort ?? known?.port ?? []].flat();
-  const implied = isServer ? [...usual, ...(stage?.ports ?? [])] : [];
+  const defaults = [configured ?? readyMadePort ?? known?.port ?? []].flat();
+  const implied = isServer ? [...defaults, ...(stage?.ports ?? [])] : [];
   const explicit = unique([...declared, ...addressed]);
-  // A known image serves its usual port beside a declared one, such as that of a web console.
-  const all =
-    known && isServer ? [...usual, ...explicit] : explicit.length > 0 ? explicit : implied;
+  // A known image serves its default port besides declared ones, such as a web console's.
+  const explicitOrImplied = explicit.length > 0 ? explicit : implied;
+  const all = known && isServer ? [...defaults, ...explicit] : explicitOrImplied;
   const betweenMembers = members.length > 1 ? portsAddressed(hosts, members) : [];
-  const preferred = [...usual, ...declared, ...implied].find((port) => all.includes(port));
+  const preferred = [...defaults, ...declared, ...implied].find((port) => all.includes(port));
   const client = preferred ?? all[0];
   if (client === undefined) return {};
   const peers = betweenMembers.filter((port) => port !== client);
@@ -66,14 +66,15 @@ export function listeningOf(
   });
 }
 
-function portsAddressed(hosts: readonly string[], by: readonly Service[]): number[] {
+/** The ports at which the settings of `senders` address any of these hosts. */
+function portsAddressed(hosts: readonly string[], senders: readonly Service[]): number[] {
   // In `postgres://db:1234@db/shop`, 1234 is a password.
-  const addresses = settingsOf(by).matchAll(/(?<![\w.-])([\w.-]+):(\d{1,5})(?![\w@.])/g);
+  const addresses = settingsOf(senders).matchAll(/(?<![\w.-])([\w.-]+):(\d{1,5})(?![\w@.])/g);
   const found = [...addresses]
     .filter(([, host]) => hosts.includes(host!))
     .map(([, , port]) => port);
   // DB_HOST=db with DB_PORT=5433.
-  const paired = by.flatMap(({ environment }) =>
+  const paired = senders.flatMap(({ environment }) =>
     Object.entries(environment)
       .filter(([name, value]) => name.endsWith('_HOST') && hosts.includes(value))
       .map(([name]) => environment[name.replace(/HOST$/, 'PORT')]),

@@ -1,7 +1,10 @@
 /** Recognises Mailpit, MailHog and MailDev, for which the ready-made mail sink stands in. */
 import type { Service } from './service.ts';
 
-/** Undefined for any other service, and for a catcher with TLS, which the sink does not offer. */
+/**
+ * Returns a mail catcher's SMTP port. Undefined for any other service, and for a catcher with TLS,
+ * which the sink does not offer.
+ */
 export function mailCatcherPort({
   image = '',
   build,

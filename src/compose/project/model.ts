@@ -28,11 +28,12 @@ export interface Model {
   readonly sections: Mapping;
 }
 
+/** The context in which a Compose file is loaded. */
 export interface Scope {
-  /** What relative paths start from. */
+  /** The folder against which relative paths are resolved. */
   readonly folder: string;
   readonly variables: Variables;
-  /** What file names in messages are relative to. */
+  /** The folder to which file names in messages are relative. */
   readonly root: string;
   /** The includes and extended services that led here, to detect a cycle. */
   readonly trail: readonly string[];
@@ -47,11 +48,12 @@ export const loadModel = (paths: readonly string[], scope: Scope): Model =>
     sections: {},
   });
 
-/** Adds the variables of the folder's `.env`, or of `files`. Those that are set already win. */
+/** Adds the variables of `files`, by default the folder's `.env`. Variables already set win. */
 export function withEnvFiles(scope: Scope, files?: readonly string[]): Scope {
-  const usual = join(scope.folder, '.env');
+  const defaultPath = join(scope.folder, '.env');
   const paths =
-    files ?? [scope.envFileFor?.(usual, false) ?? usual].filter((path) => existsSync(path));
+    files ??
+    [scope.envFileFor?.(defaultPath, false) ?? defaultPath].filter((path) => existsSync(path));
   const loaded = new Map<string, string>();
   const { variables: outer, root } = scope;
   const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? loaded.get(name) };
@@ -88,7 +90,7 @@ function applyFile(earlier: Model, path: string, scope: Scope): Model {
   });
 }
 
-/** Many services may extend those of one file. */
+/** Caches parsed files, because many services may extend services of the same file. */
 const parsedFiles = new WeakMap<Variables, Map<string, ComposeFile>>();
 
 function readFile(path: string, scope: Scope): ComposeFile {
@@ -128,8 +130,8 @@ function loadIncluded(entry: unknown, from: string, scope: Scope): Model {
 
 function loadService(file: ComposeFile, name: string, scope: Scope): ServiceFields {
   const location = `${file.name}: services.${name}`;
-  const { extends: parent, ...written } = at(location, () => asMapping(file.services[name]));
-  const fields = readFields(written, scope.folder, location);
+  const { extends: parent, ...raw } = at(location, () => asMapping(file.services[name]));
+  const fields = readFields(raw, scope.folder, location);
   if (parent === undefined || parent === null) return fields;
   const base = at(`${location}.extends`, () => {
     const id = `${file.path}#${name}`;

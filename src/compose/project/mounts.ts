@@ -1,4 +1,4 @@
-/** The entries of a service's `volumes`, in their short and long forms. */
+/** Parses the entries of a service's `volumes`, in their short and long forms. */
 import { posix, resolve } from 'node:path';
 import { homeFolder } from '../../core/host/home.ts';
 import { fields } from '../../core/data/fields.ts';
@@ -15,11 +15,11 @@ export interface Mount {
   readonly subpath?: string;
 }
 
-/** Equal for mounts that show the same files. */
+/** A key that is equal for mounts which show the same files. */
 export const volumeOf = ({ source, subpath }: Mount): string =>
   subpath ? posix.join(source, subpath) : source;
 
-/** `folder` is what relative paths start from. */
+/** Relative paths are resolved against `folder`. */
 export function parseMount(entry: unknown, folder: string): Mount {
   const { type, source, target, readOnly } = isMapping(entry)
     ? {
@@ -43,7 +43,7 @@ export const hostPath = (path: string, folder: string): string =>
   resolve(folder, path.replace(/^~(?=\/|$)/, homeFolder()));
 
 function parseShortForm(entry: string): Mount {
-  // The colon of a Windows drive separates nothing.
+  // Splits at colons, except the colon of a Windows drive letter.
   const parts = entry.split(/(?<!(?:^|:)[A-Za-z]):|:(?![\\/])|(?<=^[A-Za-z]):(?=\/[^:]*$)/);
   if (parts.length > 3 || parts.includes('')) throw expected('SOURCE:TARGET[:MODE]', entry);
   const [source = '', target, mode = ''] = parts;

@@ -1,4 +1,7 @@
-/** The container's side of `ports` and `expose`. dsp publishes nothing, so the host's is unused. */
+/**
+ * Parses the container ports of `ports` and `expose`. Host ports are unused, since dsp does not
+ * publish them.
+ */
 import { asString, expected, isMapping, optional } from './values.ts';
 
 export interface Port {
@@ -6,16 +9,16 @@ export interface Port {
   readonly protocol: string;
 }
 
-/** Of `80`, `127.0.0.1:8080:80/udp`, `9000-9002:9000-9002`, or a mapping with `target`. */
+/** Accepts `80`, `127.0.0.1:8080:80/udp`, `9000-9002:9000-9002`, or a mapping with `target`. */
 export function parsePorts(entry: unknown): Port[] {
-  const written = isMapping(entry)
+  const spec = isMapping(entry)
     ? `${asString(entry['target'])}/${optional(entry['protocol'], asString) ?? 'tcp'}`
     : asString(entry);
-  const match = /(?:^|:)(\d{1,5})(?:-(\d{1,5}))?(?:\/(tcp|udp|sctp))?$/i.exec(written.trim());
+  const match = /(?:^|:)(\d{1,5})(?:-(\d{1,5}))?(?:\/(tcp|udp|sctp))?$/i.exec(spec.trim());
   const first = Number(match?.[1]);
   const last = Number(match?.[2] ?? first);
   if (!(first > 0 && first <= last && last < 65_536))
-    throw expected('a port such as "8080:80"', written);
+    throw expected('a port such as "8080:80"', spec);
   const protocol = match?.[3]?.toLowerCase() ?? 'tcp';
   return Array.from({ length: last - first + 1 }, (_, i) => ({ target: first + i, protocol }));
 }

@@ -1,6 +1,6 @@
 /**
- * Reads a Compose project by the Compose specification (https://compose-spec.io), without Docker.
- * It only reads: what becomes of a service is decided in `src/compose/roles`.
+ * Reads a Compose project according to the Compose specification (https://compose-spec.io), without
+ * Docker. `src/compose/roles` then turns its services into roles.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -46,7 +46,7 @@ export const composeFileNames = [
   'docker-compose.yaml',
 ];
 
-/** `root` is what the file names are relative to. Throws a usage error for invalid input. */
+/** File names are relative to `root`. Throws a usage error for invalid input. */
 export function readProject(
   source: ComposeSource,
   root: string,
@@ -108,7 +108,7 @@ function load(
     countCharacters: counterFor('characters'),
   };
   const outer = withEnvFiles({ folder, root, trail: [], variables, envFileFor });
-  const named = (project: string): Scope => ({
+  const scopeForProject = (project: string): Scope => ({
     ...outer,
     countIncludes: counterFor('includes'),
     variables: {
@@ -117,16 +117,16 @@ function load(
         outer.variables.get(name) ?? (name === 'COMPOSE_PROJECT_NAME' ? project : undefined),
     },
   });
-  const scope = named(
+  const scope = scopeForProject(
     basename(folder)
       .toLowerCase()
       .replaceAll(/[^\w-]/g, ''),
   );
   const model = loadModel(paths, scope);
-  // The project's name is a variable in the files that define it, which takes a second pass.
+  // A `name` in the files sets COMPOSE_PROJECT_NAME for those same files, so they are read again.
   const { name } = model.sections;
   if (typeof name !== 'string') return { model, scope };
-  return { model: loadModel(paths, named(name)), scope: named(name) };
+  return { model: loadModel(paths, scopeForProject(name)), scope: scopeForProject(name) };
 }
 
 const ignoredIn = ({ sections }: Model): string[] =>

@@ -1,4 +1,7 @@
-/** A service as dsp uses it: all files merged, variables resolved, and the other keys listed. */
+/**
+ * Resolves a Compose service into the form that dsp uses: all files merged, variables substituted,
+ * and unsupported keys listed.
+ */
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { usageError } from '../../core/errors.ts';
@@ -24,7 +27,7 @@ export interface Service {
   /** The absolute paths of its `env_file`s. */
   readonly envFiles: readonly string[];
   readonly dependsOn: readonly string[];
-  /** Another service waits until it has completed. */
+  /** Whether another service waits for it with `service_completed_successfully`. */
   readonly isJob: boolean;
   readonly healthCheck: readonly string[] | undefined;
   readonly replicas: number;
@@ -58,15 +61,15 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
   if (build === undefined && (image ?? '') === '') throw usageError('needs an image or a build');
   const ports = [...(service.ports ?? []), ...(service.expose ?? [])];
   const grants = grantsOf(service, model);
-  const { ignored: unusable, ...shutdown } = shutdownOf(service);
-  const { ignored: unfollowed, ...lifecycle } = lifecycleOf(service);
+  const { ignored: ignoredShutdown, ...shutdown } = shutdownOf(service);
+  const { ignored: ignoredLifecycle, ...lifecycle } = lifecycleOf(service);
   return {
     name,
     image,
     build: build && {
       context: build.context ?? scope.folder,
       dockerfile: build.dockerfile,
-      args: assigned(build.args ?? {}, scope.variables),
+      args: resolveAssignments(build.args ?? {}, scope.variables),
       target: build.target,
     },
     // `platform: ${PLATFORM:-}` is the usual way to leave the choice to each machine.
@@ -90,8 +93,8 @@ export function resolveService(name: string, model: Model, scope: Scope): Servic
     lifecycle,
     ignored: unique([
       ...ignoredKeys(service),
-      ...unusable,
-      ...unfollowed,
+      ...ignoredShutdown,
+      ...ignoredLifecycle,
       ...ports.filter(({ protocol }) => protocol !== 'tcp').map((p) => `${p.protocol} ports`),
       ...grants.ignored,
     ]),
@@ -114,7 +117,7 @@ export const settingsOf = (services: readonly Service[]): string =>
 
 function environmentOf(service: ServiceFields, scope: Scope): Service['environment'] {
   const { variables, root } = scope;
-  const inline = assigned(service.environment ?? {}, variables);
+  const inline = resolveAssignments(service.environment ?? {}, variables);
   const loaded = new Map<string, string>();
   const visible: Variables = {
     ...variables,
@@ -131,10 +134,13 @@ function environmentOf(service: ServiceFields, scope: Scope): Service['environme
   return { ...Object.fromEntries(loaded), ...inline };
 }
 
-const assigned = (assignments: Assignments, variables: Variables): Record<string, string> =>
+const resolveAssignments = (
+  assignments: Assignments,
+  variables: Variables,
+): Record<string, string> =>
   Object.fromEntries(
-    Object.entries(assignments).flatMap(([name, written]) => {
-      const value = written ?? variables.get(name);
+    Object.entries(assignments).flatMap(([name, literal]) => {
+      const value = literal ?? variables.get(name);
       return value === undefined ? [] : [[name, value]];
     }),
   );
@@ -145,6 +151,7 @@ function healthCheckOf({ healthcheck }: ServiceFields): readonly string[] | unde
   return kind === 'CMD' ? words : ['/bin/sh', '-c', words.join(' ')];
 }
 
+/** Turns the service's secrets and configs into read-only mounts. Only files are supported. */
 function grantsOf(service: ServiceFields, { sections }: Model) {
   const mounts: Mount[] = [];
   const ignored: string[] = [];

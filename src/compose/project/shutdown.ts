@@ -14,7 +14,7 @@ export function shutdownOf({ stop_signal: signal, stop_grace_period: period }: S
 
 const unitSeconds: Readonly<Record<string, number>> = { us: 1e-6, ms: 1e-3, s: 1, m: 60, h: 3600 };
 
-/** `1m30s` */
+/** Parses a duration such as `1m30s` into seconds. Undefined if it is invalid. */
 export function secondsOf(duration: string): number | undefined {
   const parts = [...duration.matchAll(/(\d+(?:\.\d+)?)(us|ms|s|m|h)/gy)];
   if (parts.length === 0 || parts.map(([part]) => part).join('') !== duration) return undefined;

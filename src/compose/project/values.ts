@@ -61,14 +61,14 @@ export const mapValues = <From, To>(
 ): Record<string, To> =>
   Object.fromEntries(Object.entries(mapping).map(([key, value]) => [key, change(value, key)]));
 
-/** Users choose the keys, and `constructor` is a valid one. */
+/** Looks up an own property. Users choose the keys, and `constructor` is a valid one. */
 export const own = <T>(mapping: Readonly<Record<string, T>>, key: string): T | undefined =>
   Object.hasOwn(mapping, key) ? mapping[key] : undefined;
 
 export const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
-export const expected = (what: string, found: unknown): DspError =>
-  usageError(`expected ${what}, found ${describe(found)}`);
+export const expected = (description: string, found: unknown): DspError =>
+  usageError(`expected ${description}, found ${describe(found)}`);
 
 function describe(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.slice(0, 60));

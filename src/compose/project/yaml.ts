@@ -47,7 +47,7 @@ export function parseYaml(
   }
 }
 
-/** The library's check compares every key with every other. */
+/** Replaces the library's check, which takes quadratic time. */
 function refuseDuplicateKeys(document: Document, source: string): void {
   visit(document, {
     Map(_, { items }) {

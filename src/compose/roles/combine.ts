@@ -25,7 +25,10 @@ export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleD
   };
 }
 
-/** A field replaces the role's, except that `environment` and `container` change single entries. */
+/**
+ * Applies the user's changes. Each field replaces the role's, except that `environment` and
+ * `container` are merged entry by entry.
+ */
 export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleDefinition {
   const { build, image, platform, ports, ...rest } = role;
   const keepsImage = changes.image === undefined && changes.build === undefined;
@@ -35,19 +38,21 @@ export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleD
     ...(changes.image === undefined && build && { build }),
     ...(changes.build === undefined && image !== undefined && { image }),
     ...(changes.job !== true && ports && { ports }),
-    // Another command does not start the ready-made server.
+    // A custom command does not start the ready-made server, so nothing needs preparing.
     ...(changes.command && role.stepped && { prepare() {} }),
     ...changes,
-    ...(changes.environment && { environment: entriesOf(role.environment, changes.environment) }),
-    ...(changes.container && { container: entriesOf(role.container, changes.container) }),
+    ...(changes.environment && {
+      environment: mergeEntries(role.environment, changes.environment),
+    }),
+    ...(changes.container && { container: mergeEntries(role.container, changes.container) }),
   };
 }
 
-type OfNode<T> = T | ((node: RoleNode) => T);
+type PerNode<T> = T | ((node: RoleNode) => T);
 
-const entriesOf =
-  <T extends object>(base: OfNode<T> | undefined, changes: OfNode<T>) =>
+const mergeEntries =
+  <T extends object>(base: PerNode<T> | undefined, changes: PerNode<T>) =>
   (node: RoleNode): T => ({ ...(base && valueFor(base, node)), ...valueFor(changes, node) });
 
-export const valueFor = <T extends object>(given: OfNode<T>, node: RoleNode): T =>
-  typeof given === 'function' ? given(node) : given;
+export const valueFor = <T extends object>(value: PerNode<T>, node: RoleNode): T =>
+  typeof value === 'function' ? value(node) : value;

@@ -22,7 +22,7 @@ import { mail } from '../../databases/mail.ts';
 
 export interface ComposeRoles {
   readonly roles: Readonly<Record<string, RoleDefinition>>;
-  /** By role; the configuration may add other roles. */
+  /** The service behind each role. Roles that the configuration adds have none. */
   readonly services: ReadonlyMap<string, ComposeService>;
   /** Lines for the user that name every key without effect in a runtime. */
   readonly notes: (runtime: RuntimeName) => readonly string[];
@@ -42,7 +42,7 @@ export function rolesFromCompose(
     ? sharedVolumesOf(project, groups, overrides)
     : new Map();
   const converted = groups.map((group) => {
-    // The user's command is written for the build context, and has no shell of the image.
+    // A command from the user is written for the build context, and bypasses the image's shell.
     const { command, workingFolder } = own(overrides, group.name) ?? {};
     const followsCopies = followsImages && !command && workingFolder === undefined;
     const sink = followsImages ? sinkRole(group, overrides) : undefined;
@@ -66,9 +66,11 @@ export function rolesFromCompose(
     roles.set(name, role);
   }
   const needed = new Set([...roles.values()].flatMap(({ dependsOn = [] }) => dependsOn));
-  const silent = [...roles].filter(([name, { ports, job }]) => needed.has(name) && !ports && !job);
-  const note = (start: string, items: readonly string[]): string[] =>
-    items.length === 0 ? [] : [`${file}: ${start}: ${items.join(', ')}`];
+  const portless = [...roles].filter(
+    ([name, { ports, job }]) => needed.has(name) && !ports && !job,
+  );
+  const note = (label: string, items: readonly string[]): string[] =>
+    items.length === 0 ? [] : [`${file}: ${label}: ${items.join(', ')}`];
   return {
     roles: Object.fromEntries(roles),
     services: new Map(converted.map(({ name, service }) => [name, service])),
@@ -81,7 +83,7 @@ export function rolesFromCompose(
         traitsOf(runtime).usesImages ? [] : behindShell.map(({ name }) => name),
       ),
       ...converted.flatMap(({ name, ignoredIn }) => note(`ignored in ${name}`, ignoredIn(runtime))),
-      ...silent.map(
+      ...portless.map(
         ([name]) => `${file}: no port found for ${name}; if it listens, set roles.${name}.ports`,
       ),
     ],
@@ -107,7 +109,7 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
   const dependsOn = groups
     .filter((other) => other !== group && other.members.some((each) => needed.has(each.name)))
     .map((other) => other.name);
-  // An alias resolves to all nodes of its role, which is wrong for that of one member.
+  // An alias resolves to all nodes of its role, so an alias of only one member is dropped.
   const allAliases = unique(members.flatMap(({ aliases }) => aliases)).filter((a) => a !== name);
   const aliases = allAliases.filter((alias) => members.every((m) => m.aliases.includes(alias)));
   const role: RoleDefinition = {
@@ -130,7 +132,7 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
   return { name, role, shell: converted[0]!.shell, ignoredIn };
 }
 
-/** A catcher runs as written if the configuration says what starts it. */
+/** Replaces a mail catcher with dsp's mail sink, unless the configuration says how to start it. */
 function sinkRole(
   { name, members }: Group,
   overrides: ComposeRoles['roles'],

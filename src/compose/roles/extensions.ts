@@ -1,4 +1,6 @@
-/** What the images of pgvector, PostGIS and TimescaleDB add to the official one of PostgreSQL. */
+/**
+ * Describes what the pgvector, PostGIS and TimescaleDB images add to the official PostgreSQL image.
+ */
 import { extensionOf } from '../project/images.ts';
 import type { Settings } from '../../databases/options.ts';
 import type { PostgresService } from '../../databases/postgres.ts';

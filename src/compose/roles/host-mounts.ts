@@ -1,6 +1,7 @@
 /**
- * The files of a service that runs without its container. As in Compose, what the image would hold
- * is private to each node, and a bind mount or named volume is common to all that mount it.
+ * Computes the mounts of a service that runs as a process, without its container. As in Compose,
+ * the files that the image would hold are private to each node, and a bind mount or named volume is
+ * shared by all nodes that mount it.
  *
  * A program may reach `./data:/app/data` as `/app/data` or, from the build context, as `data`, so
  * one mount has several paths.
@@ -18,7 +19,7 @@ import type { HostMount } from '../../core/seams/role.ts';
 import type { ImageLayout } from './image-layout.ts';
 import { looksLikeData, reachesHost, type Storage } from './storage.ts';
 
-/** `project` is the folder of the Compose file. Of two mounts at one path, the later one counts. */
+/** `project` is the folder of the Compose file. Of two mounts at one path, the later one wins. */
 export function hostMountsOf(
   service: Service,
   stage: Stage | undefined,
@@ -31,12 +32,12 @@ export function hostMountsOf(
     ...(layout?.aliasesOf(target) ?? []),
     ...(isNeededOnHost(target, context) ? [] : [target]),
   ];
-  const converted = (given: Mount): HostMount[] => {
-    const { type, source, target, readOnly } = given;
+  const toHostMounts = (composeMount: Mount): HostMount[] => {
+    const { type, source, target, readOnly } = composeMount;
     const isBind = type === 'bind';
     const paths = unique([...(isBind ? [source] : []), ...pathsOf(target)]);
-    const mount = { paths, source: volumeOf(given) || target, isShared: source !== '' };
-    const sharing = shared.get(given);
+    const mount = { paths, source: volumeOf(composeMount) || target, isShared: source !== '' };
+    const sharing = shared.get(composeMount);
     if (sharing) {
       if (sharing.seed === undefined) return [{ ...mount, content: 'empty' }];
       if (layout && isWithin(layout.home.target, target)) paths.push(sharing.seed);
@@ -50,7 +51,7 @@ export function hostMountsOf(
     if (target === dataFolder && (isBind ? !isWithin(context, source) : seed === undefined))
       return [{ ...mount, content: 'disk', isShared: false }];
     if (seed !== undefined) return [{ ...mount, content: 'copy', source: seed }];
-    // An empty folder in place of a missing `.env` would only make the program fail.
+    // An empty folder instead of a missing `.env` would only make the program fail.
     const isUseless = isBind ? readOnly || posix.basename(target).includes('.') : type === 'tmpfs';
     return isUseless ? [] : [{ ...mount, content: 'empty' }];
   };
@@ -59,10 +60,10 @@ export function hostMountsOf(
     .map((target): Mount => ({ type: 'volume', source: '', target, readOnly: false }));
   const moved = (layout?.moved ?? []).map(({ source, target }) => {
     // This host's files stay visible, and a new mount point in a large folder is slow.
-    const isOfHost =
+    const isHostPath =
       existsSync(target) || /^(\/usr(\/local)?)?\/(s?bin|lib(64)?|tmp)\//.test(target);
     const { target: home } = layout!.home;
-    const isSkipped = isOfHost && (home === '/' || !isWithin(target, home));
+    const isSkipped = isHostPath && (home === '/' || !isWithin(target, home));
     return privateCopy(source, isSkipped ? [] : pathsOf(target));
   });
   return [
@@ -70,7 +71,7 @@ export function hostMountsOf(
     privateCopy(context, [context]),
     ...(layout ? [privateCopy(layout.home.source, pathsOf(layout.home.target))] : []),
     ...moved,
-    ...[...declared, ...service.mounts].flatMap(converted),
+    ...[...declared, ...service.mounts].flatMap(toHostMounts),
   ];
 }
 
@@ -81,7 +82,10 @@ const privateCopy = (source: string, paths: readonly string[]): HostMount => ({
   isShared: false,
 });
 
-/** A mount at `/tmp` or `/usr/local` would hide what the program needs of this host. */
+/**
+ * Whether a mount there, as at `/tmp` or `/usr/local`, would hide host files that the program
+ * needs.
+ */
 const isNeededOnHost = (target: string, context: string): boolean =>
   !target.startsWith('/') ||
   /^\/((proc|sys|dev)(\/|$)|(var|(var\/)?run|(usr\/)?lib(64)?)$)/.test(target) ||

@@ -1,7 +1,8 @@
 /**
- * Where the files of a service's image are on this host. The program runs in the folder that best
- * matches its `WORKDIR`, so that it finds the installed packages. What `COPY` renames or brings
- * from elsewhere is mounted there.
+ * Maps the paths of a service's image to paths on this host, so that the service can run without
+ * the image. The program runs in `home`, the host folder that best matches its `WORKDIR`, so that
+ * it finds the installed packages. Files that `COPY` renames or brings in from elsewhere are
+ * `moved`, and get mounted at their new paths.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
@@ -14,46 +15,49 @@ import { commandOf } from './shell.ts';
 import { looksLikeData, reachesHost } from './storage.ts';
 
 export interface ImageLayout {
-  /** The working folder. */
+  /** The working folder, on this host and in the image. */
   readonly home: Placed;
-  /** What `home` does not already have in the right place. */
+  /** The copied files that `home` does not already have at the right path. */
   readonly moved: readonly Placed[];
+  /** Descriptions of the `COPY` instructions that are not followed. */
   readonly ignored: readonly string[];
   /** The path on this host, which need not exist, for a path of the image. */
   readonly sourceOf: (path: string) => string | undefined;
-  /** The same for a file or folder that only a mount puts at this path. */
+  /** The existing host path of a file or folder that only a mount puts at this path. */
   readonly originalOf: (path: string) => string | undefined;
-  /** The paths of this host at which relative references to a path of the image arrive. */
+  /** The host paths to which relative references to a path of the image resolve. */
   readonly aliasesOf: (path: string) => readonly string[];
 }
 
-/** Each one is a mount at every start of a node. */
+/** Each moved file costs one mount at every start of a node. */
 const movedMax = 100;
 
-/** Without `followsCopies`, the build context stands for the `WORKDIR`. */
+/** Without `followsCopies`, the build context is used as the `WORKDIR`. */
 export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boolean): ImageLayout {
   const { context } = service.build!;
-  const placed = followsCopies ? copiedFiles(stage, context) : [];
+  const copied = followsCopies ? copiedFiles(stage, context) : [];
   const home = followsCopies
-    ? homeOf(service, stage, placed)
+    ? homeOf(service, stage, copied)
     : { source: context, target: stage.workingFolder };
-  const visible = movedFrom(home, placed).filter(
+  const visible = movedFrom(home, copied).filter(
     ({ target }) => !service.mounts.some((mount) => isWithin(target, mount.target)),
   );
   // After `COPY .env.production .env`, a program would use databases that dsp has not checked.
   const moved = visible
     .filter(({ target }) => !basename(target).startsWith('.env'))
     .slice(0, movedMax);
-  const left = visible.filter((each) => !moved.includes(each)).map(({ target }) => target);
+  const skipped = visible.filter((each) => !moved.includes(each)).map(({ target }) => target);
   const binds = service.mounts.filter(
     ({ type, source }) => followsCopies && type === 'bind' && !reachesHost(source, context),
   );
   return {
     home,
     moved,
-    ignored: left
+    ignored: skipped
       .slice(0, 1)
-      .map((path) => `COPY to ${path}${left.length > 1 ? ` and ${left.length - 1} more` : ''}`),
+      .map(
+        (path) => `COPY to ${path}${skipped.length > 1 ? ` and ${skipped.length - 1} more` : ''}`,
+      ),
     sourceOf: (path) => lookUp([home, ...moved], path),
     originalOf(path) {
       const source = lookUp([...moved, ...binds], path);
@@ -69,7 +73,11 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
   };
 }
 
-function homeOf(service: Service, stage: Stage, placed: readonly Placed[]): Placed {
+/**
+ * Chooses the host folder for the `WORKDIR`. In order of preference: a bind mount there, a copied
+ * folder with a file that the command names, any copied folder, and the build context.
+ */
+function homeOf(service: Service, stage: Stage, copied: readonly Placed[]): Placed {
   const { context } = service.build!;
   const { workingFolder: cwd = stage.workingFolder } = service;
   const isBelow = stage.workingFolder !== '/' && isWithin(cwd, stage.workingFolder);
@@ -78,7 +86,7 @@ function homeOf(service: Service, stage: Stage, placed: readonly Placed[]): Plac
     .filter((mount) => mount.type === 'bind' && !looksLikeData(mount.target))
     .flatMap((mount) => sourceIn(mount, target))
     .findLast((path) => isFolder(path) && !reachesHost(path, context));
-  const folders = foldersFor(target, placed).filter((path) => isWithin(path, context));
+  const folders = foldersFor(target, copied).filter((path) => isWithin(path, context));
   const words = commandOf(service, stage)
     .join(' ')
     .replace(/\b(npm|yarn|pnpm) /, 'package.json ')
@@ -92,10 +100,13 @@ function homeOf(service: Service, stage: Stage, placed: readonly Placed[]): Plac
   return { source: mounted ?? withProgram ?? folders[0] ?? context, target };
 }
 
-/** As in Docker, a folder is merged into one that exists, and a later file replaces an earlier. */
-function movedFrom(home: Placed, placed: readonly Placed[]): readonly Placed[] {
+/**
+ * Replays the copies on top of `home`, and returns those that differ from it. As in Docker, a
+ * folder is merged into an existing one, and a later file replaces an earlier one.
+ */
+function movedFrom(home: Placed, copied: readonly Placed[]): readonly Placed[] {
   let moved: readonly Placed[] = [];
-  const place = (next: Placed): void => {
+  const add = (next: Placed): void => {
     const { source, target } = next;
     const isReplaced = (each: Placed): boolean =>
       !isFolder(each.source) && sourceIn(next, each.target).some((path) => existsSync(path));
@@ -103,18 +114,19 @@ function movedFrom(home: Placed, placed: readonly Placed[]): readonly Placed[] {
     const current = lookUp([home, ...moved], target);
     if (current === source || moved.length > 2 * movedMax) return;
     if (!isFolder(current ?? target)) moved = [...moved, next];
-    else if (!isFolder(source)) place({ source, target: join(target, basename(source)) });
+    else if (!isFolder(source)) add({ source, target: join(target, basename(source)) });
     else if (!/^(node_modules|\.?venv|\.git)$/.test(basename(target)))
       for (const entry of readdirSync(source, { withFileTypes: true }))
         if (entry.isFile() || entry.isDirectory())
-          place({ source: join(source, entry.name), target: join(target, entry.name) });
+          add({ source: join(source, entry.name), target: join(target, entry.name) });
   };
-  for (const each of placed) place(each);
+  for (const each of copied) add(each);
   return moved;
 }
 
-const lookUp = (placed: readonly Placed[], path: string): string | undefined =>
-  placed
+/** The host path for `path`, by the mapping with the longest matching target. */
+const lookUp = (mappings: readonly Placed[], path: string): string | undefined =>
+  mappings
     .toSorted((a, b) => a.target.length - b.target.length)
     .flatMap((each) => sourceIn(each, path))
     .at(-1);

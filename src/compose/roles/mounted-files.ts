@@ -1,4 +1,6 @@
-/** The files of this host that a database's container would see, by their paths in it. */
+/**
+ * Gives access to the host files that a database's container would see, by their container paths.
+ */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { usageError } from '../../core/errors.ts';
@@ -19,13 +21,13 @@ export interface MountedFiles {
 
 const readsMax = 200;
 
-/** `mounts` has paths of this host by their paths in the container. */
+/** `mounts` maps container paths to host paths. */
 export function mountedFiles(mounts: Readonly<Record<string, string>>): MountedFiles {
   const targets = Object.keys(mounts).toSorted((a, b) => b.length - a.length);
   const used = new Set<string>();
   let reads = 0;
-  const locate = (written: string, kind: 'isFile' | 'isDirectory'): string | undefined => {
-    const path = posix.normalize(written);
+  const locate = (rawPath: string, kind: 'isFile' | 'isDirectory'): string | undefined => {
+    const path = posix.normalize(rawPath);
     const target = targets.find((each) => isWithin(path, each));
     if (target === undefined) return undefined;
     const source = posix.join(mounts[target]!, path.slice(target.length));

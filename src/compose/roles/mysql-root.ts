@@ -5,13 +5,13 @@
  */
 import type { Service } from '../project/service.ts';
 
-/** They expire root's password, or limit the hosts that it may connect from. */
+/** Variables that expire root's password, or limit the hosts from which root may connect. */
 const restriction = /^(MYSQL|MARIADB)_(ONETIME_PASSWORD|ROOT_HOST(_FILE)?)$/;
 const random = /^(MYSQL|MARIADB)_RANDOM_ROOT_PASSWORD$/;
 const chosen = /^(MYSQL|MARIADB)_ROOT_PASSWORD(_FILE)?$/;
 
-/** Not empty, because `mysql -p"$MYSQL_ROOT_PASSWORD"` in an init script would then prompt. */
-const inPlaceOfRandom = 'dsp-root-password';
+/** Replaces a random password. An empty one would make `mysql -p"$MYSQL_ROOT_PASSWORD"` prompt. */
+const substitutePassword = 'dsp-root-password';
 
 export interface WithRoot {
   readonly environment: Service['environment'];
@@ -19,19 +19,19 @@ export interface WithRoot {
   readonly dropped: readonly string[];
 }
 
-export function withUsableRoot(written: Service['environment']): WithRoot {
-  // To the images, any value but the empty one means yes, even `no`.
-  const names = Object.keys(written).filter((name) => written[name] !== '');
+export function withUsableRoot(original: Service['environment']): WithRoot {
+  // The images treat any non-empty value as true, even `no`.
+  const names = Object.keys(original).filter((name) => original[name] !== '');
   const dropped = names.filter(
-    (name) => random.test(name) || (restriction.test(name) && written[name] !== '%'),
+    (name) => random.test(name) || (restriction.test(name) && original[name] !== '%'),
   );
   const needsPassword =
     names.some((name) => random.test(name)) && !names.some((name) => chosen.test(name));
-  const kept = Object.entries(written).filter(([name]) => !dropped.includes(name));
+  const kept = Object.entries(original).filter(([name]) => !dropped.includes(name));
   return {
     environment: {
       ...Object.fromEntries(kept),
-      ...(needsPassword && { MYSQL_ROOT_PASSWORD: inPlaceOfRandom }),
+      ...(needsPassword && { MYSQL_ROOT_PASSWORD: substitutePassword }),
     },
     dropped,
   };

@@ -1,6 +1,7 @@
 /**
- * Runs a service that is built here without its image: the Dockerfile's command, in the folder
- * that stands for its `WORKDIR`, with the programs and packages that are installed on this host.
+ * Runs a service that has a `build` without building its image: the Dockerfile's command runs in
+ * the host folder that corresponds to its `WORKDIR`, with the programs and packages that are
+ * installed on this host.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join, posix } from 'node:path';
@@ -25,8 +26,8 @@ export function builtOnHost(
   { home, originalOf, sourceOf }: ImageLayout,
   storage: Storage,
 ): { role: RoleDefinition; shell: ComposeService['shell'] } | undefined {
-  const { command: written, shell } = withShellOf(stage.base, commandOf(service, stage));
-  if (written.length === 0) return undefined;
+  const { command: imageCommand, shell } = withShellOf(stage.base, commandOf(service, stage));
+  if (imageCommand.length === 0) return undefined;
   const inContext = (path: string): string | undefined => {
     // In an image without a WORKDIR, `/api` is more likely the path of a URL.
     if (home.target === '/' && /^\/[^/.]*$/.test(path)) return undefined;
@@ -35,7 +36,8 @@ export function builtOnHost(
   };
   const cwd = service.workingFolder ?? stage.workingFolder;
   const workingFolder = inContext(cwd) ?? home.source;
-  // dsp looks for a program, and the simulator for a module, outside the node's mounts.
+  // Programs, and the simulator's modules, are looked up outside the node's mounts, so they need
+  // their original paths.
   const original = (word: string, folders: readonly string[]): string =>
     folders.map((folder) => originalOf(posix.resolve(folder, word))).find(Boolean) ?? word;
   const hasDash = shellOfImage(stage.base) === 'dash';
@@ -50,9 +52,9 @@ export function builtOnHost(
     workingFolder,
     command(node) {
       const { isVirtual } = traitsOf(node.runtime);
-      return unwrap(written, isVirtual ? workingFolder : undefined).map((given, index) => {
-        const word = translate(given, node);
-        if (word !== given) return word;
+      return unwrap(imageCommand, isVirtual ? workingFolder : undefined).map((imageWord, index) => {
+        const word = translate(imageWord, node);
+        if (word !== imageWord) return word;
         if (index === 0) return original(word, word.includes('/') ? [cwd] : programFolders);
         return isVirtual && /\w[./]\w/.test(word) ? original(word, [cwd]) : word;
       });
@@ -66,7 +68,7 @@ export function builtOnHost(
       ...(searched.length > 0 && { PATH: [...searched, process.env['PATH']].join(delimiter) }),
     }),
   };
-  return { role, shell: shell ?? shellOfNpm(written, stage.base, workingFolder) };
+  return { role, shell: shell ?? shellOfNpm(imageCommand, stage.base, workingFolder) };
 }
 
 const programFolders = ['/usr/local/bin', '/usr/bin', '/bin'];
@@ -81,10 +83,16 @@ function shellOfNpm(command: readonly string[], image: string, folder: string): 
   return withShellOf(image, ['sh', '-c', script]).shell && 'dies';
 }
 
-/** At the start of a word or value, or after `file:` or `sqlite://`, but not the path of a URL. */
+/**
+ * Matches an absolute path at the start of a word or value, or after `file:` or `sqlite://`, but
+ * not the path of a URL.
+ */
 const absolutePath = /(?<=^|[\s='"]|(?:file|sqlite):(?:\/\/)?)\/(?!\/)[^\s'":,;?]+/g;
 
-/** A writable mount keeps its path, at which the node finds a copy. */
+/**
+ * Translates a path in a read-only mount or the data folder. A writable mount keeps its path, at
+ * which the node finds a copy.
+ */
 function hostPathOf(path: string, storage: Storage, node: RoleNode): string | undefined {
   const { dataFolder, files, readOnly } = storage;
   const [target, source] =
@@ -97,9 +105,9 @@ function hostPathOf(path: string, storage: Storage, node: RoleNode): string | un
 }
 
 /**
- * Removes an init process, which this host may not have, and a shell that only starts a program:
- * what that does to a stop signal is reproduced when the node is stopped.
- * The simulator runs nothing but `node`, so there the script of `npm start` is looked up too.
+ * Strips an init process, which this host may not have, and a shell that only starts a program. The
+ * shell's effect on a stop signal is reproduced when the node is stopped. The simulator runs
+ * nothing but `node`, so with `scriptsIn` a command such as `npm start` is replaced by its script.
  */
 function unwrap(command: readonly string[], scriptsIn: string | undefined): readonly string[] {
   const [program = '', ...rest] = command;
@@ -122,7 +130,7 @@ function scriptIn(folder: string, name: string): string {
     const script = fields(fields(manifest)['scripts'])[name];
     return typeof script === 'string' ? script : '';
   } catch {
-    // The command stays as it is, and the simulator says that it cannot run it.
+    // The command is then left unchanged, and the simulator reports that it cannot run it.
     return '';
   }
 }

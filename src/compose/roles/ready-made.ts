@@ -1,4 +1,7 @@
-/** Turns the settings of an official database image into those of the ready-made role. */
+/**
+ * Converts a Compose service with an official database image into a ready-made role
+ * (`src/databases`), which can also run the installed server without Docker.
+ */
 import { present } from '../../core/data/present.ts';
 import { messageOf, usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -20,7 +23,7 @@ import type { Storage } from './storage.ts';
 
 export interface Converted {
   readonly role: RoleDefinition;
-  /** What only the image understands. */
+  /** The settings that only the image understands. */
   readonly ignored: readonly string[];
 }
 
@@ -42,6 +45,7 @@ export function readyMadeRole(
   const unused = new Set(
     Object.keys(environment).filter((name) => !init || notForScripts.test(name)),
   );
+  // Returns the first variable that has a value, and marks all of them as used.
   const variable = (...names: readonly string[]): string | undefined => {
     for (const name of names) for (const each of [name, `${name}_FILE`]) unused.delete(each);
     return names.map((name) => valueOf(name, service, files)).find((value) => value);
@@ -90,7 +94,10 @@ function valueOf(name: string, { environment }: Service, files: MountedFiles): s
   return environment[name] || (files.find(path) && files.read(path).replace(/\n+$/, ''));
 }
 
-/** A simulation with older rules gets only the settings of the command. */
+/**
+ * Simulations that were recorded under older rules replay with `older`, which has only the settings
+ * from the command.
+ */
 function replayable(current: RoleDefinition, older: () => RoleDefinition): RoleDefinition {
   let active = current;
   return {
@@ -104,13 +111,13 @@ function replayable(current: RoleDefinition, older: () => RoleDefinition): RoleD
   };
 }
 
-/** The image runs as written, so what dsp cannot translate still works under Docker. */
+/** A role that runs the image unchanged, so what dsp cannot translate still works under Docker. */
 function inContainersOnly(
-  stock: RoleDefinition,
+  base: RoleDefinition,
   { name, environment }: Service,
   why: string,
 ): RoleDefinition {
-  const role = { ...stock, environment };
+  const role = { ...base, environment };
   // The server may use TLS, so readiness is left to the probe.
   delete role.ready;
   return {
@@ -154,7 +161,7 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> 
       password: trusts ? undefined : password,
     };
     const role = postgresService(present(options), { ...additions, variables });
-    // Extensions have variables of their own, such as POSTGIS_GDAL_ENABLED_DRIVERS.
+    // Extensions have their own variables, such as POSTGIS_GDAL_ENABLED_DRIVERS.
     return additions.extension ? { ...role, environment } : role;
   },
   mysql({ image, settings, variable, variables, init }) {

@@ -1,6 +1,6 @@
 /**
- * Finds the arguments of a database server in a service's command. A script of `sh -c` is read and
- * never run, because it is written for the files of a container.
+ * Finds the arguments of a database server in a service's command. An `sh -c` script is parsed and
+ * never run, because it is written for the file system of a container.
  */
 import { basename } from 'node:path';
 import { usageError } from '../../core/errors.ts';
@@ -11,8 +11,9 @@ import { own } from '../project/values.ts';
 type Command = Pick<Service, 'entrypoint' | 'command' | 'environment'>;
 
 /**
- * Undefined if the service uses the image for another program, such as `psql`. Throws a usage error
- * if only a shell could tell. `read` returns the content of a file in the container.
+ * Returns undefined if the service uses the image for another program, such as `psql`. Throws a
+ * usage error if the script is too complex to parse. `read` returns the content of a file in the
+ * container.
  */
 export function serverArguments(
   { entrypoint = [], command = [], environment }: Command,
@@ -47,7 +48,7 @@ const programOf = (words: readonly string[]): readonly string[] =>
 
 const needsShell = (): Error => usageError('its script does more than start the server');
 
-/** Noncharacters, which mark the structure of an expanded script. `quote` keeps `""` a word. */
+/** Unicode noncharacters mark the structure of an expanded script. `quote` keeps `""` a word. */
 const wordEnd = '\uFDD0';
 const commandEnd = '\uFDD1';
 const quote = '\uFDD2';
@@ -59,7 +60,10 @@ const unquotedToken = new RegExp(
   'g',
 );
 
-/** Knows quotes, `&&`, `;`, `$A`, `${A:-b}`, `${A:+b}`, `${A:?}` and `$(cat FILE)`. */
+/**
+ * Expands a script and splits it into commands and words. Supports quotes, `&&`, `;`, `$A`,
+ * `${A:-b}`, `${A:+b}`, `${A:?}` and `$(cat FILE)`.
+ */
 function commandsIn(
   script: string,
   variables: Command['environment'],

@@ -9,7 +9,10 @@ import type { MountedFiles } from './mounted-files.ts';
 
 export type Setting = readonly [name: string, ...values: string[]];
 
-/** Redis's configuration file has the name `''`. `ignored` gets what is left out. */
+/**
+ * Parses a server's arguments. Redis's configuration file becomes a setting with the name `''`.
+ * Settings that are left out are appended to `ignored`.
+ */
 export function settingsInCommand(
   kind: ReadyMade,
   words: readonly string[],
@@ -20,7 +23,8 @@ export function settingsInCommand(
   for (let word; (word = rest.shift()) !== undefined;) {
     if (kind === 'redis') {
       if (word.startsWith('--')) settings.push([word.slice(2)]);
-      else (settings.at(-1) ?? (settings[0] = [''])).push(word);
+      else if (settings.length === 0) settings.push(['', word]);
+      else settings.at(-1)!.push(word);
       continue;
     }
     // `-c name=value`, `--name=value`, `--name value` or `--name`.
@@ -30,13 +34,13 @@ export function settingsInCommand(
     if (name === undefined) ignored.push(`command ${word}`);
     else settings.push([name, value]);
   }
-  const isOwn = ([name]: Setting): boolean => ownSettings[kind].test(name);
-  ignored.push(...settings.filter(isOwn).map(([name]) => `command ${name}`));
-  return settings.filter((setting) => !isOwn(setting));
+  const isReserved = ([name]: Setting): boolean => reservedSettings[kind].test(name);
+  ignored.push(...settings.filter(isReserved).map(([name]) => `command ${name}`));
+  return settings.filter((setting) => !isReserved(setting));
 }
 
 /** dsp decides where a server listens and stores its data. */
-const ownSettings = {
+const reservedSettings = {
   postgres: /^(listen_addresses|data_directory)$/,
   mysql: /^(bind[-_]address|datadir|socket|user)$/,
   redis: /^(dir|bind)$/,
@@ -46,7 +50,10 @@ const ownSettings = {
 const ignoredInFiles =
   /^(lc_\w+|\w+_command|logging_collector|supervised|skip-networking|innodb-(log-file-size|redo-log-capacity))$/;
 
-/** The server only reads these files. Other paths might lead it to write to the user's. */
+/**
+ * Settings that name a file which the server only reads. Other paths are dropped, because the
+ * server might write to the user's files.
+ */
 const namesInput = /^((hba|ident|init)[-_]file|aclfile|loadmodule|(ssl|tls)[-_].*)$/;
 
 interface Source {
@@ -55,7 +62,7 @@ interface Source {
   readonly ignored: string[];
 }
 
-/** The settings of the files and then those of the command, with paths of this host. */
+/** Returns the settings from the configuration files and then the command's, with host paths. */
 export function withFiles(
   kind: ReadyMade,
   command: readonly Setting[],
@@ -65,24 +72,27 @@ export function withFiles(
   const named = command.filter(([name]) => namesFile.test(name));
   const isExtra = named.every(([name]) => name === 'defaults-extra-file');
   const paths = [
-    ...(isExtra ? usualFiles(kind, files) : []),
+    ...(isExtra ? defaultConfigFiles(kind, files) : []),
     ...named.map(([, path = '']) => path),
   ];
-  const ignore = (name: string): Setting[] => (ignored.push(`setting ${name}`), []);
+  const ignore = (name: string): Setting[] => {
+    ignored.push(`setting ${name}`);
+    return [];
+  };
   const onHost = (setting: Setting): Setting[] => {
     const [name, value = '', ...rest] = setting;
     if (!value.startsWith('/') || /pass$|auth$/.test(name)) return [setting];
     if (/^log[-_]bin$/.test(name)) return [[name, posix.basename(value)]];
     const path = namesInput.test(name) ? files.find(value) : undefined;
     if (path !== undefined) return [[name, path, ...rest]];
-    // Without the module or the accounts, the service would be blamed for its errors.
+    // These files are required, so `read` throws: without them, the service would be blamed.
     if (/^(aclfile|loadmodule)$/.test(name)) files.read(value);
     return ignore(name);
   };
   const inFiles = paths
     // Redis's image works in /data.
     .flatMap((path) => readers[kind](posix.resolve('/data', path), files, image))
-    .filter(([name]) => !ownSettings[kind].test(name))
+    .filter(([name]) => !reservedSettings[kind].test(name))
     .flatMap((setting) => (ignoredInFiles.test(setting[0]) ? ignore(setting[0]) : onHost(setting)));
   return [
     ...(kind === 'mysql' ? inFiles.map(loosely) : inFiles),
@@ -90,13 +100,13 @@ export function withFiles(
   ];
 }
 
-/** MariaDB then only warns of a setting that just MySQL has, and the other way round. */
+/** With `loose-`, MariaDB only warns about a setting that just MySQL has, and vice versa. */
 const loosely = ([name, ...values]: Setting): Setting => [
   name === 'port' ? name : `loose-${name}`,
   ...values,
 ];
 
-function usualFiles(kind: ReadyMade, { find, list }: MountedFiles): readonly string[] {
+function defaultConfigFiles(kind: ReadyMade, { find, list }: MountedFiles): readonly string[] {
   if (kind === 'redis') return [];
   if (kind === 'postgres')
     return ['/usr', '/usr/local']

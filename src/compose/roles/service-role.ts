@@ -1,6 +1,6 @@
 /**
- * How one service of a Compose file is started: as written in a container, and otherwise as a
- * ready-made role or by its Dockerfile's command.
+ * Converts one Compose service into a role. In a container it runs as written. Otherwise it runs as
+ * a ready-made role, or with its Dockerfile's command.
  */
 import { existsSync } from 'node:fs';
 import { buildOf } from '../project/build.ts';
@@ -38,22 +38,22 @@ export interface FileSettings {
   readonly followsCopies: boolean;
 }
 
-/** `stage` is that of its Dockerfile, if it is built here. */
+/** `stage` is the service's Dockerfile stage, if it is built here. */
 export function serviceRole(
-  written: Service,
+  original: Service,
   stage: Stage | undefined,
   project: Project,
   { volumes, followsCopies }: FileSettings,
 ): ServiceRole {
-  const build = buildOf(written, project);
-  const kind = build || written.isJob ? undefined : readyMadeFor(written.image);
-  const root = kind === 'mysql' ? withUsableRoot(written.environment) : undefined;
-  const service = { ...written, build, environment: root?.environment ?? written.environment };
+  const build = buildOf(original, project);
+  const kind = build || original.isJob ? undefined : readyMadeFor(original.image);
+  const root = kind === 'mysql' ? withUsableRoot(original.environment) : undefined;
+  const service = { ...original, build, environment: root?.environment ?? original.environment };
   const storage = storageOf(service, stage?.volumes ?? [], project.folder, volumes);
   const layout = stage && imageLayoutOf(service, stage, followsCopies);
   const built = stage && builtOnHost(service, stage, layout!, storage);
   const readyMade = kind && readyMadeRole(kind, service, storage);
-  // The command of any other image is not run on this host: `chown -R 1000 /data`.
+  // Other images' commands, such as `chown -R 1000 /data`, are never run on this host.
   const onHost = readyMade?.role ?? built?.role;
   const inContainers = [
     ...service.ignored,
@@ -70,7 +70,7 @@ export function serviceRole(
   return {
     role: {
       ...onHost,
-      ...asWritten(service, storage),
+      ...containerRole(service, storage),
       ...(mounts && { mounts: () => mounts }),
       ...present({
         stopSignal: service.stopSignal ?? stage?.stopSignal,
@@ -111,12 +111,12 @@ const volumesOf = ({ shared }: Storage): Record<string, SharedVolume> =>
       ]),
   );
 
-function asWritten(service: Service, storage: Storage): RoleDefinition {
+function containerRole(service: Service, storage: Storage): RoleDefinition {
   const { dataFolder, files, readOnly } = storage;
   const volumes = volumesOf(storage);
   const { image, build, command = [], entrypoint, user, workingFolder, healthCheck } = service;
-  const { lent = [], copied } = Object.groupBy(Object.entries(files), ([target]) =>
-    readOnly.includes(target) ? 'lent' : 'copied',
+  const { mounted = [], copied } = Object.groupBy(Object.entries(files), ([target]) =>
+    readOnly.includes(target) ? 'mounted' : 'copied',
   );
   // `COPY . .` puts the user's data into the image, from which Docker fills a new volume.
   const mayHaveData = service.mounts.some(
@@ -132,7 +132,7 @@ function asWritten(service: Service, storage: Storage): RoleDefinition {
     }),
     container: {
       command,
-      files: Object.fromEntries(lent),
+      files: Object.fromEntries(mounted),
       ...(mayHaveData && { emptyDataFolder: true }),
       ...(Object.keys(volumes).length > 0 && { volumes }),
       ...(copied && { copies: Object.fromEntries(copied) }),

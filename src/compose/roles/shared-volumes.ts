@@ -22,6 +22,7 @@ import {
   storageOf,
 } from './storage.ts';
 
+/** One service's mount of a volume or a host path. */
 interface Use {
   readonly service: Service;
   readonly mount: Mount;
@@ -50,8 +51,8 @@ export function sharedVolumesOf(
   );
 }
 
-function usesOf(written: Service, role: RoleDefinition, members: number, project: Project): Use[] {
-  const service = { ...written, build: buildOf(written, project) };
+function usesOf(original: Service, role: RoleDefinition, members: number, project: Project): Use[] {
+  const service = { ...original, build: buildOf(original, project) };
   const { count = service.replicas } = role;
   const hasReplicas =
     count === 'nodes' || (typeof count === 'number' ? count : count.length) > members;
@@ -79,14 +80,17 @@ function sharingOf(uses: readonly Use[], project: Project): Sharing | undefined 
   if (type === 'volume')
     return { content: 'image', seed: uses.map((use) => seedOf(use, project)).find(Boolean) };
   if (uses.every(({ mount }) => mount.readOnly)) return undefined;
-  // An empty folder in place of a missing `.env` would only make the program fail.
+  // An empty folder instead of a missing `.env` would only make the program fail.
   const isData = uses.some((use) => use.isData) && !isWithin(project.folder, source);
   if (isData || (!existsSync(source) && !basename(source).includes('.')))
     return { content: 'empty' };
   return existsSync(source) ? { content: 'copy', seed: source } : undefined;
 }
 
-/** Docker fills a new volume from the image. A data folder in the checkout is the user's data. */
+/**
+ * Finds the host files with which Docker would fill a new volume from the image. Data folders are
+ * skipped, because in the checkout they hold the user's data.
+ */
 function seedOf({ service, mount }: Use, project: Project): string | undefined {
   const stage = stageOf(service, project);
   if (stage === undefined) return undefined;

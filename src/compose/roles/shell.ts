@@ -1,6 +1,7 @@
 /**
- * Whether a shell stays between a container's stop signal and its program. That depends on the
- * image's shell, not on this host's. Measured as process 1, with the program X:
+ * Determines whether a shell stays between a container's stop signal and its program, or replaces
+ * itself with the program. That depends on the image's shell, not on this host's. Measured as
+ * process 1, with the program X:
  *
  *     sh -c …                 X   a && X   a; X   X 2>&1   X | b
  *     Debian's dash 0.5.12    stays in all cases
@@ -25,7 +26,7 @@ export const isInit = (program: string): boolean =>
 
 type Shell = 'dash' | 'bash' | 'busybox';
 
-/** An image's `/bin/sh`, by its name. Most images of languages are Debian or Ubuntu. */
+/** Guesses an image's `/bin/sh` from its name. Most language images are Debian or Ubuntu. */
 export function shellOfImage(image: string): Shell {
   if (/alpine|busybox|wolfi|chainguard/.test(image)) return 'busybox';
   const withBash =
@@ -34,7 +35,7 @@ export function shellOfImage(image: string): Shell {
 }
 
 export interface ShellCommand {
-  /** With `exec` where the image's shell implies it. */
+  /** The command, with an explicit `exec` where the image's shell would do one implicitly. */
   readonly command: readonly string[];
   readonly shell?: ComposeService['shell'];
 }
@@ -46,6 +47,7 @@ export function withShellOf(image: string, command: readonly string[]): ShellCom
   );
   const script = command[start + 2];
   if (start < 0 || script === undefined) return { command };
+  // Quotes and substitutions are masked with `_`, which keeps the offsets in the script valid.
   const unquoted = script
     .replaceAll(/\\.|'[^']*'|"(?:\\.|[^\\"])*"|\$\([^()]*\)|\$\{[^{}]*\}|(?<=>)&/gs, (part) =>
       '_'.repeat(part.length),
@@ -68,7 +70,9 @@ export function withShellOf(image: string, command: readonly string[]): ShellCom
   };
 }
 
-/** Not `npm exec`, `bundle exec` or `exec 2>&1`. */
+/**
+ * Whether the script uses `trap` or `exec`, other than `npm exec`, `bundle exec` or `exec 2>&1`.
+ */
 const handlesSignals = (script: string): boolean =>
   script
     .split(/[;&|\n{)]/)

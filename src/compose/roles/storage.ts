@@ -1,7 +1,6 @@
 /**
- * Decides what becomes of a service's mounts. One is its data and goes on the node's empty disk.
- * Files of this host are mounted read-only or as copies, so a run cannot write into the user's
- * volumes.
+ * Classifies a service's mounts. One of them holds its data, and becomes the node's empty disk.
+ * Host files are mounted read-only or as copies, so a run cannot write into the user's volumes.
  */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,9 +10,9 @@ import { knownImage, postgresDataFolderOf, readyMadeFor } from '../project/image
 import type { Service } from '../project/service.ts';
 import { isWithin, realPath } from '../../core/host/paths.ts';
 
-/** What becomes of a volume or bind mount that several nodes use. */
+/** How a volume or bind mount that several nodes use is provided. */
 export interface Sharing {
-  /** What it starts with. With `disks` it is not shared, because a node needs it as its disk. */
+  /** Its initial content. With `disks` it is not shared, because a node needs it as its disk. */
   readonly content: 'image' | 'empty' | 'copy' | 'disks';
   /** The files of this host that it starts with outside containers. */
   readonly seed?: string | undefined;
@@ -23,7 +22,7 @@ export interface Sharing {
 export type SharedVolumes = ReadonlyMap<string, Sharing>;
 
 export interface Storage {
-  /** Its path in the container. */
+  /** The data folder's path in the container. */
   readonly dataFolder: string | undefined;
   /** Paths of this host, by their path in the container. */
   readonly files: Readonly<Record<string, string>>;
@@ -50,13 +49,13 @@ export function storageOf(
       ignored.push(`sharing of ${mount.target} (it is a node's disk)`);
     else if (sharing) shared.set(mount, sharing);
   }
-  const own = service.mounts.filter((mount) => !shared.has(mount));
-  const isOwn = (path: string): boolean =>
+  const unshared = service.mounts.filter((mount) => !shared.has(mount));
+  const isUnshared = (path: string): boolean =>
     ![...shared.keys()].some(({ target }) => target === path);
-  const candidates = own.filter((mount) => mayBeData(mount, service, project));
+  const candidates = unshared.filter((mount) => mayBeData(mount, service, project));
   const data = candidates.find(({ target }) => looksLikeData(target)) ?? candidates[0];
   const dataFolder =
-    data?.target ?? declared.filter(isOwn).find(mayHoldData) ?? defaultDataFolder(service);
+    data?.target ?? declared.filter(isUnshared).find(mayHoldData) ?? defaultDataFolder(service);
   const files: Record<string, string> = {};
   for (const mount of service.mounts.filter((each) => each !== data)) {
     if (shared.has(mount) && shared.get(mount)!.content !== 'copy') continue;
@@ -66,7 +65,7 @@ export function storageOf(
     if (reason === undefined) files[mount.target] = mount.source;
     else ignored.push(`volume ${mount.target} (${reason})`);
   }
-  const readOnly = own.filter((mount) => mount.readOnly).map(({ target }) => target);
+  const readOnly = unshared.filter((mount) => mount.readOnly).map(({ target }) => target);
   return { dataFolder, files, readOnly, shared, ignored };
 }
 
@@ -98,7 +97,10 @@ function whyNotMounted(mount: Mount, service: Service, project: string): string 
   return isShielded && isBuiltIn ? 'the image is built from these files' : undefined;
 }
 
-/** A socket accepts connections on a read-only mount too, also in a folder further down. */
+/**
+ * Whether mounting the path would give control of the host, as through Docker's socket. A socket
+ * accepts connections even on a read-only mount, and also in a subfolder.
+ */
 export function reachesHost(source: string, project: string): boolean {
   const path = realPath(source);
   const stats = existsSync(path) ? statSync(path) : undefined;
