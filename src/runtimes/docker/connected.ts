@@ -18,7 +18,7 @@ import { type ContainerPlaces, type NodeContainers, placesBehind } from './node-
 
 export interface Connected extends AsyncDisposable {
   readonly links: OpenLinks;
-  readonly places: ContainerPlaces;
+  readonly addressing: ContainerPlaces;
   /** See `Cluster`. */
   readonly toxiproxy: string;
   /** Changes the clocks and disks of dsp's own nodes. */
@@ -63,7 +63,7 @@ export async function connectByProxyContainer(
   const started = starting.move();
   return {
     links,
-    places: keepers?.places ?? addressing,
+    addressing: keepers?.addressing ?? addressing,
     toxiproxy: `toxiproxy ${proxy.version} (${images.toxiproxy})`,
     agent: proxy.agent,
     lost: proxy.lost,

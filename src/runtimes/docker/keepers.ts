@@ -40,7 +40,7 @@ export interface Keepers {
   /** The keepers' addresses. Unlike a restarted node's, they stay the same for the whole run. */
   readonly ipAddresses: ReadonlyMap<NodeId, string>;
   readonly gateway: string;
-  readonly places: ContainerPlaces;
+  readonly addressing: ContainerPlaces;
 }
 
 /** Returns a function that gives the settings with which a node's container joins its keeper. */
@@ -75,7 +75,7 @@ export async function startKeepers(
     all,
     ipAddresses: new Map(started.map(({ node, endpoint }) => [node, endpoint.IPAddress])),
     gateway: started[0]!.endpoint.Gateway,
-    places: {
+    addressing: {
       ...addressing,
       in: await joiningKeepers(run, all),
       address: (node) => addressing.address(node, all.get(node)!),
@@ -87,11 +87,14 @@ export async function startKeepers(
  * Blocks connections from the nodes to the outside. The keepers need NET_ADMIN for that, but dsp
  * needs no privilege on this host.
  */
-export function closeBridge(run: NetworkedRun, { all, gateway, places }: Keepers): Promise<Egress> {
+export function closeBridge(
+  run: NetworkedRun,
+  { all, gateway, addressing }: Keepers,
+): Promise<Egress> {
   const boundary = { subnet: run.network.subnet, hostAddress: gateway };
   const ipAddressOf = ({ from, to }: Link): string | undefined =>
     from === to || receiversOf(run.spec.topology, from).includes(to)
-      ? places.ipAddress({ from, to })
+      ? addressing.ipAddress({ from, to })
       : undefined;
   return closeEgress(run.spec, boundary, ipAddressOf, (node, argument) =>
     execProgram(all.get(node)!, guardProgram, argument).catch((cause: unknown) => {

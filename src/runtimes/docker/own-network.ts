@@ -37,19 +37,19 @@ export async function connectDirectly(
   const network = starting.use(
     await openNetwork({ ...spec, asLocalhost: false, onSpawn, openNodes }),
   );
-  const { places } = network;
+  const { addressPlan } = network;
   const { links, toxiproxy } = starting.use(
-    await startLinks(spec, { toxiproxy: 'auto', places, network, onSpawn }, signal),
+    await startLinks(spec, { toxiproxy: 'auto', addressPlan, network, onSpawn }, signal),
   );
   const joinKeeper = await joiningKeepers(run, keepers);
   const started = starting.move();
   return {
     links,
-    places: {
+    addressing: {
       in: joinKeeper,
       ipAddress: ({ to }) => network.addresses.of(to),
-      address: (node) => places.node(node),
-      client: (node) => places.client(node),
+      address: (node) => addressPlan.node(node),
+      client: (node) => addressPlan.client(node),
     },
     toxiproxy,
     members: () => inOwnNetwork(network),

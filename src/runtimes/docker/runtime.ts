@@ -79,7 +79,7 @@ export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<Addre
       spec,
       network,
       (choice, resources) => openBackend(spec, choice, resources, signal),
-      { usual: 'a network of Docker', whyNot: noContainerNetworks },
+      { sharedName: 'a network of Docker', whyNot: noContainerNetworks },
     );
     for (const address of spec.system.outside ?? [])
       if ('path' in address)
@@ -104,12 +104,7 @@ async function openBackend(
     choice === 'own' || needServedDisks(spec)
       ? resources.use(superviseRun(spec.runFolder))
       : undefined;
-  const {
-    links,
-    places: addressing,
-    agent,
-    ...connected
-  } = resources.use(
+  const { links, addressing, agent, ...connected } = resources.use(
     network === undefined
       ? await connectDirectly(run, supervisor!, signal)
       : await connectByProxyContainer({ ...run, network }, choice === 'shared', signal),

@@ -56,7 +56,7 @@ async function atFreePorts(deployment: Deployment): Promise<Places> {
 
 /** For mixed runs. Nodes that dsp starts reach an external node by name, at its role's ports. */
 async function besideStarted(deployment: Deployment): Promise<Places> {
-  const plan = await loopbackPerNode(deployment).catch((error: unknown) => {
+  const addressPlan = await loopbackPerNode(deployment).catch((error: unknown) => {
     if (!(error instanceof DspError) || !error.message.startsWith('port ')) throw error;
     throw environmentError(
       error.message,
@@ -65,9 +65,9 @@ async function besideStarted(deployment: Deployment): Promise<Places> {
     );
   });
   return {
-    ...plan,
+    ...addressPlan,
     proxyAddresses: (link) =>
-      plan.proxyAddresses(link).map(({ listen, upstream }) => ({
+      addressPlan.proxyAddresses(link).map(({ listen, upstream }) => ({
         listen,
         upstream: upstreamOf(deployment, link.to, upstream.port) ?? upstream,
       })),

@@ -14,7 +14,7 @@ import { relayFor, startRelay } from './start-relay.ts';
 interface LinkSettings {
   /** See `Plan`. */
   readonly toxiproxy: string;
-  readonly places: Places;
+  readonly addressPlan: Places;
   readonly network: Network | undefined;
   readonly onSpawn: (pid: number, what: string) => void;
 }
@@ -27,7 +27,7 @@ interface StartedLinks extends AsyncDisposable {
 
 export async function startLinks(
   spec: ClusterSpec,
-  { toxiproxy, places: plan, network, onSpawn }: LinkSettings,
+  { toxiproxy, addressPlan, network, onSpawn }: LinkSettings,
   signal: AbortSignal,
 ): Promise<StartedLinks> {
   const { topology, seed, runFolder } = spec;
@@ -35,14 +35,16 @@ export async function startLinks(
   await using starting = new AsyncDisposableStack();
   const relay = relayFor(
     spec,
-    () => starting.use(startRelay(plan.toxiproxyIn, (pid) => onSpawn(pid, 'relay of links'))).api,
+    () =>
+      starting.use(startRelay(addressPlan.toxiproxyIn, (pid) => onSpawn(pid, 'relay of links')))
+        .api,
   );
   const server = starting.use(
     await startToxiproxy(
       {
         choice: toxiproxy,
-        ...plan.toxiproxy,
-        prefix: plan.toxiproxyIn,
+        ...addressPlan.toxiproxy,
+        prefix: addressPlan.toxiproxyIn,
         seed,
         logFile: join(runFolder, 'toxiproxy.log'),
         onSpawn: (pid) => onSpawn(pid, 'toxiproxy'),
@@ -53,7 +55,7 @@ export async function startLinks(
   const opened = await openLinks({
     server,
     links: topology.links,
-    proxyAddresses: (link) => plan.proxyAddresses(link),
+    proxyAddresses: (link) => addressPlan.proxyAddresses(link),
     prober: network ? proberIn(network, scripts, onSpawn) : proberFor(scripts),
     // In separate networks, refused connections are counted by the firewall instead.
     countsRefusals: network === undefined,

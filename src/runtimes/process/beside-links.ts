@@ -16,7 +16,7 @@ import { undeclaredPorts } from './undeclared-ports.ts';
 /** `processes` is read at each call, so it may change. Returns no checks for dsp's own nodes. */
 export function besideLinks(
   { system, topology }: ClusterSpec,
-  plan: Places,
+  addressPlan: Places,
   processes: ReadonlyMap<NodeId, NodeProcess>,
 ): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts' | 'listeningPorts'> {
   if (usesEnv(system)) return {};
@@ -26,7 +26,7 @@ export function besideLinks(
       declared: system.roles[name]!.ports!.peers,
       links: topology.links
         .filter((link) => nodes.includes(link.to) && isBetweenPeers(topology, link))
-        .map((link) => ({ link, address: plan.link(link) })),
+        .map((link) => ({ link, address: addressPlan.link(link) })),
     });
   const listening = topology.roles.filter(
     ({ listens, job, external }) => listens && !job && !external,

@@ -30,19 +30,24 @@ export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node
  */
 export function commandOf(
   spec: ClusterSpec,
-  plan: Places,
+  addressPlan: Places,
   node: NodeId,
   temporaryFolder: string,
   version?: Version,
   files?: PrivateFiles,
 ): NodeCommand {
   const folder = nodeFolder(spec.runFolder, node);
-  const common = { node, folder, dataFolder: dataFolderOf(spec, node), address: plan.node(node) };
+  const common = {
+    node,
+    folder,
+    dataFolder: dataFolderOf(spec, node),
+    address: addressPlan.node(node),
+  };
   const { module } = roleAt(spec, node);
   const command =
     module === undefined
-      ? serverCommand(spec, plan, common, join(temporaryFolder, node), version, files)
-      : demoCommand(module, spec, plan, common);
+      ? serverCommand(spec, addressPlan, common, join(temporaryFolder, node), version, files)
+      : demoCommand(module, spec, addressPlan, common);
   const shared = assertionsFolder(spec.runFolder, node);
   const environment = withAssertions(spec, shared, command.environment, process.env);
   return { ...common, ...command, environment };
@@ -54,10 +59,13 @@ type Command = Omit<NodeCommand, keyof Common>;
 function demoCommand(
   module: URL,
   spec: ClusterSpec,
-  plan: Places,
+  addressPlan: Places,
   { node, folder, dataFolder, address }: Common,
 ): Command {
-  const peers = receiversOf(spec.topology, node).map((to) => [to, plan.link({ from: node, to })]);
+  const peers = receiversOf(spec.topology, node).map((to) => [
+    to,
+    addressPlan.link({ from: node, to }),
+  ]);
   return {
     file: process.execPath,
     arguments: [...nodeFlags, fileURLToPath(module)],
@@ -73,7 +81,7 @@ function demoCommand(
 
 function serverCommand(
   spec: ClusterSpec,
-  plan: Places,
+  addressPlan: Places,
   { node, folder, dataFolder }: Common,
   temporaryFolder: string,
   version: Version | undefined,
@@ -81,10 +89,10 @@ function serverCommand(
 ): Command {
   rmSync(temporaryFolder, { recursive: true, force: true });
   mkdirSync(temporaryFolder, { recursive: true });
-  const { listenHost, prefix, clientHosts, variables } = plan.nodeIn(node);
+  const { listenHost, prefix, clientHosts, variables } = addressPlan.nodeIn(node);
   const ipAddressOf = (to: NodeId) =>
-    to === node ? listenHost : plan.link({ from: node, to }).host;
-  const clientAddress = plan.client(node);
+    to === node ? listenHost : addressPlan.link({ from: node, to }).host;
+  const clientAddress = addressPlan.client(node);
   const placement = { listenHost, clientAddress, dataFolder, temporaryFolder, ipAddressOf };
   const launched = launchSpec(spec, node, { runtime: 'process', ...placement }, version);
   const { command = [] } = launched;

@@ -114,14 +114,14 @@ async function openBackend(
     choice === 'own'
       ? resources.use(await openNetwork({ ...spec, asLocalhost, onSpawn }))
       : undefined;
-  const plan = network?.places ?? (await addressPlanOnHost(spec, resources, signal));
+  const addressPlan = network?.addressPlan ?? (await addressPlanOnHost(spec, resources, signal));
   const { links, toxiproxy: proxy } = resources.use(
-    await startLinks(spec, { toxiproxy, places: plan, network, onSpawn }, signal),
+    await startLinks(spec, { toxiproxy, addressPlan, network, onSpawn }, signal),
   );
   const processes = new Map<NodeId, NodeProcess>();
   const programFaults = hostFaultsOfPrograms(spec);
   const clocks = resources.use(await clocksOfServers(spec));
-  const { files, disks } = await openStorage(spec, supervisor, plan, resources, signal);
+  const { files, disks } = await openStorage(spec, supervisor, addressPlan, resources, signal);
   const versions = nodeVersions();
   const assertions = resources.use(new AssertionFiles(spec));
   const isolated = network !== undefined;
@@ -131,7 +131,14 @@ async function openBackend(
     launch: withSnapshots(spec, { links, files, disks, isolated }, async (node, variables) => {
       if (roleAt(spec, node).external) return launchExternal(node);
       const version = versions.of(node);
-      const command = commandOf(spec, plan, node, supervisor.temporaryFolder, version, files);
+      const command = commandOf(
+        spec,
+        addressPlan,
+        node,
+        supervisor.temporaryFolder,
+        version,
+        files,
+      );
       if (network) addOutsideHosts(spec, node);
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
@@ -163,9 +170,9 @@ async function openBackend(
           copies: files.layout?.binds.get(node)?.map(({ to }) => to) ?? [],
         }),
       // In a separate network, a node has no way around the links.
-      ...(network ? inOwnNetwork(network) : besideLinks(spec, plan, processes)),
+      ...(network ? inOwnNetwork(network) : besideLinks(spec, addressPlan, processes)),
       toxiproxy: proxy,
-      ...clientsBy(spec, (node) => plan.client(node)),
+      ...clientsBy(spec, (node) => addressPlan.client(node)),
       lost: neverLost,
     },
   };

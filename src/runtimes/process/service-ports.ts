@@ -46,9 +46,9 @@ export async function placesForServices(
   // In ascending order, so that two runs cannot wait for each other.
   for (const port of [...new Set(singles.map(portOf))].toSorted((a, b) => a - b))
     portLocks.set(port, releaseWith(await lockPort(port, spec, signal), resources));
-  const plan = await loopbackPerNode(spec);
+  const addressPlan = await loopbackPerNode(spec);
   for (const node of singles)
-    resources.use(releaseIfUnneeded(portLocks.get(portOf(node))!, plan.node(node)));
+    resources.use(releaseIfUnneeded(portLocks.get(portOf(node))!, addressPlan.node(node)));
   const linkPorts = new Map<NodeId, number>();
   for (const node of singles) linkPorts.set(node, await sparePort(resources));
   const nodePorts = new Map<NodeId, number>();
@@ -62,17 +62,17 @@ export async function placesForServices(
   const listenAt = <T extends Address>(address: T, link: Link): T =>
     moved(address, link.to, listenPorts.get(keyOf(link)));
   return {
-    ...plan,
-    node: (node) => moved(plan.node(node), node, nodePorts.get(node)),
+    ...addressPlan,
+    node: (node) => moved(addressPlan.node(node), node, nodePorts.get(node)),
     nodeIn(node) {
       const port = nodePorts.get(node);
       const variables = port === undefined ? {} : { [portVariableOf(spec, node)!]: String(port) };
-      return { ...plan.nodeIn(node), variables };
+      return { ...addressPlan.nodeIn(node), variables };
     },
-    client: (to) => listenAt(plan.client(to), { from: clientsHost, to }),
-    link: (link) => listenAt(plan.link(link), link),
+    client: (to) => listenAt(addressPlan.client(to), { from: clientsHost, to }),
+    link: (link) => listenAt(addressPlan.link(link), link),
     proxyAddresses: (link) =>
-      plan.proxyAddresses(link).map(({ listen, upstream }) => ({
+      addressPlan.proxyAddresses(link).map(({ listen, upstream }) => ({
         listen: listenAt(listen, link),
         upstream: moved(upstream, link.to, nodePorts.get(link.to)),
       })),
@@ -81,7 +81,7 @@ export async function placesForServices(
 
 const keyOf = ({ from, to }: Link): string => `${from} ${to}`;
 
-/** The node's command and environment, with names in place of IP addresses. */
+/** The node's command and environment, with names instead of IP addresses. */
 function settingsOf(spec: ClusterSpec, node: NodeId) {
   using scratch = scratchFolder();
   const placement = trialPlacement(spec, node, 'process', scratch.path);

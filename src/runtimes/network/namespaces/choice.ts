@@ -25,7 +25,7 @@ type Open = (network: ChosenNetwork, resources: AsyncDisposableStack) => Promise
 
 export interface RuntimeNetworks {
   /** The network that all nodes share if they have no separate ones, as messages name it. */
-  readonly usual: string;
+  readonly sharedName: string;
   /** Why that many nodes cannot have separate networks; undefined if they can. */
   readonly whyNot: (nodes: number) => string | undefined;
 }
@@ -35,8 +35,8 @@ export function inBestNetwork(
   spec: ClusterSpec,
   choice: NetworkChoice,
   open: Open,
-  { usual: sharedName, whyNot }: RuntimeNetworks = {
-    usual: "the host's network",
+  { sharedName, whyNot }: RuntimeNetworks = {
+    sharedName: "the host's network",
     whyNot: noNetworks,
   },
 ): (resources: AsyncDisposableStack) => Promise<Opened> {

@@ -26,7 +26,7 @@ import { spawnGuard } from './spawn-guard.ts';
 
 export interface Network extends AsyncDisposable {
   readonly addresses: NetworkAddresses;
-  readonly places: Places;
+  readonly addressPlan: Places;
   readonly namespaces: Namespaces;
   /** Without root: how this host reaches the network. */
   readonly gateway: Gateway | undefined;
@@ -81,13 +81,13 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     link: (link) => ({ host: addresses.of(link.to), port: portsOfLink(spec, link)[0]! }),
     proxyAddresses: proxies,
   };
-  const plan = gateway ? await exposeNodes(gateway, inside, topology, namespaces) : inside;
+  const addressPlan = gateway ? await exposeNodes(gateway, inside, topology, namespaces) : inside;
   const started = starting.move();
   return {
     addresses,
     namespaces,
     gateway,
-    places: plan,
+    addressPlan,
     egress,
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };

@@ -29,7 +29,7 @@ export interface ProberApi {
 
 /** `onSpawn` is called for each probe program that is started. */
 export function proberIn(
-  { places: plan, namespaces, addresses, gateway }: Network,
+  { addressPlan, namespaces, addresses, gateway }: Network,
   scripts: ProbeScripts,
   onSpawn: (pid: number, what: string) => void,
 ): Prober {
@@ -50,7 +50,7 @@ export function proberIn(
   return {
     async probe(link, _, timeoutMs, bytesMin) {
       const script = scriptFor(scripts, link, bytesMin);
-      const address = plan.link(link);
+      const address = addressPlan.link(link);
       if (link.from === clientsHost && gateway === undefined)
         return probeLink(link, address, script, timeoutMs);
       return probesFrom(link.from).probe(link, address, script, timeoutMs);
