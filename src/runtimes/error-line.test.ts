@@ -89,7 +89,7 @@ describe('a message of several lines is quoted whole', () => {
     else expect(lineOf(recorded(name))).toMatch(expected);
   });
 
-  test('with the line above an indented list, and without what the server says next', () => {
+  test('with the line above an indented list, and without the next message', () => {
     const settings = 'config is invalid:\n  port must be a number\n  name not found\n';
     const whole = 'config is invalid: port must be a number name not found';
     expect(lineOf(`starting\n${settings}`)).toBe(whole);
@@ -98,7 +98,7 @@ describe('a message of several lines is quoted whole', () => {
   });
 });
 
-describe('a server that says it in words of its own', () => {
+describe('a server whose error matches no known pattern', () => {
   test('is quoted with its last line, of stderr if there is one', () => {
     expect(lineOf('starting\r\nno disk today\r\n\n  \n', 'ready')).toBe('no disk today');
     expect(lineOf(' \n', 'listening\nno disk today')).toBe('no disk today');
@@ -111,16 +111,16 @@ describe('a server that says it in words of its own', () => {
     expect(lineOf('a'.repeat(4001))).toBe(`${'a'.repeat(3999)}…`);
   });
 
-  test('is found behind however much it said before', () => {
+  test('is found after any amount of earlier output', () => {
     expect(lineOf(`${'é'.repeat(100_000)}\nno disk today\n`)).toBe('no disk today');
   });
 
-  test('is not quoted where it said nothing, or there is no file', () => {
+  test('is not quoted if it logged nothing, or there is no file', () => {
     expect(lineOf('', '\n')).toBeUndefined();
     expect(errorLine(join(folder, 'nowhere'), nothing)).toBeUndefined();
   });
 
-  test('is not quoted with what an earlier start said', () => {
+  test('is not quoted with the output of an earlier start', () => {
     lineOf('Error: n2 is gone\n', 'ready\n');
     const since = outputSizes(folder);
     expect(errorLine(folder, since)).toBeUndefined();

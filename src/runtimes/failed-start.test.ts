@@ -7,7 +7,7 @@ import { diedAtStart, didNotAnswer } from './failed-start.ts';
 const server = { node: nodeId(1), system: namedPeers, folder: 'n1' };
 const ourProgram = { ...server, system: replicatedLog };
 
-test('a server that nobody reaches is told where to listen', () => {
+test('the hint for an unreachable server says where to listen', () => {
   const refused = new Error('connect ECONNREFUSED 127.128.0.1:80');
   expect(didNotAnswer(server, 5, new TypeError('fetch failed', { cause: refused }))).toMatchObject({
     message:
@@ -16,7 +16,7 @@ test('a server that nobody reaches is told where to listen', () => {
   });
 });
 
-test('one that answers something else is told what it is asked', () => {
+test('the hint for an unexpected response points to the status settings', () => {
   expect(didNotAnswer(server, 5, new Error('status 404')).hint).toMatch(/^check `ready`, `status`/);
 });
 
@@ -29,7 +29,7 @@ test('a port that accepts the probe and does not reply may use TLS; a closed por
   expect(hintFor('the connection to n1:443 was refused')).not.toContain('tls');
 });
 
-test('our own programs need neither advice, and a server none that failed for another reason', () => {
+test('our own programs get no hint, nor does a server that failed for another reason', () => {
   expect(didNotAnswer(ourProgram, 5, new Error('refused')).hint).toBe('see n1/stderr.log');
   expect(diedAtStart(ourProgram, 'SIGKILL', 'EADDRINUSE').hint).toBe('see n1/stderr.log');
   expect(diedAtStart(server, 'exit code 3', 'no disk today')).toMatchObject({
@@ -45,7 +45,7 @@ test('a missing package is not taken for an unknown host', () => {
   expect(hintFor('Error: getaddrinfo ENOTFOUND db')).toMatch(/^no node has this host name/);
 });
 
-test('a role that refuses connections is asked for its port', () => {
+test('the hint for a role that refuses connections points to its port', () => {
   const role = { ...server, system: { ...namedPeers, plannedRoles: [] } };
   const refused = new Error('the connection to api:5000 was refused');
   expect(didNotAnswer(role, 5, refused).hint).toMatch(/`ports` of its role or Compose service/);

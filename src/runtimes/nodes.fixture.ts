@@ -1,4 +1,4 @@
-/** Fake nodes that start, answer and end under a test's control, without real processes. */
+/** Fake nodes that start, respond and end under a test's control, without real processes. */
 import type { NodeId } from '../core/model/ids.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
 import type { System } from '../core/seams/system.ts';
@@ -8,9 +8,9 @@ import type { Launch, RunningNode } from './running-node.ts';
 export interface StagedNode extends RunningNode {
   readonly node: NodeId;
   readonly now: () => NodeState;
-  /** Whether it answers the controller. */
-  answers: boolean;
-  /** The signals that it has got, and ignored. */
+  /** Whether it responds to the controller. */
+  responds: boolean;
+  /** The signals that it has received and ignored. */
   readonly signals: readonly string[];
   /** Makes it exit by itself. */
   end(how: string): void;
@@ -27,7 +27,7 @@ export interface Stage {
 
 /**
  * A launch takes until the promise of `cue` settles and fails if it rejects. The promise's value
- * decides whether the node answers at once.
+ * decides whether the node responds at once.
  */
 export function openStage(cue: (node: NodeId) => Promise<boolean> = async () => true): Stage {
   const launched: StagedNode[] = [];
@@ -35,8 +35,8 @@ export function openStage(cue: (node: NodeId) => Promise<boolean> = async () => 
     launched,
     alive: () => launched.filter(({ now }) => now() !== 'dead').map(({ node }) => node),
     async launch(node) {
-      const answers = await cue(node);
-      const staged = stagedNode(node, launched.length, answers);
+      const responds = await cue(node);
+      const staged = stagedNode(node, launched.length, responds);
       launched.push(staged);
       return staged;
     },
@@ -56,8 +56,8 @@ export function openStage(cue: (node: NodeId) => Promise<boolean> = async () => 
           settled: () => true,
           probe: { greets: false, ask: new Uint8Array([1]) },
           async status({ port }, _timeoutMs, node) {
-            const asked = launched[port]!;
-            if (!asked.answers || asked.now() !== 'running') throw new Error('no answer');
+            const staged = launched[port]!;
+            if (!staged.responds || staged.now() !== 'running') throw new Error('no response');
             return { node, role: 'member', leader: undefined, generation: port };
           },
         },
@@ -67,7 +67,7 @@ export function openStage(cue: (node: NodeId) => Promise<boolean> = async () => 
 }
 
 /** The port is the number of the launch. */
-function stagedNode(node: NodeId, port: number, answers: boolean): StagedNode {
+function stagedNode(node: NodeId, port: number, responds: boolean): StagedNode {
   let state: NodeState = 'running';
   const signals: string[] = [];
   const { promise: ended, resolve } = Promise.withResolvers<string>();
@@ -78,7 +78,7 @@ function stagedNode(node: NodeId, port: number, answers: boolean): StagedNode {
   return {
     node,
     now: () => state,
-    answers,
+    responds,
     end,
     address: { host: 'staged', port, others: {} },
     ended,

@@ -45,7 +45,7 @@ function closedDoor(...waiting: readonly NodeId[]) {
 }
 
 describe('starting all nodes', () => {
-  test('is over when every node answers, and not before', async () => {
+  test('resolves when every node responds, and not before', async () => {
     const stage = openStage(async (node) => node !== n2);
     await using nodes = nodesOn(stage);
     let ready = false;
@@ -53,7 +53,7 @@ describe('starting all nodes', () => {
     await vi.waitUntil(() => stage.launched.length === 3);
     await turnOfEvents();
     expect(ready).toBe(false);
-    stage.launched.find(({ node }) => node === n2)!.answers = true;
+    stage.launched.find(({ node }) => node === n2)!.responds = true;
     await starting;
     expect(await Promise.all(nodes.ids.map((node) => nodes.state(node)))).toEqual(
       Array(3).fill('running'),
@@ -78,7 +78,7 @@ describe('starting all nodes', () => {
     expect(stage.alive()).toEqual([]);
   });
 
-  test('does not wait for an answer of a server that has ended', async () => {
+  test('does not wait for a response from a server that has exited', async () => {
     const stage = openStage();
     const status = () => new Promise<never>(() => {});
     await using nodes = nodesOn(stage, {}, { status });
@@ -88,12 +88,12 @@ describe('starting all nodes', () => {
     await expect(starting).rejects.toThrow(/exited during startup: exit code 1/);
   });
 
-  test('asks nodes that are to be set up whether they can be, and for their status later', async () => {
+  test('checks `canBeSetUp` before the set-up, and the status afterwards', async () => {
     const stage = openStage(async () => false);
     await using nodes = nodesOn(stage, {}, { canBeSetUp: async () => 'yes' });
     await nodes.startAll(never);
     expect(await nodes.status(n1)).toBeUndefined();
-    stage.launched.find(({ node }) => node === n1)!.answers = true;
+    stage.launched.find(({ node }) => node === n1)!.responds = true;
     expect(await nodes.status(n1)).toMatchObject({ node: n1 });
   });
 
@@ -110,7 +110,7 @@ describe('starting all nodes', () => {
     expect(stage.alive()).toEqual([]);
   });
 
-  test('fails when a node does not answer in time', async () => {
+  test('fails when a node does not respond in time', async () => {
     await using nodes = nodesOn(
       openStage(async () => false),
       { readyTimeoutMs: 1 },
@@ -118,7 +118,7 @@ describe('starting all nodes', () => {
     await expect(nodes.startAll(never)).rejects.toMatchObject({
       code: 'environment',
       message: expect.stringMatching(
-        /^node n\d did not respond within 1 ms of its start: no answer$/,
+        /^node n\d did not respond within 1 ms of its start: no response$/,
       ) as string,
     });
   });
@@ -144,7 +144,7 @@ describe('disposal', () => {
     expect(stage.alive()).toEqual([]);
   });
 
-  test('lets nothing be launched after it', async () => {
+  test('prevents later launches', async () => {
     const stage = openStage();
     const nodes = nodesOn(stage);
     await nodes.startAll(never);
@@ -154,7 +154,7 @@ describe('disposal', () => {
     expect(stage.launched).toHaveLength(3);
   });
 
-  test('kills all that can be killed before it says that one could not', async () => {
+  test('kills all other nodes before it reports one that could not be killed', async () => {
     const stage = openStage();
     const nodes = nodesOn(stage);
     await nodes.startAll(never);
@@ -164,55 +164,55 @@ describe('disposal', () => {
   });
 });
 
-describe('a node that ends', () => {
-  test('by itself is told of, with how', async () => {
+describe('the exit of a node', () => {
+  test('is reported with its status if it is unexpected', async () => {
     const stage = openStage();
     await using nodes = nodesOn(stage);
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     await nodes.startAll(never);
-    nodes.onUnexpectedExit((node, how) => told.push([node, how]));
+    nodes.onUnexpectedExit((node, how) => reported.push([node, how]));
     stage.launched.find(({ node }) => node === n2)!.end('exit code 3');
     await turnOfEvents();
-    expect(told).toEqual([[n2, 'exit code 3']]);
+    expect(reported).toEqual([[n2, 'exit code 3']]);
     expect(await nodes.state(n2)).toBe('dead');
     expect(await nodes.status(n2)).toBeUndefined();
   });
 
-  test('by itself before anybody listens is told of to who listens later', async () => {
+  test('is also reported to a listener that is added later', async () => {
     const stage = openStage();
     await using nodes = nodesOn(stage);
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     await nodes.startAll(never);
     stage.launched.find(({ node }) => node === n2)!.end('SIGSEGV');
     await turnOfEvents();
-    nodes.onUnexpectedExit((node, how) => told.push([node, how]));
-    expect(told).toEqual([[n2, 'SIGSEGV']]);
+    nodes.onUnexpectedExit((node, how) => reported.push([node, how]));
+    expect(reported).toEqual([[n2, 'SIGSEGV']]);
   });
 
-  test('because it was killed, restarted or disposed of is not', async () => {
+  test('is not reported after a kill, a restart or disposal', async () => {
     const stage = openStage();
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     {
       await using nodes = nodesOn(stage);
       await nodes.startAll(never);
-      nodes.onUnexpectedExit((node, how) => told.push([node, how]));
+      nodes.onUnexpectedExit((node, how) => reported.push([node, how]));
       await nodes.kill(n1);
       await nodes.restart(n2);
     }
     await turnOfEvents();
     expect(stage.alive()).toEqual([]);
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
   });
 
-  test('because of its disk is not, and its restart is over when it ends again', async () => {
+  test('is not reported if its disk caused it, and its restart resolves when it exits again', async () => {
     const stage = openStage();
     await using nodes = nodesOn(stage, {}, { hasFaultyDisk: (node) => node === n1 });
-    const told: NodeId[] = [];
+    const reported: NodeId[] = [];
     await nodes.startAll(never);
-    nodes.onUnexpectedExit((node) => told.push(node));
+    nodes.onUnexpectedExit((node) => reported.push(node));
     for (const each of stage.launched) each.end('exit code 65');
     await turnOfEvents();
-    expect(told.toSorted()).toEqual([n2, n3]);
+    expect(reported.toSorted()).toEqual([n2, n3]);
     const restarting = nodes.restart(n1);
     await vi.waitUntil(() => stage.launched.length === 4);
     stage.launched.at(-1)!.end('exit code 65');
@@ -220,7 +220,7 @@ describe('a node that ends', () => {
     expect(await nodes.state(n1)).toBe('dead');
   });
 
-  test('because its disk was full when it was started is not reported either', async () => {
+  test('is not reported if its disk was full at its start', async () => {
     let door = closedDoor();
     const stage = openStage((node) => door.cue(node));
     await using nodes = nodesOn(stage);
@@ -239,7 +239,7 @@ describe('a node that ends', () => {
   });
 });
 
-test('nobody starts a node again before all is done that needs it dead', async () => {
+test('a node is not restarted until all work that needs it dead has finished', async () => {
   const stage = openStage();
   await using nodes = nodesOn(stage);
   await nodes.startAll(never);
@@ -254,29 +254,29 @@ test('nobody starts a node again before all is done that needs it dead', async (
 });
 
 describe('a restart', () => {
-  test('is over when the new node answers, and not before', async () => {
-    let answers = true;
-    const stage = openStage(async () => answers);
+  test('resolves when the new node responds, and not before', async () => {
+    let responds = true;
+    const stage = openStage(async () => responds);
     await using nodes = nodesOn(stage);
     await nodes.startAll(never);
-    answers = false;
+    responds = false;
     let ready = false;
     const restarting = nodes.restart(n1).then(() => (ready = true));
     await vi.waitUntil(() => stage.launched.length === 4);
     await turnOfEvents();
     expect(ready).toBe(false);
     expect(stage.alive().filter((node) => node === n1)).toHaveLength(1);
-    stage.launched[3]!.answers = true;
+    stage.launched[3]!.responds = true;
     await restarting;
     expect(await nodes.status(n1)).toMatchObject({ node: n1, generation: 3 });
   });
 
-  test('does not wait for a node that was frozen meanwhile: whoever froze it will thaw it', async () => {
-    let answers = true;
-    const stage = openStage(async () => answers);
+  test('does not wait for a node that was paused in the meantime', async () => {
+    let responds = true;
+    const stage = openStage(async () => responds);
     await using nodes = nodesOn(stage);
     await nodes.startAll(never);
-    answers = false;
+    responds = false;
     const restarting = nodes.restart(n1);
     await vi.waitUntil(() => stage.launched.length === 4);
     await nodes.pause(n1);
@@ -284,7 +284,7 @@ describe('a restart', () => {
     expect(await nodes.state(n1)).toBe('paused');
   });
 
-  test('that is asked for twice at once is one start, for which both wait', async () => {
+  test('that is requested twice at once is one start, for which both callers wait', async () => {
     const stage = openStage();
     await using nodes = nodesOn(stage);
     await nodes.startAll(never);
@@ -294,7 +294,7 @@ describe('a restart', () => {
     expect(stage.alive().toSorted()).toEqual([n1, n2, n3]);
   });
 
-  test('that is asked for after a kill is another start than one before it', async () => {
+  test('that is requested after a kill is separate from one before the kill', async () => {
     const stage = openStage();
     await using nodes = nodesOn(stage);
     await nodes.startAll(never);
@@ -330,7 +330,7 @@ describe('a restart', () => {
   });
 });
 
-test('a pause lasts until the node is resumed; the node does not answer meanwhile', async () => {
+test('a pause lasts until the node is resumed; the node does not respond meanwhile', async () => {
   await using nodes = nodesOn(openStage());
   await nodes.startAll(never);
   await nodes.pause(n1);
@@ -339,19 +339,19 @@ test('a pause lasts until the node is resumed; the node does not answer meanwhil
   expect([await nodes.state(n1), (await nodes.status(n1))?.node]).toEqual(['running', n1]);
 });
 
-test('a node that is paused during its restart has started up only when it answers', async () => {
-  let answers = true;
-  const stage = openStage(async () => answers);
+test('a node that is paused during its restart has started up only when it responds', async () => {
+  let responds = true;
+  const stage = openStage(async () => responds);
   const restarted: NodeId[] = [];
   await using nodes = nodesOn(stage, {}, { onRestarted: (node) => void restarted.push(node) });
   await nodes.startAll(never);
-  answers = false;
+  responds = false;
   const restarting = nodes.restart(n1);
   await nodes.pause(n1);
   await restarting;
   expect(restarted).toEqual([]);
   await nodes.resume(n1);
-  stage.launched.at(-1)!.answers = true;
+  stage.launched.at(-1)!.responds = true;
   await Promise.all([nodes.status(n1), nodes.status(n1)]);
   expect(restarted).toEqual([n1]);
 });

@@ -33,7 +33,7 @@ test.each([
 test.each([
   ['exit code 1', false, 'itself'],
   ['SIGKILL', true, 'other-fault'],
-])('an end by %s within the grace period is told apart', async (how, wasKilled, by) => {
+])('an exit by %s within the grace period is classified', async (how, wasKilled, by) => {
   const { node, termination } = await terminated({}, undefined, wasKilled);
   node.end(how);
   expect(await termination.ended).toMatchObject({ by, how });

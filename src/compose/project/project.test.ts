@@ -96,7 +96,7 @@ test.each([
   );
 });
 
-test('a mistake in .env is reported with its line, and without its content', () => {
+test('an error in .env is reported with its line, and without its content', () => {
   expect(() => read({ ...withServices('a: { image: a }'), '.env': '\nA="secret\n' })).toThrow(
     /^\.env: line 2: the quote " is not closed$/,
   );

@@ -276,7 +276,7 @@ describe('platform', () => {
     expect(converted('process', services).notes.join('\n')).toMatch(/ignored in api.*platform/);
   });
 
-  test('does not apply to an image that the configuration puts in its place', () => {
+  test('does not apply to an image that the configuration substitutes', () => {
     const { role } = converted('docker', services, {}, { db: { image: 'mariadb' }, api: {} });
     expect([role('db').platform, role('api').platform]).toEqual([undefined, 'linux/amd64']);
   });

@@ -19,7 +19,7 @@ describe.each(servers)('faults that do not cut a link, through the $name server'
   let { links, seen, shownToxics } = {} as LinkedNodes;
   useLinks(api, (opened) => ({ links, seen, shownToxics } = opened));
 
-  test('delay: the answer is late by as much, whichever side is asked', async () => {
+  test('delay: the response is late by the delay, whichever side sends the request', async () => {
     await links.install(forth, { kind: 'delay', latencyMs: 150, jitterMs: 0 });
     for (const link of [forth, back]) {
       const { roundTripMs } = await links.probe(link, answerMs);
@@ -27,7 +27,7 @@ describe.each(servers)('faults that do not cut a link, through the $name server'
     }
   });
 
-  test('delay: a connection that was open when it came and when it went is whole', async () => {
+  test('delay: an open connection survives the start and the end of the fault', async () => {
     const opened = await connectTo(links.address(forth));
     await opened.receive(greeting.length);
     await links.install(forth, { kind: 'delay', latencyMs: 3_600_000, jitterMs: 0 });
@@ -38,7 +38,7 @@ describe.each(servers)('faults that do not cut a link, through the $name server'
     expect((await opened.receive(all.length)).toString()).toBe(all);
   });
 
-  test('reset: what is said forth resets the connection', async () => {
+  test('reset: data in the forward direction resets the connection', async () => {
     await links.install(forth, { kind: 'reset', afterMs: 0 });
     expect(await seen(forth)).toBe('reset/open');
   });
@@ -71,7 +71,7 @@ describe.each(servers)('faults that do not cut a link, through the $name server'
     expect(await links.probe(forth, answerMs, 501)).toMatchObject({ forward: 'open' });
   });
 
-  test('delay: what a node answers its clients can be late, too', async () => {
+  test('delay: responses to clients can be delayed too', async () => {
     await links.install(
       { from: n2, to: clientsHost },
       { kind: 'delay', latencyMs: 150, jitterMs: 0 },
@@ -82,7 +82,7 @@ describe.each(servers)('faults that do not cut a link, through the $name server'
     expect(await shownToxics(fromClients)).toEqual([]);
   });
 
-  test('several at once lose nothing of what is said, and heal in any order', async () => {
+  test('several faults at once lose no data, and heal in any order', async () => {
     const faults: readonly LinkFault[] = [
       { kind: 'limit', kilobytesPerSec: 1 },
       { kind: 'delay', latencyMs: 100, jitterMs: 0 },
@@ -104,7 +104,7 @@ describe.each(servers)('faults that do not cut a link, through the $name server'
     expect((await opened.receive(all.length)).toString()).toBe(all);
   });
 
-  test('a fault takes the place of one of its kind, and stands beside others', async () => {
+  test('a fault replaces one of the same kind, and coexists with other kinds', async () => {
     await links.install(forth, { kind: 'delay', latencyMs: 1, jitterMs: 0 });
     await links.install(forth, { kind: 'delay', latencyMs: 2, jitterMs: 1 });
     const delayed = { type: 'latency', attributes: { latency: 2, jitter: 1 } };

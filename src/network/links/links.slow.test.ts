@@ -39,7 +39,7 @@ describe.each(servers)('links through the $name server', (server) => {
     }
   });
 
-  test('a whole link is open both ways, and a probe says how long the answer took', async () => {
+  test('a healthy link is open both ways, and a probe reports the round-trip time', async () => {
     const probed = await links.probe(forth, answerMs);
     expect(probed).toMatchObject({ link: forth, forward: 'open', backward: 'open' });
     expect(probed.roundTripMs).toBeGreaterThan(0);
@@ -56,21 +56,21 @@ describe.each(servers)('links through the $name server', (server) => {
     await expect(links.install(nowhere, blackhole)).rejects.toThrow('clients→n9');
   });
 
-  describe('cut one way, forth', () => {
-    test('probes see what is said back, and nothing of what is said forth', async () => {
+  describe('cut in the forward direction', () => {
+    test('probes get through backward but not forward', async () => {
       await links.install(forth, blackhole);
       expect(await seen(forth, silenceMs)).toBe('silent/open');
       expect(await seen(back, silenceMs)).toBe('silent/silent');
       expect(await seen(aside)).toBe('open/open');
     });
 
-    test('nothing said forth arrives, on connections that either side opened; all said back does', async () => {
+    test('drops forward data on connections opened by either side, and delivers backward data', async () => {
       const opened = await connectTo(links.address(forth));
       const openedBack = await connectTo(links.address(back));
       await opened.receive(greeting.length);
       await openedBack.receive(greeting.length);
       await links.install(forth, blackhole);
-      // On the connection from n2, n1's answer travels forward.
+      // On the connection from n2, n1's response travels forward.
       openedBack.send('question\n');
       opened.send('swallowed\n');
       await links.heal(forth);
@@ -117,7 +117,7 @@ describe.each(servers)('links through the $name server', (server) => {
     });
   });
 
-  test('what clients say can be swallowed, though no node connects to them', async () => {
+  test('data from clients can be dropped, though no node connects to them', async () => {
     await links.install(fromClients, blackhole);
     expect(await seen(fromClients, silenceMs)).toBe('silent/open');
     await links.heal(fromClients);
@@ -133,7 +133,7 @@ describe.each(servers)('links through the $name server', (server) => {
       expect(await seen(back)).toBe('open/open');
     });
 
-    test('healed, it is where it was, and a cut of the way back outlives it', async () => {
+    test('healed, it has the same address, and a cut of the reverse link remains', async () => {
       const address = links.address(forth);
       await links.install(back, blackhole);
       await links.install(forth, disconnect);
@@ -157,7 +157,7 @@ describe.each(servers)('links through the $name server', (server) => {
   });
 
   describe('healing', () => {
-    test('what is whole changes nothing, however often', async () => {
+    test('a healthy link changes nothing, however often', async () => {
       const opened = await connectTo(links.address(forth));
       await links.heal(forth);
       await links.heal(forth);
@@ -208,7 +208,7 @@ describe.each(servers)('links through the $name server', (server) => {
       expect(Array.from(shown.values(), ({ toxics }) => toxics.length)).toEqual(Array(9).fill(0));
     });
 
-    test('all at once heals the others, and says which it could not', async () => {
+    test('all at once heals the other links, and reports those that failed', async () => {
       await links.install(back, blackhole);
       await links.install(aside, blackhole);
       await toxiproxy.removeProxy('clients→n1');
@@ -266,7 +266,7 @@ describe.each(servers)('links through the $name server', (server) => {
     });
   });
 
-  test('a node that waits to be spoken to is probed by its answer alone', async () => {
+  test('a node that sends no greeting is probed by its response alone', async () => {
     await using silent = await startNode(false);
     const link: Link = { from: clientsHost, to: 'n7' as Link['to'] };
     await using more = await openLinks({

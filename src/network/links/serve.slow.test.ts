@@ -65,7 +65,7 @@ const serverAnswering = (status: number, body: string): Promise<string> =>
   );
 
 describe.each(servers)('starting the $name server', ({ name, choice }) => {
-  test('it serves in a process group of its own until it is disposed of, and logs to the file', async () => {
+  test('serves in a separate process group until it is disposed of, and logs to the file', async () => {
     await writeFile(join(folder, 'toxiproxy.log'), 'what was there\n');
     const pids: number[] = [];
     const server = await start(choice, { onSpawn: (pid) => pids.push(pid) });
@@ -154,7 +154,7 @@ describe('the choice', () => {
     });
   });
 
-  test('auto does not take a folder or a text for a server', async () => {
+  test('auto does not mistake a folder or a text file for a server', async () => {
     await mkdir(join(folder, 'toxiproxy-server'));
     process.env['PATH'] = folder;
     await using server = await start('auto');
@@ -183,7 +183,7 @@ describe('the choice', () => {
   test.each([
     [200, 'git', '2.7 or newer'],
     [401, 'no token', 'TOXIPROXY_AUTH_TOKEN'],
-  ])('a server that answers %i without a version is quoted', async (status, body, hint) => {
+  ])('a server that responds with %i and no version is quoted', async (status, body, hint) => {
     const file = await serverAnswering(status, `'${body}'`);
     await expect(start(file)).rejects.toMatchObject({
       exitStatus: 69,
@@ -199,7 +199,7 @@ describe('the choice', () => {
     expect(server.version).toBe('no token');
   });
 
-  test('a program that says it is a server, and ends, is quoted', async () => {
+  test('a program that claims to be a server and then exits is quoted', async () => {
     const file = await program(
       'pretender',
       '#!/bin/sh\n[ "$1" = -version ] && echo toxiproxy-server version 9 && exit\necho no wish to >&2\n',
@@ -225,14 +225,14 @@ describe('the embedded server as a program', () => {
     expect(await once(child, 'exit')).toEqual([0, null]);
   });
 
-  test('ends when its stdin does, if it was told so', async () => {
+  test('exits when its stdin ends, with --exit-with-stdin', async () => {
     const child = run('--exit-with-stdin');
     await once(child.stdout, 'data');
     child.stdin.end();
     expect(await once(child, 'exit')).toEqual([0, null]);
   });
 
-  test('does not, if it was not told so', async () => {
+  test('keeps running without --exit-with-stdin', async () => {
     const child = run();
     child.stdin.end();
     const [line] = (await once(child.stdout, 'data')) as [Buffer];

@@ -79,7 +79,7 @@ describe.each(servers)('the façade over the $name server', (server) => {
 });
 
 describe('a server that', () => {
-  /** Runs a façade against a server that gives every request the same answer. */
+  /** Runs a façade against a server that gives every request the same response. */
   async function against(listener: RequestListener, use: (toxiproxy: Toxiproxy) => Promise<void>) {
     const server = createServer(listener).listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -99,7 +99,7 @@ describe('a server that', () => {
       response.end(typeof body === 'string' ? body : JSON.stringify(body));
     };
 
-  test('never answers is not waited for', async () => {
+  test('never responds causes a timeout', async () => {
     const never: RequestListener = () => {};
     await against(never, async (toxiproxy) => {
       await expect(toxiproxy.proxies()).rejects.toMatchObject({
@@ -111,7 +111,7 @@ describe('a server that', () => {
     });
   });
 
-  test('begins to answer and never ends is not waited for', async () => {
+  test('never finishes its response causes a timeout', async () => {
     const begins: RequestListener = (_request, response) => void response.write('{');
     await against(begins, async (toxiproxy) => {
       await expect(toxiproxy.proxies()).rejects.toThrow('did not respond within 300 ms');
@@ -132,7 +132,7 @@ describe('a server that', () => {
     });
   });
 
-  test('says yes and does nothing is found out', async () => {
+  test('accepts a change without applying it is detected', async () => {
     const shown = { ...proxy, toxics: [] };
     await against(always(200, shown), async (toxiproxy) => {
       await expect(toxiproxy.addToxic('plain', latency)).rejects.toThrow(
@@ -151,7 +151,7 @@ describe('a server that', () => {
     });
   });
 
-  test('answers with something else is not believed', async () => {
+  test('sends an unexpected response causes an error', async () => {
     await against(always(200, { plain: { name: 1 } }), async (toxiproxy) => {
       await expect(toxiproxy.proxies()).rejects.toThrow(
         /^Toxiproxy's response to GET \/proxies cannot be read: .*name/,

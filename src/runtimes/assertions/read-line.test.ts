@@ -26,7 +26,7 @@ test('details that refer to themselves do not lose the assertion', () => {
   expect(readLine(lineOf({ kind: 'always', ...evaluated }), 'n1')).toHaveProperty('report');
 });
 
-test("a goal in dsp's own code has no place, and a violation there has one", () => {
+test("a goal in dsp's own code has no source location, and a violation there has one", () => {
   const location = { file: import.meta.url, begin_line: 7 };
   expect(read({ location, assert_type: 'sometimes' })).not.toHaveProperty('report.place');
   expect(read({ location, must_hit: false })).toMatchObject({

@@ -55,7 +55,7 @@ const anHour = { wallMs: expect.closeTo(hourMs, -4) as number, monotonicMs: 0 };
 
 const canSkew = isAvailable('clocks', (await noClockSkew())?.why);
 
-describe.runIf(canSkew)('the clocks of a program that knows nothing of it', () => {
+describe.runIf(canSkew)('the clocks of an unmodified program', () => {
   beforeEach(async () => {
     clocks = await processClocks([n1, n2]);
     started = [];
@@ -65,7 +65,7 @@ describe.runIf(canSkew)('the clocks of a program that knows nothing of it', () =
     for (const { pid } of started) signalNode(pid!, 'SIGKILL');
   });
 
-  test('are wrong at its node only, and correct again when they are healed', async () => {
+  test('are skewed only at its node, and correct again after healing', async () => {
     const [wrong, other] = await Promise.all([start(n1), start(n2)]);
     expect(await wrong.ahead()).toEqual(correct);
     await clocks.offset(n1, hourMs);
@@ -91,7 +91,7 @@ describe.runIf(canSkew)('the clocks of a program that knows nothing of it', () =
     while (seen.size < 2) seen.add((await reader.ahead()).wallMs === 0);
   });
 
-  test('are wrong when a frozen process goes on, and in one that is started later', async () => {
+  test('are skewed when a paused process resumes, and in one that is started later', async () => {
     const frozen = await start(n1);
     signalNode(frozen.pid, 'SIGSTOP');
     await clocks.offset(n1, hourMs);

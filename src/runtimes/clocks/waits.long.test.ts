@@ -61,7 +61,7 @@ const all = (hours: number): number[] => Array.from({ length: 6 }, () => hours);
 
 const canRun = hasProgram('compiler', 'cc') && isAvailable('clocks', (await noClockSkew())?.why);
 
-describe.runIf(canRun)('a C program with a wrong clock', { timeout: 30_000 }, () => {
+describe.runIf(canRun)('a C program with a skewed clock', { timeout: 30_000 }, () => {
   let folder: ReturnType<typeof scratchFolder>;
   let dates: string;
   beforeAll(() => {
@@ -127,7 +127,7 @@ describe.runIf(canRun)('a C program with a wrong clock', { timeout: 30_000 }, ()
     }
   });
 
-  test('keeps a timer that it has set to a duration since', async () => {
+  test('keeps a timer that it has since set to a relative time', async () => {
     await start(dates);
     await ask('disarm', hourMs);
     await clocks.offset(node, 2 * hourMs);
@@ -135,7 +135,7 @@ describe.runIf(canRun)('a C program with a wrong clock', { timeout: 30_000 }, ()
     expect(await ask('left')).toBeGreaterThan(80_000);
   });
 
-  test('has it in a child, and in a program that one of its threads executes', async () => {
+  test('passes the skew to a child, and to a program that one of its threads executes', async () => {
     await start(dates);
     await clocks.offset(node, hourMs);
     expect(await hoursAhead('fork')).toEqual(all(1));
@@ -147,7 +147,7 @@ describe.runIf(canRun)('a C program with a wrong clock', { timeout: 30_000 }, ()
     expect(await next()).toEqual(onTime);
   });
 
-  test('has it when it is linked statically', async () => {
+  test('is skewed when it is linked statically', async () => {
     await clocks.offset(node, hourMs);
     await start(compileClockProgram('dates', folder.path, '-static'));
     expect(await hoursAhead()).toEqual(all(1));
@@ -155,7 +155,7 @@ describe.runIf(canRun)('a C program with a wrong clock', { timeout: 30_000 }, ()
     expect(await next()).toEqual(onTime);
   });
 
-  test('gets it while it runs and waits, as in a container', async () => {
+  test('is skewed while it is already running and waiting, as in a container', async () => {
     await start(dates, []);
     await beginWait('condition', hourMs);
     await attach();
@@ -164,7 +164,7 @@ describe.runIf(canRun)('a C program with a wrong clock', { timeout: 30_000 }, ()
     expect(await next()).toEqual(onTime);
   });
 
-  test('gets it if the functions of its vDSO are jumps of five bytes', async () => {
+  test('is skewed if the functions of its vDSO are five-byte jumps', async () => {
     await start(dates, []);
     expect(await hoursAhead('jumps')).toEqual(all(0));
     await attach();
@@ -195,7 +195,7 @@ describe.runIf(canRun)('a C program with a wrong clock', { timeout: 30_000 }, ()
     await started.kill();
   });
 
-  test('ends with the tracer, which loses the run', async () => {
+  test('exits with the tracer, which aborts the run', async () => {
     await using other = await processClocks([node]);
     await start(dates, []);
     other.started(node, child.pid!);

@@ -53,7 +53,7 @@ const choices = `((n) => { // ünïcödé 😀
     ?? 0;
 })`;
 
-test('what is listed is what V8 did not run, and it shrinks with more runs', async () => {
+test('lists the code that V8 did not run, and the list shrinks with more runs', async () => {
   const first = await summaryOf(choices, [9]);
   expect(first.missed).toContain('branch 2');
   expect(first.handlers).toEqual({ entered: 0, of: 1 });
@@ -63,7 +63,7 @@ test('what is listed is what V8 did not run, and it shrinks with more runs', asy
   expect(more.handlers).toEqual({ entered: 1, of: 1 });
 });
 
-test('a callback that is never called is not counted with the code that goes on around it', async () => {
+test('a callback that is never called is not counted with the surrounding code', async () => {
   const source = `(() => {
     let wake;
     (async () => {

@@ -35,13 +35,13 @@ describe.runIf(process.platform === 'linux')('hosts of a run', () => {
       for (const port of [2379, 2380]) listening.use(await listenAt({ host, port }));
   });
 
-  test('of two runs of one controller do not meet', async () => {
+  test('of two runs of one controller do not overlap', async () => {
     const first = await freeHosts(31, [2379]);
     const second = await freeHosts(31, [2379]);
     expect(first.filter((host) => second.includes(host))).toEqual([]);
   });
 
-  test('are others where one of their ports is taken', async () => {
+  test('are skipped if one of their ports is taken', async () => {
     const [there] = await freeHosts(1, [2379]);
     // The first hosts of consecutive runs are always 256 addresses apart.
     const next = hostAfter(there!, 256);

@@ -20,7 +20,7 @@ const text = ({ host, port }: Address) => `${host}:${port}`;
 const placesOf = (topology: Topology, ports: ServerPorts) =>
   loopbackPerNode({ topology, system: withRole(namedPeers, { ports }) });
 
-describe('places on one host', () => {
+describe('addresses on one host', () => {
   test('differ by port, and each link is one way to its receiver', async () => {
     const places = await portsOfOneHost(topologyOf({ nodes: nodes.length }));
     const all = everywhere(places);
@@ -35,7 +35,7 @@ describe('places on one host', () => {
   });
 });
 
-describe.runIf(process.platform === 'linux')('places on hosts of their own', () => {
+describe.runIf(process.platform === 'linux')('addresses with a host for each node', () => {
   const ports = { client: 2379, peers: [2380, 2381] };
 
   test('differ by host: a server keeps its ports, and a link has those of its receiver', async () => {
@@ -47,7 +47,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
     expect(places.link({ from: clientsHost, to: n2 }).port).toBe(2379);
   });
 
-  test('lead a peer to every port of its peers, and clients to that of clients alone', async () => {
+  test('forward all peer ports for peers, and only the client port for clients', async () => {
     const places = await placesOf(topologyOf({ nodes: nodes.length }), ports);
     const proxyAddresses = (from: NodeId | typeof clientsHost) =>
       places
@@ -63,7 +63,7 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
     expect(proxyAddresses(clientsHost)).toEqual([[`${clients}:2379`, `${node}:2379`]]);
   });
 
-  test('lead clients to all the ports that are theirs, by name', async () => {
+  test('forward all named ports for clients', async () => {
     const others = { sentinel: 2400, metrics: 2401 };
     const places = await placesOf(topologyOf({ nodes: nodes.length }), { ...ports, others });
     const at = (host: string) => ({
@@ -83,13 +83,13 @@ describe.runIf(process.platform === 'linux')('places on hosts of their own', () 
     expect(places.proxyAddresses({ from: n1, to: n2 })).toHaveLength(2);
   });
 
-  test('begin every link where the first of its proxies does', async () => {
+  test('give every link the address of its first proxy', async () => {
     const places = await placesOf(topologyOf({ nodes: nodes.length }), ports);
     const first = links.map((link) => [linkName(link), places.proxyAddresses(link)[0]!.listen]);
     expect(first).toEqual(links.map((link) => [linkName(link), places.link(link)]));
   });
 
-  test('of a node alone need no port of peers', async () => {
+  test('of a single node need no peer port', async () => {
     const places = await placesOf(topologyOf({ nodes: 1 }), {
       client: 2379,
       peers: [],

@@ -86,12 +86,12 @@ describe('the command of a server', () => {
     expect(lines.some((line) => line.endsWith(' localhost'))).toBe(true);
   });
 
-  test('has temporary files in a folder of its own, unless it names another', () => {
+  test('has a separate temporary folder, unless it names another', () => {
     expect(of().environment['TMPDIR']).toBe(join(folder, 'tmp', 'n1'));
     expect(of({ environment: () => ({ TMPDIR: '/tmp' }) }).environment['TMPDIR']).toBe('/tmp');
   });
 
-  test('may be made of all that the node is told', () => {
+  test('may use all settings of the node', () => {
     const told: ServerNode[] = [];
     const { environment, dataFolder } = of({
       environment(node) {

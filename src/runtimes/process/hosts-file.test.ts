@@ -22,7 +22,7 @@ function run(...command: readonly string[]) {
 }
 
 describe.runIf(isAvailable('namespaces', noHostsFile()))('under a hosts file', () => {
-  test("a process finds it at /etc/hosts, and the host's own is as it was", async () => {
+  test("a process finds it at /etc/hosts, and the host's own file is unchanged", async () => {
     const before = ownHosts();
     const running = run('sh', '-c', 'cat /etc/hosts && read -r _');
     let seen = '';
@@ -36,14 +36,14 @@ describe.runIf(isAvailable('namespaces', noHostsFile()))('under a hosts file', (
     expect(ownHosts()).toBe(before);
   });
 
-  test('a name is the address that the file gives it, and beside it no name at all', async () => {
+  test('a name in the file resolves to its address, and other names do not resolve', async () => {
     const look = `require('dns').lookup('n2', (_, address) => console.log(address))`;
     const lookUp = [process.execPath, '-e', look] as const;
     expect((await run(...lookUp)).stdout).toBe('127.200.0.7');
     expect((await execa(lookUp[0], lookUp.slice(1))).stdout).toBe('undefined');
   });
 
-  test('the command gets its arguments as they are, and its status is its own', async () => {
+  test('the command gets its arguments unchanged, and keeps its exit status', async () => {
     const words = ['two words', '$0', '"', "'", '*', ''];
     const { stdout } = await run('printf', '<%s>', ...words);
     expect(stdout).toBe(words.map((word) => `<${word}>`).join(''));
@@ -59,14 +59,14 @@ describe.runIf(isAvailable('namespaces', noHostsFile()))('under a hosts file', (
     expect((await running).signal).toBe('SIGKILL');
   });
 
-  test('a command that is not there says so', async () => {
+  test('a missing command is reported', async () => {
     const { exitCode, stderr } = await run('no-such-server');
     expect(exitCode).toBe(127);
     expect(stderr).toContain('no-such-server');
   });
 });
 
-test('where nothing gives a process a hosts file of its own, that is said', () => {
+test('reports why a process cannot get a separate hosts file', () => {
   vi.stubEnv('PATH', folder);
   expect(noHostsFile()).toMatch(
     /^(a process cannot be given a separate hosts file|only Linux gives)/,

@@ -59,7 +59,7 @@ describe('lin-kv', () => {
   test.each([
     [{ type: 'delete', key: 1 }, 10],
     [{ type: 'read' }, 12],
-  ])('answers %j with the error %i', (request, code) => {
+  ])('responds to %j with the error %i', (request, code) => {
     expect(serviceNamed('lin-kv').ask('n0', request)).toMatchObject({ type: 'error', code });
   });
 });

@@ -71,7 +71,7 @@ describe('a node process', () => {
     expect(await node.state()).toBe('running');
   });
 
-  test('that dies by itself says how, and what it said is kept', async () => {
+  test('that exits unexpectedly reports its status, and its output is kept', async () => {
     await using supervisor = superviseRun(folder);
     expect(await start('failing-node', supervisor).ended).toBe('exit code 3');
     expect(errorLine(folder, { stderr: 0, stdout: 0 })).toBe('no disk today');

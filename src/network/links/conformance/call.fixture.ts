@@ -1,4 +1,4 @@
-/** Sends one HTTP request, and returns all parts of the answer that a test may check. */
+/** Sends one HTTP request, and returns all parts of the response that a test may check. */
 import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
 

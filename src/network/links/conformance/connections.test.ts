@@ -22,7 +22,7 @@ describe.each(servers)('connections of the $name server', (server) => {
     expect(received.equals(Buffer.concat([megabyte, Buffer.from('the end')]))).toBe(true);
   });
 
-  test('a server that speaks first is heard', async () => {
+  test('a greeting from the server reaches the client', async () => {
     await using proxy = await proxied(api.running.apiUrl);
     const { client, server } = await proxy.connect();
     server.send('welcome');
@@ -110,7 +110,7 @@ describe.each(servers)('connections of the $name server', (server) => {
       expect((await again.server.receive(4)).toString()).toBe('back');
     });
 
-    test('led to another upstream, connections are closed and new ones go there', async () => {
+    test('pointed at another upstream, connections are closed and new ones go there', async () => {
       await using proxy = await proxied(api.running.apiUrl);
       await using other = await openUpstream();
       const { client } = await proxy.connect();
@@ -122,7 +122,7 @@ describe.each(servers)('connections of the $name server', (server) => {
       expect(proxy.upstream.accepted).toBe(1);
     });
 
-    test('moved to another port, it listens there and no more where it was', async () => {
+    test('moved to another port, it listens only there', async () => {
       await using proxy = await proxied(api.running.apiUrl);
       const { client } = await proxy.connect();
       const answer = await proxy.change('PATCH', '', { listen: '127.0.0.1:0' });
@@ -135,7 +135,7 @@ describe.each(servers)('connections of the $name server', (server) => {
       moved.socket.destroy();
     });
 
-    test('told what it is already, nothing happens to its connections', async () => {
+    test('updated with unchanged settings, its connections stay open', async () => {
       await using proxy = await proxied(api.running.apiUrl);
       const { client, server } = await proxy.connect();
       const same = { listen: proxy.listen, upstream: proxy.upstream.address, enabled: true };

@@ -1,5 +1,5 @@
 /**
- * The embedded server gives the same answer as the real one to any request; only its error messages
+ * The embedded server gives the same response as the real one to any call; only its error messages
  * for malformed bodies differ. Runs only if the real server is found.
  */
 import { fc, test } from '@fast-check/vitest';
@@ -63,7 +63,7 @@ describe.runIf(realServer !== undefined)('both servers', () => {
   const embedded = useServer({ name: 'embedded', choice: 'embedded' });
   const real = useServer(realServer ?? { name: 'real', choice: 'auto' });
 
-  /** Both answers, without the ports that the system chose. */
+  /** Both responses, without the ports that the system chose. */
   async function both(
     method: string,
     path: string,
@@ -85,7 +85,7 @@ describe.runIf(realServer !== undefined)('both servers', () => {
   });
 
   test.prop([toxic.map((each) => JSON.stringify(each))], { numRuns: 300 })(
-    'answer alike to any toxic',
+    'respond alike to any toxic',
     async (body) => {
       const [ours, theirs] = await both('POST', '/proxies/standing/toxics', body);
       expect(ours).toEqual(theirs);
@@ -95,7 +95,7 @@ describe.runIf(realServer !== undefined)('both servers', () => {
   );
 
   test.prop([proxy, listen], { numRuns: 300 })(
-    'answer alike to any proxy',
+    'respond alike to any proxy',
     async (proxy, listen) => {
       const body = JSON.stringify({ ...proxy, listen });
       const [ours, theirs] = await both('POST', '/proxies', body);
@@ -107,7 +107,7 @@ describe.runIf(realServer !== undefined)('both servers', () => {
   );
 
   test.prop([fc.array(fc.tuple(proxy, listen), { maxLength: 3 })], { numRuns: 100 })(
-    'answer alike to any proxies at once',
+    'respond alike to any list of proxies',
     async (proxies) => {
       const body = JSON.stringify(proxies.map(([proxy, listen]) => ({ ...proxy, listen })));
       const [ours, theirs] = await both('POST', '/populate', body);

@@ -4,7 +4,7 @@ import { type ApiResponse, type Call, call } from './call.fixture.ts';
 import { badBodies, refusals } from './refusals.fixture.ts';
 import { servers, useServer } from '../servers.fixture.ts';
 
-/** The headers of an answer of known length; the suite closes each connection after its answer. */
+/** The headers of a response of known length. The suite then closes the connection. */
 const headers = (type: string | undefined, body: string): Record<string, string> => ({
   ...(type === undefined ? {} : { 'content-type': type }),
   'content-length': String(Buffer.byteLength(body)),
@@ -55,7 +55,7 @@ describe.each(servers)('the HTTP API of the $name server', (server) => {
     });
   });
 
-  test('what was refused changed nothing', async () => {
+  test('a refused request changes nothing', async () => {
     expect((await ask('GET', '/proxies')).body).toBe(`{"standing":${shown}}`);
   });
 
@@ -82,7 +82,7 @@ describe.each(servers)('the HTTP API of the $name server', (server) => {
     },
   );
 
-  test('HEAD is not allowed where GET is, and its answer has no length', async () => {
+  test('HEAD is not allowed where GET is, and its response has no length', async () => {
     expect(await ask('HEAD', '/version')).toEqual({
       status: 405,
       headers: { connection: 'close' },
@@ -118,7 +118,7 @@ describe.each(servers)('the HTTP API of the $name server', (server) => {
     expect(answer).toEqual({ status: 403, headers: plain(body), identified: true, body });
   });
 
-  test('who only mentions a browser is not', async () => {
+  test('a user agent that only mentions a browser is accepted', async () => {
     const userAgent = 'curl, not Mozilla/5.0';
     const answer = await call(api.running.apiUrl, { method: 'GET', path: '/proxies', userAgent });
     expect(answer.status).toBe(200);
@@ -142,7 +142,7 @@ describe.each(servers)('the HTTP API of the $name server', (server) => {
     expect(answer).toEqual({ status: 200, headers: json(body), identified: true, body });
   });
 
-  test('an answer too long to be buffered comes in chunks', async () => {
+  test('a response that is too long to be buffered is chunked', async () => {
     await ask('POST', '/proxies', JSON.stringify({ ...standing, name: 'x'.repeat(1024) }));
     const answer = await ask('GET', '/proxies');
     expect(answer.body.length).toBeGreaterThan(2048);

@@ -50,9 +50,9 @@ export async function proxied(apiUrl: string, name = `proxy ${++count}`): Promis
   const { listen } = JSON.parse(made.body) as { listen: string };
 
   async function succeed(method: string, path: string, body?: object): Promise<ApiResponse> {
-    const answer = await call(apiUrl, { method, path, body: JSON.stringify(body) ?? '' });
-    if (answer.status < 300) return answer;
-    throw new Error(`${method} ${path}: ${answer.status} ${answer.body}`);
+    const response = await call(apiUrl, { method, path, body: JSON.stringify(body) ?? '' });
+    if (response.status < 300) return response;
+    throw new Error(`${method} ${path}: ${response.status} ${response.body}`);
   }
 
   async function connectClient(): Promise<Peer> {

@@ -51,7 +51,7 @@ describe.each(servers)('proxies of the $name server', (server) => {
     });
   });
 
-  test('unknown fields do not matter, and null is as good as nothing', async () => {
+  test('unknown fields are ignored, and null counts as absent', async () => {
     const body =
       '{"name":"more","upstream":"u:1","enabled":false,"nosuch":{"a":[1]},"listen":null}';
     const answer = await ask('POST', '/proxies', body);
@@ -60,7 +60,7 @@ describe.each(servers)('proxies of the $name server', (server) => {
     );
   });
 
-  test('any name will do, and is shown as JSON for pages', async () => {
+  test('any name is accepted, and returned as HTML-safe JSON', async () => {
     const name = 'n1→n2 <&> \u2028 "é" 1%';
     await make(name, { enabled: false });
     const answer = await ask('GET', `/proxies/${encodeURIComponent(name)}`);
@@ -148,7 +148,7 @@ describe.each(servers)('proxies of the $name server', (server) => {
       );
     });
 
-    test('keeps one that stands at the same addresses, its toxics and whether it is enabled', async () => {
+    test('keeps a proxy with the same addresses, including its toxics and whether it is enabled', async () => {
       const { listen } = await make('kept');
       await ask('POST', '/proxies/kept/toxics', { type: 'latency' });
       const again = { name: 'kept', listen, upstream: '127.0.0.1:1', enabled: false };
@@ -157,7 +157,7 @@ describe.each(servers)('proxies of the $name server', (server) => {
       expect(await shown('kept')).toMatchObject({ enabled: true, toxics });
     });
 
-    test('replaces one that stands at others, and its toxics are gone', async () => {
+    test('replaces a proxy with other addresses, and drops its toxics', async () => {
       const { listen } = await make('replaced');
       await ask('POST', '/proxies/replaced/toxics', { type: 'latency' });
       await ask('POST', path, [{ name: 'replaced', listen, upstream: '127.0.0.1:2' }]);

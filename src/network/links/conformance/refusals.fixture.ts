@@ -1,5 +1,5 @@
 /**
- * Refused requests and the real server's answers, recorded from Toxiproxy 2.12 built with Go 1.26.
+ * Refused requests and their responses, recorded from the real Toxiproxy 2.12 built with Go 1.26.
  *
  * The server had one proxy, `standing`, with one toxic, `slow`, of type latency.
  */

@@ -38,7 +38,7 @@ describe.runIf(canServeDisks())('the trial mount', () => {
     await vi.waitUntil(() => groupState(group) === 'gone', waiting);
   }
 
-  test('succeeds although mount looks at what it has mounted, and waits for an answer', async () => {
+  test('succeeds although mount accesses what it has mounted, and blocks', async () => {
     replaceMount('"$real" "$@" && stat "$target" >/dev/null');
     expect(await noServedDisks()).toBeUndefined();
     await nothingLeft();

@@ -37,7 +37,7 @@ describe('attributes', () => {
   const times = { accessedMs: 1500, modifiedMs: 2000.5, changedMs: -1, bornMs: 0 };
   const inode = newFile(9, { mode: 0o100_644, uid: 1, gid: 2, ...times });
 
-  test('have their places in a reply', () => {
+  test('are at the right offsets in a reply', () => {
     const attributes = bytes(
       '0900000000000000 0000000000000000 0000000000000000',
       '0100000000000000 0200000000000000 ffffffffffffffff',
