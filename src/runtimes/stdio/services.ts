@@ -76,7 +76,7 @@ function linearizableStore(): Service {
 const lagMax = 32;
 
 /**
- * `seq-kv`. A request runs on a random state that is no older than the last one its client saw.
+ * `seq-kv`. A request runs on a random state at least as new as the last one its client saw.
  * Only a request that would change that state runs on the newest one instead, so rewriting an old
  * value does not bring a client up to date.
  */
