@@ -43,7 +43,7 @@ function refusal(nemesis: Nemesis, options: Options, roles?: readonly PlannedRol
   return 'accepted';
 }
 
-/** These strike actions and lines of code, not nodes. */
+/** These affect actions and lines of code, not nodes. */
 const all: readonly Nemesis[] = Object.values(nemeses).filter(
   ({ family }) => family !== 'duplicate-request' && family !== 'failpoint',
 );
@@ -154,7 +154,7 @@ describe('a target', () => {
 describe('kill.disk=empty', () => {
   const empty = { 'kill.disk': 'empty' };
 
-  test('strikes replicas, and a role without any only if it is named', () => {
+  test('hits replicas, and a role without any only if it is named', () => {
     expect(aims(drawn(kill, empty))).toEqual(['etcd:leader', 'etcd:one']);
     expect(refusal(kill, empty, shopRoles)).toContain('needs others to copy from');
     expect(aims(drawn(kill, { ...empty, 'kill.target': 'db' }))).toEqual(['db:one']);

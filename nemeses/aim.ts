@@ -1,14 +1,14 @@
 /**
- * Draws what a fault aims at, from the option `FAMILY.target`. Its value is a list of:
+ * Chooses the target of a fault (its "aim") from the option `FAMILY.target`, which is a list of:
  *
  *     leader        a keyword, in any role that it suits
  *     db            a role, with any keyword that suits it
  *     etcd:leader   a keyword within one role
  *     api-1         a node
  *
- * The seed cannot know which roles write to their disks or talk to each other. So it ranks the
- * roles, and the fault takes the first that it can hit when it is applied. The ranking is part of
- * the operation, which therefore replays and shrinks like any other.
+ * When a fault is drawn, it is not yet known which roles write to their disks or talk to each
+ * other. So the seed ranks the roles, and the fault takes the first one that it can hit when it is
+ * applied. The ranking is stored in the operation, so it replays and shrinks like any other.
  */
 import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
@@ -17,7 +17,7 @@ import type { Random } from '../src/core/random.ts';
 import type { RoleNodes } from '../src/core/model/topology.ts';
 import { allScopes, type Layout, requireScope, type Scope, scopeNames } from './scopes.ts';
 
-/** The part of a `start` that says what it aims at, as far as the seed determines it. */
+/** The target of a fault as the seed determines it. It is part of the `start` operation's value. */
 export interface Aim<Keyword extends string> {
   readonly target: Keyword;
   /** Absent without roles, and for a target that spans all roles. */
@@ -26,15 +26,17 @@ export interface Aim<Keyword extends string> {
   readonly order: readonly NodeId[];
 }
 
-/** A choice, and those to try in turn if it would hit nothing. */
+/** A first choice, with fallbacks to try in order if it would hit nothing. */
 export type Ranked<Choice> = Choice & { readonly fallbacks?: readonly Choice[] };
 
 /** The keywords of one kind of fault. `one` must select the first node of the order. */
 export interface Vocabulary<Keyword extends string> {
   readonly keywords: readonly Keyword[];
-  /** Those that, without a role's name, mean all roles at once. */
+  /** The keywords that cover all roles at once when no role is named. */
   readonly spanning: readonly Keyword[];
-  /** Whether it is worth drawing among these nodes; `role` is absent without roles. */
+  /**
+   * Whether the keyword makes sense for these nodes. `role` is absent in a system without roles.
+   */
   suits(keyword: Keyword, nodes: readonly NodeId[], role?: RoleNodes): boolean;
 }
 
@@ -44,7 +46,7 @@ export interface Candidate<Keyword extends string> {
   readonly scope: Scope;
 }
 
-/** What the option allows; refuses an invalid one. */
+/** Lists the targets that the option allows. Throws a usage error if it is invalid. */
 export function candidatesOf<Keyword extends string>(
   option: string,
   options: Readonly<Record<string, string>>,
@@ -53,21 +55,26 @@ export function candidatesOf<Keyword extends string>(
 ): readonly Candidate<Keyword>[] {
   const scopes = allScopes(option, layout);
   const words = options[option]?.split(',');
-  if (words === undefined) return scopes.flatMap((scope) => suitable(scope, vocabulary));
+  if (words === undefined) return scopes.flatMap((scope) => candidatesInScope(scope, vocabulary));
   return words.flatMap((word) => {
     const keyword = vocabulary.keywords.find((each) => each === word);
-    if (keyword !== undefined) return everywhere(option, keyword, layout, vocabulary);
-    const [name = '', ...rest] = word.split(':');
-    const scope = requireScope(option, name, layout, rest.length > 0 ? [] : vocabulary.keywords);
-    if (rest.length === 0) return suitable(scope, vocabulary);
+    if (keyword !== undefined) return candidatesInAllRoles(option, keyword, layout, vocabulary);
+    const [name = '', ...afterColon] = word.split(':');
+    const scope = requireScope(
+      option,
+      name,
+      layout,
+      afterColon.length > 0 ? [] : vocabulary.keywords,
+    );
+    if (afterColon.length === 0) return candidatesInScope(scope, vocabulary);
     if (scope.isNode)
       throw usageError(`option ${option}: ${word} needs a role, and ${name} is a node`, name);
-    const within = rest.join(':');
-    const target = vocabulary.keywords.find((each) => each === within);
+    const keywordInRole = afterColon.join(':');
+    const target = vocabulary.keywords.find((each) => each === keywordInRole);
     if (target !== undefined) return [{ target, scope }];
     throw usageError(
       `option ${option}: ${word} is not known`,
-      nearestHint(within, vocabulary.keywords),
+      nearestHint(keywordInRole, vocabulary.keywords),
     );
   });
 }
@@ -84,10 +91,10 @@ export function rankAims<Keyword extends string>(
   return random
     .fork('role')
     .shuffle(byRole)
-    .map(([role, own]) => {
-      const drawn = role === undefined ? random : random.fork(`role/${role}`);
-      const { target, scope } = drawn.fork('target').pick(own);
-      const order = drawn.fork('order').shuffle(scope.nodes);
+    .map(([role, roleCandidates]) => {
+      const roleRandom = role === undefined ? random : random.fork(`role/${role}`);
+      const { target, scope } = roleRandom.fork('target').pick(roleCandidates);
+      const order = roleRandom.fork('order').shuffle(scope.nodes);
       return role === undefined ? { target, order } : { target, role, order };
     });
 }
@@ -97,7 +104,7 @@ export const ranked = <Choice>([first, ...fallbacks]: readonly Choice[]): Ranked
   ...(fallbacks.length > 0 && { fallbacks }),
 });
 
-/** The first choice that can hit something. If none can, the first, which may still do so later. */
+/** Returns the first choice that can hit something, or else the first, which may do so later. */
 export async function firstThatHits<Choice>(
   first: Ranked<Choice>,
   canHit: (choice: Choice) => Promise<boolean>,
@@ -107,11 +114,11 @@ export async function firstThatHits<Choice>(
   return first;
 }
 
-/** What the history records about the aim that was taken; nothing if there was no other. */
+/** The evidence that records which aim was taken. It is empty if there were no fallbacks. */
 export const aimEvidence = (drawn: Ranked<Aim<string>>, { target, role }: Aim<string>): object =>
   drawn.fallbacks === undefined ? {} : { target, role: role ?? null };
 
-function suitable<Keyword extends string>(
+function candidatesInScope<Keyword extends string>(
   scope: Scope,
   vocabulary: Vocabulary<Keyword>,
 ): readonly Candidate<Keyword>[] {
@@ -121,7 +128,8 @@ function suitable<Keyword extends string>(
     .map((target) => ({ target, scope }));
 }
 
-function everywhere<Keyword extends string>(
+/** The candidates for a keyword without a role name: all nodes, or each role that it suits. */
+function candidatesInAllRoles<Keyword extends string>(
   option: string,
   target: Keyword,
   layout: Layout,

@@ -18,7 +18,7 @@ export type ClockFault =
 
 export const clockModes = ['offset', 'drift', 'strobe'] as const satisfies ClockFault['mode'][];
 
-/** From the drift of a badly kept clock to values that only a wrong setting explains. */
+/** Offsets range from the error of a poorly synchronised clock to that of a misconfigured one. */
 const offsetMsMin = 20;
 const offsetMsMax = 5 * 60_000;
 /**
@@ -75,20 +75,22 @@ export function showsFault(
 ): boolean {
   switch (fault.mode) {
     case 'offset':
-      return isAhead(aheadMsMin, fault.offsetMs) && isAhead(aheadMsMax, fault.offsetMs);
+      return matchesOffset(aheadMsMin, fault.offsetMs) && matchesOffset(aheadMsMax, fault.offsetMs);
     case 'drift':
       return Math.abs(rate - fault.rate) <= rateErrorMax;
     case 'strobe': {
       const min = Math.min(0, fault.offsetMs);
       const max = Math.max(0, fault.offsetMs);
-      return isAhead(aheadMsMin, min) && isAhead(aheadMsMax, max);
+      return matchesOffset(aheadMsMin, min) && matchesOffset(aheadMsMax, max);
     }
   }
 }
 
 /** Whether the readings show correct clocks. */
 export const isCorrect = ({ aheadMsMin, aheadMsMax, rate }: ObservedClock): boolean =>
-  isAhead(aheadMsMin, 0) && isAhead(aheadMsMax, 0) && Math.abs(rate - 1) <= rateErrorMax;
+  matchesOffset(aheadMsMin, 0) &&
+  matchesOffset(aheadMsMax, 0) &&
+  Math.abs(rate - 1) <= rateErrorMax;
 
-const isAhead = (seenMs: number, plannedMs: number): boolean =>
-  Math.abs(seenMs - plannedMs) <= errorMsMax;
+const matchesOffset = (observedMs: number, plannedMs: number): boolean =>
+  Math.abs(observedMs - plannedMs) <= errorMsMax;

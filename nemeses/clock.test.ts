@@ -79,7 +79,7 @@ describe('wrong clocks', () => {
     await clock.heal(cluster);
   });
 
-  test('a runtime without clocks is a mistake of the plan', async () => {
+  test('a runtime without clocks is an error in the plan', async () => {
     const { clocks: _, ...without } = cluster;
     await expect(clock.apply(start(faults[0]!), without)).rejects.toMatchObject({
       code: 'harness',

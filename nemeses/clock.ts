@@ -35,12 +35,12 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
   install: (cluster, node, fault) => installClockFault(clocksOf(cluster), node, fault),
   heal: (cluster, node) => clocksOf(cluster).heal(node),
   read: (cluster, node) => observeClock(clocksOf(cluster), cluster.clock, node),
-  isInstalled: (seen, fault) => showsFault(fault, seen),
+  isInstalled: (observed, fault) => showsFault(fault, observed),
   isHealthy: isCorrect,
   effect: clockEffect,
 });
 
-/** The clock of a node that is dead or paused throughout the fault is never read. */
+/** Whether a running target saw the skew. A node that is dead or paused never reads its clock. */
 async function clockEffect(
   cluster: Cluster,
   { fault, targets, after }: Injected<ClockFault, ObservedClock>,
@@ -48,7 +48,8 @@ async function clockEffect(
   const running = (await runningNodes(cluster.nodes)).filter((node) => targets.includes(node));
   if (running.length === 0)
     return { hit: false, why: 'its nodes were down or paused when it began and when it ended' };
-  const isSkewed = (seen: ObservedClock) => seen.isPlanned !== true && showsFault(fault, seen);
+  const isSkewed = (observed: ObservedClock) =>
+    observed.isPlanned !== true && showsFault(fault, observed);
   if (running.some((node) => isSkewed(after[node]!))) return { hit: true };
   const restarted = running.filter((node) => after[node]!.isPlanned);
   const readings = await Promise.all(

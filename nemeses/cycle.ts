@@ -1,7 +1,7 @@
 /**
- * The cycle of one nemesis: calm, a fault, its healing, and again from the start. Durations and
- * faults depend only on the seed and the number of the cycle, so the same seed gives the same
- * faults in the same order; a slow start or stop only delays the following ones.
+ * The generator that all nemeses share: a calm period, `start`, a fault period, `stop`, repeated.
+ * Durations and faults depend only on the seed and the number of the cycle, so the same seed gives
+ * the same faults in the same order. A slow start or stop only delays the following ones.
  */
 import type { Random } from '../src/core/random.ts';
 import type { Generator } from '../src/core/seams/generator.ts';
@@ -18,44 +18,53 @@ export interface Cycle {
 }
 
 /** Emits `start` with the drawn fault, later `stop`, and so on. */
-export const cycle = (options: Cycle): Generator => turn(options, 0, 'calm', undefined);
+export const cycle = (options: Cycle): Generator => inPeriod(options, 0, 'calm', undefined);
 
-type Part = 'calm' | 'fault';
+type Period = 'calm' | 'fault';
 
-/** `sinceNs`: when this part began; undefined until the generator is first called. */
-function turn(options: Cycle, ordinal: number, part: Part, sinceNs: number | undefined): Generator {
+/**
+ * The generator for one period of cycle number `ordinal`. `sinceNs` is when the period began; it is
+ * undefined until the generator is first called.
+ */
+function inPeriod(
+  options: Cycle,
+  ordinal: number,
+  period: Period,
+  sinceNs: number | undefined,
+): Generator {
   const { random, stability } = options;
   let lengthNs: number | undefined;
   return {
     step(context) {
       const beganNs = sinceNs ?? context.timeNs;
-      const bounds = part === 'calm' ? stability.calmSeconds : stability.faultSeconds;
-      const given = part === 'calm' && ordinal === 0 ? options.firstCalmSeconds : undefined;
+      const bounds = period === 'calm' ? stability.calmSeconds : stability.faultSeconds;
+      const fixedSeconds =
+        period === 'calm' && ordinal === 0 ? options.firstCalmSeconds : undefined;
       lengthNs ??=
-        (given ?? secondsBetween(bounds, random.fork(`${part}/${ordinal}`))) * nsPerSecond;
+        (fixedSeconds ?? secondsBetween(bounds, random.fork(`${period}/${ordinal}`))) * nsPerSecond;
       const dueNs = beganNs + lengthNs;
       if (context.timeNs < dueNs || context.free.length === 0) {
-        const next = sinceNs === undefined ? turn(options, ordinal, part, beganNs) : this;
+        const next = sinceNs === undefined ? inPeriod(options, ordinal, period, beganNs) : this;
         return { kind: 'pending', untilNs: dueNs, next };
       }
-      return part === 'calm'
+      return period === 'calm'
         ? {
             kind: 'operation',
             operation: {
               f: 'start',
               value: options.draw(random.fork(`fault/${ordinal}`), ordinal === 0),
             },
-            next: turn(options, ordinal, 'fault', undefined),
+            next: inPeriod(options, ordinal, 'fault', undefined),
           }
         : {
             kind: 'operation',
             operation: { f: 'stop', value: null },
-            next: turn(options, ordinal + 1, 'calm', undefined),
+            next: inPeriod(options, ordinal + 1, 'calm', undefined),
           };
     },
     update(_context, entry) {
       const completed = typeof entry.process === 'string' && entry.type !== 'invoke';
-      return completed ? turn(options, ordinal, part, entry.timeNs) : this;
+      return completed ? inPeriod(options, ordinal, period, entry.timeNs) : this;
     },
   };
 }

@@ -103,7 +103,7 @@ test('a target without any link is skipped, so that no fault is claimed', async 
   });
 });
 
-test('what nodes answer their clients is delayed as well', async () => {
+test('replies of nodes to their clients are delayed as well', async () => {
   const fault: LinkFault = { kind: 'delay', latencyMs: 50, jitterMs: 0 };
   await slowLink.apply(start(fault, 'clients'), cluster);
   const { roundTripMs } = await cluster.links.probe({ from: clientsHost, to: n1 }, 400);

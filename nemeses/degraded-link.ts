@@ -1,9 +1,9 @@
 /**
- * Faults that degrade links without cutting them: which links are affected, what is done to both
- * directions of each, and which probe result proves it.
+ * Builds the nemeses that degrade links without cutting them: slow-link, narrow-link, flaky-link.
+ * Each affects both directions of its links, and is verified by sending probes over them.
  *
- * A probe without an answer proves neither a fault nor its healing, because a partition may cut the
- * same link. A fault is indeterminate if a probe finds a link as good as before. Its healing is
+ * A probe without a response proves neither a fault nor its healing, because a partition may cut
+ * the same link. A fault is indeterminate if a probe finds a link unaffected. Its healing is
  * indeterminate if a probe still detects the fault, or if none gets through.
  */
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
@@ -43,8 +43,8 @@ export interface Degradation<Fault extends LinkFault> {
   readonly bytesToHeal: number;
 }
 
-/** Longer than any of these faults delays an answer. */
-const answerMs = 2500;
+/** Longer than any of these faults delays a response. */
+const probeTimeoutMs = 2500;
 /** How often a link that looks healthy is probed, because a message may be split on its way. */
 const attemptsMax = 3;
 
@@ -97,7 +97,7 @@ async function degrade<Fault extends LinkFault>(
     roundTripMs !== undefined && !isAffected(roundTripMs, fault);
 
   async function probeLink(link: Link, attemptsLeft = attemptsMax): Promise<LinkProbe> {
-    const probe = await cluster.links.probe(link, answerMs, bytesToShow(fault));
+    const probe = await cluster.links.probe(link, probeTimeoutMs, bytesToShow(fault));
     return isUnaffected(probe) && attemptsLeft > 1 ? probeLink(link, attemptsLeft - 1) : probe;
   }
 

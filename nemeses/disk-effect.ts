@@ -1,14 +1,14 @@
-/** Whether a fault of disks hit something, and the likely cause if it did not. */
+/** Measures whether a disk fault had an effect, and gives the likely cause if it had none. */
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { DiskActivity } from '../src/core/seams/host-faults.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { disksOf } from './clocks-and-disks.ts';
 
-/** What a fault needs to hit besides a disk that is in use. */
+/** What must have happened for the fault to count as a hit, besides the disk being in use. */
 interface Condition {
   isMet(activity: DiskActivity, node: NodeId): boolean;
-  /** The cause if it is met on no target. */
+  /** The reason to report if no target meets the condition. */
   readonly otherwise: string;
 }
 
@@ -21,19 +21,19 @@ export async function diskEffect(
     cluster.nodes.ids.map(async (node) => ({ node, ...(await disksOf(cluster).activity(node)) })),
   );
   const used = activities.filter(({ isUsed }) => isUsed);
-  const whose = cluster.topology.roles.length > 1 ? ` of ${cluster.nodes.ids.join(', ')}` : '';
+  const ofNodes = cluster.topology.roles.length > 1 ? ` of ${cluster.nodes.ids.join(', ')}` : '';
   if (used.length === 0)
-    return unusedDisks(cluster, `nothing was written to the data folder${whose}`);
+    return unusedDisks(cluster, `nothing was written to the data folder${ofNodes}`);
   if (targets.length === 0) return { hit: false, why: 'its nodes were already down or paused' };
-  const hit = used.filter(({ node }) => targets.includes(node));
-  if (hit.length === 0)
+  const usedTargets = used.filter(({ node }) => targets.includes(node));
+  if (usedTargets.length === 0)
     return { hit: false, why: `nothing was written to the data folder of ${targets.join(', ')}` };
-  if (condition === undefined || hit.some((each) => condition.isMet(each, each.node)))
+  if (condition === undefined || usedTargets.some((each) => condition.isMet(each, each.node)))
     return { hit: true };
   return { hit: false, why: condition.otherwise };
 }
 
-/** `observation` says which data folder is unused. */
+/** The effect of a fault on an unused data folder. `observation` starts the explanation. */
 export const unusedDisks = ({ hasOtherStorage }: Cluster, observation: string): FaultEffect =>
   hasOtherStorage === true
     ? {

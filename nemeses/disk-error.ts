@@ -21,9 +21,9 @@ export const diskError = hostFaultNemesis<DiskErrors, FaultyDisk>({
   needs: ['nodes.kill', 'disks.fail'],
   options: { 'disk-error.of': `which operations fail: ${operations.join(', ')}` },
   drawFaults(options) {
-    const of = choice(options, 'disk-error.of', operations);
+    const allowed = choice(options, 'disk-error.of', operations);
     return (random) => ({
-      of: random.fork('of').pick(of),
+      of: random.fork('of').pick(allowed),
       lasting: random.fork('lasting').chance(0.5),
     });
   },

@@ -1,6 +1,7 @@
 /**
- * failover: the open connections to a database lead to a server that has become a replica, and new
- * ones to the new primary. Healing does not change that: the service must replace its connections.
+ * failover: imitates a database failover. Open connections behave as if their server had become a
+ * read-only replica, while new connections work. Healing does not restore the old connections: the
+ * service must replace them.
  */
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { cycle } from './cycle.ts';

@@ -19,8 +19,8 @@ export const failpoint: Nemesis = {
   },
   generator({ random, stability, options }) {
     const names = options['failpoint.name']?.split(',').map((name) => name.trim());
-    const share = shareIn(options['failpoint.share']);
-    // With all active, an early failpoint keeps calls from reaching a later one.
+    const share = parseShare(options['failpoint.share']);
+    // If all were always active, an early failpoint could keep calls from reaching a later one.
     const draw = (drawn: Random, isFirst: boolean): ActiveFailpoints => ({
       share: share ?? (isFirst ? firstShare : drawn.fork('share').pick(shares)),
       names: names ?? (isFirst || drawn.fork('names').chance(0.5) ? 'all' : 'half'),
@@ -33,12 +33,15 @@ export const failpoint: Nemesis = {
     assertions!.activate(fault);
     const { remote } = assertions!;
     if (remote) await remote.sync();
-    const which = typeof fault.names === 'string' ? '' : ` named ${fault.names.join(' or ')}`;
+    const nameSuffix = typeof fault.names === 'string' ? '' : ` named ${fault.names.join(' or ')}`;
     const measure = async (): Promise<FaultEffect> => {
       if (remote) await remote.sync();
       return assertions!.firedCount() > 0
         ? { hit: true }
-        : { hit: false, why: `no failpoint${which} fired; does the load reach a call of one?` };
+        : {
+            hit: false,
+            why: `no failpoint${nameSuffix} fired; does the load reach a call of one?`,
+          };
     };
     return { outcome: 'installed', evidence: {}, measure };
   },
@@ -49,7 +52,7 @@ export const failpoint: Nemesis = {
   },
 };
 
-function shareIn(text: string | undefined): number | undefined {
+function parseShare(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   if (Number(text) > 0 && Number(text) < 1) return Number(text);
   throw usageError(`option failpoint.share is "${text}", not above 0 and below 1`, '0.2');

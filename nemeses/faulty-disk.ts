@@ -1,4 +1,4 @@
-/** Reads and repairs disks with damage or errors, which may cause a node to exit by itself. */
+/** Reads and repairs disks for disk-damage and disk-error. Both faults may make a node exit. */
 import type { NodeId } from '../src/core/model/ids.ts';
 import type { DiskReading } from '../src/core/seams/host-faults.ts';
 import type { Cluster, NodeState } from '../src/core/seams/runtime.ts';

@@ -2,8 +2,8 @@
  * flaky-link: connections break repeatedly, each in the middle of a message; proved by a probe that
  * does not survive.
  *
- * A message that was sent and not answered may or may not have arrived, so senders must retry it,
- * and receivers must recognise duplicates.
+ * A message without a response may or may not have arrived, so senders must retry it, and receivers
+ * must recognise duplicates.
  */
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
@@ -13,7 +13,8 @@ const afterBytesMin = 1000;
 const afterBytesMax = 16_000;
 
 /**
- * A probe breaks before it is answered, unless another fault also delays the end of the connection.
+ * The probe's connection breaks before the response arrives, unless another fault delays the break.
+ * So a response that took at least this long does not disprove the fault.
  */
 const heldBackMs = 20;
 

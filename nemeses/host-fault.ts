@@ -1,7 +1,6 @@
 /**
- * Faults of a node's host, that is its clocks and its disk: which nodes are affected, what is
- * changed, and which reading proves it. The node may be dead or frozen meanwhile; its clocks and
- * disk are changed anyway.
+ * Builds the nemeses that change a node's clocks or disk. A `HostFault` says how to install and
+ * heal the fault on one node, and which reading verifies it. Dead and paused nodes are changed too.
  */
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
@@ -33,9 +32,9 @@ export interface HostFault<Fault extends object, Reading> {
   readonly needs: readonly Capability[];
   /** The options besides `FAMILY.target`. */
   readonly options: Readonly<Record<string, string>>;
-  /** Returns a function that draws a fault as the options allow; refuses invalid options. */
+  /** Returns a function that draws a fault as the options allow. Throws on invalid options. */
   drawFaults(options: Readonly<Record<string, string>>): (random: Random) => Fault;
-  /** The result is evidence in addition to the reading. */
+  /** A returned string is recorded as evidence, in `struck`. */
   install(cluster: Cluster, node: NodeId, fault: Fault): Promise<string | void>;
   heal(cluster: Cluster, node: NodeId): Promise<void>;
   /** Reads the current state, often and long enough to detect any fault of this kind. */
@@ -53,7 +52,9 @@ export interface Injected<Fault, Reading> extends Evidence<Reading> {
 }
 
 interface Evidence<Reading> extends FaultEvidence {
+  /** What `install` returned, by node. */
   readonly struck?: Readonly<Record<string, string>>;
+  /** The reading after the change, by node. */
   readonly after: Readonly<Record<string, Reading>>;
   readonly failures: readonly string[];
 }
@@ -68,11 +69,13 @@ export function hostFaultNemesis<Fault extends object, Reading>(
     description: `${description} (targets: ${targetNames.join(', ')})`,
     needs,
     options: { ...options, ...targetOption(family) },
-    asksForLeader: (given) => asksForLeader(family, given),
+    asksForLeader: (userOptions) => asksForLeader(family, userOptions),
     generator(context: NemesisContext) {
-      const { random, stability, options: given } = context;
-      const drawFault = host.drawFaults(given);
-      const drawTarget = drawTargets(family, given, context, { needsData: strikesDisks(needs) });
+      const { random, stability, options: userOptions } = context;
+      const drawFault = host.drawFaults(userOptions);
+      const drawTarget = drawTargets(family, userOptions, context, {
+        needsData: strikesDisks(needs),
+      });
       const draw = (drawn: Random): Fault & TargetedFault => ({
         ...drawFault(drawn),
         ...drawTarget(drawn),
@@ -106,16 +109,17 @@ interface Change<Reading> {
   readonly isChanged: (reading: Reading) => boolean;
 }
 
+/** Changes the nodes concurrently, then reads each one back to verify the change. */
 async function changeAll<Fault extends object, Reading>(
   host: HostFault<Fault, Reading>,
   cluster: Cluster,
   nodes: readonly NodeId[],
   { change, isChanged }: Change<Reading>,
 ): Promise<FaultReport<Evidence<Reading>>> {
-  const struck: Record<string, string> = {};
+  const results: Record<string, string> = {};
   const failures = await attemptAll(nodes, async (node) => {
     const result = await change(node);
-    if (result !== undefined) struck[node] = result;
+    if (result !== undefined) results[node] = result;
   });
   const readings = await Promise.all(
     nodes.map(async (node) => [node, await host.read(cluster, node)] as const),
@@ -124,7 +128,7 @@ async function changeAll<Fault extends object, Reading>(
   return {
     outcome: areAllChanged && failures.length === 0 ? 'installed' : 'indeterminate',
     evidence: {
-      ...(Object.keys(struck).length === 0 ? {} : { struck }),
+      ...(Object.keys(results).length === 0 ? {} : { struck: results }),
       after: Object.fromEntries(readings),
       failures,
     },

@@ -1,4 +1,7 @@
-/** What `error-reply` and `failover` share: their links, and how their effect is read back. */
+/**
+ * Shared by `error-reply` and `failover`: chooses the links from a service to its dependencies, and
+ * measures whether any error was injected.
+ */
 import { usageError } from '../src/core/errors.ts';
 import { clientsHost, type Link, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
@@ -27,7 +30,10 @@ export function drawDependencies(
   };
 }
 
-/** `whyMissed` is the reason for no effect on links that are read. */
+/**
+ * Calls `install` on the targeted links. `whyMissed` is reported if no error was injected although
+ * dsp can read the protocol of the links.
+ */
 export async function injectErrors(
   family: ErrorFamily,
   drawn: TargetedLinks,
@@ -35,9 +41,9 @@ export async function injectErrors(
   install: (links: readonly Link[]) => Promise<void>,
   whyMissed: string,
 ): Promise<FaultReport> {
-  const all = cluster.links.all.filter(({ from }) => from !== clientsHost);
-  const inner = { ...cluster, links: { ...cluster.links, all } };
-  const { links, evidence } = await resolveLinks(drawn, inner, 'reset', 'if targeted');
+  const nodeLinks = cluster.links.all.filter(({ from }) => from !== clientsHost);
+  const withoutClientLinks = { ...cluster, links: { ...cluster.links, all: nodeLinks } };
+  const { links, evidence } = await resolveLinks(drawn, withoutClientLinks, 'reset', 'if targeted');
   if (links.length === 0)
     return { outcome: 'skipped', evidence: { why: 'its target has no link between nodes' } };
   const { errors, connections } = cluster.links;

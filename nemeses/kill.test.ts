@@ -34,12 +34,12 @@ describe('kill.disk', () => {
   const targets = (options: Readonly<Record<string, string>>) =>
     firstFaults(kill, 's', options) as readonly { target: string; disk?: string }[];
 
-  test('is kept where nothing is said', () => {
+  test('is kept by default', () => {
     for (const fault of targets({})) expect(fault).not.toHaveProperty('disk');
     expect(targets({ 'kill.disk': 'kept' })).toEqual(targets({}));
   });
 
-  test('empty strikes one node at a time', () => {
+  test('empty hits one node at a time', () => {
     for (const { target, disk } of targets({ 'kill.disk': 'empty' })) {
       expect(disk).toBe('empty');
       expect(['one', 'leader']).toContain(target);

@@ -1,10 +1,10 @@
 /**
  * kill: SIGKILL to nodes; healing restarts them on their old disks.
  *
- * With `kill.disk=empty` a node comes back without its data, as a replaced machine does. Only one
- * at a time, and only while the cluster is settled: two copies lost at once may be all that a
- * quorum had. A member of a consensus group also forgets its vote, so it may elect a leader that
- * lacks acknowledged data. That is not a bug, so this fault is never drawn by default.
+ * With `kill.disk=empty` a node comes back without its data, as a replaced machine does. This hits
+ * one node at a time, and only while the cluster is settled, because two lost copies may be all
+ * that a quorum had. A member of a consensus group also forgets its vote, so it may elect a leader
+ * that lacks acknowledged data. That is not a bug, so this fault is never drawn by default.
  */
 import { usageError } from '../src/core/errors.ts';
 import { unusedDisks } from './disk-effect.ts';
@@ -15,7 +15,7 @@ import { faultRoles, type Layout, requireScope } from './scopes.ts';
 import { targetNames } from './targets.ts';
 
 const disks = ['kept', 'empty'] as const;
-const targetsOfOne = ['one', 'leader'];
+const singleNodeTargets = ['one', 'leader'];
 
 export const kill = nodeFaultNemesis({
   family: 'kill',
@@ -31,8 +31,8 @@ export const kill = nodeFaultNemesis({
       const [disk, ...others] = 'kill.disk' in options ? choice(options, 'kill.disk', disks) : [];
       if (others.length > 0) throw usageError('option kill.disk is either kept or empty');
       if (disk !== 'empty') return { fields: {}, options };
-      const words = options['kill.target']?.split(',') ?? targetsOfOne;
-      const target = words.flatMap((word) => oneAtATime(word, layout)).join();
+      const words = options['kill.target']?.split(',') ?? singleNodeTargets;
+      const target = words.flatMap((word) => expandToSingleNodes(word, layout)).join();
       return { fields: { disk }, options: { ...options, 'kill.target': target } };
     },
     whyNot: async ({ nodes }, start) =>
@@ -51,15 +51,15 @@ export const kill = nodeFaultNemesis({
 });
 
 /**
- * The targets of single nodes that a word of `kill.target` stands for. A role without replicas
- * loses its data for good, so it is emptied only if it is named: that is fair to a cache.
+ * Expands one item of `kill.target` into targets that select a single node. A role without replicas
+ * loses its data for good, so it is emptied only if the user names it, as one may for a cache.
  */
-function oneAtATime(word: string, layout: Layout): readonly string[] {
+function expandToSingleNodes(word: string, layout: Layout): readonly string[] {
   const [name = '', keyword = name] = word.split(':');
   if (word === name && !targetNames.some((each) => each === word)) {
-    const { role, isNode } = requireScope('kill.target', name, layout, targetsOfOne);
+    const { role, isNode } = requireScope('kill.target', name, layout, singleNodeTargets);
     if (isNode) return [word];
-    return (isReplicated(role!) ? targetsOfOne : ['one']).map((each) => `${name}:${each}`);
+    return (isReplicated(role!) ? singleNodeTargets : ['one']).map((each) => `${name}:${each}`);
   }
   const replicated = faultRoles(layout).filter(isReplicated);
   if (word === name && (layout.topology ? replicated.length === 0 : layout.nodes.length === 1))
@@ -67,7 +67,7 @@ function oneAtATime(word: string, layout: Layout): readonly string[] {
       'option kill.disk: an emptied node needs others to copy from',
       layout.topology ? 'name a role that may lose its data in kill.target' : '--nodes 3',
     );
-  if (!targetsOfOne.includes(keyword))
+  if (!singleNodeTargets.includes(keyword))
     throw usageError(
       `option kill.target: kill.disk=empty strikes one node at a time, not ${word}`,
       '--option kill.target=one,leader',

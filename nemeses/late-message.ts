@@ -20,9 +20,9 @@ const family = 'late-message';
 const delayMsMin = 1000;
 const delayMsMax = 3000;
 
-interface Lateness extends TargetedLinks {
+interface LateMessageFault extends TargetedLinks {
   readonly delayMs: number;
-  /** Whether the messages of the busiest host are late, or those to it. */
+  /** Whether to delay messages from the host with the most links, or those to it. */
   readonly direction: 'from' | 'to';
 }
 
@@ -35,7 +35,7 @@ export const lateMessage: Nemesis = {
   generator(context) {
     const { random, stability, options } = context;
     const drawTarget = drawLinkTargets(family, options, context);
-    const draw = (drawn: Random): Lateness => ({
+    const draw = (drawn: Random): LateMessageFault => ({
       delayMs: drawn.fork('delay').integer(delayMsMin, delayMsMax),
       direction: drawn.fork('direction').pick(['from', 'to'] as const),
       ...drawTarget(drawn),
@@ -43,7 +43,7 @@ export const lateMessage: Nemesis = {
     return cycle({ random, stability, draw });
   },
   async apply({ value }, cluster) {
-    const drawn = value as Lateness;
+    const drawn = value as LateMessageFault;
     const { links, evidence } = await resolveLinks(drawn, cluster, 'delay', 'if targeted');
     if (links.length === 0)
       return {
@@ -68,10 +68,10 @@ export const lateMessage: Nemesis = {
 };
 
 /**
- * One direction between each two hosts. They are ranked by their number of links, so that for the
- * links of one node it is everything that this node sends, or everything that it gets.
+ * Keeps one direction between each two hosts. Hosts are ranked by their number of links, so for the
+ * links of one node the result is everything that this node sends, or everything that it receives.
  */
-function oneWay(both: readonly HostPair[], { direction, order }: Lateness): HostPair[] {
+function oneWay(both: readonly HostPair[], { direction, order }: LateMessageFault): HostPair[] {
   const pairs = [...new Map(both.map((pair) => [linkName(pair), pair])).values()];
   const outgoing = Map.groupBy(pairs, ({ from }) => from);
   const hosts = [...new Set([...order, ...outgoing.keys()])].toSorted(

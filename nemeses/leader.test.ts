@@ -24,7 +24,7 @@ describe('the leader that nodes name', () => {
     expect(leaderAmong(nodes, [statusOf(n1, n1), statusOf(n2, n2), statusOf(n3, n2)])).toBe(n2);
   });
 
-  test('need not answer itself, but must run', () => {
+  test('need not respond itself, but must run', () => {
     const followers = [statusOf(n2, n1), statusOf(n3, n1)];
     expect(leaderAmong(nodes, followers)).toBe(n1);
     expect(leaderAmong([n2, n3], followers)).toBeUndefined();
@@ -40,7 +40,7 @@ describe('a fault that is meant for the leader', () => {
   });
   afterAll(() => cluster[Symbol.asyncDispose]());
 
-  /** The nodes, but every answer to a query arrives too late. */
+  /** The nodes, but every reply to a query arrives too late. */
   const silent = (more: Partial<Nodes> = {}): Cluster => ({
     ...cluster,
     nodes: { ...cluster.nodes, status: () => Promise.resolve(undefined), ...more },
@@ -54,13 +54,13 @@ describe('a fault that is meant for the leader', () => {
       over,
     );
 
-  test('strikes it, and says so', async () => {
+  test('hits it, and records that', async () => {
     const { evidence } = await isolate(cluster);
     expect(evidence).toMatchObject({ leader, hitsLeader: true });
     await partition.heal(cluster);
   });
 
-  test('strikes the last known one where nobody names it in time, and does not count', async () => {
+  test('hits the last known one if no node names it in time, and does not count', async () => {
     const { outcome, evidence } = await isolate(silent());
     expect(outcome).toBe('installed');
     expect(evidence).toMatchObject({
@@ -72,7 +72,7 @@ describe('a fault that is meant for the leader', () => {
     await partition.heal(cluster);
   });
 
-  test('strikes another where none was ever known, and does not count', async () => {
+  test('hits another if none was ever known, and does not count', async () => {
     const never = silent({ lastKnownLeader: () => undefined });
     const start = { f: 'start', value: { target: 'leader', order: order() } };
     const { evidence } = await kill.apply(start, never);

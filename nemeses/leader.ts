@@ -1,9 +1,9 @@
 /**
  * Finds the leader at the moment when a fault is applied.
  *
- * Frozen and dead nodes are not queried, because each would take the whole time limit. If no node
- * names a leader in time, the last known one is used as the most likely, but the fault does not
- * count as one of the leader.
+ * Paused and dead nodes are not queried, because each query would time out. If no node names a
+ * leader in time, the last known leader is used, but the fault does not count as having hit the
+ * leader.
  */
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
@@ -32,7 +32,7 @@ export const runningStatuses = async (nodes: Nodes): Promise<readonly NodeStatus
 /** The nodes that are neither dead nor frozen. */
 export async function runningNodes(nodes: Nodes): Promise<readonly NodeId[]> {
   const states = await Promise.all(nodes.ids.map((node) => nodes.state(node)));
-  return nodes.ids.filter((_, at) => states[at] === 'running');
+  return nodes.ids.filter((_, index) => states[index] === 'running');
 }
 
 async function statusesOf(

@@ -1,5 +1,6 @@
 /**
- * Whether a fault of links hit traffic: whether any of them was used before or during the fault.
+ * Measures whether a link fault had an effect: one of its links was used before or during the
+ * fault.
  * Members that talk only now and then may be silent during a fault, and still depend on the link.
  */
 import { clientsHost, type Link } from '../src/core/model/ids.ts';
@@ -11,8 +12,8 @@ export async function linkEffect(
   links: readonly Link[],
   kind: LinkFaultKind,
 ): Promise<FaultEffect> {
-  const anyUsed = async (these: readonly Link[]): Promise<boolean> => {
-    for (const link of these) if (await cluster.links.wasUsed(link, kind)) return true;
+  const anyUsed = async (candidates: readonly Link[]): Promise<boolean> => {
+    for (const link of candidates) if (await cluster.links.wasUsed(link, kind)) return true;
     return false;
   };
   const peers = cluster.links.all.filter(({ from }) => from !== clientsHost);

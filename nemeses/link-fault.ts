@@ -1,5 +1,5 @@
 /**
- * Cuts and heals links, and proves it.
+ * Cuts and heals links, and verifies both with probes.
  *
  * A cut counts as installed only if Toxiproxy lists it (the façade reads each change back) and no
  * probe gets through. A silent probe proves nothing if its node is dead or stopped, and is not
@@ -15,9 +15,9 @@ import { runningNodes } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
 import { strikableLinks } from './roles.ts';
 
-/** Long enough for a live node on a busy machine to answer, but short compared with the fault. */
-const silenceMs = 400;
-const answerMs = 2000;
+/** Long enough for a live node on a busy machine to respond, but short compared with the fault. */
+const cutProbeTimeoutMs = 400;
+const healedProbeTimeoutMs = 2000;
 
 /**
  * Installs the fault between every pair of nodes, and probes each link. No link leads to a worker,
@@ -37,7 +37,9 @@ export async function cutLinks(
   if (pairs.length === 0 && wanted.length > 0)
     return { outcome: 'skipped', evidence: { why: 'no link that allows faults joins its nodes' } };
   const failures = await attemptAll(pairs, (pair) => cluster.links.install(pair, fault));
-  const probes = await Promise.all(links.map((link) => cluster.links.probe(link, silenceMs)));
+  const probes = await Promise.all(
+    links.map((link) => cluster.links.probe(link, cutProbeTimeoutMs)),
+  );
   const leaking = probes
     .filter((probe) => probe.forward === 'open')
     .map((probe) => linkName(probe.link));
@@ -78,21 +80,21 @@ export async function healLinks(
 }
 
 /**
- * Probes again if the connection ended, because one can break by itself; a link that is still cut
- * also ends the second.
+ * Probes a healed link, twice if the first connection ends: a connection can break by chance, while
+ * a link that is still cut also ends the second one.
  */
 async function probeHealed({ links }: Cluster, link: Link, bytesMin: number): Promise<LinkProbe> {
-  const seen = await links.probe(link, answerMs, bytesMin);
-  const ended = seen.forward === 'reset' || seen.forward === 'refused';
-  return ended ? links.probe(link, answerMs, bytesMin) : seen;
+  const probe = await links.probe(link, healedProbeTimeoutMs, bytesMin);
+  const ended = probe.forward === 'reset' || probe.forward === 'refused';
+  return ended ? links.probe(link, healedProbeTimeoutMs, bytesMin) : probe;
 }
 
 /** The number of probes with each result, such as `silent/open: 12` (forward/backward). */
 export function summarize(probes: readonly LinkProbe[]): Record<string, number> {
   const counts: Record<string, number> = {};
   for (const { forward, backward } of probes) {
-    const seen = `${forward}/${backward}`;
-    counts[seen] = (counts[seen] ?? 0) + 1;
+    const key = `${forward}/${backward}`;
+    counts[key] = (counts[key] ?? 0) + 1;
   }
   return counts;
 }

@@ -23,8 +23,8 @@ interface LinkTarget {
   hits(link: Link, candidates: Candidates): boolean;
 }
 
-const isOfClients = ({ from }: Link): boolean => from === clientsHost;
-const isOf = (node: NodeId | undefined, { from, to }: Link): boolean =>
+const isClientLink = ({ from }: Link): boolean => from === clientsHost;
+const touches = (node: NodeId | undefined, { from, to }: Link): boolean =>
   from === node || to === node;
 
 export const linkTargets = {
@@ -34,16 +34,16 @@ export const linkTargets = {
   },
   clients: {
     description: 'all links of clients',
-    hits: (link, { order }) => isOfClients(link) && order.includes(link.to),
+    hits: (link, { order }) => isClientLink(link) && order.includes(link.to),
   },
-  one: { description: 'all links of one node', hits: (link, { order }) => isOf(order[0], link) },
+  one: { description: 'all links of one node', hits: (link, { order }) => touches(order[0], link) },
   leader: {
     description: 'all links of the leader, or of one node where none is known',
-    hits: (link, candidates) => isOf(leaderFirst(candidates)[0], link),
+    hits: (link, candidates) => touches(leaderFirst(candidates)[0], link),
   },
   all: {
     description: 'all links',
-    hits: (link, { order }) => order.some((node) => isOf(node, link)),
+    hits: (link, { order }) => order.some((node) => touches(node, link)),
   },
 } satisfies Record<string, LinkTarget>;
 
@@ -76,8 +76,8 @@ const vocabulary: Vocabulary<LinkTargetName> = {
 };
 
 /**
- * Returns a function that draws among the targets that the option `FAMILY.target` allows; refuses
- * an unknown one.
+ * Returns a function that draws one of the targets that the option `FAMILY.target` allows. Throws
+ * on an unknown target.
  */
 export function drawLinkTargets(
   family: string,
@@ -89,11 +89,11 @@ export function drawLinkTargets(
 }
 
 /**
- * The links that a fault affects if it is applied now, and what the history records about the role
- * and its leader. Between roles, links that carry no traffic are left out while others do.
+ * Returns the links that a fault affects if it is applied now, with evidence about the role and its
+ * leader. In a system with several roles, unused links are left out unless all are unused.
  *
- * Finding the leader takes seconds while another fault stops a node. With `if targeted` that is
- * done only where the links depend on it.
+ * Finding the leader takes seconds while another fault stops a node. With `if targeted`, the leader
+ * is looked up only when the target is `leader`.
  */
 export async function resolveLinks(
   drawn: TargetedLinks,

@@ -2,8 +2,8 @@
  * lost-reply: requests arrive and take effect, and some of their replies do not. The sender sees
  * its connection reset, or waits until the fault is healed.
  *
- * It cannot tell such a request from one that never arrived, so it must either give up without
- * calling it a failure, or repeat it in a way that the receiver recognises.
+ * The sender cannot distinguish such a request from one that never arrived. It must either report
+ * an unknown outcome, or retry in a way that the receiver recognises as a duplicate.
  */
 import { present } from '../src/core/data/present.ts';
 import { linkName } from '../src/core/model/ids.ts';
@@ -23,7 +23,7 @@ import { asksForLeader } from './targets.ts';
 const family = 'lost-reply';
 const modes = ['reset', 'hang'] as const;
 
-/** At the most, about half of the transactions of three statements get to their commit. */
+/** Even at the maximum, about half of all three-statement transactions reach their commit. */
 const percentMin = 10;
 const percentMax = 20;
 
@@ -31,7 +31,7 @@ const percentMax = 20;
  * Unless options say otherwise, most faults reset connections on all links. A narrower target
  * often misses the link that matters, and hangs stop the clients after a few replies.
  */
-const usualShare = 0.75;
+const defaultChoiceShare = 0.75;
 
 export const lostReply: Nemesis = {
   family,
@@ -49,17 +49,17 @@ export const lostReply: Nemesis = {
     const drawTarget = drawLinkTargets(family, options, context);
     const allowed = choice(options, `${family}.mode`, modes);
     const draw = (drawn: Random, isFirst: boolean): ReplyFault & TargetedLinks => {
-      const isUsual = (what: string): boolean =>
-        !(`${family}.${what}` in options) &&
-        (isFirst || drawn.fork(`usual ${what}`).chance(usualShare));
-      const others = `${family}.mode` in options ? allowed : (['hang'] as const);
+      const takesDefault = (option: string): boolean =>
+        !(`${family}.${option}` in options) &&
+        (isFirst || drawn.fork(`usual ${option}`).chance(defaultChoiceShare));
+      const otherModes = `${family}.mode` in options ? allowed : (['hang'] as const);
       return {
-        mode: isUsual('mode') ? 'reset' : drawn.fork('mode').pick(others),
+        mode: takesDefault('mode') ? 'reset' : drawn.fork('mode').pick(otherModes),
         share: drawn.fork('share').integer(percentMin, percentMax) / 100,
-        ...(isUsual('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
+        ...(takesDefault('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
       };
     };
-    // Only a system that answers can lose replies, so the first fault precedes those of others.
+    // Only a responsive system can lose replies, so the first fault precedes other nemeses' faults.
     return cycle({ random, stability, draw, firstCalmSeconds: stability.calmSeconds[0] / 2 });
   },
   async apply({ value }, cluster) {

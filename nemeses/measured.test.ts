@@ -35,7 +35,7 @@ async function effectOf(
 
 const miss = (why: string) => ({ hit: false, why: expect.stringContaining(why) as string });
 
-/** Nodes that answer status requests and probes, and use neither their peers nor their disks. */
+/** Nodes that serve status requests and probes, and use neither their peers nor their disks. */
 function idleCluster(envs = new Map<NodeId, Env>()): Promise<Cluster> {
   const real = simulatedSystems['gossip']!;
   const program: NodeProgram = (env, settings) => {

@@ -5,7 +5,7 @@
 import { messageOf } from '../src/core/errors.ts';
 import type { FaultEffect, FaultReport, Nemesis } from '../src/core/seams/nemesis.ts';
 
-/** The nemesis with `effect` in its reports. It has state, so each run needs its own. */
+/** Wraps a nemesis so that its reports have `effect`. The wrapper has state: use one per run. */
 export function measured(nemesis: Nemesis): Nemesis {
   let pending: FaultReport['measure'];
   return {
@@ -14,7 +14,7 @@ export function measured(nemesis: Nemesis): Nemesis {
       pending = undefined;
       const report = await nemesis.apply(operation, cluster, clients);
       if (report.measure === undefined) return report;
-      const effect = await attempt(report.measure);
+      const effect = await measureSafely(report.measure);
       if (effect.hit) return { ...report, effect };
       pending = report.measure;
       return { ...report, effect: 'pending' };
@@ -23,14 +23,14 @@ export function measured(nemesis: Nemesis): Nemesis {
       const measure = pending;
       pending = undefined;
       if (measure === undefined) return nemesis.heal(cluster, clients);
-      const effect = await attempt(measure);
+      const effect = await measureSafely(measure);
       return { ...(await nemesis.heal(cluster, clients)), effect };
     },
   };
 }
 
 /** A failed measurement must not prevent healing. */
-const attempt = (measure: () => Promise<FaultEffect>): Promise<FaultEffect> =>
+const measureSafely = (measure: () => Promise<FaultEffect>): Promise<FaultEffect> =>
   measure().catch((error: unknown) => ({
     hit: false,
     why: `its effect could not be measured: ${messageOf(error)}`,

@@ -26,7 +26,7 @@ test('a node takes its leave of the others before it is stopped, and joins them 
   expect(await membersOf()).toBe(3);
 });
 
-test('a node that cannot be told is stopped all the same, and the evidence says why', async () => {
+test('a node that cannot be asked to leave is stopped anyway, and the evidence says why', async () => {
   await using cluster = await simulatedCluster({ system: gossip, nodes, seed: 'membership' });
   await cluster.links.install({ from: 'clients', to: n1! }, { kind: 'blackhole' });
   const start = { f: 'start', value: { target: 'one', order: nodes } };

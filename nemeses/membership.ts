@@ -28,13 +28,13 @@ export const membership = nodeFaultNemesis({
   undo: (nodes, node) => nodes.restart(node),
 });
 
-/** A node that refuses the call, or does not answer in time, is stopped anyway. */
+/** Asks the node to leave, and returns the outcome. The caller stops the node in any case. */
 async function leaveCluster(cluster: Cluster, node: NodeId): Promise<string> {
   const ended = new AbortController();
   const tooLate = sleep(cluster.clock, leaveMsMax * nsPerMs, ended.signal);
   try {
     return await Promise.race([
-      tellToLeave(cluster, node, ended.signal).then(() => 'answered'),
+      callLeave(cluster, node, ended.signal).then(() => 'answered'),
       tooLate.then(() => `no answer in ${leaveMsMax} ms`),
     ]);
   } finally {
@@ -42,7 +42,7 @@ async function leaveCluster(cluster: Cluster, node: NodeId): Promise<string> {
   }
 }
 
-async function tellToLeave(cluster: Cluster, node: NodeId, signal: AbortSignal): Promise<void> {
+async function callLeave(cluster: Cluster, node: NodeId, signal: AbortSignal): Promise<void> {
   const client = { client: 'nemesis:membership', node, options: {} };
   const session = (await cluster.connect(client)) as Session<LeaveCall>;
   try {

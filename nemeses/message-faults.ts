@@ -16,16 +16,20 @@ import {
 } from './link-targets.ts';
 import { asksForLeader } from './targets.ts';
 
-interface Share extends TargetedLinks {
+interface MessageFaultStart extends TargetedLinks {
   readonly share: number;
 }
 
 const percentMin = 10;
 const percentMax = 50;
 
-const messageNemesis = (family: string, fault: MessageFault, does: string): Nemesis => ({
+const messageNemesis = (
+  family: string,
+  fault: MessageFault,
+  descriptionTemplate: string,
+): Nemesis => ({
   family,
-  description: `${does.replace('SHARE', `${percentMin} to ${percentMax} % of the messages between nodes`)} (dsp maelstrom)`,
+  description: `${descriptionTemplate.replace('SHARE', `${percentMin} to ${percentMax} % of the messages between nodes`)} (dsp maelstrom)`,
   needs: [`messages.${fault}`],
   options: linkTargetOption(family),
   asksForLeader: (options) => asksForLeader(family, options),
@@ -36,14 +40,14 @@ const messageNemesis = (family: string, fault: MessageFault, does: string): Neme
       { [`${family}.target`]: 'all', ...options },
       context,
     );
-    const draw = (drawn: Random): Share => ({
+    const draw = (drawn: Random): MessageFaultStart => ({
       share: drawn.integer(percentMin, percentMax) / 100,
       ...drawTarget(drawn),
     });
     return cycle({ random, stability, draw });
   },
   async apply({ value }, cluster) {
-    const drawn = value as Share;
+    const drawn = value as MessageFaultStart;
     const { links, evidence } = await resolveLinks(drawn, cluster, 'delay', 'if targeted');
     const pairs = links.filter(({ from }) => from !== clientsHost).flatMap(bothDirections);
     const messages = cluster.links.messages!;

@@ -5,7 +5,7 @@
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
 
-/** From less than heartbeats need to more than an idle cluster sends. */
+/** The range goes from less than heartbeats need to more than an idle cluster sends. */
 const kilobytesPerSecMin = 1;
 const kilobytesPerSecMax = 50;
 /** How long the probe occupies the link. */

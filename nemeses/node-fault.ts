@@ -1,7 +1,7 @@
 /**
- * Faults of whole nodes, such as kill and pause: which nodes are affected, what is done to each,
- * which state proves it, and how it is undone. A node that is not running when the fault begins is
- * skipped, and the evidence records that.
+ * Builds the nemeses that act on whole nodes, such as kill and pause. A `NodeFault` says how to
+ * apply and undo the fault on one node, and which node state verifies it. A node that is not
+ * running when the fault begins is skipped, and the evidence records that.
  */
 import type { FaultEvidence } from '../src/core/faults/evidence.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
@@ -36,13 +36,13 @@ export interface NodeFault {
   readonly needsCalls?: readonly string[];
   /** The state of a running node after the fault. */
   readonly leaves: NodeState;
-  /** The roles that it strikes unless a target is given. */
+  /** Selects the roles to hit when no target is given. */
   readonly prefers?: (role: RoleNodes) => boolean;
-  /** What can be chosen besides the targets. */
+  /** Variants of the fault that options select. */
   readonly kinds?: FaultKinds;
   /**
-   * The result is evidence in addition to the node's state. A fault that is meant to do more than
-   * to change that state passes its effect on the node to `report`.
+   * A returned object is recorded as evidence, in `struck`. A fault that is meant to do more than
+   * change the node's state passes its effect to `report`.
    */
   apply(cluster: Cluster, node: NodeId, start: object, report: Report): Promise<object | void>;
   /**
@@ -59,8 +59,8 @@ type Report = (effect: FaultEffect) => void;
 export interface FaultKinds {
   readonly options: Readonly<Record<string, string>>;
   /**
-   * The fields of a `start` that the options add, and the options as they limit its targets;
-   * refuses invalid ones.
+   * Returns the extra fields of a `start` operation, and the options with the targets narrowed to
+   * what the variant allows. Throws on invalid options.
    */
   choose(
     options: Readonly<Record<string, string>>,
@@ -84,8 +84,11 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
     options: { ...targetOption(family), ...kinds?.options },
     asksForLeader: (options) => asksForLeader(family, options),
     generator(context: NemesisContext) {
-      const { random, stability, options: given, leaderFirst } = context;
-      const { fields, options } = kinds?.choose(given, context) ?? { fields: {}, options: given };
+      const { random, stability, options: userOptions, leaderFirst } = context;
+      const { fields, options } = kinds?.choose(userOptions, context) ?? {
+        fields: {},
+        options: userOptions,
+      };
       const rules = { leaderFirst, needsData: strikesDisks(needs), prefers };
       const drawTarget = drawTargets(family, options, context, rules);
       const draw = (drawn: Random, isFirst: boolean): TargetedFault => ({
@@ -106,7 +109,7 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
   };
 }
 
-/** `cluster` may be restricted to the role of the targets. */
+/** Applies the fault to the running targets. `cluster` may be `whole` restricted to one role. */
 async function applyToAll(
   fault: NodeFault,
   { cluster, whole }: Readonly<Record<'cluster' | 'whole', Cluster>>,
@@ -115,18 +118,18 @@ async function applyToAll(
 ): Promise<FaultReport<FaultEvidence>> {
   const before = await statesOf(cluster.nodes, targets);
   const running = targets.filter((node) => before[node] === 'running');
-  const struck: Record<string, object> = {};
+  const results: Record<string, object> = {};
   const effects: FaultEffect[] = [];
   const failures = await attemptAll(running, async (node) => {
     const result = await fault.apply(cluster, node, start, (effect) => effects.push(effect));
-    if (result !== undefined) struck[node] = result;
+    if (result !== undefined) results[node] = result;
   });
   const after = await statesOf(cluster.nodes, targets);
-  const more = Object.keys(struck).length === 0 ? {} : { struck };
-  const evidence = { before, after, ...more, failures };
+  const resultEvidence = Object.keys(results).length === 0 ? {} : { struck: results };
+  const evidence = { before, after, ...resultEvidence, failures };
   const effect = effects.find(({ hit }) => hit) ?? effects[0];
-  const ofFault = effect ? async () => effect : fault.effect?.bind(fault, cluster, running);
-  const measure = unlessUnused(whole, running, ofFault);
+  const measureFault = effect ? async () => effect : fault.effect?.bind(fault, cluster, running);
+  const measure = unlessUnused(whole, running, measureFault);
   const report = { evidence, ...(measure && { measure }) };
   if (running.length === 0) return { outcome: 'skipped', ...report };
   const isInstalled = running.every((node) => after[node] === fault.leaves);
@@ -135,9 +138,9 @@ async function applyToAll(
 
 async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport> {
   const { nodes } = cluster;
-  const strikable = strikableNodes(cluster);
-  const before = await statesOf(nodes, strikable);
-  const affected = strikable.filter((node) => before[node] === fault.leaves);
+  const faultable = strikableNodes(cluster);
+  const before = await statesOf(nodes, faultable);
+  const affected = faultable.filter((node) => before[node] === fault.leaves);
   const failures = await attemptAll(affected, (node) => fault.undo(nodes, node));
   const after = await statesOf(nodes, affected);
   const isUndone = affected.every((node) => after[node] !== fault.leaves);
@@ -147,11 +150,8 @@ async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport>
   };
 }
 
-async function statesOf(
-  nodes: Nodes,
-  which: readonly NodeId[],
-): Promise<Record<string, NodeState>> {
+async function statesOf(nodes: Nodes, ids: readonly NodeId[]): Promise<Record<string, NodeState>> {
   return Object.fromEntries(
-    await Promise.all(which.map(async (node) => [node, await nodes.state(node)] as const)),
+    await Promise.all(ids.map(async (node) => [node, await nodes.state(node)] as const)),
   );
 }

@@ -3,8 +3,8 @@ import { usageError } from '../src/core/errors.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 
 /**
- * The values that have an effect here, unless the option names some; all values if none has an
- * effect.
+ * Like `choice`, but without the option it leaves out the values that would have no effect, unless
+ * none has one.
  */
 export function effectiveChoice<T extends string>(
   options: Readonly<Record<string, string>>,
@@ -25,9 +25,9 @@ export function choice<T extends string>(
   name: string,
   all: readonly T[],
 ): readonly T[] {
-  const given = options[name];
-  if (given === undefined) return all;
-  return given.split(',').map((each) => {
+  const list = options[name];
+  if (list === undefined) return all;
+  return list.split(',').map((each) => {
     const found = all.find((valid) => valid === each);
     if (found === undefined)
       throw usageError(`option ${name}: ${each} is not known`, nearestHint(each, all));

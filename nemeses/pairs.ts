@@ -1,14 +1,15 @@
-/** How often a campaign runs two families together, compared with other pairs. */
+/** Weights for how often a campaign runs two nemeses together, relative to other pairs. */
+
 const crashes = ['kill', 'power-loss', 'vanish'];
 
-/** Each line: any of the first with any of the second. */
+/** A row gives its weight to every pair of one nemesis from each list. Other pairs weigh 1. */
 const weights: readonly (readonly [readonly string[], readonly string[], number])[] = [
   // A slow disk widens every window between "written" and "synced".
   [['slow-disk'], ['power-loss'], 12],
   [['slow-disk'], ['kill', 'vanish', 'succession'], 6],
-  // Nodes that have missed different things crash, or elect a leader.
+  // Nodes that have missed different updates crash, or elect a leader.
   [['partition', 'succession'], crashes, 4],
-  // What is late or lost outlives an election.
+  // A message that is late or lost spans an election.
   [['late-message', 'flaky-link'], ['partition', 'succession', 'kill', 'pause'], 3],
   // A lease ends at different times for its holder and for the others.
   [['clock'], ['partition', 'pause'], 3],
@@ -22,6 +23,6 @@ const weightOf = (one: string, other: string): number =>
       (first.includes(other) && second.includes(one)),
   )?.[2] ?? 1;
 
-/** Each pair as many times as its weight. */
+/** Repeats each pair as many times as its weight. */
 export const byWeight = (pairs: readonly (readonly string[])[]): (readonly string[])[] =>
   pairs.flatMap((pair) => Array.from({ length: weightOf(pair[0]!, pair[1]!) }, () => pair));

@@ -11,23 +11,23 @@ import { type Layout, scopeNamed, scopeNames } from './scopes.ts';
 
 export type Groups = readonly (readonly NodeId[])[];
 
-/** Parses the option; refuses groups that do not partition these nodes. */
+/** Parses the option. Throws if the groups are invalid or no link joins them. */
 export function readGroups(text: string, layout: Layout): Groups {
   const named = text.split('/').map((group) => group.split(',').map((name) => name.trim()));
   if (named.length === 1)
-    throw refusal(`${text} is one group only`, 'separate groups by a slash: n1,n2/n3');
+    throw invalidGroups(`${text} is one group only`, 'separate groups by a slash: n1,n2/n3');
   if (named.some((group) => group.includes('')))
-    throw refusal(`${text} has an empty name`, 'for example n1,n2/n3');
+    throw invalidGroups(`${text} has an empty name`, 'for example n1,n2/n3');
   const seen = new Set<NodeId>();
   const nodesOf = (name: string): readonly NodeId[] => {
     const { nodes } = scopeNamed('partition.groups', name, layout) ?? {};
     if (nodes === undefined)
-      throw refusal(
+      throw invalidGroups(
         `unknown ${layout.topology ? 'role or node' : 'node'} "${name}"`,
         nearestHint(name, scopeNames(layout)),
       );
     for (const node of nodes) {
-      if (seen.has(node)) throw refusal(`${node} is named twice`);
+      if (seen.has(node)) throw invalidGroups(`${node} is named twice`);
       seen.add(node);
     }
     return nodes;
@@ -35,14 +35,15 @@ export function readGroups(text: string, layout: Layout): Groups {
   const groups = named.map((group) => group.flatMap(nodesOf));
   const cut = new Set(linksBetween(groups, []).map(linkName));
   if (layout.topology?.links.some((link) => cut.has(linkName(link))) === false)
-    throw refusal(
+    throw invalidGroups(
       `no link joins the groups of ${text}`,
       'nodes of one role reach each other only at `ports.peers`, and a role without ports is never reached',
     );
   return groups;
 }
 
-const refusal = (why: string, hint?: string) => usageError(`option partition.groups: ${why}`, hint);
+const invalidGroups = (why: string, hint?: string) =>
+  usageError(`option partition.groups: ${why}`, hint);
 
 /** Every link between nodes that are not in the same group. */
 export function linksBetween(groups: Groups, nodes: readonly NodeId[]): Link[] {

@@ -1,7 +1,7 @@
 /**
- * Partitions of a system with roles. The usual shapes divide the nodes of one replicated role, and
- * leave their links to other roles alone, as they do those of clients. The shapes of this file cut
- * links between roles.
+ * Partitions of a system with roles. The shapes of partition-shapes.ts divide the nodes of one
+ * replicated role, and do not cut their links to other roles or to clients. This file adds shapes
+ * that cut links between roles, and chooses the role to partition.
  */
 import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
@@ -41,7 +41,10 @@ export type DrawnSplit = Ranked<Split> & { readonly others?: readonly string[] }
 /** Two sets of nodes that are cut from each other; nodes in neither keep their links. */
 export type Sides = readonly [readonly NodeId[], readonly NodeId[]];
 
-/** For a system with roles, or with `partition.target`; refuses options that allow no partition. */
+/**
+ * Returns a function that draws a partition, for a system with roles or with `partition.target`.
+ * Throws if the options allow no partition.
+ */
 export function drawSplits(
   options: Readonly<Record<string, string>>,
   layout: Layout,
@@ -73,7 +76,10 @@ export function drawSplits(
   };
 }
 
-/** Instances that merely can reach each other are divided only if the shape `isNamed`. */
+/**
+ * Whether a shape can be drawn for a scope. A role that has peer ports but is not replicated is
+ * divided only if the user named the shape (`isNamed`).
+ */
 function suits(shape: ShapeName, { role, nodes, isNode }: Scope, isNamed: boolean): boolean {
   if (shape === 'one') return true;
   if (shape === 'node-from-role') return role !== undefined;
@@ -83,7 +89,10 @@ function suits(shape: ShapeName, { role, nodes, isNode }: Scope, isNamed: boolea
   return role.hasPeers && (isNamed || isReplicated(role)) && links.length > 0;
 }
 
-/** The first split that cuts traffic, and its sides unless its shape stays within one role. */
+/**
+ * Returns the first ranked split that cuts traffic. `sides` is absent if the shape divides the
+ * nodes of one role.
+ */
 export async function resolveSplit(
   drawn: DrawnSplit,
   cluster: Cluster,
@@ -99,19 +108,19 @@ export async function resolveSplit(
   const mayCut = (a: NodeId, b: NodeId): boolean =>
     !(roleOf(cluster.topology, a)?.external && roleOf(cluster.topology, b)?.external);
   const sidesOf = async ({ shape, role, order }: Split): Promise<Sides | undefined> => {
-    const from = (side: readonly NodeId[]): Sides => [
+    const isolate = (side: readonly NodeId[]): Sides => [
       side.toSorted(),
       strikableNodes(cluster).filter((node) => !side.includes(node) && mayCut(side[0]!, node)),
     ];
-    if (shape === 'one') return from(order.slice(0, 1));
-    if (shape === 'role-alone') return from(order);
+    if (shape === 'one') return isolate(order.slice(0, 1));
+    if (shape === 'role-alone') return isolate(order);
     if (shape !== 'node-from-role') return undefined;
     const choices = (drawn.others ?? [])
       .filter((other) => other !== role)
       .map((other): Sides => [order.slice(0, 1), restrict(cluster, other).nodes.ids])
       .filter(([[node], [other]]) => mayCut(node!, other!));
     for (const sides of choices) if (await cutsTraffic(sides)) return sides;
-    return choices[0] ?? from(order.slice(0, 1));
+    return choices[0] ?? isolate(order.slice(0, 1));
   };
   const split = await firstThatHits<Split>(drawn, async (each) =>
     cutsTraffic((await sidesOf(each)) ?? [each.order, each.order]),

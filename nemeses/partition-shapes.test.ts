@@ -67,7 +67,7 @@ describe('partition shapes', () => {
     expect(reaches(n2, five, links)).toHaveLength(3);
   });
 
-  test('deaf-leader is heard by all and hears nobody', () => {
+  test('deaf-leader reaches all nodes and receives from none', () => {
     const cut = names(partitionShapes['deaf-leader'].links({ order: five, leader: n2 }));
     expect(cut).toEqual(new Set(['n1→n2', 'n3→n2', 'n4→n2', 'n5→n2']));
   });

@@ -89,7 +89,10 @@ export const isolatesLeader = (shape: string): boolean =>
 
 type Side = readonly NodeId[];
 
-const splitAt = (nodes: Side, at: number): [Side, Side] => [nodes.slice(0, at), nodes.slice(at)];
+const splitAt = (nodes: Side, index: number): [Side, Side] => [
+  nodes.slice(0, index),
+  nodes.slice(index),
+];
 
 /** Every link from one side to the other. */
 const oneWay = (senders: Side, receivers: Side): Link[] =>

@@ -64,7 +64,7 @@ export const partition = {
 
   generator(context: NemesisContext) {
     const { random, stability, options } = context;
-    const drawSplit = splits(context);
+    const drawSplit = splitDrawer(context);
     const chosenModes = choice(options, 'partition.mode', modes);
     const draw = (drawn: Random, isFirst: boolean): PartitionFault => {
       const { order, ...split } = drawSplit(drawn, isFirst);
@@ -86,7 +86,7 @@ export const partition = {
   heal: healCuts,
 } satisfies Nemesis;
 
-/** `role`: the role whose nodes `order` lists. */
+/** Cuts the nodes of `order` in a shape. `role` is their role, in which the leader is looked up. */
 async function cutShape(
   cluster: Cluster,
   shape: PartitionShapeName,
@@ -108,7 +108,7 @@ async function cutShape(
   return { ...report, evidence: { ...evidence, ...report.evidence } };
 }
 
-/** A partition that aims at a role or a node. */
+/** Applies a partition that targets a role or a node. */
 async function cutPart(cluster: Cluster, drawn: DrawnSplit, kind: Mode): Promise<FaultReport> {
   const { shape, role, order, sides } = await resolveSplit(drawn, cluster, kind);
   if (sides?.some((side) => side.length === 0))
@@ -125,7 +125,7 @@ async function cutPart(cluster: Cluster, drawn: DrawnSplit, kind: Mode): Promise
  * Returns a function that draws the links to cut: always the configured groups, or a shape. With
  * `leaderFirst` the first shape isolates the leader, if the options allow one that does.
  */
-function splits(
+function splitDrawer(
   context: NemesisContext,
 ): (random: Random, isFirst: boolean) => DrawnSplit | GroupSplit {
   const { options, nodes, topology, leaderFirst } = context;
@@ -135,8 +135,8 @@ function splits(
     if (other !== undefined)
       throw usageError(`options partition.groups and ${other} exclude each other`);
     const groups = readGroups(text, context);
-    const parts = topology === undefined ? nodes : groups.flat();
-    return (random) => ({ groups, order: random.fork('order').shuffle(parts) });
+    const participants = topology === undefined ? nodes : groups.flat();
+    return (random) => ({ groups, order: random.fork('order').shuffle(participants) });
   }
   if (topology !== undefined || 'partition.target' in options)
     return drawSplits(options, context, leaderFirst);

@@ -61,7 +61,7 @@ describe('a power loss', () => {
     expect([1, 2]).toContain(await session.get('key', never));
   });
 
-  test('strikes no node that is dead or frozen already, and that is said', async () => {
+  test('skips a node that is already dead or frozen, and records that', async () => {
     await kill.apply(start('one'), cluster);
     const onDead = await powerLoss.apply(start('one'), cluster);
     expect(onDead).toMatchObject({ outcome: 'skipped', evidence: { before: { n1: 'dead' } } });

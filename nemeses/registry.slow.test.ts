@@ -43,7 +43,7 @@ test.each([3, 4, 7])('the right parts pass in clusters of %i nodes too', async (
     });
 });
 
-test('a part that answers before it has synced passes a kill, and is found by a power loss', async () => {
+test('a part that acknowledges before it has synced passes a kill, and is found by a power loss', async () => {
   const bug = ['write-ahead-log/ack-before-fsync'];
   expect((await run(['kill'], { bug })).verdict).toMatchObject({ verdict: 'valid' });
   expect((await run(['power-loss'], { bug })).verdict).toMatchObject({

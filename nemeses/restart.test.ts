@@ -10,7 +10,7 @@ const [n1, n2, n3] = nodeIds(3) as [NodeId, NodeId, NodeId];
 const start = { f: 'start', value: { order: [n2, n3, n1] } };
 
 describe('a roll', () => {
-  test('signals each node only when all others answer, and causes no unexpected exit', async () => {
+  test('signals each node only when all others respond, and causes no unexpected exit', async () => {
     await using cluster = await simulatedCluster();
     const { nodes } = cluster;
     const [signalled, exits]: [string[], string[]] = [[], []];

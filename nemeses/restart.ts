@@ -1,6 +1,7 @@
 /**
- * restart: what every deployment does. One node after the other gets SIGTERM, is killed if it has
- * not ended after a grace period, and is started again. The next one follows when it is ready.
+ * restart: a rolling restart, as in a deployment. Each node in turn gets SIGTERM, is killed if it
+ * has not exited after a grace period, and is started again. The next node follows once it is
+ * ready.
  */
 import { messageOf, usageError } from '../src/core/errors.ts';
 import { clientsHost, type NodeId } from '../src/core/model/ids.ts';
@@ -21,11 +22,11 @@ import { unlessUnused } from './unused-role.ts';
 /** The value of a `start`. */
 interface Roll {
   readonly order: readonly NodeId[];
-  /** Absent for that of each node's role. */
+  /** Defaults to the grace period of each node's role. */
   readonly graceSeconds?: number;
 }
 
-/** No further node is begun after this time, so that a roll ends within a nemesis's minute. */
+/** No further node is stopped after this time, so that `apply` ends within its one-minute limit. */
 const rollSecondsMax = 15;
 const readySecondsMax = 10;
 const readyPollMs = 100;
@@ -57,7 +58,7 @@ export const restart = {
   },
   apply: ({ value }, cluster) => roll(cluster, value as Roll),
   async heal({ nodes }) {
-    const down = downIn(nodes);
+    const down = nodesLeftDown(nodes);
     const failures = await attemptAll([...down], async (node) => {
       if ((await nodes.state(node)) === 'dead') await nodes.restart(node);
       down.delete(node);
@@ -69,22 +70,27 @@ export const restart = {
 
 function nodesToRestart(context: NemesisContext): readonly NodeId[] {
   const scopes = scopesOf('restart.target', context.options, context);
-  const own = scopes.filter(({ role }) => !role || !context.readyMade?.includes(role.name));
-  const chosen = 'restart.target' in context.options || own.length === 0 ? scopes : own;
+  const notReadyMade = scopes.filter(
+    ({ role }) => !role || !context.readyMade?.includes(role.name),
+  );
+  const chosen =
+    'restart.target' in context.options || notReadyMade.length === 0 ? scopes : notReadyMade;
   return [...new Set(chosen.flatMap(({ nodes }) => nodes))];
 }
 
 function graceSecondsIn(options: Readonly<Record<string, string>>): number | undefined {
-  const given = options['restart.grace'];
-  if (given === undefined) return undefined;
-  if (/^\d+(\.\d+)?$/.test(given) && Number(given) <= graceSecondsMax) return Number(given);
+  const value = options['restart.grace'];
+  if (value === undefined) return undefined;
+  if (/^\d+(\.\d+)?$/.test(value) && Number(value) <= graceSecondsMax) return Number(value);
   throw usageError(
-    `option restart.grace is "${given}", not a number of seconds from 0 to ${graceSecondsMax}`,
+    `option restart.grace is "${value}", not a number of seconds from 0 to ${graceSecondsMax}`,
     '--option restart.grace=10',
   );
 }
 
-/** A node that is dead, paused or starting at its turn is left to the nemesis that struck it. */
+/**
+ * Restarts the nodes in order. Skips a node that another fault has left dead, paused or starting.
+ */
 async function roll(cluster: Cluster, { order, graceSeconds }: Roll): Promise<FaultReport> {
   const { clock, nodes } = cluster;
   const deadline = clock.now() + rollSecondsMax * nsPerSecond;
@@ -95,29 +101,29 @@ async function roll(cluster: Cluster, { order, graceSeconds }: Roll): Promise<Fa
     try {
       const termination = await nodes.terminate(node, graceSeconds);
       if (termination === undefined) continue;
-      const shutdown = await watch(cluster, node, termination);
+      const shutdown = await watchShutdown(cluster, node, termination);
       shutdowns[node] = shutdown;
       if (shutdown.endedBy === 'other-fault' || !(await startAgain(cluster, node))) break;
     } catch (error) {
-      downIn(nodes).add(node);
+      nodesLeftDown(nodes).add(node);
       failures.push(messageOf(error));
       break;
     }
   }
-  const struck = Object.keys(shutdowns) as NodeId[];
+  const stopped = Object.keys(shutdowns) as NodeId[];
   const evidence = { shutdowns, duringStart: true, failures };
   if (failures.length > 0) return { outcome: 'indeterminate', evidence };
-  if (struck.length === 0)
+  if (stopped.length === 0)
     return { outcome: 'skipped', evidence: { why: 'none of its nodes was running' } };
-  const measure = unlessUnused(cluster, struck, undefined);
+  const measure = unlessUnused(cluster, stopped, undefined);
   return { outcome: 'installed', evidence, ...present({ measure }) };
 }
 
 /**
- * Waits for the node's end, and notes how long it listened. Behind a proxy, a refused connection
- * looks like a broken one, so only that time tells which requests the node had accepted.
+ * Waits for the node to exit, and measures how long it kept listening. Behind a proxy, a refused
+ * connection looks like a broken one, so only that time shows which requests the node had accepted.
  */
-async function watch(
+async function watchShutdown(
   { clock, links }: Cluster,
   node: NodeId,
   { ended, ...sent }: Termination,
@@ -131,27 +137,30 @@ async function watch(
     link !== undefined && (await links.closedPorts(link, portTimeoutMs)).length === 0;
   let openNs = sent.atNs;
   let closedNs = Number.POSITIVE_INFINITY;
-  // It goes on after a port seems closed: on a busy host, that may have been a timeout.
+  // Keep polling after a port seems closed: on a busy host, that may have been a timeout.
   while ((await Promise.race([end, sleep(clock, portPollMs * nsPerMs)])) !== 'ended') {
-    const askedNs = clock.now();
+    const polledNs = clock.now();
     if (await isOpen()) {
-      openNs = askedNs;
+      openNs = polledNs;
       closedNs = Number.POSITIVE_INFINITY;
     } else closedNs = Math.min(closedNs, clock.now());
   }
-  const { by, atNs, ...how } = await ended;
+  const { by, atNs, ...exit } = await ended;
   const sinceSignal = (ns: number): number => Math.ceil((ns - sent.atNs) / nsPerMs);
   const wasOpenToTheEnd = by === 'grace-period' && closedNs >= atNs;
   return {
     ...sent,
     endedBy: by,
-    ...how,
+    ...exit,
     tookMs: sinceSignal(atNs),
     listenedMs: sinceSignal(wasOpenToTheEnd ? Math.max(atNs, openNs) : openNs),
   };
 }
 
-/** False if it does not become ready, as when its database is down. A deployment stops there. */
+/**
+ * Restarts the node. Returns false if it does not become ready, as when its database is down; the
+ * roll then stops, as a deployment would.
+ */
 async function startAgain({ clock, nodes }: Cluster, node: NodeId): Promise<boolean> {
   const deadline = clock.now() + readySecondsMax * nsPerSecond;
   await nodes.restart(node);
@@ -162,7 +171,7 @@ async function startAgain({ clock, nodes }: Cluster, node: NodeId): Promise<bool
   return true;
 }
 
-function downIn(nodes: Nodes): Set<NodeId> {
+function nodesLeftDown(nodes: Nodes): Set<NodeId> {
   if (!leftDown.has(nodes)) leftDown.set(nodes, new Set());
   return leftDown.get(nodes)!;
 }

@@ -1,19 +1,19 @@
 /**
- * A cluster as a nemesis sees it: only the nodes and links that allow faults, or only one role.
- * Code about majorities and leaders gets the nodes of one role, and needs no case for the others.
+ * Narrows a cluster for a nemesis: to the nodes and links that allow faults, or to one role. Code
+ * that deals with majorities and leaders then sees one role only, and can ignore the others.
  */
 import { clientsHost, type HostId, type Link, type NodeId } from '../src/core/model/ids.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 import { faultNodes, roleOf, type RoleNodes } from '../src/core/model/topology.ts';
 
-/** The cluster with only the nodes of this role; the whole cluster for no role. */
+/** The cluster with only the nodes of this role, or the whole cluster if `role` is undefined. */
 export function restrict(cluster: Cluster, role: string | undefined): Cluster {
   if (role === undefined) return cluster;
   const ids = cluster.nodes.ids.filter((node) => roleOf(cluster.topology, node)?.name === role);
   return { ...cluster, nodes: { ...cluster.nodes, ids } };
 }
 
-/** Whether its nodes form a cluster, which may have a leader and a quorum. */
+/** Whether the role's nodes form a cluster, which may have a leader and a quorum. */
 export const isReplicated = ({ replicated, nodes }: RoleNodes): boolean =>
   replicated === true && nodes.length > 1;
 
@@ -36,8 +36,8 @@ export function strikableLinks({ links, topology }: Cluster): readonly Link[] {
 }
 
 /**
- * Those of the links that lead from a role to one that it has used. A single link is not enough to
- * ask: an instance turns to `db-2` only when its link to `db-1` has a fault.
+ * Keeps the links between two roles that have exchanged traffic on any link. Checking each link
+ * alone is not enough: an instance connects to `db-2` only when its link to `db-1` has a fault.
  */
 export async function linksInUse(
   cluster: Cluster,

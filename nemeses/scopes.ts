@@ -17,7 +17,7 @@ export interface Scope {
   readonly isNode: boolean;
 }
 
-/** Undefined for an unknown name. Refuses a role that allows no faults, and its nodes. */
+/** Returns undefined for an unknown name. Throws if the role or node allows no faults. */
 export function scopeNamed(option: string, name: string, layout: Layout): Scope | undefined {
   const node = name as NodeId;
   if (layout.topology === undefined)
@@ -36,7 +36,7 @@ export function scopeNamed(option: string, name: string, layout: Layout): Scope 
   return { role, nodes: named ? role.nodes : [node], isNode: named === undefined };
 }
 
-/** As `scopeNamed`, but refuses an unknown name. `alsoValid` are other words for the hint. */
+/** Like `scopeNamed`, but throws on an unknown name. `alsoValid` adds suggestions to the hint. */
 export function requireScope(
   option: string,
   name: string,
@@ -56,7 +56,7 @@ export const scopeNames = (layout: Layout): readonly string[] => [
   ...new Set([...faultRoles(layout).map(({ name }) => name), ...layout.nodes]),
 ];
 
-/** None in a system without roles. */
+/** The roles that allow faults. The list is empty in a system without roles. */
 export const faultRoles = ({ topology }: Layout): readonly RoleNodes[] =>
   topology?.roles.filter(({ faults, job }) => faults && !job) ?? [];
 

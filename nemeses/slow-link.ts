@@ -1,17 +1,16 @@
 /**
  * slow-link: messages between hosts are delayed, each by a different time; proved by how long the
- * answer to a probe takes.
+ * response to a probe takes.
  */
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
 
 /**
- * One way: from the latency between cities to more than an election timeout allows for a round
- * trip.
+ * The one-way latency ranges from that between cities to more than an election timeout allows.
  */
 const latencyMsMin = 5;
 const latencyMsMax = 400;
-/** At most this share of the latency. */
+/** The maximum jitter, as a share of the latency. */
 const jitterShareMax = 0.5;
 /** Toxiproxy counts whole milliseconds, in each direction. */
 const roundingMs = 2;

@@ -40,7 +40,7 @@ describe('succession', () => {
     expect(probes.every(({ forward }) => forward === 'open')).toBe(true);
   });
 
-  test('is skipped where nobody leads', async () => {
+  test('is skipped if no node leads', async () => {
     for (const node of nodes) await cluster.nodes.kill(node);
     const value = { termsMs: [5], withFollower: [false], order: nodes };
     expect((await start(value)).outcome).toBe('skipped');

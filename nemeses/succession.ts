@@ -23,7 +23,7 @@ import { type Scope, scopesOf } from './scopes.ts';
 
 /** The fields of a `start`. */
 interface SuccessionFault {
-  /** For each leader, how long it leads before it is cut off, from when it is known. */
+  /** For each leader, the delay from when it is detected until it is cut off. */
   readonly termsMs: readonly number[];
   /** For each leader, whether one other node is cut off with it. */
   readonly withFollower: readonly boolean[];
@@ -55,11 +55,11 @@ export const succession = {
       stability,
       draw: (drawn): SuccessionFault => {
         const leaders = drawn.integer(leadersMin, leadersMax);
-        const each = Array.from({ length: leaders }, (_, n) => drawn.fork(`leader/${n}`));
+        const leaderRandoms = Array.from({ length: leaders }, (_, n) => drawn.fork(`leader/${n}`));
         const { role, nodes } = drawn.fork('role').pick(scopes);
         return {
-          termsMs: each.map((one) => Math.round(logUniform(one, termMsMin, termMsMax))),
-          withFollower: each.map((one) => one.fork('follower').chance(0.5)),
+          termsMs: leaderRandoms.map((one) => Math.round(logUniform(one, termMsMin, termMsMax))),
+          withFollower: leaderRandoms.map((one) => one.fork('follower').chance(0.5)),
           ...(role && { role: role.name }),
           order: drawn.fork('order').shuffle(nodes),
         };
@@ -87,7 +87,10 @@ export const succession = {
   heal: healCuts,
 } satisfies Nemesis;
 
-/** The groups of nodes that elect leaders; any role if none does, so that the run reports why. */
+/**
+ * The groups of nodes that elect leaders. If none does, returns all scopes, so that the run reports
+ * why the fault was skipped.
+ */
 function groupsOf(context: NemesisContext): readonly Scope[] {
   const scopes = scopesOf('succession.target', context.options, context);
   const elects = ({ role, isNode }: Scope) => !isNode && role !== undefined && isReplicated(role);
@@ -132,17 +135,17 @@ async function endTerm(
   cluster: Cluster,
   { node: leader, generation }: NodeStatus,
   order: readonly NodeId[],
-  before: LeaderTerm | undefined,
+  previous: LeaderTerm | undefined,
 ): Promise<LeaderTerm> {
   const { ids } = cluster.nodes;
-  const follower = order.filter((node) => node !== leader && node !== before?.leader).slice(0, 1);
+  const follower = order.filter((node) => node !== leader && node !== previous?.leader).slice(0, 1);
   const side = [leader, ...follower];
   const links = bothWays(
     side,
     ids.filter((node) => !side.includes(node)),
   );
   const cutting = cutLinks(cluster, links, { kind: 'blackhole' });
-  const freed = (before?.links ?? []).filter(
+  const freed = (previous?.links ?? []).filter(
     (link) => !links.some((other) => sameLink(link, other)),
   );
   await Promise.all(freed.map((link) => cluster.links.heal(link)));
@@ -151,7 +154,7 @@ async function endTerm(
 
 const sameLink = (a: Link, b: Link): boolean => a.from === b.from && a.to === b.to;
 
-/** Installed if at least one leader was certainly cut off. */
+/** The outcome is `installed` if at least one leader was certainly cut off. */
 function reportOf(terms: readonly LeaderTerm[]): FaultReport {
   const evidence = terms.map(({ leader, generation, report }) => ({
     leader,

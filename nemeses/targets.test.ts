@@ -13,12 +13,12 @@ describe('targets', () => {
     expect(targets.majority.pick({ order: nodeIds(4), leader: undefined })).toHaveLength(3);
   });
 
-  test('the leader is struck where it is known, and somebody where it is not', () => {
+  test('the leader is hit if it is known, and some node if it is not', () => {
     expect(targets.leader.pick({ order, leader })).toEqual([leader]);
     expect(targets.leader.pick({ order, leader: undefined })).toEqual([order[0]]);
   });
 
-  test('putting the leader first loses nobody', () => {
+  test('putting the leader first loses no node', () => {
     expect(leaderFirst({ order, leader })).toEqual(['n4', 'n1', 'n2', 'n3', 'n5']);
   });
 });

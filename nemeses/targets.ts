@@ -64,7 +64,7 @@ export const targetOption = (family: string): Readonly<Record<string, string>> =
 export const asksForLeader = (family: string, options: Readonly<Record<string, string>>): boolean =>
   options[`${family}.target`]?.split(',').some((word) => /(?:^|:)leader$/.test(word)) ?? false;
 
-/** Independent instances have no quorum and no leader: a fault strikes one of them, or all. */
+/** Independent instances have no quorum and no leader: a fault hits one of them, or all. */
 const vocabulary: Vocabulary<TargetName> = {
   keywords: targetNames,
   spanning: ['all'],
@@ -77,15 +77,15 @@ const vocabulary: Vocabulary<TargetName> = {
 export interface TargetRules {
   /** The first fault aims at a leader, if the option allows it. */
   readonly leaderFirst?: boolean;
-  /** The fault needs a disk that is in use, so it passes over roles that store nothing. */
+  /** The fault needs a disk that is in use, so it skips roles that store nothing. */
   readonly needsData?: boolean;
   /** The roles to draw from if the option is absent. */
   readonly prefers?: ((role: RoleNodes) => boolean) | undefined;
 }
 
 /**
- * Returns a function that draws among the targets that the option `FAMILY.target` allows; refuses
- * an unknown one.
+ * Returns a function that draws one of the targets that the option `FAMILY.target` allows. Throws
+ * on an unknown target.
  */
 export function drawTargets(
   family: string,
@@ -100,12 +100,12 @@ export function drawTargets(
   const leaders = allowed.filter(({ target }) => leaderFirst && target === 'leader');
   return (random, isFirst = false) => {
     const aims = rankAims(isFirst && leaders.length > 0 ? leaders : allowed, random);
-    // A role that the user has named is struck even if it stores nothing, and the run reports that.
-    return needsData && !namesAny(options[option]) ? ranked(aims) : aims[0]!;
+    // A role that the user has named is hit even if it stores nothing, and the run reports that.
+    return needsData && !namesRoleOrNode(options[option]) ? ranked(aims) : aims[0]!;
   };
 }
 
-const namesAny = (text: string | undefined): boolean =>
+const namesRoleOrNode = (text: string | undefined): boolean =>
   text?.split(',').some((word) => !Object.hasOwn(targets, word)) ?? false;
 
 /** Whether faults with these needs change disks. */

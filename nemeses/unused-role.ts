@@ -1,6 +1,7 @@
 /**
- * A service that is configured with another database, or falls back to memory, survives every kill
- * of the database that dsp started. Such a fault proves nothing.
+ * Detects faults on a role that no other role uses. A service that is configured with another
+ * database, or falls back to memory, survives every kill of the database that dsp started. Such a
+ * fault proves nothing, so it must not count as a hit.
  */
 import { clientsHost, type NodeId } from '../src/core/model/ids.ts';
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
@@ -9,7 +10,10 @@ import { roleOf } from '../src/core/model/topology.ts';
 
 type Measure = () => Promise<FaultEffect>;
 
-/** Extends the measurement of a fault of these nodes, if they are there for other roles only. */
+/**
+ * Wraps `measure` so that it reports a miss if no other role exchanged traffic with the targets.
+ * Returns `measure` unchanged if a target serves clients or does not listen.
+ */
 export function unlessUnused(
   { topology, links }: Cluster,
   targets: readonly NodeId[],
@@ -20,9 +24,9 @@ export function unlessUnused(
     return measure;
   const isInside = (host: string) => roles.some(({ nodes }) => nodes.includes(host as NodeId));
   return async () => {
-    // The queries of checks come from the clients, and do not show that the service uses it.
-    const between = links.all.filter(({ from }) => from !== clientsHost);
-    for (const link of between.filter(({ from, to }) => isInside(from) !== isInside(to)))
+    // Queries of checks use the clients' links, and do not show that the service uses the role.
+    const nodeLinks = links.all.filter(({ from }) => from !== clientsHost);
+    for (const link of nodeLinks.filter(({ from, to }) => isInside(from) !== isInside(to)))
       if (await links.wasUsed(link, 'blackhole')) return measure?.() ?? { hit: true };
     const names = roles.map(({ name }) => name).join(' or ');
     return {

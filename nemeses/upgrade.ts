@@ -65,11 +65,11 @@ export const upgrade = {
   async heal(cluster) {
     const { nodes } = cluster;
     const staying = upgraded.get(nodes);
-    const own = strikableNodes(cluster).filter((node) => staying?.includes(node) ?? true);
-    const report = await roll(cluster, own, staying ? 'next' : 'current');
+    const toRoll = strikableNodes(cluster).filter((node) => staying?.includes(node) ?? true);
+    const report = await roll(cluster, toRoll, staying ? 'next' : 'current');
     if (report.outcome !== 'installed') return report;
-    // One may have died when it was started with the other version.
-    const failures = await attemptAll(own, async (node) => {
+    // A node may have died when it was started with the other version.
+    const failures = await attemptAll(toRoll, async (node) => {
       if ((await nodes.state(node)) === 'dead') await nodes.restart(node);
     });
     return failures.length === 0
@@ -80,18 +80,19 @@ export const upgrade = {
 
 function nodesToUpgrade(context: NemesisContext): readonly NodeId[] {
   const scopes = scopesOf('upgrade.target', context.options, context);
-  const able = scopes.filter(({ role }) => role === undefined || role.upgradable);
-  const unable = scopes.find((scope) => !able.includes(scope));
-  if (unable !== undefined && 'upgrade.target' in context.options)
-    throw usageError(`option upgrade.target: the role ${unable.role!.name} has no \`next\``);
-  if (able.length === 0) throw usageError('--nemesis upgrade: no role with `next` allows faults');
-  return [...new Set(able.flatMap(({ nodes }) => nodes))];
+  const upgradable = scopes.filter(({ role }) => role === undefined || role.upgradable);
+  const notUpgradable = scopes.find((scope) => !upgradable.includes(scope));
+  if (notUpgradable !== undefined && 'upgrade.target' in context.options)
+    throw usageError(`option upgrade.target: the role ${notUpgradable.role!.name} has no \`next\``);
+  if (upgradable.length === 0)
+    throw usageError('--nemesis upgrade: no role with `next` allows faults');
+  return [...new Set(upgradable.flatMap(({ nodes }) => nodes))];
 }
 
 function goesBack(options: Readonly<Record<string, string>>): boolean {
-  const [answer, ...others] = choice(options, 'upgrade.back', ['yes', 'no']);
+  const [value, ...others] = choice(options, 'upgrade.back', ['yes', 'no']);
   if (others.length > 0) throw usageError('option upgrade.back is either yes or no');
-  return answer === 'yes';
+  return value === 'yes';
 }
 
 /** A node that was dead at its turn runs the next version only once another nemesis restarts it. */
@@ -102,7 +103,7 @@ async function upgradeEffect(cluster: Cluster): Promise<FaultEffect> {
     : { hit: false, why: 'no node was running the next version' };
 }
 
-/** Nodes that run this version already are left alone. */
+/** Restarts the nodes in order with `version`, skipping those that already run it. */
 async function roll(
   cluster: Cluster,
   order: readonly NodeId[],
@@ -118,7 +119,7 @@ async function roll(
     try {
       await nodes.kill(node);
       await nodes.restart(node);
-      await settled(cluster);
+      await waitUntilSettled(cluster);
     } catch (error) {
       failures.push(messageOf(error));
       break;
@@ -134,7 +135,7 @@ async function roll(
 }
 
 /** Waits for a limited time: other nemeses may keep the cluster from settling. */
-async function settled({ clock, nodes }: Cluster): Promise<void> {
+async function waitUntilSettled({ clock, nodes }: Cluster): Promise<void> {
   const deadline = clock.now() + settleSecondsMax * nsPerSecond;
   while (!(await nodes.areSettled()) && clock.now() < deadline)
     await sleep(clock, pollMs * nsPerMs);

@@ -1,7 +1,7 @@
 /**
  * vanish: hosts disappear, as when a cable is pulled or a virtual machine is stopped. After a kill
- * the kernel closes the node's connections; here their other ends learn nothing, and keep their
- * locks, sessions and places in pools.
+ * the kernel closes the node's connections. Here the other ends are not notified, so they keep
+ * their locks, sessions and pool slots.
  */
 import { usageError } from '../src/core/errors.ts';
 import type { HalfOpenMode } from '../src/core/seams/connections.ts';
@@ -11,7 +11,7 @@ import { choice } from './options.ts';
 
 const option = 'vanish.connections';
 
-const ofNodes = nodeFaultNemesis({
+const nodeFault = nodeFaultNemesis({
   family: 'vanish',
   description: 'ends nodes without closing their connections, and later restarts them',
   needs: ['nodes.kill', 'links.half-open'],
@@ -39,11 +39,11 @@ const ofNodes = nodeFaultNemesis({
 });
 
 export const vanish: Nemesis = {
-  ...ofNodes,
-  // Also for a node that the healing of another fault has restarted.
+  ...nodeFault,
+  // The host must reappear even if the healing of another fault has restarted its node.
   async heal(cluster) {
     const stillHalfOpen = await cluster.links.connections!.reappear();
-    const report = await ofNodes.heal(cluster);
+    const report = await nodeFault.heal(cluster);
     return { ...report, evidence: { ...(report.evidence as object), stillHalfOpen } };
   },
 };
