@@ -1,4 +1,7 @@
-/** How a real process reports: it appends to a file at once, because it may be killed next. */
+/**
+ * The channel through which a real (not simulated) process reports assertions and failpoints. Each
+ * line is appended to a file synchronously, because the process may be killed at any moment.
+ */
 import { appendFileSync, readFileSync } from 'node:fs';
 import {
   type Channel,
@@ -9,10 +12,10 @@ import {
   outputVariable,
 } from './protocol.ts';
 
-/** Undefined outside dsp. */
+/** Returns undefined if the process does not run under dsp. */
 export function fileChannel(): Channel | undefined {
   const output = process.env[outputVariable];
-  const control = process.env[failpointsVariable];
+  const faultFile = process.env[failpointsVariable];
   if (!output) return undefined;
   const append = (line: string): boolean => {
     try {
@@ -28,11 +31,11 @@ export function fileChannel(): Channel | undefined {
     isNew: firstTimes(),
     write: append,
     fires(name) {
-      const fault = control ? faultIn(control) : undefined;
+      const fault = faultFile ? readActiveFault(faultFile) : undefined;
       if (fault === undefined) return false;
       const call = (calls.get(name) ?? 0) + 1;
       calls.set(name, call);
-      // A fault that the history would not show is not injected.
+      // A failpoint fires only if that could be recorded, so that the history shows every fault.
       return (
         isFiring(fault, name, `${fault.node}/${call}`) &&
         append(JSON.stringify({ dsp_failpoint: { name, atNs: Number(process.hrtime.bigint()) } }))
@@ -41,11 +44,11 @@ export function fileChannel(): Channel | undefined {
   };
 }
 
-/** Read at every call, so that none fires after healing. */
-function faultIn(path: string): (FailpointFault & { readonly node: string }) | undefined {
+/** Reads the active fault. It is read at every call, so that no failpoint fires after healing. */
+function readActiveFault(path: string): (FailpointFault & { readonly node: string }) | undefined {
   try {
     const text = readFileSync(path, 'utf8');
-    return text === '' ? undefined : (JSON.parse(text) as ReturnType<typeof faultIn>);
+    return text === '' ? undefined : (JSON.parse(text) as ReturnType<typeof readActiveFault>);
   } catch {
     return undefined;
   }

@@ -6,7 +6,7 @@ import { fileChannel } from './file-channel.ts';
 import { misuseOf } from './misuse.ts';
 import { type AssertionKind, lineOf, simulatorSlot } from './protocol.ts';
 
-const ofProcess = fileChannel();
+const processChannel = fileChannel();
 const simulator = simulatorSlot();
 
 /** The condition must be true every time. A run in which it is not is `invalid`. */
@@ -31,33 +31,34 @@ export function unreachable(message: string, details?: unknown): void {
 
 /** True now and then while the nemesis `failpoint` acts: the caller then does what can go wrong. */
 export function failpoint(name: string): boolean {
-  return (simulator.channel ?? ofProcess)?.fires(name) === true;
+  return (simulator.channel ?? processChannel)?.fires(name) === true;
 }
 
 function report(
-  called: (...given: never) => void,
+  assertion: (...given: never) => void,
   kind: AssertionKind,
   value: unknown,
   message: unknown,
   details: unknown,
 ): void {
-  const channel = simulator.channel ?? ofProcess;
+  const channel = simulator.channel ?? processChannel;
   if (channel === undefined) return;
   // Plain JavaScript may pass anything.
   const text = typeof message === 'string' ? message : `${kind} without a message`;
   const condition = Boolean(value);
   const misuse = misuseOf(kind, value, message);
-  // A correct call with the same message must not hide it. No `reachable` is ever false.
+  // Misuses are deduplicated separately, so that a correct call with the same message cannot hide
+  // one. They use the key (`reachable`, false), which no real assertion has.
   const isNewMisuse = misuse !== undefined && channel.isNew('reachable', misuse, false);
   if (!channel.isNew(kind, text, condition) && !isNewMisuse) return;
   channel.write(
-    lineOf({ kind, condition, message: text, details, misuse, ...placeOfCall(called) }),
+    lineOf({ kind, condition, message: text, details, misuse, ...callSiteOf(assertion) }),
   );
 }
 
-function placeOfCall(called: (...given: never) => void): { file: string; line: number } {
+function callSiteOf(assertion: (...given: never) => void): { file: string; line: number } {
   const holder: { stack?: unknown } = {};
-  Error.captureStackTrace(holder, called);
+  Error.captureStackTrace(holder, assertion);
   const frame = /\n\s+at (?:.*? \()?(.*?):(\d+):\d+\)?(?:\n|$)/.exec(String(holder.stack));
   return { file: frame?.[1] ?? '', line: Number(frame?.[2] ?? 0) };
 }

@@ -1,6 +1,9 @@
-/** Detects calls whose outcome does not depend on the condition that their author meant. */
+/**
+ * Detects assertions that are called wrongly, such as with a promise or a function as condition.
+ */
 import type { AssertionKind } from './protocol.ts';
 
+/** Returns an explanation of the misuse, or undefined for a correct call. */
 export function misuseOf(
   kind: AssertionKind,
   condition: unknown,
@@ -12,11 +15,13 @@ export function misuseOf(
   if (typeof condition === 'function') return 'its condition is a function; call it';
   if (typeof condition === 'string' && condition !== '' && typeof message !== 'string')
     return 'pass the condition first, and then the message';
-  return isPending(condition) ? 'its condition is a promise; await it' : undefined;
+  return isPromiseLike(condition) ? 'its condition is a promise; await it' : undefined;
 }
 
-/** `rows.map(async …)` gives a list of promises. A getter or a proxy may throw. */
-function isPending(value: unknown): boolean {
+/**
+ * Also detects a list of promises, as `rows.map(async …)` returns. Getters and proxies may throw.
+ */
+function isPromiseLike(value: unknown): boolean {
   try {
     const first: unknown = Array.isArray(value) ? value[0] : value;
     return typeof (first as { readonly then?: unknown } | undefined)?.then === 'function';

@@ -1,20 +1,20 @@
 /**
- * What a program and dsp agree on. Assertions are JSON lines in the format of the Antithesis SDKs,
- * so that one reader serves every language.
+ * The protocol between `dsp-harness/assert` in a program under test and dsp itself. Assertions are
+ * JSON lines in the format of the Antithesis SDKs, so that one reader serves every language.
  */
 export type AssertionKind = 'always' | 'sometimes' | 'reachable' | 'unreachable';
 
 export const outputVariable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 
-/** Names a file that holds a `FailpointFault` as JSON while one is in force. */
+/** Names a file that holds a `FailpointFault` as JSON while one is active. */
 export const failpointsVariable = 'DSP_FAILPOINTS';
 
 const slotName = '__dspAssertions';
 
 /**
- * Where the simulator puts its channel. All copies of this module share it through a global, which
- * is not enumerable, so that simulated programs see it too. Looking for a missing global at every
- * call would be ten times slower.
+ * Returns the slot in which the simulator puts its channel. All copies of this module share it
+ * through a non-enumerable global, so that simulated programs see it too. The slot always exists,
+ * because looking up a missing global at every call would be ten times slower.
  */
 export function simulatorSlot(): { channel: Channel | undefined } {
   const existing = Reflect.get(globalThis, slotName) as
@@ -32,10 +32,13 @@ export interface Channel {
   fires(name: string): boolean;
 }
 
-/** A message that contains a value would otherwise fill the memory. */
+/** Limits the distinct messages that are remembered: messages that embed values are unbounded. */
 const messagesMax = 2000;
 
-/** Violations have a limit of their own, so that other messages cannot crowd them out. */
+/**
+ * Creates an `isNew` function. Each kind and outcome has a separate limit, so that other messages
+ * cannot crowd out violations.
+ */
 export function firstTimes(): Channel['isNew'] {
   const outcomes = (): Set<string>[] => [new Set(), new Set()];
   const seen = {
@@ -87,22 +90,24 @@ export function lineOf({
       ...fields,
       condition,
       location,
-      details: plain(details),
+      details: toPlainJson(details),
       dsp_misuse: misuse,
     },
   });
 }
 
-/** Details that JSON cannot express must not lose the assertion. */
-function plain(details: unknown): unknown {
+/** Converts details to plain JSON. If that fails, the assertion is still reported. */
+function toPlainJson(details: unknown): unknown {
   try {
-    return JSON.parse(JSON.stringify(details ?? null, (_, value: unknown) => writable(value)));
+    return JSON.parse(
+      JSON.stringify(details ?? null, (_, value: unknown) => toSerialisable(value)),
+    );
   } catch {
     return 'cannot be written as JSON';
   }
 }
 
-function writable(value: unknown): unknown {
+function toSerialisable(value: unknown): unknown {
   if (typeof value === 'bigint' || value instanceof Error) return String(value);
   return value instanceof Map || value instanceof Set ? [...value] : value;
 }
@@ -115,7 +120,10 @@ export interface FailpointFault {
   readonly draw: number;
 }
 
-/** `call` tells this call from others: its node, and its moment or number. */
+/**
+ * Decides deterministically whether a failpoint fires. `call` identifies the call: its node, and
+ * its time or number.
+ */
 export function isFiring(
   { share, names, draw }: FailpointFault,
   name: string,
@@ -131,7 +139,7 @@ export function isFiring(
 /** FNV-1a and a final mix. Not shared with `src/core`: this folder depends on nothing. */
 function fractionOf(text: string): number {
   let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return ((hash ^ (hash >>> 16)) >>> 0) / 2 ** 32;

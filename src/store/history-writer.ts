@@ -42,17 +42,17 @@ export function openHistoryWriter(
   return writer;
 }
 
-const gatheredCharsMax = 65_536;
+const bufferedCharsMax = 65_536;
 
 class FileHistoryWriter implements HistoryWriter {
   readonly #file: string;
   readonly #onFailure: ((error: DspError) => void) | undefined;
   #descriptor: number | undefined;
-  #gathered = '';
+  #buffered = '';
   #flushing: NodeJS.Immediate | undefined;
   #failure: DspError | undefined;
   /** Whether the failure has been reported, by `onFailure` or a thrown error. */
-  #told = false;
+  #isFailureReported = false;
 
   constructor(file: string, onFailure: ((error: DspError) => void) | undefined) {
     this.#file = file;
@@ -73,26 +73,26 @@ class FileHistoryWriter implements HistoryWriter {
     try {
       line = encodeEntry(entry);
     } catch (cause) {
-      const what = `entry ${entry.index} (${entry.f}) cannot be written as JSON: ${messageOf(cause)}`;
+      const message = `entry ${entry.index} (${entry.f}) cannot be written as JSON: ${messageOf(cause)}`;
       this.flush();
-      this.#fail(harnessError(what, undefined, cause));
+      this.#fail(harnessError(message, undefined, cause));
     }
     this.write(line);
   }
 
   write(text: string): void {
-    this.#refuseAfterFailure();
-    this.#gathered += text;
-    if (this.#gathered.length >= gatheredCharsMax) this.flush();
+    this.#assertWritable();
+    this.#buffered += text;
+    if (this.#buffered.length >= bufferedCharsMax) this.flush();
     else this.#flushing ??= setImmediate(() => this.#flushLater());
   }
 
   flush(): void {
-    this.#refuseAfterFailure();
+    this.#assertWritable();
     clearImmediate(this.#flushing);
     this.#flushing = undefined;
-    const bytes = Buffer.from(this.#gathered);
-    this.#gathered = '';
+    const bytes = Buffer.from(this.#buffered);
+    this.#buffered = '';
     try {
       // A write may be partial, for example when the disk is almost full.
       for (let from = 0; from < bytes.length;)
@@ -107,7 +107,7 @@ class FileHistoryWriter implements HistoryWriter {
     if (descriptor === undefined) return;
     try {
       if (this.#failure === undefined) this.flush();
-      else if (!this.#told) throw this.#failure;
+      else if (!this.#isFailureReported) throw this.#failure;
     } finally {
       clearImmediate(this.#flushing);
       this.#descriptor = undefined;
@@ -120,12 +120,12 @@ class FileHistoryWriter implements HistoryWriter {
       this.flush();
     } catch (thrown) {
       const failure = thrown as DspError;
-      this.#told = this.#onFailure !== undefined;
+      this.#isFailureReported = this.#onFailure !== undefined;
       this.#onFailure?.(failure);
     }
   }
 
-  #refuseAfterFailure(): void {
+  #assertWritable(): void {
     if (this.#descriptor === undefined)
       throw harnessError(`the history ${this.#file} is closed already`);
     if (this.#failure !== undefined) this.#fail(this.#failure);
@@ -133,7 +133,7 @@ class FileHistoryWriter implements HistoryWriter {
 
   #fail(failure: DspError): never {
     this.#failure = failure;
-    this.#told = true;
+    this.#isFailureReported = true;
     throw failure;
   }
 

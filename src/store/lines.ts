@@ -1,4 +1,4 @@
-/** Reads files line by line that are too large to hold in memory. */
+/** Reads files that are too large to hold in memory, line by line. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 

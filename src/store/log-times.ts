@@ -1,7 +1,7 @@
 /**
  * Records when the nodes' output was written. Nodes write to their log files directly, so the times
  * go beside them: `stderr.times` has a line `TIME_NS BYTES` whenever `stderr.log` was seen to have
- * grown. Times are of the run's clock, like those of traces.
+ * grown. Times are on the run's clock, like those of traces.
  */
 import { appendFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';

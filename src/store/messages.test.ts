@@ -32,7 +32,7 @@ describe('the messages of a run', () => {
     expect(readMessages(folder)).toEqual([]);
   });
 
-  test('are told in the order of their sending, whatever that of the lines', () => {
+  test('are read in the order they were sent, whatever the order of the lines', () => {
     writeMessages(folder, [lost, append]);
     expect(readMessages(folder)).toEqual([append, lost]);
   });

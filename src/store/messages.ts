@@ -1,5 +1,5 @@
 /**
- * `messages.jsonl`: the messages around a finding, in the order of their sending.
+ * Writes and reads `messages.jsonl`: the messages around a finding, in the order they were sent.
  *
  * dsp sees them only in the simulator and between Maelstrom's nodes, and no verdict depends on
  * them. Lines that are not messages, such as an incomplete last one, are skipped.
@@ -54,19 +54,19 @@ const lineOf = ({ sentNs, arrivedNs, from, to, kind, text }: Message): string =>
 
 function messageOfLine(line: string): Message[] {
   try {
-    const read: unknown = JSON.parse(line);
-    return isMessage(read) ? [read] : [];
+    const value: unknown = JSON.parse(line);
+    return isMessage(value) ? [value] : [];
   } catch {
     return [];
   }
 }
 
-function isMessage(read: unknown): read is Message {
-  const { sentNs, arrivedNs, from, to, kind, text } = { ...(read as Partial<Message> | null) };
-  const inTime = (timeNs: unknown) => typeof timeNs === 'number' && Number.isFinite(timeNs);
+function isMessage(value: unknown): value is Message {
+  const { sentNs, arrivedNs, from, to, kind, text } = { ...(value as Partial<Message> | null) };
+  const isTime = (timeNs: unknown) => typeof timeNs === 'number' && Number.isFinite(timeNs);
   return (
-    inTime(sentNs) &&
-    (arrivedNs === null || (inTime(arrivedNs) && arrivedNs! >= sentNs!)) &&
+    isTime(sentNs) &&
+    (arrivedNs === null || (isTime(arrivedNs) && arrivedNs! >= sentNs!)) &&
     [from, to, kind, text].every((each) => typeof each === 'string')
   );
 }

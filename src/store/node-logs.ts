@@ -11,7 +11,7 @@ import { stampedLog } from './stamped-log.ts';
 
 /** Longer lines are truncated. */
 const lineLengthMax = 2 ** 16;
-/** Enough to reach over a stack trace. */
+/** Enough lines to reach back past a stack trace. */
 const lastLinesMax = 60;
 
 /** The number of lines in each output of each node, by node and file. */

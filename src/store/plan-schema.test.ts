@@ -44,7 +44,7 @@ test.each([
   [{ ...plan(), stability: { faultSeconds: [1] } }, 'stability.faultSeconds must be two numbers'],
   [{ ...plan(), options: { a: 5 } }, 'options.a must be a string'],
   [[], 'it must be an object'],
-])('another is bad data, named by its place: %#', (damaged, message) => {
+])('rejects an invalid plan and names the field: %#', (damaged, message) => {
   expect(() => checked(damaged, planSchema, 'plan.json')).toThrow(
     expect.objectContaining({
       code: 'data',

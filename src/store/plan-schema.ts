@@ -102,17 +102,17 @@ const plan = object({
 });
 
 /**
- * Older plans of the same version lack some fields, which stand for the behaviour of their time.
+ * Older plans of the same version lack some fields, whose defaults keep the old behaviour.
  */
 export const planSchema: z.ZodType<Plan> = plan.superRefine((found, context) => {
-  const wrong = wrongOperation(found);
-  if (wrong === undefined) return;
-  const { at, field, message } = wrong;
+  const invalid = findInvalidOperation(found);
+  if (invalid === undefined) return;
+  const { at, field, message } = invalid;
   const input = found.schedule?.operations[at]?.[field];
   context.addIssue({ code: 'custom', path: ['schedule', 'operations', at, field], message, input });
 });
 
-interface WrongOperation {
+interface InvalidOperation {
   readonly at: number;
   readonly field: 'atNs' | 'thread' | 'f';
   readonly message: string;
@@ -122,7 +122,11 @@ interface WrongOperation {
  * The first operation of the schedule that cannot be played, because of its predecessors or of the
  * rest of the plan.
  */
-function wrongOperation({ schedule, concurrency, nemeses }: Plan): WrongOperation | undefined {
+function findInvalidOperation({
+  schedule,
+  concurrency,
+  nemeses,
+}: Plan): InvalidOperation | undefined {
   let lastNs = 0;
   for (const [at, { atNs, thread, f }] of (schedule?.operations ?? []).entries()) {
     if (atNs < lastNs) return { at, field: 'atNs', message: `${lastNs} or later` };

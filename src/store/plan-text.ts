@@ -4,7 +4,7 @@
  */
 import type { Plan } from '../core/model/plan.ts';
 
-/** Without a final line end. */
+/** The result has no final line break. */
 export function planText({ schedule, ...rest }: Plan): string {
   const text = JSON.stringify(rest, null, 2);
   if (schedule === undefined) return text;

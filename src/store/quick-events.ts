@@ -6,7 +6,7 @@
 import { eventLabels } from '../../nodes/patterns/registry.ts';
 import type { Traced } from '../core/model/trace.ts';
 
-/** What is left in place by each successful `read`. */
+/** Each successful `read` stores its result in the public fields. */
 export class QuickEvents {
   /** Where the next line begins. */
   at = 0;
@@ -76,7 +76,10 @@ export class QuickEvents {
     return true;
   }
 
-  /** Forms move to the front when they are used, so frequent events are found first. */
+  /**
+   * Reads the event's name. A form moves one step forward when it is used, so frequent events are
+   * found first.
+   */
   #readForm(): Form | undefined {
     const forms = this.#forms;
     for (let i = 0; i < forms.length; i++) {
@@ -145,7 +148,7 @@ interface Form {
   }[];
 }
 
-/** A text of at least four bytes, as little-endian words. */
+/** A string of at least four bytes, as little-endian words. */
 interface Literal {
   readonly length: number;
   readonly words: Int32Array;

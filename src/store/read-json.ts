@@ -19,24 +19,25 @@ export function readJson<T>(path: string, schema: z.ZodType<T>): T {
   return parseJson(text, schema, path);
 }
 
-/** The same for a text; `place` names its file or line in errors. */
-export function parseJson<T>(text: string, schema: z.ZodType<T>, place: string): T {
+/** Like `readJson`, for a string. `location` names its file or line in errors. */
+export function parseJson<T>(text: string, schema: z.ZodType<T>, location: string): T {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (cause) {
-    throw dataError(`${place} is not JSON: ${messageOf(cause)}`, undefined, cause);
+    throw dataError(`${location} is not JSON: ${messageOf(cause)}`, undefined, cause);
   }
-  return checked(value, schema, place);
+  return checked(value, schema, location);
 }
 
-export function checked<T>(value: unknown, schema: z.ZodType<T>, place: string): T {
+/** Validates a parsed value. Throws a data error that names the first invalid field. */
+export function checked<T>(value: unknown, schema: z.ZodType<T>, location: string): T {
   const { data, error } = schema.safeParse(value, { reportInput: true });
   const issue = error?.issues[0];
   if (issue === undefined) return data as T;
   const field = issue.path.join('.');
   throw dataError(
-    `${place}: ${field === '' ? 'it' : field} must be ${issue.message}`,
+    `${location}: ${field === '' ? 'it' : field} must be ${issue.message}`,
     `it is ${shown(issue.input)}`,
   );
 }

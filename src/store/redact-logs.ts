@@ -19,10 +19,14 @@ export function* redactLogs(folder: string): Generator<Rewritten, void> {
 
 const withoutEnd = (line: string): string => line.replace(/\r?\n$/, '');
 
+/**
+ * Redaction changes the lengths of lines, so the byte offsets in the log's `.times` file
+ * (`log-times.ts`) are rewritten too.
+ */
 function* redactLog(path: string): Generator<Rewritten, void> {
   const times = timesPathOf(path);
   const sizes = times !== path && existsSync(times) ? readStamps(times).sizes : [];
-  const moved = new Map<number, number>();
+  const newOffsets = new Map<number, number>();
   let read = 0;
   let written = 0;
   using lines = redactLines(linesToRewrite(path).map(withoutEnd), redactor());
@@ -32,15 +36,16 @@ function* redactLog(path: string): Generator<Rewritten, void> {
     const redacted = (lines.next().value ?? redactor().text(text)) + line.slice(text.length);
     read += Buffer.byteLength(line, encoding);
     written += Buffer.byteLength(redacted, encoding);
-    for (let size; (size = sizes[moved.size] ?? Infinity) <= read;)
-      moved.set(size, size === read ? written : written - 1);
+    // Map the stamps that end in this line. One in the middle of the line stays before its end.
+    for (let size; (size = sizes[newOffsets.size] ?? Infinity) <= read;)
+      newOffsets.set(size, size === read ? written : written - 1);
     return redacted;
   });
   if (log === undefined) return;
   yield log;
   if (sizes.length === 0) return;
   const stamps = rewriteLines(times, (line) =>
-    line.replace(/(?<= )\d+/, (size) => String(moved.get(Number(size)) ?? written)),
+    line.replace(/(?<= )\d+/, (size) => String(newOffsets.get(Number(size)) ?? written)),
   );
   if (stamps !== undefined) yield stamps;
 }

@@ -47,7 +47,7 @@ export function* linesToRewrite(path: string): Generator<string, void> {
     for (const bytes of piece.match(linePattern) ?? []) yield asUtf8(bytes) ?? bytes;
 }
 
-/** Takes and returns one character for each byte. */
+/** Applies `change` to a line that is given and returned as latin1, one character for each byte. */
 function changeBytes(bytes: string, change: Change): string {
   const text = asUtf8(bytes);
   if (text === undefined) return change(bytes, 'latin1');

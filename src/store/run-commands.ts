@@ -1,4 +1,4 @@
-/** The commands in a run's verdict. */
+/** Builds and sanitises the shell commands in a run's verdict, such as the one that replays it. */
 import { isPlainCommand, quoted } from '../core/text/shell-quoting.ts';
 import type { VerdictFile } from './verdict-file.ts';
 import type { StepResult } from '../core/findings/sweep-table.ts';
@@ -10,8 +10,9 @@ export const replayFolderCommand = (folder: string): string => `npx dsp replay $
 export const recheckCommand = (folder: string): string => `npx dsp check ${quoted(folder)}`;
 
 /**
- * The folder may be a stranger's, and users paste these commands into a shell. One that is more
- * than a call of dsp is replaced. Others stay: only the version that made a run knows its flags.
+ * Replaces each command that is more than a plain call of dsp: the folder may be untrusted, and
+ * users paste these commands into a shell. Plain calls are kept, because only the version of dsp
+ * that wrote them knows their flags.
  */
 export function withPlainCommands(verdict: VerdictFile, folder: string): VerdictFile {
   const { replay, recheck } = verdict;

@@ -1,5 +1,5 @@
 /**
- * `dsp.log`: the controller's actions, for people. Each line has a time of the host's wall clock.
+ * Writes `dsp.log`, a readable log of the controller's actions, with the host's wall-clock times.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { redactor } from '../core/redaction/current.ts';

@@ -1,6 +1,6 @@
 /**
- * `injected.json`: the faults that the simulator has injected by itself. No verdict depends on it,
- * so a damaged file counts as absent.
+ * Writes and reads `injected.json`: the faults that the simulator injected without a nemesis. No
+ * verdict depends on it, so a damaged file counts as absent.
  */
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,6 +23,7 @@ export const readSimulatedRecord = (folder: string): SimulatedRecord => ({
   injected: read(join(folder, runFiles.injected), injectedSchema),
 });
 
+/** Writes a value as redacted JSON, atomically. */
 export function writeRecord(path: string, value: unknown): void {
   writeFileSync(`${path}.tmp`, `${JSON.stringify(redactRecord(value))}\n`);
   renameSync(`${path}.tmp`, path);

@@ -1,7 +1,7 @@
 /**
  * `shrunk.json`: a smaller run with the same failure, kept in the folder of the run that failed.
  *
- * Its files are packed into one, because scripts take every folder with a `verdict.json` for a run.
+ * Its files are packed into one, because scripts treat every folder with a `verdict.json` as a run.
  */
 import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -16,7 +16,9 @@ const schema = object({
   files: textsByName,
 });
 
-/** The files that a report needs. No other path is unpacked: the folder may be a stranger's. */
+/**
+ * The files that a report needs. No other path is unpacked, because the folder may be untrusted.
+ */
 const packed =
   /^(nodes\/[a-zA-Z0-9][\w.-]*\/(std(out|err)\.(log|times)|trace\.jsonl)|[a-z-]+\.jsonl?)$/;
 

@@ -1,4 +1,7 @@
-/** Finds the lines of a log around a moment by its stamps (`log-times.ts`), without reading all. */
+/**
+ * Finds the lines of a log around a given time without reading the whole log. It uses the log's
+ * stamps, the pairs of time and file size that `log-times.ts` records.
+ */
 import { closeSync, lstatSync, openSync, readSync } from 'node:fs';
 import { firstWhere } from '../core/data/sorted.ts';
 import { linesOfFile } from './lines.ts';

@@ -35,8 +35,8 @@ export const traceEnds = (folder: string, plan: Sized): Disposable => ({
 
 function lengthsOf(folder: string, plan: Sized): Record<string, number> {
   const paths = topologyOf(plan).nodes.map((node) => [node, tracePath(folder, node)] as const);
-  const there = paths.filter(([, path]) => existsSync(path));
-  return Object.fromEntries(there.map(([node, path]) => [node, statSync(path).size]));
+  const existing = paths.filter(([, path]) => existsSync(path));
+  return Object.fromEntries(existing.map(([node, path]) => [node, statSync(path).size]));
 }
 
 /** The path of a node's trace, the same in every runtime. */

@@ -23,8 +23,8 @@ export interface TraceFile {
 }
 
 /**
- * The wanted events in pieces, with a `TornTrace` where any event is missing or damaged. Ends
- * there, unless only one kind of event is concerned.
+ * Yields the wanted events in batches, with a `TornTrace` where an event is missing or damaged.
+ * Reading ends there, unless the damage concerns only one kind of event.
  */
 export function* eventsIn(
   file: TraceFile,
@@ -40,7 +40,7 @@ export function* eventsIn(
   if (end !== undefined) yield [end];
 }
 
-/** Reads a trace from its beginning, also one that still grows. */
+/** Reads a trace from its beginning. The trace may still be growing. */
 export class TraceReader {
   /** Set by an error after which nothing can be read. */
   hasEnded = false;
@@ -50,10 +50,10 @@ export class TraceReader {
   readonly #wanted: ReadonlySet<string>;
   readonly #quick: QuickEvents;
   #line = 0;
-  /** The number of the last line, if it is not a complete event. */
-  #broken = 0;
+  /** The number of the previous line if it was not a complete event, otherwise 0. */
+  #brokenLine = 0;
   /** The number of the next event. */
-  #due = 0;
+  #expectedNumber = 0;
   #lastWantedNs = 0;
 
   /** `name` is for messages. */
@@ -92,8 +92,8 @@ export class TraceReader {
         const isWanted = this.#wanted.has(traced.event);
         this.#add(traced.number, traced.timeNs, isWanted ? traced : undefined, found);
       } else if (known === undefined) {
-        if (this.#broken > 0) this.#end(this.#torn(this.#broken, incomplete), found);
-        this.#broken = this.#line;
+        if (this.#brokenLine > 0) this.#end(this.#torn(this.#brokenLine, incomplete), found);
+        this.#brokenLine = this.#line;
       } else {
         found.push(this.#torn(this.#line, incomplete, known.event));
         this.#add(known.number, timeOf(text), undefined, found);
@@ -104,12 +104,16 @@ export class TraceReader {
   }
 
   #add(number: number, timeNs: number, event: Traced | undefined, found: (Traced | Error)[]): void {
-    if (number !== 0 && this.#broken > 0)
-      return this.#end(this.#torn(this.#broken, incomplete), found);
-    if (number !== 0 && number !== this.#due)
-      return this.#end(this.#torn(this.#line, `has event ${number}: expected ${this.#due}`), found);
-    this.#broken = 0;
-    this.#due = number + 1;
+    // Event 0 marks a restart, before which a kill may have cut off a line.
+    if (number !== 0 && this.#brokenLine > 0)
+      return this.#end(this.#torn(this.#brokenLine, incomplete), found);
+    if (number !== 0 && number !== this.#expectedNumber)
+      return this.#end(
+        this.#torn(this.#line, `has event ${number}: expected ${this.#expectedNumber}`),
+        found,
+      );
+    this.#brokenLine = 0;
+    this.#expectedNumber = number + 1;
     if (event !== undefined) {
       if (timeNs < this.#lastWantedNs)
         found.push(this.#torn(this.#line, 'is earlier than one before', event.event));
@@ -126,9 +130,9 @@ export class TraceReader {
     this.hasEnded = true;
   }
 
-  #torn(line: number, what: string, kind?: string): TornTrace {
+  #torn(line: number, problem: string, kind?: string): TornTrace {
     return new TornTrace(
-      `a trace is damaged: ${this.#name}, line ${line} ${what}`,
+      `a trace is damaged: ${this.#name}, line ${line} ${problem}`,
       this.lastNs,
       false,
       kind,
@@ -141,7 +145,7 @@ const incomplete = 'is not a complete event';
 
 /** The true time of the event in this line. */
 const timeOf = (text: string): number =>
-  Number.parseInt(textBehind(text, '"timeNs":', ','), 10) || Number.NEGATIVE_INFINITY;
+  Number.parseInt(textBetween(text, '"timeNs":', ','), 10) || Number.NEGATIVE_INFINITY;
 
 function earlyEnd({ path, name, bytes }: TraceFile, lastNs: number): TornTrace | undefined {
   if (bytes === undefined) return undefined;
@@ -158,13 +162,13 @@ function earlyEnd({ path, name, bytes }: TraceFile, lastNs: number): TornTrace |
 
 /** The name and number of a declared event, without reading its fields. */
 function knownEvent(text: string): { readonly event: string; readonly number: number } | undefined {
-  const event = textBehind(text, '"event":"', '"');
+  const event = textBetween(text, '"event":"', '"');
   if (!eventLabels.has(event) || !text.endsWith('}')) return undefined;
-  const number = Number(textBehind(text, '"number":', ',') || Number.NaN);
+  const number = Number(textBetween(text, '"number":', ',') || Number.NaN);
   return Number.isSafeInteger(number) ? { event, number } : undefined;
 }
 
-function textBehind(text: string, before: string, after: string): string {
+function textBetween(text: string, before: string, after: string): string {
   const at = text.indexOf(before) + before.length;
   return text.slice(at, text.indexOf(after, at));
 }
@@ -173,13 +177,13 @@ function textBehind(text: string, before: string, after: string): string {
  * Undefined for an invalid event. Throws a `data` error for one that no pattern declares: otherwise
  * an invariant that expects another name would find no event and count as vacuous.
  */
-function readEvent(text: string, place: string): Traced | undefined {
-  const traced = parsed(text);
+function readEvent(text: string, location: string): Traced | undefined {
+  const traced = parseObject(text);
   if (traced === undefined || typeof traced.event !== 'string') return undefined;
   const label = eventLabels.get(traced.event);
   if (label === undefined)
     throw dataError(
-      `${place}: no pattern of this dsp traces the event ${traced.event}`,
+      `${location}: no pattern of this dsp traces the event ${traced.event}`,
       nearestHint(traced.event, [...eventLabels.keys()]),
     );
   const { node, number, timeNs } = traced;
@@ -192,7 +196,7 @@ function readEvent(text: string, place: string): Traced | undefined {
   return traced as Traced;
 }
 
-function parsed(text: string): Partial<Traced> | undefined {
+function parseObject(text: string): Partial<Traced> | undefined {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === 'object' && value !== null ? value : undefined;

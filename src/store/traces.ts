@@ -21,8 +21,9 @@ export function readTraces(
     const path = tracePath(folder, node);
     // Without recorded ends, either all nodes have traces, or none if the nodes are servers that do
     // not trace.
-    const isDue = ends === undefined ? plan.invariants?.length !== 0 : ends[node] !== undefined;
-    if (!isDue && !existsSync(path)) return [];
+    const isExpected =
+      ends === undefined ? plan.invariants?.length !== 0 : ends[node] !== undefined;
+    if (!isExpected && !existsSync(path)) return [];
     return [{ path, name: relative(folder, path), bytes: ends?.[node] ?? 'unknown' }];
   });
   return readTraceFiles(files, onTorn);
@@ -36,19 +37,19 @@ export function readTraceFiles(files: readonly TraceFile[], onTorn?: OnTorn): Tr
   const merge = (wanted: ReadonlySet<string>, read: typeof eventsIn) =>
     merged(files.map((file) => read(file, wanted)));
   return {
-    of: eachTime((names) => throwing(merge(names, eventsIn))),
+    of: repeatable((names) => throwOnError(merge(names, eventsIn))),
     withErrors: (names) => ({ [Symbol.iterator]: () => merge(names, eventsIn) }),
-    remains: { of: eachTime((names) => throwing(merge(names, untilTorn(onTorn)))) },
+    remains: { of: repeatable((names) => throwOnError(merge(names, untilTorn(onTorn)))) },
   };
 }
 
 /** The events can be iterated repeatedly; each time the files are read again. */
-const eachTime = (read: (names: ReadonlySet<string>) => Iterator<Traced>): Trace['of'] =>
+const repeatable = (read: (names: ReadonlySet<string>) => Iterator<Traced>): Trace['of'] =>
   (<Name extends TraceEventName>(...names: readonly Name[]) => ({
     [Symbol.iterator]: () => read(new Set(names)) as Iterator<Traced<Name>>,
   })) as Trace['of'];
 
-function* throwing(items: Iterable<Traced | Error>): Generator<Traced, void> {
+function* throwOnError(items: Iterable<Traced | Error>): Generator<Traced, void> {
   for (const item of items) {
     if (item instanceof Error) throw item;
     yield item;
@@ -68,7 +69,7 @@ const untilTorn = (onTorn?: OnTorn): typeof eventsIn =>
     }
   };
 
-/** Merges sorted traces by true time. An error takes the place of the events that are missing. */
+/** Merges sorted traces by true time. An error stands in for the events that are missing. */
 export function* merged(
   files: readonly Generator<readonly (Traced | Error)[], void>[],
 ): Generator<Traced | Error, void> {
@@ -92,7 +93,7 @@ class Head {
   timeNs = Number.NEGATIVE_INFINITY;
   readonly #file: Generator<readonly (Traced | Error)[], void>;
   #events: readonly (Traced | Error)[] = [];
-  #at = -1;
+  #index = -1;
 
   constructor(file: Generator<readonly (Traced | Error)[], void>) {
     this.#file = file;
@@ -100,8 +101,8 @@ class Head {
   }
 
   advance(): void {
-    this.#at += 1;
-    while (this.#at >= this.#events.length) {
+    this.#index += 1;
+    while (this.#index >= this.#events.length) {
       const { done, value } = this.#file.next();
       if (done === true) {
         this.item = undefined;
@@ -109,9 +110,9 @@ class Head {
         return;
       }
       this.#events = value;
-      this.#at = 0;
+      this.#index = 0;
     }
-    const item = this.#events[this.#at]!;
+    const item = this.#events[this.#index]!;
     this.item = item;
     this.timeNs = item instanceof Error ? sinceNsOf(item) : item.timeNs;
   }

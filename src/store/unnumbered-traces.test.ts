@@ -20,7 +20,7 @@ describe('a trace whose events have no numbers', () => {
     expect(numbered(started, '{"node":"n1","tim', started)[1]).toBe('{"node":"n1","tim');
   });
 
-  test('is told from one that has numbers, of which no line is touched', () => {
+  test('is distinguished from one with numbers, whose lines stay unchanged', () => {
     const lines = ['{"nod', '{"number":4,"event":"started"}', '{"event":"started"}'];
     expect(numbered(...lines)).toEqual(lines);
   });

@@ -16,18 +16,18 @@ export function* numberedPiecesOf(path: string): Generator<Buffer, void> {
  * lines are returned unchanged.
  */
 export function* withNumbers(lines: Generator<string, unknown>): Generator<string, void> {
-  let due: number | undefined;
+  let nextNumber: number | undefined;
   for (const line of lines) {
     const event = eventOf(line);
-    if (due === undefined && event?.number !== undefined) {
+    if (nextNumber === undefined && event?.number !== undefined) {
       yield line;
       yield* lines;
       return;
     }
     if (event === undefined) yield line;
     else {
-      const number: number = event.event === 'started' ? 0 : (due ?? 0);
-      due = number + 1;
+      const number: number = event.event === 'started' ? 0 : (nextNumber ?? 0);
+      nextNumber = number + 1;
       yield JSON.stringify({ number, ...event });
     }
   }

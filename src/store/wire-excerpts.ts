@@ -13,13 +13,14 @@ export function writeExcerpts(
   log: readonly Exchange[],
   ids: readonly number[],
 ): void {
-  const isOwn = ({ action }: Exchange): boolean => action !== undefined && ids.includes(action);
-  const calls = log.filter(isOwn).slice(0, exchangesMax).map(callOf);
+  const isOfActions = ({ action }: Exchange): boolean =>
+    action !== undefined && ids.includes(action);
+  const calls = log.filter(isOfActions).slice(0, exchangesMax).map(callOf);
   writeRecord(join(folder, runFiles.calls), calls);
   const statements = log.flatMap((exchange) => {
     const { protocol = 'http', frames, ...rest } = exchange;
     const mentions = rest.action === undefined ? mentionedIn(exchange, ids) : undefined;
-    const isWanted = protocol !== 'http' && (isOwn(exchange) || mentions !== undefined);
+    const isWanted = protocol !== 'http' && (isOfActions(exchange) || mentions !== undefined);
     return isWanted ? [{ ...rest, mentions, place: frames?.[0] }] : [];
   });
   if (statements.length > 0)

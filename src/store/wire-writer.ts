@@ -1,6 +1,7 @@
 /**
  * Writes `wire.jsonl` (docs/reference/run-files.md). It redacts, so it runs where the secrets are
- * known.
+ * known. To save space, a long part of a statement is written once, and later referred to by
+ * number.
  */
 import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,9 @@
-/** Decides which operations of a file become entries: those whose pairing is certain. */
+/**
+ * Pairs each completion in a history file with its invocation, and decides which operations become
+ * entries of the history. An operation is left out if its pairing is uncertain;
+ * `history-builder.ts` states the rules. Entries are identified by their row in the history's
+ * columns.
+ */
 import { absent, type GrowingColumns, typeNumbers } from '../../core/history/entry-columns.ts';
 import { type Entry, isClient, type Key, type ProcessId } from '../../core/history/entry.ts';
 import { larger } from '../../core/data/larger.ts';
@@ -7,17 +12,20 @@ import { at } from './foreign.ts';
 import type { ProblemLog } from './problems.ts';
 
 export interface Admission {
-  /** The place of a completion's invocation; `none` for an invocation, and for nemeses. */
+  /**
+   * Returns the row of a completion's invocation, `none` for an invocation or a nemesis's entry, or
+   * `leftOut`.
+   */
   admit(operation: Admitted, line: number): number;
   /**
-   * The same for a client's operation, given the numbers of its fields in the columns. `leftOut`
-   * also stands for an operation that `admit` must look at.
+   * Like `admit`, for the quick reader: takes a client's operation as the numbers of its fields in
+   * the columns. It notes no problems, and returns `leftOut` for any operation that needs `admit`.
    */
   admitNumbers(process: number, type: number, f: number, key: number): number;
   /** Notes a completion without an invocation. */
   noteUninvoked(operation: Admitted, line: number): void;
-  /** Called after an operation became the entry at `place`. */
-  placed(place: number): void;
+  /** Must be called after an operation has become the entry in `row`. */
+  placed(row: number): void;
 }
 
 /** There is no invocation. */
@@ -25,35 +33,37 @@ export const none = -1;
 /** The operation does not become an entry. */
 export const leftOut = -2;
 
-/** The key is undefined where none stands beside the value. */
+/** `key` is undefined if the operation has no separate key field. */
 export interface Admitted extends Pick<Entry, 'process' | 'type' | 'f'> {
   readonly key?: Key | undefined;
 }
 
+/** Access to the entries that have been added so far. */
 export interface Placed {
-  readonly lineOf: (place: number) => number;
+  readonly lineOf: (row: number) => number;
   /** The key that the operation was invoked with. */
   readonly keyOf: (invocation: number) => Key | undefined;
-  /** Adds an `info` completion for the operation invoked there. */
+  /** Adds an `info` completion for the operation that was invoked in this row. */
   abandon(invocation: number, line: number): void;
 }
 
-/** Notes what it leaves out; `history-builder.ts` has the rules. */
+/** Creates the `Admission` for one file. It notes in `log` what it leaves out. */
 export function admissionOf(
   source: string,
   log: ProblemLog,
   columns: GrowingColumns,
   entries: Placed,
 ): Admission {
-  /** By a process's number: the place of its open invocation plus one, or 0. */
+  /** Indexed by a process's number: the row of its open invocation plus one, or 0. */
   let open = new Int32Array(64);
+  /** Processes that invoked while an operation was open. Their completions are ambiguous. */
   const unreliable = new Set<ProcessId>();
-  const openOf = (process: ProcessId): number => {
+  const openInvocationOf = (process: ProcessId): number => {
     const number = knownNumberOf(columns.numberings.processes, process);
     return number === undefined ? none : (open[number] ?? 0) - 1;
   };
   const invoke = (process: ProcessId, line: number): void => {
-    const pending = openOf(process);
+    const pending = openInvocationOf(process);
     if (pending === none) return;
     const problem = `process ${process} invokes while its operation of line ${entries.lineOf(pending)} is open`;
     if (!unreliable.has(process)) log.note(at(source, line, problem), 'weakens');
@@ -66,7 +76,7 @@ export function admissionOf(
   };
   const complete = ({ process, type, f, key }: Admitted, line: number): number => {
     if (unreliable.has(process)) return leftOut;
-    const pending = openOf(process);
+    const pending = openInvocationOf(process);
     if (pending === none) {
       noteUninvoked({ process, type, f }, line);
       return leftOut;
@@ -75,7 +85,7 @@ export function admissionOf(
     const invokedKey = entries.keyOf(pending);
     if (invokedF === f && (key === undefined || key === invokedKey)) return pending;
     entries.abandon(pending, line);
-    const problem = `process ${process} completes ${called(f, key)} but invoked ${called(invokedF, invokedKey)}`;
+    const problem = `process ${process} completes ${describeCall(f, key)} but invoked ${describeCall(invokedF, invokedKey)}`;
     log.note(at(source, line, problem), type === 'fail' ? 'weakens' : 'misleads');
     return leftOut;
   };
@@ -95,14 +105,14 @@ export function admissionOf(
       if (pending === none || columns.f[pending] !== f) return leftOut;
       return key === absent || key === columns.key[pending] ? pending : leftOut;
     },
-    placed(place) {
-      const process = columns.process[place]!;
+    placed(row) {
+      const process = columns.process[row]!;
       if (process >= open.length) open = larger(open, process + 1);
-      const isOpen = columns.type[place] === typeNumbers.invoke;
-      open[process] = isOpen ? place + 1 : 0;
+      const isOpen = columns.type[row] === typeNumbers.invoke;
+      open[process] = isOpen ? row + 1 : 0;
     },
   };
 }
 
-const called = (f: string, key: Key | undefined): string =>
+const describeCall = (f: string, key: Key | undefined): string =>
   key === undefined ? f : `${f} of key ${key}`;

@@ -1,6 +1,6 @@
 /**
- * Transactions without invocations, as in Elle's README. Each gets a client of its own and overlaps
- * all others, so that the order of the file implies nothing.
+ * Handles files of transactions without invocations, as in Elle's README. Each transaction gets a
+ * separate client and overlaps all others, so that the order of the file implies nothing.
  */
 import type { InProgress } from './in-progress.ts';
 import type { Held } from './uninvoked.ts';
@@ -10,12 +10,12 @@ export type MicroOperation = readonly [f: string, key: unknown, value?: unknown]
 export const isBareTransaction = ({ fields: { f, value } }: Held): boolean =>
   isTransaction(value) && (value.length > 0 || f === 'txn');
 
-export function placeBareTransactions(held: readonly Held[], { place }: InProgress): void {
+export function placeBareTransactions(held: readonly Held[], { place: add }: InProgress): void {
   for (const [process, { fields, line }] of held.entries()) {
     const value = withoutResults(fields.value as MicroOperation[]);
-    place({ process, type: 'invoke', f: fields.f, value }, line);
+    add({ process, type: 'invoke', f: fields.f, value }, line);
   }
-  for (const [process, { fields, line }] of held.entries()) place({ ...fields, process }, line);
+  for (const [process, { fields, line }] of held.entries()) add({ ...fields, process }, line);
 }
 
 export const isTransaction = (value: unknown): value is readonly MicroOperation[] =>

@@ -1,4 +1,4 @@
-/** The part of a file that is being read, as bytes. */
+/** A sliding buffer over a file that is read in pieces, with helpers for UTF-8 boundaries. */
 import { newline, type Pieces } from './pieces.ts';
 
 export interface ByteWindow {
@@ -7,7 +7,7 @@ export interface ByteWindow {
   /** The first byte that has not been read; the reader moves it. */
   from: number;
   to: number;
-  /** Appends the next piece; false at the end of the file. Moves the bytes that are left. */
+  /** Appends the next piece, and moves the unread bytes to the front. False at the end of file. */
   fill(): boolean;
 }
 
@@ -20,11 +20,11 @@ export function byteWindow(pieces: Pieces): ByteWindow {
       const { value } = pieces.next();
       if (value === undefined) return false;
       const { bytes, from, to } = window;
-      const rest = bytes.subarray(from, to);
-      const length = rest.length + value.length;
+      const unread = bytes.subarray(from, to);
+      const length = unread.length + value.length;
       if (length >= bytes.length) window.bytes = Buffer.allocUnsafe(2 * length + 1);
-      window.bytes.set(rest);
-      window.bytes.set(value, rest.length);
+      window.bytes.set(unread);
+      window.bytes.set(value, unread.length);
       window.bytes[length] = newline;
       window.from = 0;
       window.to = length;
@@ -38,6 +38,7 @@ export function byteWindow(pieces: Pieces): ByteWindow {
 export function endOfCharacters(bytes: Buffer, from: number, to: number): number {
   for (let back = 1; back < 4 && back <= to - from; back++) {
     const byte = bytes[to - back]!;
+    // Skip continuation bytes. The lead byte gives the length of the character.
     if (byte >= 0x80 && byte < 0xc0) continue;
     const length = byte < 0xc0 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
     return length > back ? to - back : to;
@@ -45,17 +46,17 @@ export function endOfCharacters(bytes: Buffer, from: number, to: number): number
   return to;
 }
 
-/** How many bytes the first characters of `text` take, which was decoded from `bytes` at `from`. */
+/** The byte length of the first `count` characters of `text`, decoded from `bytes` at `from`. */
 export function bytesOfStart(text: string, count: number, bytes: Buffer, from: number): number {
   const start = text.slice(0, count);
-  // This character also stands for malformed bytes, which may be fewer than its own.
+  // U+FFFD may replace malformed input of fewer than three bytes, which needs a binary search.
   if (!start.includes('\uFFFD')) return Buffer.byteLength(start);
-  let least = 0;
-  let most = 3 * count;
-  while (least < most) {
-    const middle = Math.ceil((least + most) / 2);
-    if (bytes.toString('utf8', from, from + middle).length <= count) least = middle;
-    else most = middle - 1;
+  let low = 0;
+  let high = 3 * count;
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (bytes.toString('utf8', from, from + middle).length <= count) low = middle;
+    else high = middle - 1;
   }
-  return least;
+  return low;
 }

@@ -1,5 +1,6 @@
 /**
- * dbcop's JSON: a list of sessions, each a list of transactions, alone or as the field `data`.
+ * Reads dbcop's JSON: a list of sessions, each a list of transactions, alone or as the field
+ * `data`.
  *
  *     { "events": [{ "Read": { "variable": 0, "version": 1 } }], "committed": true }
  *
@@ -26,8 +27,8 @@ export function readDbcopJson(pieces: Pieces, builder: HistoryBuilder): void {
   if (!Array.isArray(sessions) || !sessions.every((each) => Array.isArray(each)))
     throw dataError(`${source}: expected a list of sessions, each a list of transactions`);
   const transactions = (sessions as unknown[][]).flatMap((session, process) =>
-    session.map((each, at) =>
-      transactionOf(each, process, `${source}: session ${process + 1}, transaction ${at + 1}`),
+    session.map((each, index) =>
+      transactionOf(each, process, `${source}: session ${process + 1}, transaction ${index + 1}`),
     ),
   );
   addSessions(transactions, builder);
@@ -42,23 +43,23 @@ function parse(text: string, source: string): unknown {
   }
 }
 
-function transactionOf(record: unknown, process: number, place: string): SessionTransaction {
+function transactionOf(record: unknown, process: number, location: string): SessionTransaction {
   const { events, success, committed = success } = fieldsIn(record);
   if (!Array.isArray(events) || typeof committed !== 'boolean')
-    throw dataError(`${place}: expected events and committed, found ${shown(record)}`);
+    throw dataError(`${location}: expected events and committed, found ${shown(record)}`);
   const mops = events
     .filter((event) => fieldsIn(event)['success'] !== false)
-    .map((event) => microOperationOf(event, place));
+    .map((event) => microOperationOf(event, location));
   return { process, type: committed ? 'ok' : 'fail', line: 1, mops };
 }
 
-function microOperationOf(event: unknown, place: string): MicroOperation {
+function microOperationOf(event: unknown, location: string): MicroOperation {
   const { Read, Write, write } = fieldsIn(event);
   const { variable, value, version = value } = fieldsIn(Write ?? Read ?? event);
   const isWrite = Write !== undefined || write === true;
   const isRead = Read !== undefined || write === false;
   if (isRead === isWrite || !isKey(variable) || !(isKey(version) || (isRead && version === null)))
-    throw dataError(`${place}: expected a Read or a Write, found ${shown(event)}`);
+    throw dataError(`${location}: expected a Read or a Write, found ${shown(event)}`);
   return [isWrite ? 'w' : 'r', variable, version];
 }
 

@@ -5,7 +5,10 @@ import { isOwn } from './own-history.ts';
 import { isProse } from './prose.ts';
 import { type FormatName, formatNames } from './registry.ts';
 
-/** Throws a `data` error for an unknown form. `head` is the text, or its first `lookedAtMax`. */
+/**
+ * `head` is the file's text, or its first `lookedAtMax` bytes. Throws a `data` error for an unknown
+ * format.
+ */
 export function detectFormat(head: string, source: string): FormatName {
   const start = head.slice(0, lookedAtMax).trimStart();
   if (start === '') throw dataError(`${source}: is empty`);
@@ -16,7 +19,7 @@ export function detectFormat(head: string, source: string): FormatName {
     return 'jepsen-log';
   if (start.startsWith('{') && isKvLine(lines[0]!)) return 'porcupine-kv';
   if (isJsonLine(lines[0]!)) return 'jsonl';
-  const data = fromData(start);
+  const data = skipPreamble(start);
   if (jsonArray.test(data)) return 'elle-cli-json';
   if (isJsonLine(data.split('\n', 1)[0]!) || jsonOperation.test(data)) return 'jsonl';
   if (ednStart.test(data) || ednStart.test(start)) return 'edn';
@@ -27,7 +30,7 @@ export function detectFormat(head: string, source: string): FormatName {
 }
 
 /** The text from the first line that opens a bracket, without prose and comments. */
-function fromData(text: string): string {
+function skipPreamble(text: string): string {
   const lines = text.replaceAll(/("(?:[^"\\\n]|\\.)*"?)|\/\/.*|\/\*[^]*?\*\//g, '$1').split('\n');
   let strayLines = 0;
   for (const [i, line] of lines.entries()) {
@@ -38,7 +41,7 @@ function fromData(text: string): string {
   return '';
 }
 
-/** Damaged lines before the data, which the reader names. With more the file is not a history. */
+/** How many damaged lines may precede the data. With more, the file is not a history. */
 const strayLinesMax = 2;
 
 const ednStart = /^(?:'?[[(]|;|\{\s*[:}]|#[\w_{])/;
@@ -59,5 +62,5 @@ const jsonArray = /^\[\s*\{\s*"[^"]*"\s*:\s*["\d[{tfn-]/;
 const isKvLine = (line: string): boolean =>
   line.includes(':key ') && /:f\s+:(?:get|put|append)\b/.test(line);
 
-/** Bytes; logs may begin with lines of other loggers. */
+/** How many bytes detection reads. Logs may begin with many lines of other loggers. */
 export const lookedAtMax = 64 * 1024;

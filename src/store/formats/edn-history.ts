@@ -1,6 +1,6 @@
 /**
- * Histories in EDN, as Jepsen, Knossos and Elle keep them: one vector or list of maps, or a map a
- * line.
+ * Reads histories in EDN, as Jepsen, Knossos and Elle write them: one vector or list of maps, or
+ * one map per line.
  *
  * `:type`, `:process`, `:f`, `:value`, `:key`, `:error`, `:time` and `:final?` are read.
  * Transactions without an `:f` are given `txn`; entries without a `:process` belong to one client.
@@ -22,7 +22,10 @@ export const readEdnHistory = (pieces: Pieces, builder: HistoryBuilder): void =>
     quick: { notation: 'edn' },
   });
 
-/** A vector or list, perhaps quoted, or Clojure around one: `(def name "doc"`, `(h/history`. */
+/**
+ * Matches the start of a vector or list, possibly quoted, or of Clojure code around one, such as
+ * `(def name "doc"` or `(h/history`.
+ */
 const opening =
   /^(?:\(def(?:once)?\s+(?:\^\S+\s+)*[^\s()[\]{}]+(?:\s+"[^"]*")?|\((?:[\w.-]+\/)?(?:history|index|vec|vector|list)(?![^\s[(])|'?[[(])/;
 
@@ -41,7 +44,10 @@ export function readEdnOperation(scan: Scan): RawOperation {
   return operation;
 }
 
-/** Equal objects are printed with different addresses, so checkers cannot compare them. */
+/**
+ * Throws if the key or value contains a printed Java object. Equal objects are printed with
+ * different addresses, so checkers cannot compare them.
+ */
 export function refuseJavaObjects(
   { process, type, key, value }: RawOperation,
   scan: Scan,

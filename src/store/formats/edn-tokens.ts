@@ -2,11 +2,13 @@
 import { dataError } from '../../core/errors.ts';
 import { copyOfText, nameAt } from './names.ts';
 
-/** A reader's position in a text. */
+/** A reader's position in its input. */
 export interface Scan {
   text: string;
+  /** The offset in `text`. */
   at: number;
   line: number;
+  /** The current nesting depth of values. */
   depth: number;
   /** Whether a printed Java object was read. */
   hasJavaObject: boolean;
@@ -26,8 +28,19 @@ export const scanOf = (text: string, source: string, line = 1): Scan => ({
 export const broken = (scan: Scan, problem: string) =>
   dataError(`${scan.source}:${scan.line}: ${problem}`);
 
+const newline = 10;
+const space = 32;
+const quote = 34;
+const comma = 44;
+const minus = 45;
+const zero = 48;
+const colon = 58;
+const backslash = 92;
+const byteOrderMark = 0xfeff;
+
 /** Control characters and commas count as space. */
-export const isSpace = (code: number): boolean => code <= 32 || code === 44 || code === 0xfeff;
+export const isSpace = (code: number): boolean =>
+  code <= space || code === comma || code === byteOrderMark;
 
 const delimiters = new Uint8Array(128);
 for (let code = 0; code < 128; code++)
@@ -41,7 +54,7 @@ export function tokenEnd(text: string, from: number): number {
 }
 
 export const isDelimiter = (code: number): boolean =>
-  code < 128 ? delimiters[code] === 1 : code === 0xfeff;
+  code < 128 ? delimiters[code] === 1 : code === byteOrderMark;
 
 /** A number, keyword, symbol, or one of nil, true and false. */
 export function readToken(scan: Scan): null | boolean | number | string {
@@ -49,7 +62,7 @@ export function readToken(scan: Scan): null | boolean | number | string {
   const small = readSmall(scan);
   if (small !== undefined) return small;
   const end = tokenEnd(text, at);
-  const isKeyword = text.charCodeAt(at) === 58;
+  const isKeyword = text.charCodeAt(at) === colon;
   const name = nameAt(text, isKeyword ? at + 1 : at, end);
   if (end === at) throw broken(scan, `unexpected ${JSON.stringify(text[at])}`);
   scan.at = end;
@@ -65,25 +78,25 @@ export function readToken(scan: Scan): null | boolean | number | string {
 /** Fast path for short whole numbers, without a substring; undefined for anything else. */
 function readSmall(scan: Scan): number | undefined {
   const { text } = scan;
-  const negative = text.charCodeAt(scan.at) === 45;
+  const negative = text.charCodeAt(scan.at) === minus;
   const from = negative ? scan.at + 1 : scan.at;
   let value = 0;
   let at = from;
   for (; at < text.length; at++) {
-    const digit = text.charCodeAt(at) - 48;
+    const digit = text.charCodeAt(at) - zero;
     if (digit < 0 || digit > 9) break;
     value = value * 10 + digit;
   }
   if (at === from || at - from > 15) return undefined;
-  if (at - from > 1 && text.charCodeAt(from) === 48) return undefined;
+  if (at - from > 1 && text.charCodeAt(from) === zero) return undefined;
   if (at < text.length && !isDelimiter(text.charCodeAt(at))) return undefined;
   scan.at = at;
   return negative ? 0 - value : value;
 }
 
 /**
- * Beyond what a number holds exactly, the digits; what is larger than any number, and a ratio, stay
- * as they are written.
+ * Parses a number. An unsafe integer becomes a string of its digits. Ratios and numbers that
+ * overflow stay strings as written.
  */
 function numberOf(token: string, scan: Scan): number | string {
   if (/^[-+]?(0|[1-9][0-9]*)N?$/.test(token)) {
@@ -99,6 +112,7 @@ function numberOf(token: string, scan: Scan): number | string {
   throw broken(scan, `${token} is not a number`);
 }
 
+/** Reads a string literal. The position must be at its opening quote. */
 export function readText(scan: Scan): string {
   const { text, line: from } = scan;
   const begin = scan.at + 1;
@@ -106,12 +120,12 @@ export function readText(scan: Scan): string {
   let copied = begin;
   for (let at = begin; at < text.length; at++) {
     const code = text.charCodeAt(at);
-    if (code === 10) scan.line++;
-    else if (code === 34) {
+    if (code === newline) scan.line++;
+    else if (code === quote) {
       scan.at = at + 1;
       if (parts.length > 0) return parts.join('') + copyOfText(text.slice(copied, at));
       return at - begin < shortMax ? nameAt(text, begin, at) : copyOfText(text.slice(begin, at));
-    } else if (code === 92) {
+    } else if (code === backslash) {
       const escaped = escapeAt(scan, at + 1);
       parts.push(text.slice(copied, at), escaped.text);
       at += escaped.length;
@@ -122,7 +136,7 @@ export function readText(scan: Scan): string {
   throw broken(scan, `the string that begins on line ${from} is not closed`);
 }
 
-/** Longer strings seldom repeat, so they are not kept in the table of names. */
+/** Longer strings seldom repeat, so they are not interned. */
 export const shortMax = 24;
 
 /** Decodes the escape whose first character after the backslash is at `at`. */

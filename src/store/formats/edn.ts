@@ -1,11 +1,11 @@
 /**
  * Reads EDN (https://github.com/edn-format/edn), the notation of Jepsen's histories.
  *
- * Values become JSON's: keywords, symbols and characters become strings, vectors, lists and sets
- * become arrays, a tagged value becomes the value. Sets and the keys of maps are sorted, so that
- * equal ones compare equal. Whole numbers beyond 2^53 become strings of digits, so that different
- * numbers stay different. Brackets must match, and every error names its line: a lenient reader
- * would lose data silently.
+ * Values are converted to JSON: keywords, symbols and characters become strings, vectors, lists and
+ * sets become arrays, and a tag is dropped. Sets and the keys of maps are sorted, so that equal
+ * ones compare equal. Whole numbers beyond 2^53 become strings of digits, so that different numbers
+ * stay different. Brackets must match, and every error names its line: a lenient reader would lose
+ * data silently.
  */
 import {
   broken,
@@ -54,19 +54,24 @@ export function readValue(scan: Scan): EdnValue {
   }
 }
 
-/** Space, commas, comments to the end of the line, and `#_` with the value that it discards. */
+const newline = 10;
+const hash = 35;
+const semicolon = 59;
+const underscore = 95;
+
+/** Skips space, commas, line comments, and `#_` with the value that it discards. */
 export function skipSpace(scan: Scan): void {
   const { text } = scan;
   for (;;) {
     const code = text.charCodeAt(scan.at);
-    if (code === 10) scan.line++;
-    if (code === 59) {
+    if (code === newline) scan.line++;
+    if (code === semicolon) {
       const end = text.indexOf('\n', scan.at);
       scan.at = end < 0 ? text.length : end;
-    } else if (code === 35 && text.charCodeAt(scan.at + 1) === 95) {
+    } else if (code === hash && text.charCodeAt(scan.at + 1) === underscore) {
       scan.at += 2;
       nested(scan, readValue);
-    } else if (code === 35 && scan.at + 1 === text.length) {
+    } else if (code === hash && scan.at + 1 === text.length) {
       // The next piece of the file may complete a discard, `#_`.
       throw broken(scan, 'expected a set, a tag or a discard after #');
     } else if (isSpace(code)) {
@@ -77,8 +82,12 @@ export function skipSpace(scan: Scan): void {
   }
 }
 
-export const atEnd = (scan: Scan): boolean => (skipSpace(scan), scan.at >= scan.text.length);
+export function atEnd(scan: Scan): boolean {
+  skipSpace(scan);
+  return scan.at >= scan.text.length;
+}
 
+/** Skips space, and consumes `character` if it comes next. */
 export function take(scan: Scan, character: string): boolean {
   skipSpace(scan);
   if (scan.text[scan.at] !== character) return false;
@@ -96,13 +105,16 @@ function nested<T>(scan: Scan, read: (scan: Scan) => T): T {
   return result;
 }
 
-/** Items of unfinished sequences. Shared buffer: arrays that grow reserve too much. */
-const waiting: EdnValue[] = [];
-let waitingCount = 0;
+/**
+ * A stack of the items of all unfinished sequences. A finished one is sliced off at its exact size,
+ * because an array that grows by `push` reserves too much memory.
+ */
+const itemStack: EdnValue[] = [];
+let itemCount = 0;
 
 function readSequence(scan: Scan, close: string): EdnValue[] {
   const from = scan.line;
-  const base = waitingCount;
+  const base = itemCount;
   if (++scan.depth > depthMax) throw broken(scan, `values are nested more than ${depthMax} deep`);
   scan.at++;
   try {
@@ -110,12 +122,12 @@ function readSequence(scan: Scan, close: string): EdnValue[] {
       if (scan.at >= scan.text.length)
         throw broken(scan, `missing ${close} for the bracket on line ${from}`);
       const item = readValue(scan);
-      waiting[waitingCount++] = item;
+      itemStack[itemCount++] = item;
     }
     scan.depth--;
-    return waiting.slice(base, waitingCount);
+    return itemStack.slice(base, itemCount);
   } finally {
-    waitingCount = base;
+    itemCount = base;
   }
 }
 
@@ -130,7 +142,7 @@ function readMap(scan: Scan): EdnValue {
     if (pairs.has(key)) throw broken(scan, `the map of line ${from} has the key ${key} twice`);
     pairs.set(key, items[i + 1]!);
   }
-  return Object.fromEntries([...pairs].toSorted(([a], [b]) => inOrder(a, b)));
+  return Object.fromEntries([...pairs].toSorted(([a], [b]) => compareStrings(a, b)));
 }
 
 function readSet(scan: Scan): EdnValue {
@@ -139,14 +151,14 @@ function readSet(scan: Scan): EdnValue {
   const sorted = items.toSorted((a, b) =>
     typeof a.item === 'number' && typeof b.item === 'number'
       ? a.item - b.item
-      : inOrder(a.text, b.text),
+      : compareStrings(a.text, b.text),
   );
   const twice = sorted.find(({ text }, i) => text === sorted[i + 1]?.text);
   if (twice !== undefined) throw broken(scan, `the set of line ${from} has ${twice.text} twice`);
   return sorted.map(({ item }) => item);
 }
 
-const inOrder = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+const compareStrings = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** A map's key as a string; other values become their JSON. */
 export const keyText = (key: EdnValue): string =>
@@ -167,21 +179,21 @@ function readDispatch(scan: Scan): EdnValue {
   return nested(scan, readValue);
 }
 
-/** What Clojure prints beyond EDN, as its text: a pattern, a var or a Java object. */
+/** Reads, as a string, what Clojure prints beyond EDN: a regex, a var or a Java object. */
 function readPrinted(scan: Scan): string | undefined {
   const begin = scan.at;
-  if (skips(scan, objectWithAddress)) {
+  if (skipMatch(scan, objectWithAddress)) {
     scan.line += scan.text.slice(begin, scan.at).split('\n').length - 1;
     // The last digit stands in for the opening bracket.
     scan.at--;
     readSequence(scan, ']');
     scan.hasJavaObject = true;
-  } else if (skips(scan, objectInAngles)) scan.hasJavaObject = true;
-  else if (!skips(scan, patternOrVar)) return undefined;
+  } else if (skipMatch(scan, objectInAngles)) scan.hasJavaObject = true;
+  else if (!skipMatch(scan, patternOrVar)) return undefined;
   return copyOfText(scan.text.slice(begin, scan.at));
 }
 
-function skips(scan: Scan, sticky: RegExp): boolean {
+function skipMatch(scan: Scan, sticky: RegExp): boolean {
   sticky.lastIndex = scan.at;
   if (!sticky.test(scan.text)) return false;
   scan.at = sticky.lastIndex;

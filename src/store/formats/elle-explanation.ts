@@ -1,9 +1,10 @@
 /**
- * The transactions in Elle's explanation of a cycle: lines such as `T1 = {:type :ok, :value […]}`.
+ * Reads a history from Elle's explanation of a cycle, with lines like `T1 = {:type :ok, :value
+ * […]}`.
  *
- * They are an excerpt, so most of what they read was written by transactions that are not shown.
- * Each such value gets a writer of its own with an unknown outcome, which claims the least.
- * Likewise a transaction begins as early as it can have, unless the proof says when.
+ * These transactions are an excerpt, so most of what they read was written by transactions that are
+ * not shown. Each such value gets a separate writer with an unknown outcome, which is the weakest
+ * assumption. Likewise a transaction begins as early as possible, unless the proof says when.
  */
 import { type MicroOperation, withoutResults } from './bare-transactions.ts';
 import { parseProof, type ProofTransaction, transactionDefinition } from './elle-proof.ts';
@@ -52,7 +53,7 @@ interface ProofEvent {
   readonly transaction: ProofTransaction;
   readonly process: number;
   readonly isInvocation: boolean;
-  /** In the original history. */
+  /** The index in the original history. */
   readonly index: number;
 }
 
@@ -71,11 +72,11 @@ function eventsOf(
     numberIn(completion.index) ?? afterAll;
   const processOf = (each: ProofTransaction): number | undefined =>
     endOf(each) === afterAll ? undefined : numberIn(each.completion.process);
-  let spare = transactions.reduce((max, each) => Math.max(max, processOf(each) ?? -1), -1);
+  let lastProcess = transactions.reduce((max, each) => Math.max(max, processOf(each) ?? -1), -1);
   const lastEnds = new Map<number, number>();
   const events: ProofEvent[] = [];
   for (const transaction of transactions.toSorted((a, b) => endOf(a) - endOf(b))) {
-    const process = processOf(transaction) ?? ++spare;
+    const process = processOf(transaction) ?? ++lastProcess;
     const end = endOf(transaction);
     const begin = Math.max(
       transaction.invokeIndex ?? beforeAll,
@@ -91,6 +92,7 @@ function eventsOf(
   return events.toSorted((a, b) => a.index - b.index);
 }
 
+/** The writes of the values that are read in `mops` but not written there. */
 function missingWrites(mops: readonly MicroOperation[]): MicroOperation[] {
   const writes = new Map<string, MicroOperation>();
   for (const [f, key, read] of mops)

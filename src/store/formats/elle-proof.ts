@@ -49,6 +49,7 @@ export function parseProof(text: string, source: string): Proof {
     if (!byContent.has(content))
       byContent.set(content, { completion, mops: completion.value, line });
     byName.set(parts[index]!, byContent.get(content)!);
+    // Each step splits into three items: the two names and the reason.
     const [, ...steps] = part.replaceAll(/\s+/g, ' ').split(/\b(T\d+) < (T\d+), because /);
     for (let step = 0; step < steps.length; step += 3) {
       const from = byName.get(steps[step]!);
@@ -77,7 +78,7 @@ const versionReasons = [
   ['rw', /^T\d+ read key (?<key>\S+) = \S+, and T\d+ set it to (?<value>\S+), which came later/],
 ] as const;
 
-/** A step counts only if its two transactions agree with it. */
+/** Parses the reason of a step. It counts only if the two transactions' operations confirm it. */
 function versionStepsIn(
   reason: string,
   from: ProofTransaction,

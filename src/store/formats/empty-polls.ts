@@ -15,19 +15,19 @@ export function weakenPollsWithoutRecords(
 ): void {
   const poll = columns.functions.indexOf('poll');
   if (poll < 0) return;
-  for (let place = 0; place < columns.length; place++) {
-    if (columns.f[place] !== poll || columns.type[place] !== typeNumbers.ok) continue;
-    const value = valueAt(columns, place);
+  for (let row = 0; row < columns.length; row++) {
+    if (columns.f[row] !== poll || columns.type[row] !== typeNumbers.ok) continue;
+    const value = valueAt(columns, row);
     if (!Array.isArray(value) || !value.some(lacksRecords)) continue;
-    columns.type[place] = typeNumbers.info;
+    columns.type[row] = typeNumbers.info;
     const problem = "a poll lacks its records; check the test's folder, whose history.txt has them";
-    log.note(at(source, lines.lineOf(place), problem), 'weakens');
+    log.note(at(source, lines.lineOf(row), problem), 'weakens');
   }
 }
 
 const lacksRecords = (call: unknown): boolean =>
   Array.isArray(call) && call.length === 1 && call[0] === 'poll';
 
-/** By the beginning of a `history.edn`. */
+/** Whether the beginning of a `history.edn` looks like Maelstrom's Kafka workload. */
 export const isOfKafkaWorkload = (head: string): boolean =>
   /:value \[\[:(?:poll|send)\b/.test(head);

@@ -1,19 +1,22 @@
 /**
- * The `watch.json` files of etcd's robustness reports. Their events say what each revision changed,
- * and so at which revisions a failed request can have taken effect.
+ * Indexes the `watch.json` files of etcd's robustness reports. Their events show what each revision
+ * changed, and so at which revisions a failed request can have taken effect.
  */
 import type { Watched } from '../../core/history/etcd-watched.ts';
 
 export interface EtcdWatches {
   /** Takes the events of a record; false if it is not the record of a watch. */
   add(record: unknown): boolean;
-  /** Undefined without events. Call it after the last `add`. */
+  /**
+   * The watched revisions, and those that fit this request. Undefined if there are no events. Call
+   * it after the last `add`.
+   */
   of(request: unknown): Watched | undefined;
 }
 
 export function etcdWatches(): EtcdWatches {
   const revisionsByChange = new Map<string, Set<number>>();
-  /** By revision: whether it has a put, which no revocation of a lease makes. */
+  /** By revision: whether it has a put. Revoking a lease only deletes. */
   const hasPut = new Map<number, boolean>();
   let revisions: Watched['revisions'] | undefined;
   let deletions: readonly number[] | undefined;

@@ -5,13 +5,26 @@
  */
 import { isFieldInOtherCase } from './field-names.ts';
 
-/** Parses a second time, slowly, only where it is needed. Throws as `JSON.parse` does. */
+const quote = 34;
+const colon = 58;
+const openBracket = 91;
+const backslash = 92;
+const closeBracket = 93;
+const openBrace = 123;
+const closeBrace = 125;
+
+/**
+ * Parses with `JSON.parse`, and again with a slow reviver only if one of the values that
+ * `comparedIn` selects has an inexact number or unsorted keys. Throws as `JSON.parse` does.
+ */
 export function parseExactly(
   text: string,
-  looksAt: (parsed: unknown) => readonly unknown[],
+  comparedIn: (parsed: unknown) => readonly unknown[],
 ): unknown {
   const parsed: unknown = JSON.parse(text);
-  return looksAt(parsed).some(needsCare) ? JSON.parse(text, careful as Reviver) : parsed;
+  return comparedIn(parsed).some(needsReviver)
+    ? JSON.parse(text, reviveExactly as Reviver)
+    : parsed;
 }
 
 /** The fields of an operation whose values checkers compare. */
@@ -24,10 +37,10 @@ export const comparedFields = (record: unknown): readonly unknown[] => {
 
 const none: readonly unknown[] = [];
 
-function needsCare(value: unknown): boolean {
+function needsReviver(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return isInexact(value);
-  if (Array.isArray(value)) return value.some(needsCare);
-  return !isInOrder(Object.keys(value)) || Object.values(value).some(needsCare);
+  if (Array.isArray(value)) return value.some(needsReviver);
+  return !isInOrder(Object.keys(value)) || Object.values(value).some(needsReviver);
 }
 
 const isInexact = (value: unknown): boolean =>
@@ -38,7 +51,10 @@ const isInexact = (value: unknown): boolean =>
 const isInOrder = (keys: readonly string[]): boolean =>
   keys.every((key, i) => i === 0 || keys[i - 1]! < key || /^\d+$/.test(keys[i - 1]!));
 
-/** Whether an object has a name twice, of which `JSON.parse` silently keeps the last. */
+/**
+ * Whether an object has a duplicate key, of which `JSON.parse` silently keeps the last. It compares
+ * the number of keys in `parsed` with the number of colons in `text`.
+ */
 export function hasNameTwice(text: string, parsed: unknown): boolean {
   const names = namesIn(parsed);
   return allColonsIn(text) !== names && colonsIn(text) !== names;
@@ -51,13 +67,16 @@ function allColonsIn(json: string): number {
   return colons;
 }
 
-/** Colons outside strings; each follows a name. */
+/** Counts the colons outside strings. Each follows a key. */
 function colonsIn(json: string): number {
   let colons = 0;
   for (let at = 0; at < json.length; at++) {
     const code = json.charCodeAt(at);
-    if (code === 58) colons++;
-    else if (code === 34) while (json.charCodeAt(++at) !== 34) if (json.charCodeAt(at) === 92) at++;
+    if (code === colon) colons++;
+    else if (code === quote) {
+      // Skip to the closing quote.
+      while (json.charCodeAt(++at) !== quote) if (json.charCodeAt(at) === backslash) at++;
+    }
   }
   return colons;
 }
@@ -73,7 +92,11 @@ function namesIn(value: unknown): number {
 type Reviver = (key: string, value: unknown) => unknown;
 
 /** TypeScript's types lack the third argument, which has the number's source text. */
-function careful(_: string, value: unknown, { source }: { readonly source?: string }): unknown {
+function reviveExactly(
+  _: string,
+  value: unknown,
+  { source }: { readonly source?: string },
+): unknown {
   if (typeof value === 'object' && value !== null && !Array.isArray(value))
     return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
   if (!isInexact(value) || source === undefined) return value;
@@ -86,16 +109,16 @@ function careful(_: string, value: unknown, { source }: { readonly source?: stri
 export function isTooDeep(text: string): boolean {
   if (text.length < 2 * depthMax) return false;
   let depth = 0;
-  let inText = false;
+  let inString = false;
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
-    if (inText) {
-      if (code === 92) at++;
-      else if (code === 34) inText = false;
-    } else if (code === 34) inText = true;
-    else if (code === 91 || code === 123) {
+    if (inString) {
+      if (code === backslash) at++;
+      else if (code === quote) inString = false;
+    } else if (code === quote) inString = true;
+    else if (code === openBracket || code === openBrace) {
       if (++depth > depthMax) return true;
-    } else if (code === 93 || code === 125) depth--;
+    } else if (code === closeBracket || code === closeBrace) depth--;
   }
   return false;
 }

@@ -1,10 +1,10 @@
 /**
- * An excerpt: completions without any invocation, as people paste them into bug reports.
+ * Builds a history from an excerpt: completions without invocations, as pasted into bug reports.
  *
- * Each operation is taken to begin as early as it can have: when its client's previous one ended,
- * or before the first line. What it reads may have been written before the excerpt, so such values
- * get a write with an unknown outcome. Both only remove constraints: a violation that remains is
- * real, and the absence of one proves nothing.
+ * Each operation is assumed to begin as early as possible: when its client's previous one ended, or
+ * before the first line. What it reads may have been written before the excerpt, so such values get
+ * a write with an unknown outcome. Both assumptions only remove constraints: a violation that
+ * remains is real, and the absence of one proves nothing.
  */
 import type { ProcessId } from '../../core/history/entry.ts';
 import { at, type Fields, isKey } from './foreign.ts';
@@ -16,7 +16,7 @@ import type { Held } from './uninvoked.ts';
 
 export function placeExcerpt(
   completions: readonly Held[],
-  { place }: InProgress,
+  { place: add }: InProgress,
   {
     source,
     log,
@@ -24,32 +24,35 @@ export function placeExcerpt(
   }: { readonly source: string; readonly log: ProblemLog; readonly rename: Renames },
   independent: Independent,
 ): void {
-  const meaning = ({ f }: Fields): string => renamed(f, rename);
+  const functionOf = ({ f }: Fields): string => renamed(f, rename);
   const all = completions.map(({ fields }) => fields);
   // Without a write, a pair may be the arguments of a compare-and-set, or a set of two elements.
   const mayBeKeyed =
-    independent === 'auto' ? all.some((each) => writes.has(meaning(each))) : independent === 'yes';
+    independent === 'auto'
+      ? all.some((each) => writes.has(functionOf(each)))
+      : independent === 'yes';
   if (mayBeKeyed && all.every(hasPair))
     for (const each of all) [each.key, each.value] = each.value as [string, unknown];
-  const earlier = earlierWrites(all, meaning);
+  const earlier = earlierWrites(all, functionOf);
   const first = completions[0]!.line;
   const problem = 'the file has no invocations, so it is read as an excerpt';
   log.note(at(source, first, problem), earlier === undefined ? 'misleads' : 'weakens');
-  let spare = all.reduce((most, { process }) => Math.max(most, process as number), 0);
-  for (const write of earlier ?? []) place({ ...write, process: ++spare, type: 'invoke' }, first);
+  let lastProcess = all.reduce((most, { process }) => Math.max(most, process as number), 0);
+  for (const write of earlier ?? [])
+    add({ ...write, process: ++lastProcess, type: 'invoke' }, first);
   const pending = new Map<ProcessId, Held[]>();
-  for (const [process, own] of Map.groupBy(completions, ({ fields }) => fields.process))
-    pending.set(process, own.toReversed());
+  for (const [process, ofProcess] of Map.groupBy(completions, ({ fields }) => fields.process))
+    pending.set(process, ofProcess.toReversed());
   const invokeNext = (client: ProcessId): void => {
     const next = pending.get(client)!.pop();
     if (next === undefined) return;
     const { process, f, key, value } = next.fields;
-    const input = reads.has(meaning(next.fields)) || f === 'generate' ? null : value;
-    place({ process, type: 'invoke', f, key, value: input }, next.line);
+    const input = reads.has(functionOf(next.fields)) || f === 'generate' ? null : value;
+    add({ process, type: 'invoke', f, key, value: input }, next.line);
   };
   for (const process of pending.keys()) invokeNext(process);
   for (const { fields, line } of completions) {
-    place(fields, line);
+    add(fields, line);
     invokeNext(fields.process);
   }
 }
@@ -63,23 +66,26 @@ const hasPair = ({ key, value }: Fields): boolean =>
 
 type Write = Pick<Fields, 'f' | 'key' | 'value'>;
 
-/** Undefined for functions, such as a counter's, whose past cannot be assumed. */
+/**
+ * The writes to assume before the excerpt. Undefined for a workload, such as a counter, whose past
+ * cannot be assumed.
+ */
 function earlierWrites(
   all: readonly Fields[],
-  meaning: (fields: Fields) => string,
+  functionOf: (fields: Fields) => string,
 ): Write[] | undefined {
-  const results = all.filter((each) => reads.has(meaning(each)) && each.type === 'ok');
-  const others = all.filter((each) => !reads.has(meaning(each)));
-  const areAll = (...names: string[]) => others.every((each) => names.includes(meaning(each)));
+  const results = all.filter((each) => reads.has(functionOf(each)) && each.type === 'ok');
+  const others = all.filter((each) => !reads.has(functionOf(each)));
+  const areAll = (...names: string[]) => others.every((each) => names.includes(functionOf(each)));
   if (results.length === 0 && areAll('generate')) return [];
   if (areAll('transfer') && results.every(({ value }) => isMap(value))) return [];
   if (others.length > 0 && areAll(...writes, ...swaps)) {
-    const f = all.some((each) => ['get', 'put'].includes(meaning(each))) ? 'put' : 'write';
-    return unexplained(f, all, (each) => registerAccess(each, meaning(each)));
+    const f = all.some((each) => ['get', 'put'].includes(functionOf(each))) ? 'put' : 'write';
+    return assumedWrites(f, all, (each) => registerAccess(each, functionOf(each)));
   }
   if (!areAll('add') || !results.every(({ value }) => Array.isArray(value ?? []))) return undefined;
-  return unexplained('add', all, (each) =>
-    meaning(each) === 'add'
+  return assumedWrites('add', all, (each) =>
+    functionOf(each) === 'add'
       ? { seen: [], written: [each.value] }
       : { seen: each.type === 'ok' ? ((each.value ?? []) as unknown[]) : [], written: [] },
   );
@@ -101,8 +107,11 @@ function registerAccess({ type, value }: Fields, f: string): Access {
     : { seen: [], written: [] };
 }
 
-/** Values that are seen before the excerpt writes them; all that are seen, if values repeat. */
-function unexplained(f: string, all: readonly Fields[], accessOf: (fields: Fields) => Access) {
+/**
+ * Returns a write for each value that is read before the excerpt writes it. If any value is written
+ * twice, returns one for every value that is read.
+ */
+function assumedWrites(f: string, all: readonly Fields[], accessOf: (fields: Fields) => Access) {
   const seen = new Map<string, Write>();
   const early = new Map<string, Write>();
   const written = new Set<string>();

@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import { dataError, type DspError } from '../../core/errors.ts';
 import { isOfKafkaWorkload } from './empty-polls.ts';
 
-/** The most exact form first: logs print strings and numbers alike. */
+/** In order of preference. Logs come last, because they print strings and numbers alike. */
 const historyNames = [
   'history.edn',
   'history.jsonl',
@@ -30,22 +30,25 @@ export const isOfEtcdClient = (path: string): boolean =>
 
 const isEtcdWatch = (path: string): boolean => /(?:^|\/)client-\d+\/watch\.json$/.test(path);
 
-/** Relative paths of the files that may hold a history. In Jepsen's `store`, of its latest test. */
+/**
+ * The relative paths of the files that may hold a history. If `folder` is Jepsen's `store`, those
+ * of its latest test.
+ */
 export function candidatesIn(folder: string): string[] {
   const existing = (names: string[]) => names.filter((name) => existsSync(join(folder, name)));
   const known = [...historyNames, ...binaryNames];
   const ofClients = readdirSync(folder).flatMap((name) =>
     /^client-\d+$/.test(name) ? [`${name}/operations.json`, `${name}/watch.json`] : [],
   );
-  const own = existing([...known, ...ofClients]);
-  if (own.length > 0) return own;
-  // A folder of dsp's runs has a `latest` too, which is judged with its plan and traces.
+  const direct = existing([...known, ...ofClients]);
+  if (direct.length > 0) return direct;
+  // dsp's results folder has a `latest` too, but such a run is judged with its plan and traces.
   const others = known.filter((name) => name !== 'history.jsonl');
-  const of = (test: string) => existing(others.map((name) => `${test}/${name}`));
-  if (of('latest').length > 0) return of('latest');
+  const filesOfTest = (test: string) => existing(others.map((name) => `${test}/${name}`));
+  if (filesOfTest('latest').length > 0) return filesOfTest('latest');
   // The link `latest` does not survive every copy.
-  const newest = testsIn(folder).findLast((test) => of(test).length > 0);
-  return newest === undefined ? [] : of(newest);
+  const newest = testsIn(folder).findLast((test) => filesOfTest(test).length > 0);
+  return newest === undefined ? [] : filesOfTest(newest);
 }
 
 /** The folders `TIME` and `NAME/TIME` in which Jepsen stores tests, the oldest first. */
@@ -89,9 +92,10 @@ export function historyAmong(
   if (tests.size > 1) throw dataError(`${source}: has the histories of ${tests.size} tests`, hint);
   if (ofClients.length > 0) return [...ofClients, ...paths.filter(isEtcdWatch)];
   const best = named[0];
-  const text = named.find((path) => posix.basename(path).startsWith('history.txt'));
-  if (best?.endsWith('history.edn') === true && text !== undefined)
-    return [isOfKafkaWorkload(headOf(best).toString('utf8', 0, 2 ** 16)) ? text : best];
+  // Maelstrom's Kafka workload has complete polls only in history.txt; see empty-polls.ts.
+  const textLog = named.find((path) => posix.basename(path).startsWith('history.txt'));
+  if (best?.endsWith('history.edn') === true && textLog !== undefined)
+    return [isOfKafkaWorkload(headOf(best).toString('utf8', 0, 2 ** 16)) ? textLog : best];
   if (best !== undefined) return [best];
   if (paths.some(isJepsenBinary)) throw binaryRefusal(source);
   if (paths.length === 1) return paths;

@@ -24,7 +24,7 @@ export interface RawOperation {
 /** Jepsen's tests set this field on the reads that they make once the system has recovered. */
 export const finalFlag = 'final?';
 
-/** A validated operation, without its place in the history. */
+/** A validated operation that has not been added to the history yet. */
 export interface Fields {
   readonly process: ProcessId;
   readonly type: EntryType;
@@ -103,7 +103,7 @@ function errorText(error: unknown): string {
     : nameAt(text, 0, text.length);
 }
 
-/** Longer ones are cut off. */
+/** Longer errors are truncated. */
 export const errorCharactersMax = 200;
 
 /** JSON, shortened for a message. */

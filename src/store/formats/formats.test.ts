@@ -73,7 +73,7 @@ describe('a Jepsen log', () => {
     expect(completed('read', '3\t:ok\t:read\tnil')).toMatchObject({ type: 'ok', value: null });
   });
 
-  test('a keyword in the place of a value is the reason', () => {
+  test('a keyword instead of a value is the reason', () => {
     expect(completed('write', '3\t:info\t:write\t:timed-out')).toMatchObject({
       type: 'info',
       value: null,
@@ -244,7 +244,7 @@ describe('which form a text has', () => {
     },
   );
 
-  test('an empty file is said to be empty', () => {
+  test('an empty file is reported as empty', () => {
     expect(() => detectFormat(' \n', 'file')).toThrowError('file: is empty');
   });
 
@@ -292,7 +292,7 @@ describe('files', () => {
 });
 
 describe('whatever is read', () => {
-  /** Pieces of every form, so that random texts get past the first characters. */
+  /** Pieces of every form, so that random strings get past the first characters. */
   const piece = fc.oneof(
     fc.string(),
     fc.constantFrom(

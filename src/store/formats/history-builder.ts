@@ -9,7 +9,7 @@
  *   with an `info`.
  * - A completion of another function than was invoked is left out, and the operation unknown.
  *
- * What came first is the order of the file; `times.ts` says when its times are used.
+ * The order of the file determines the order of the entries; `times.ts` says when times are used.
  */
 import { DspError } from '../../core/errors.ts';
 import { historyInColumns } from '../../core/history/entry-columns.ts';
@@ -45,7 +45,7 @@ export interface HistoryBuilder {
   readonly log: ProblemLog;
   /** Applied by `finish`; a reader that has applied them itself clears them. */
   rename: Renames;
-  /** For the quick reader; undefined if it may not add entries by itself. */
+  /** The entries so far, for the quick reader. Undefined if it must not add entries directly. */
   readonly entries: InProgress | undefined;
   /** Adds an operation of another tool, or notes it as a problem. */
   addRaw(operation: RawOperation, line: number): void;
@@ -53,7 +53,7 @@ export interface HistoryBuilder {
   addEntry(entry: Entry, line: number): void;
   /** Counts an entry of dsp's own history that could not be read. */
   skipEntry(): void;
-  /** The header of dsp's own histories, before the first entry. */
+  /** Sets the header of one of dsp's own histories. Call it before the first entry. */
   setHeader(header: HistoryHeader): void;
   /** For a format that records no times. */
   setOrder(order: Pick<HistoryHeader, 'order' | 'explanation'>): void;
@@ -73,9 +73,9 @@ export function historyBuilder(source: string, options: BuilderOptions): History
   const { strict, independent, rename = {} } = options;
   const log = problemLog(strict);
   const entries = inProgress(source, log, independent, options);
-  const { columns, admission, lines, place } = entries;
+  const { columns, admission, lines, place: add } = entries;
   let header: HistoryHeader = foreignHeader;
-  let isOwn = false;
+  let isDspHistory = false;
   let torn = false;
   const flaggedFinal = new Set<number>();
   const uninvoked = uninvokedOf(entries);
@@ -86,41 +86,44 @@ export function historyBuilder(source: string, options: BuilderOptions): History
     rename,
     entries: independent === 'yes' ? undefined : entries,
     addRaw(raw, line) {
-      const said = readFields(raw, source, line, log);
-      if (said !== undefined && uninvoked.holds(said, line)) return;
+      const fields = readFields(raw, source, line, log);
+      if (fields !== undefined && uninvoked.holds(fields, line)) return;
       noteOrder(entries, raw.index, (problem) => log.note(at(source, line, problem), 'misleads'));
-      if (said === undefined) return;
-      const invocation = admission.admit(said, line);
+      if (fields === undefined) return;
+      const invocation = admission.admit(fields, line);
       if (invocation === leftOut) return;
-      const isLost =
-        isClient(said.process) && raw.value === undefined && needsValue(said.type, said.f);
-      const problem = isLost
-        ? `${said.type} of ${said.f} has no value`
-        : isClient(said.process) && independent === 'yes'
-          ? splitPair(said, invocation, columns)
+      const lacksValue =
+        isClient(fields.process) && raw.value === undefined && needsValue(fields.type, fields.f);
+      const problem = lacksValue
+        ? `${fields.type} of ${fields.f} has no value`
+        : isClient(fields.process) && independent === 'yes'
+          ? splitPair(fields, invocation, columns)
           : undefined;
       if (problem === undefined && raw[finalFlag] === true) flaggedFinal.add(columns.length);
-      if (problem === undefined) return place(said, line, timeOf(raw.time));
-      log.note(at(source, line, problem), isLost && invocation !== none ? 'weakens' : 'misleads');
+      if (problem === undefined) return add(fields, line, timeOf(raw.time));
+      log.note(
+        at(source, line, problem),
+        lacksValue && invocation !== none ? 'weakens' : 'misleads',
+      );
       if (invocation !== none) entries.abandon(invocation, line);
     },
     addEntry(entry, line) {
-      const due = entries.lastIndex + 1;
-      if (entry.index !== due)
-        log.note(at(source, line, `index is ${entry.index}: expected ${due}`), 'misleads');
+      const expected = entries.lastIndex + 1;
+      if (entry.index !== expected)
+        log.note(at(source, line, `index is ${entry.index}: expected ${expected}`), 'misleads');
       entries.lastIndex = entry.index;
-      if (admission.admit(entry, line) !== leftOut) place(entry, line, entry.timeNs);
+      if (admission.admit(entry, line) !== leftOut) add(entry, line, entry.timeNs);
     },
     skipEntry: () => void entries.lastIndex++,
-    setHeader(own) {
-      header = own;
-      isOwn = true;
+    setHeader(dspHeader) {
+      header = dspHeader;
+      isDspHistory = true;
       entries.lastIndex = -1;
     },
     setOrder: (order) => void (header = { ...header, ...order }),
     setTorn: () => void (torn = true),
     finish() {
-      if (!isOwn)
+      if (!isDspHistory)
         header = finishForeign(builder, entries, header, independent, uninvoked.release());
       else renameFunctions(columns, rename, log);
       const read = { problems: log.problems, lineOf: lines.lineOf };
@@ -155,7 +158,7 @@ function finishForeign(
   return header;
 }
 
-/** A file that is not sorted by time would silently get a wrong verdict. */
+/** Notes an index that is out of order: an unsorted file would silently get a wrong verdict. */
 function noteOrder(entries: InProgress, index: unknown, note: (problem: string) => void): void {
   if (typeof index !== 'number') return;
   if (index <= entries.lastIndex) note(`index is ${index}, after ${entries.lastIndex}`);

@@ -1,4 +1,7 @@
-/** The entries of a history that is being read. */
+/**
+ * A history while it is being read: its columns, the line of each entry, and the pairing of
+ * completions with invocations. The history builder and the quick reader both add to it.
+ */
 import {
   type GrowingColumns,
   addTimeColumn,
@@ -21,16 +24,21 @@ export interface InProgress {
   /** The last `index` in the file; entries of other tools need not have one. */
   lastIndex: number;
   /** Adds an admitted entry. */
-  readonly place: (said: EntryFields & Pick<Entry, 'value'>, line: number, timeNs?: number) => void;
-  /** Ends an operation without a usable completion as `info`, so that its process can go on. */
+  readonly place: (
+    fields: EntryFields & Pick<Entry, 'value'>,
+    line: number,
+    timeNs?: number,
+  ) => void;
+  /** Ends an operation without a usable completion as `info`, so that its process can continue. */
   readonly abandon: (invocation: number, line: number) => void;
 }
 
+/** Initial capacities and the memory limit of the columns. */
 export interface Room {
   /** About how many entries there will be, and how many numbers in their lists. */
   readonly room?: number;
   readonly listRoom?: number;
-  /** Of its lists. */
+  /** The limit for the memory that list values take. */
   readonly memoryBytesMax?: number;
 }
 
@@ -43,16 +51,16 @@ export function inProgress(
   const columns = growingColumns(room, listRoom, memoryBytesMax);
   addTimeColumn(columns);
   const lines = lineNumbers();
-  const place: InProgress['place'] = (said, line, timeNs = noTime) => {
-    const at = pushEntry(columns, said, numberOfValue(columns, said.value), timeNs);
-    lines.add(at, line);
-    admission.placed(at);
+  const add: InProgress['place'] = (fields, line, timeNs = noTime) => {
+    const row = pushEntry(columns, fields, numberOfValue(columns, fields.value), timeNs);
+    lines.add(row, line);
+    admission.placed(row);
   };
   const abandon: InProgress['abandon'] = (invocation, line) => {
     const process = columns.processes[columns.process[invocation]!]!;
     const f = columns.functions[columns.f[invocation]!]!;
     const timeNs = columns.timeNs?.[columns.length - 1];
-    place({ process, type: 'info', f, value: null }, line, timeNs);
+    add({ process, type: 'info', f, value: null }, line, timeNs);
   };
   const admission = admissionOf(source, log, columns, {
     lineOf: lines.lineOf,
@@ -61,5 +69,5 @@ export function inProgress(
       (independent === 'auto' ? keyInPair(columns, invocation) : undefined),
     abandon,
   });
-  return { columns, admission, lines, lastIndex: Number.NEGATIVE_INFINITY, place, abandon };
+  return { columns, admission, lines, lastIndex: Number.NEGATIVE_INFINITY, place: add, abandon };
 }

@@ -27,7 +27,7 @@ describe('values that are pairs', () => {
     ]);
   });
 
-  test('are values where it is said so', () => {
+  test('are values if the option says so', () => {
     expect(told(keyed, { independent: 'no' })[0]).toEqual([undefined, [7, null]]);
   });
 

@@ -1,6 +1,6 @@
 /**
- * Independent objects in one history, as `jepsen.independent` writes them: every value is a pair,
- * `[key value]`.
+ * Splits the keys off a history of independent objects, as `jepsen.independent` writes it: every
+ * value is a pair, `[key value]`.
  *
  * `[1 2]` may also be the arguments of a compare-and-set, so a history counts as keyed only if
  * every invocation of a client has a pair as its value, every completion a pair with the same key
@@ -24,7 +24,7 @@ export type Independent = 'auto' | 'yes' | 'no';
 
 /**
  * Moves the key out of a client's value, before it becomes an entry; returns the problem if there
- * is one. `invocation` is the place of a completion's invocation, or `none`.
+ * is one. `invocation` is the row of a completion's invocation, or `none`.
  */
 export function splitPair(
   fields: Fields,
@@ -33,8 +33,9 @@ export function splitPair(
 ): string | undefined {
   const { value, type } = fields;
   if (isPair(value)) {
-    const asked = invocation === none ? value[0] : (keys[key[invocation]!] ?? value[0]);
-    if (asked !== value[0]) return `key is ${shown(value[0])}: the invocation has ${shown(asked)}`;
+    const invokedKey = invocation === none ? value[0] : (keys[key[invocation]!] ?? value[0]);
+    if (invokedKey !== value[0])
+      return `key is ${shown(value[0])}: the invocation has ${shown(invokedKey)}`;
     [fields.key, fields.value] = value;
   } else if (type === 'invoke' || type === 'ok')
     return `value is ${shown(value)}: expected [key value]`;
@@ -45,11 +46,8 @@ const isPair = (value: unknown): value is [Key, unknown] =>
   Array.isArray(value) && value.length === 2 && isKey(value[0]);
 
 /** The key in a value that is a pair. */
-export function keyInPair(
-  { value, values, lists }: GrowingColumns,
-  place: number,
-): Key | undefined {
-  const pair = value[place]!;
+export function keyInPair({ value, values, lists }: GrowingColumns, row: number): Key | undefined {
+  const pair = value[row]!;
   if (!isList(pair) || sizeOfList(lists, pair) !== 2) return undefined;
   const key = plainAt(values, itemOfList(lists, pair, 0));
   return isKey(key) ? key : undefined;
@@ -60,11 +58,11 @@ export function splitIfKeyed(columns: GrowingColumns): void {
   if (!isKeyed(columns)) return;
   const { length, process, key, value, values, lists, numberings } = columns;
   const isOfClient = clientsIn(columns);
-  for (let place = 0; place < length; place++) {
-    const pair = value[place]!;
-    if (isOfClient[process[place]!] === 0 || !isList(pair)) continue;
-    key[place] = numberOf(numberings.keys, values[itemOfList(lists, pair, 0)] as Key);
-    value[place] = itemOfList(lists, pair, 1);
+  for (let row = 0; row < length; row++) {
+    const pair = value[row]!;
+    if (isOfClient[process[row]!] === 0 || !isList(pair)) continue;
+    key[row] = numberOf(numberings.keys, values[itemOfList(lists, pair, 0)] as Key);
+    value[row] = itemOfList(lists, pair, 1);
   }
 }
 
@@ -73,22 +71,22 @@ function isKeyed(columns: GrowingColumns): boolean {
   const isOfClient = clientsIn(columns);
   const isRead = functions.map((name) => readNames.has(name));
   /** By process: the key of its last invocation. */
-  const asked: unknown[] = [];
+  const invokedKeys: unknown[] = [];
   let reads = 0;
-  for (let place = 0; place < length; place++) {
-    const who = process[place]!;
-    if (isOfClient[who] === 0) continue;
-    if (key[place] !== absent || functions[f[place]!] === 'txn') return false;
-    const pair = value[place]!;
-    const isInvocation = type[place] === typeNumbers.invoke;
+  for (let row = 0; row < length; row++) {
+    const client = process[row]!;
+    if (isOfClient[client] === 0) continue;
+    if (key[row] !== absent || functions[f[row]!] === 'txn') return false;
+    const pair = value[row]!;
+    const isInvocation = type[row] === typeNumbers.invoke;
     if (!isList(pair)) {
       if (isInvocation || values[pair] !== null) return false;
       continue;
     }
-    const itsKey = keyInPair(columns, place);
-    if (itsKey === undefined || (!isInvocation && asked[who] !== itsKey)) return false;
-    asked[who] = itsKey;
-    if (!isInvocation || !isRead[f[place]!]) continue;
+    const pairKey = keyInPair(columns, row);
+    if (pairKey === undefined || (!isInvocation && invokedKeys[client] !== pairKey)) return false;
+    invokedKeys[client] = pairKey;
+    if (!isInvocation || !isRead[f[row]!]) continue;
     if (plainAt(values, itemOfList(lists, pair, 1)) !== null) return false;
     reads++;
   }

@@ -1,10 +1,10 @@
 /**
- * Logs of Jepsen's operations, one a line: `3  :invoke  :write  4`, whatever stands before it. That
- * covers `history.txt`, `jepsen.log`, terminal output and JSON logs.
+ * Reads logs of Jepsen's operations, one per line, such as `3  :invoke  :write  4` after any
+ * prefix. That covers `history.txt`, `jepsen.log`, terminal output and JSON logs.
  *
- * Other messages are skipped with the lines that follow them, because settings, results and stack
- * traces span many lines; so does an operation's error in plain words. Prose is noted. A line that
- * may be a damaged operation is a problem of the file.
+ * Other log messages are skipped with the lines that follow them, because settings, results, stack
+ * traces and plain-text errors span many lines. Prose is skipped with a remark. A line that may be
+ * a damaged operation is a problem of the file, since skipping it could change the verdict.
  */
 import { at, shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
@@ -15,30 +15,36 @@ import { isGap, isProse, noteProse } from './prose.ts';
 
 export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
   const { source } = builder;
-  /** Whether the last message may go on in the next line. */
+  /** Whether the last log message may continue in the next line. */
   let isInMessage = false;
-  /** Once Jepsen's own logger has printed operations, those in other lines may be repetitions. */
-  let hasOwnLogger = false;
+  /**
+   * Once Jepsen's operation logger has printed operations, those of other loggers may be echoes.
+   */
+  let hasOperationLogger = false;
   let previous = { text: '', line: 0 };
   const last = readOperationLines(pieces, builder, ({ text: raw, line }) => {
     const text = plainLine(raw);
-    if (text === '' || (isComment(text) && !ownLogger.test(text))) return undefined;
+    if (text === '' || (isComment(text) && !operationLogger.test(text))) return undefined;
     const words = operationWords(text);
-    const isOwn = words !== undefined && endsWithOwnLogger.test(words.prefix);
-    if (words !== undefined && (isOwn || !(hasOwnLogger || isMidMessage(words.prefix)))) {
-      hasOwnLogger ||= isOwn;
+    const isFromOperationLogger = words !== undefined && endsWithOperationLogger.test(words.prefix);
+    if (
+      words !== undefined &&
+      (isFromOperationLogger || !(hasOperationLogger || isMidMessage(words.prefix)))
+    ) {
+      hasOperationLogger ||= isFromOperationLogger;
       previous = { text, line };
       isInMessage = false;
       const operation = toOperation(words, source, line);
       isInMessage = typeof operation.error === 'string' && !text.endsWith(`:${operation.error}`);
       return operation;
     }
-    const logger = aLogger.exec(text);
+    // The line is not an operation. Decide whether it is harmless or may be a damaged one.
+    const logger = anyLogger.exec(text);
     isInMessage ||= logger !== null;
-    const isIndented = hasOwnLogger && isInMessage && /^\s/.test(raw);
+    const isIndented = hasOperationLogger && isInMessage && /^\s/.test(raw);
     const mayBeOperation =
       logger !== null
-        ? isDamagedMessage(logger, previous.text, hasOwnLogger)
+        ? isDamagedMessage(logger, previous.text, hasOperationLogger)
         : isIndented
           ? typeAndFunction.test(text)
           : isDamaged(text, previous.text) && !(isInMessage && isPrintedEllipsis(text));
@@ -61,20 +67,26 @@ export function isJepsenLogLine(line: string): boolean {
   return !isComment(text) && /^(?:-?\d|:nemesis)/.test(operationWords(text)?.process ?? '');
 }
 
-/** Any message of Jepsen's: setting up a cluster may fill many pages before the first operation. */
+/**
+ * Matches any message of Jepsen's: cluster set-up may fill many pages before the first operation.
+ */
 export const isJepsenMessage = (line: string): boolean =>
-  aLogger.exec(plainLine(line))?.[0].includes('jepsen') === true;
+  anyLogger.exec(plainLine(line))?.[0].includes('jepsen') === true;
 
 /** `WARN jepsen.core - `, `INFO [main] jepsen.core: `, and `INFO [time] thread - jepsen.core `. */
-const aLogger =
+const anyLogger =
   /(?<!\S)(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\s+(?:\[[^\]]{0,200}\]\s+)?(?:[\w$-]+\.[\w.$-]+(?: -|:)|[\w :-]{1,80}? - [\w$-]+\.[\w.$-]+|[\w$-]+(?: -|:))(?:\s+|$)/;
 
-const ownLogger = /\bjepsen\.(?:util|print)(?:\s+-|:)?(?:\s+|$)/;
-const endsWithOwnLogger = new RegExp(`${ownLogger.source}$`);
+/** The loggers with which Jepsen prints operations. */
+const operationLogger = /\bjepsen\.(?:util|print)(?:\s+-|:)?(?:\s+|$)/;
+const endsWithOperationLogger = new RegExp(`${operationLogger.source}$`);
 
-/** Whether words stand between a logger of Jepsen's and an operation, which it only mentions. */
+/**
+ * Whether text stands between a Jepsen logger and the operation, so that the message only quotes
+ * it.
+ */
 function isMidMessage(prefix: string): boolean {
-  const logger = aLogger.exec(prefix);
+  const logger = anyLogger.exec(prefix);
   return (
     logger !== null &&
     logger[0].includes('jepsen.') &&
@@ -82,30 +94,38 @@ function isMidMessage(prefix: string): boolean {
   );
 }
 
-/** Whether a line that is not a complete operation may have been one. `model` is a complete one. */
-const isDamaged = (text: string, model: string): boolean =>
+/** Whether a line that is not a complete operation may have been one. `example` is a valid line. */
+const isDamaged = (text: string, example: string): boolean =>
   typeAndFunction.test(text) ||
-  remains.test(text) ||
-  ownRemains.test(text) ||
+  operationFragment.test(text) ||
+  loggedFragment.test(text) ||
   (isGap(text) && !endOfStackTrace.test(text)) ||
-  shapeOf(model).startsWith(shapeOf(text));
+  shapeOf(example).startsWith(shapeOf(text));
 
-/** Clojure ends a long list with `...)`, and Maelstrom goes on with `... but instead received`. */
+/**
+ * Clojure ends a long list with `...)`, and Maelstrom continues with `... but instead received`.
+ */
 const isPrintedEllipsis = (text: string): boolean =>
   /^\.\.\.(?:[)\]}]| but )/.test(text) && !typeAndFunction.test(text);
 
-function isDamagedMessage(logger: RegExpExecArray, model: string, hasOwnLogger: boolean): boolean {
+function isDamagedMessage(
+  logger: RegExpExecArray,
+  example: string,
+  hasOperationLogger: boolean,
+): boolean {
   const { input: text, index, 0: name } = logger;
-  if (ownLogger.test(text)) return isDamaged(text, model);
-  if (shapeOf(model).startsWith(shapeOf(text))) return true;
+  if (operationLogger.test(text)) return isDamaged(text, example);
+  if (shapeOf(example).startsWith(shapeOf(text))) return true;
   return (
-    !hasOwnLogger && /^(?:\d+\s+:|:(?:invoke|ok|fail|info)\s)/.test(text.slice(index + name.length))
+    !hasOperationLogger &&
+    /^(?:\d+\s+:|:(?:invoke|ok|fail|info)\s)/.test(text.slice(index + name.length))
   );
 }
 
 const typeAndFunction = /(?<!:type ):(?:invoke|ok|fail|info)\s+:/;
-const remains = /\\t:\w|^[^{]*\d\t:|^(?:\d+\s+){1,2}:|^\{"[^"]*":"[^}]*$/;
-const ownRemains = new RegExp(`${ownLogger.source}(?:-?\\d|:|$)`);
+const operationFragment = /\\t:\w|^[^{]*\d\t:|^(?:\d+\s+){1,2}:|^\{"[^"]*":"[^}]*$/;
+const loggedFragment = new RegExp(`${operationLogger.source}(?:-?\\d|:|$)`);
 const endOfStackTrace = /^\.\.\. \d+ (?:more|common frames omitted)$/;
 
+/** Replaces numbers by 0, so that a truncated line matches the start of a complete one. */
 const shapeOf = (text: string): string => text.slice(0, 200).replaceAll(/\d+/g, '0');

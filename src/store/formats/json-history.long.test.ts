@@ -56,7 +56,7 @@ describe('operations in JSON', () => {
     ]);
   });
 
-  test('EDN with texts as keys is EDN', () => {
+  test('EDN with strings as keys is EDN', () => {
     expect(detectFormat('[{"type" :ok}]', 'file')).toBe('edn');
   });
 

@@ -1,6 +1,6 @@
 /**
- * Histories in JSON, as elle-cli takes them: one array of objects, or one object after the other,
- * most often a line each. The fields are those of Jepsen's operations; see `edn-history.ts`.
+ * Reads histories in JSON, as elle-cli takes them: one array of objects, or a sequence of objects,
+ * usually one per line. The fields are those of Jepsen's operations; see `edn-history.ts`.
  */
 import { comment, strictJson, textEnd } from '../../core/text/json-comments.ts';
 import { comparedFields, hasNameTwice, isTooDeep, parseExactly } from './exact-json.ts';
@@ -20,15 +20,24 @@ export const readJsonHistory = (pieces: Pieces, builder: HistoryBuilder): void =
     quick: { notation: 'json' },
   });
 
+const newline = 10;
+const quote = 34;
+const slash = 47;
+const openBracket = 91;
+const closeBracket = 93;
+const openBrace = 123;
+const closeBrace = 125;
+
+/** Skips space and comments. */
 function skipSpace(scan: Scan): void {
   for (; scan.at < scan.text.length; scan.at++) {
     const code = scan.text.charCodeAt(scan.at);
-    if (code === 47) {
-      // A title may be a path.
+    if (code === slash) {
+      // A title may be a path, which is not a comment.
       if (/\w/.test(scan.text[scan.at + 1] ?? '')) return;
       scan.at = commentEnd(scan, scan.at);
     } else if (!isSpace(code)) return;
-    else if (code === 10) scan.line++;
+    else if (code === newline) scan.line++;
   }
 }
 
@@ -45,8 +54,8 @@ function commentEnd(scan: Scan, from: number): number {
 function readObject(scan: Scan): RawOperation {
   const { text, at: from, line, source } = scan;
   if (text[from] !== '{') {
-    const what = shown(restOfLine(text, from));
-    throw at(source, line, `expected the object of an operation, found ${what}`);
+    const found = shown(restOfLine(text, from));
+    throw at(source, line, `expected the object of an operation, found ${found}`);
   }
   skipObject(scan);
   return parseOperation(strictJson(text.slice(from, scan.at)), source, line);
@@ -73,15 +82,15 @@ function skipObject(scan: Scan): void {
   let depth = 0;
   for (let end = from; end < text.length; end++) {
     const code = text.charCodeAt(end);
-    if (code === 34) end = textEnd(text, end);
-    else if (code === 47) end = commentEnd(scan, end);
-    else if (code === 123 || code === 91) depth++;
-    else if ((code === 125 || code === 93) && --depth === 0) {
+    if (code === quote) end = textEnd(text, end);
+    else if (code === slash) end = commentEnd(scan, end);
+    else if (code === openBrace || code === openBracket) depth++;
+    else if ((code === closeBrace || code === closeBracket) && --depth === 0) {
       scan.at = end + 1;
       return;
-    } else if (code === 10) {
+    } else if (code === newline) {
       scan.line++;
-      if (text.charCodeAt(end + 1) === 123) break;
+      if (text.charCodeAt(end + 1) === openBrace) break;
     }
   }
   throw at(source, line, `is not JSON: ${restOfLine(text, from)}`);

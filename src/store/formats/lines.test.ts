@@ -22,7 +22,7 @@ const forms: Record<string, readonly [FormatName, string, typeof json]> = {
 };
 const value = (index: number) => [['append', 1, index], [], [2, [index, 3]]];
 
-/** As those of a file, all in one place. */
+/** Like the pieces of a file, they all share one buffer. */
 function* piecesOf(text: string, size: number): Pieces {
   const place = Buffer.alloc(size);
   const bytes = Buffer.from(text);

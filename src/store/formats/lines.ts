@@ -62,7 +62,7 @@ const bytesMax = 2 ** 26;
 
 /**
  * Reads a history with one operation per line. `read` returns undefined for a line without one; a
- * `data` error that it throws is logged, and reading goes on. Returns what `eachLine` does.
+ * `data` error that it throws is logged, and reading continues. Returns what `eachLine` does.
  */
 export function readOperationLines(
   pieces: Pieces,

@@ -18,7 +18,9 @@ export interface OperationWords {
   readonly rest: string;
 }
 
-/** Without colours; a record of a JSON log becomes the line that a text log would have. */
+/**
+ * Strips terminal colours, and converts a JSON log record to the line that a text log would have.
+ */
 export function plainLine(line: string): string {
   const text = line.startsWith('{') ? (lineOfJson(line) ?? line) : line;
   return (text.includes('\u001B') ? stripVTControlCharacters(text) : text).trim();
@@ -53,18 +55,18 @@ export function operationWords(text: string): OperationWords | undefined {
   return { prefix, process: found[1]!, type: found[2]!, f: found[3]!, rest };
 }
 
-/** `:type :ok :f` is the middle of a map. */
+/** Matches process, type and function. It excludes `:type :ok :f`, which is the middle of a map. */
 const operation =
   /(?<![^\s:|>\]])(-?\d+|:(?!type\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+|$)/i;
 
 /** Throws a `data` error for a damaged value. */
 export function toOperation(words: OperationWords, source: string, line: number): RawOperation {
-  const operation = withoutTime(words, source, line);
+  const operation = parseWords(words, source, line);
   const time = words.prefix === '' ? undefined : dateIn(words.prefix);
   return time === undefined ? operation : { ...operation, time };
 }
 
-function withoutTime(words: OperationWords, source: string, line: number): RawOperation {
+function parseWords(words: OperationWords, source: string, line: number): RawOperation {
   const { type, f, rest } = words;
   const isNemesis = words.process.startsWith(':');
   const process = isNemesis ? words.process : Number(words.process);

@@ -1,4 +1,4 @@
-/** Files that are not all right: what is said of them, and what is left to be judged. */
+/** Malformed files: which problems are reported, and what is left to be judged. */
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -209,7 +209,7 @@ describe('a line that cannot be read', () => {
     expect(history.entries).toHaveLength(1);
   });
 
-  test('of a run of dsp leaves the places of the others as they are in memory', () => {
+  test('of a run of dsp leaves the indexes of the others as they are in memory', () => {
     const entry = { timeNs: 0, process: 0, f: 'read', value: null };
     const text =
       encodeHeader({ format: 'dsp-history', version: 1, originNs: 0, startedAt: '' }) +

@@ -17,9 +17,9 @@ export function nameAt(text: string, from: number, to: number): string {
 
 /** A copy that does not retain the string it was cut from. */
 export const copyOfText = (text: string): string =>
-  text.length < heldFrom ? text : (JSON.parse(JSON.stringify(text)) as string);
+  text.length < slicedLengthMin ? text : (JSON.parse(JSON.stringify(text)) as string);
 
 /** V8 copies shorter slices; longer ones refer to their parent. */
-const heldFrom = 13;
+const slicedLengthMin = 13;
 const slots = 4096;
 const table: string[] = Array.from({ length: slots }, () => '');

@@ -1,6 +1,8 @@
 /**
- * Reads a sequence of operations, with or without brackets around it, each of any number of lines,
- * as in EDN and JSON histories. Prose before, between and after them is skipped.
+ * The loop that the EDN and JSON readers share. It reads a sequence of operations, with or without
+ * brackets around it, where an operation may span any number of lines. Prose before, between and
+ * after them is skipped. After a malformed operation, reading resumes at the next line that starts
+ * one.
  */
 import { DspError } from '../../core/errors.ts';
 import type { Scan } from './edn-tokens.ts';
@@ -32,9 +34,9 @@ export function readOperations(
   const quick = quickReader(builder.entries, form);
   const { scan } = window;
   const brackets: Bracket[] = [];
-  let place: Place = 'before';
+  let section: Section = 'before';
   for (;;) {
-    if (place === 'among') window.readQuickly(quick);
+    if (section === 'among') window.readQuickly(quick);
     let { line } = scan;
     let operation: RawOperation;
     try {
@@ -43,13 +45,13 @@ export function readOperations(
       line = scan.line;
       if (scan.at >= scan.text.length) break;
       if (closeBracket(scan, brackets)) {
-        place = 'after';
+        section = 'after';
         continue;
       }
       if (skipProse(window, builder)) continue;
-      if (place === 'before' && openBracket(window, opening, brackets)) continue;
-      if (place === 'after') break;
-      place = 'among';
+      if (section === 'before' && openBracket(window, opening, brackets)) continue;
+      if (section === 'after') break;
+      section = 'among';
       operation = window.read(readOperation);
     } catch (thrown) {
       log.unreadable(problemOfLine(thrown, source, line));
@@ -59,12 +61,12 @@ export function readOperations(
     }
     builder.addRaw(operation, line);
   }
-  const problem = problemAtEnd(scan, place, brackets.at(-1));
+  const problem = problemAtEnd(scan, section, brackets.at(-1));
   if (problem !== undefined) log.unreadable(at(source, scan.line, problem));
 }
 
 /** Where the reader is, relative to the operations. */
-type Place = 'before' | 'among' | 'after';
+type Section = 'before' | 'among' | 'after';
 
 interface Bracket {
   readonly close: string;
@@ -77,10 +79,10 @@ function problemOfLine(thrown: unknown, source: string, line: number): DspError 
   return isHere ? thrown : at(source, line, `the operation has no end: ${thrown.message}`);
 }
 
-function problemAtEnd(scan: Scan, place: Place, open: Bracket | undefined): string | undefined {
+function problemAtEnd(scan: Scan, section: Section, open: Bracket | undefined): string | undefined {
   if (scan.at < scan.text.length) return 'unexpected text after the end of the history';
   if (open !== undefined) return `missing ${open.close} for the bracket on line ${open.line}`;
-  return place === 'before' ? 'the file has no operations' : undefined;
+  return section === 'before' ? 'the file has no operations' : undefined;
 }
 
 function openBracket(window: TextWindow, opening: RegExp, brackets: Bracket[]): boolean {

@@ -2,8 +2,8 @@
  * Reads `.jsonl` histories: those of dsp's own runs, recognised by their header, and those of other
  * tools.
  *
- * If a kill of the controller cut off the last line of an own history, that line is dropped and the
- * history is torn.
+ * If a kill of the controller cut off the last line of dsp's own history, that line is dropped and
+ * the history is marked as torn.
  */
 import { DspError } from '../../core/errors.ts';
 import { decodeEntry, decodeHeader } from '../../core/history/codec.ts';

@@ -39,7 +39,7 @@ function readWhenReady(descriptor: number, buffer: Buffer): number {
 const neverNotified = new Int32Array(new SharedArrayBuffer(4));
 const retryMs = 5;
 
-/** Without the byte order mark that some editors write. */
+/** Drops the byte order mark that some editors write. */
 export function* withoutMark(pieces: Pieces): Pieces {
   const first = firstBytes(pieces, mark.length);
   const isMarked = first.subarray(0, mark.length).equals(mark);
@@ -52,10 +52,10 @@ const mark = Buffer.from('\uFEFF');
 /** The first bytes as text, and an iterator that still yields everything. */
 export function peek(pieces: Pieces, bytesMin: number): { head: string; all: Pieces } {
   const first = firstBytes(pieces, bytesMin);
-  return { head: first.toString(), all: following(first, pieces) };
+  return { head: first.toString(), all: prepend(first, pieces) };
 }
 
-function* following(first: Buffer, others: Pieces): Pieces {
+function* prepend(first: Buffer, others: Pieces): Pieces {
   yield first;
   yield* remaining(others);
 }

@@ -1,4 +1,6 @@
-/** Porcupine's key-value logs: an EDN map a line, `:f` get, put or append, each on a `:key`. */
+/**
+ * Reads Porcupine's key-value logs: one EDN map per line, with a get, put or append on a `:key`.
+ */
 import { nearestHint } from '../../core/text/nearest.ts';
 import { atEnd } from './edn.ts';
 import { readEdnOperation } from './edn-history.ts';

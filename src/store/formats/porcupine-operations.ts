@@ -1,6 +1,7 @@
 /**
- * Porcupine's `Operation` as JSON: call and return in one record, in any order. Intervals are
- * closed, as in Porcupine: an operation that is called when another returns overlaps it.
+ * Reads Porcupine's `Operation` records as JSON. Each has both call and return, and they come in
+ * any order. Intervals are closed, as in Porcupine: an operation that is called when another
+ * returns overlaps it.
  */
 import { dataError, DspError } from '../../core/errors.ts';
 import { watchedField } from '../../core/history/etcd-watched.ts';
@@ -19,7 +20,7 @@ interface Interval extends Request {
   readonly returned: bigint;
 }
 
-/** By the first name of the first object, because values of other formats may have any names. */
+/** Checks the first key of the first object, because values in other formats may have any keys. */
 export const isPorcupineOperations = (head: string): boolean =>
   /^[^{]*\{\s*"(?:client_?id|input|output|call|return)"\s*:/i.test(head) &&
   /"input"\s*:/i.test(head) &&
@@ -50,13 +51,16 @@ export function readPorcupineOperations(pieces: Pieces, builder: HistoryBuilder)
   addInOrder(intervals, builder);
 }
 
-/** The model reads these field by field, so their keys need no sorting, which is slow. */
+/**
+ * Whether plain `JSON.parse` suffices. The etcd model reads these records field by field, so their
+ * keys need no sorting, which is slow.
+ */
 const isPlainEtcd = (json: string): boolean =>
   /"(?:Range|Txn|Responses)"\s*:\s*[{[]/.test(json) &&
   /"Revision"/.test(json) &&
   !/\d{16}/.test(json);
 
-/** The outermost objects, in an array or one after the other. */
+/** Yields the outermost objects, whether they are in an array or in a sequence. */
 function* recordsIn(text: string, source: string): Generator<{ json: string; line: number }> {
   let depth = 0;
   let arrays = 0;
@@ -89,14 +93,17 @@ function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): 
   return { ...request, line, client, called, returned: isPending ? called : returned };
 }
 
-/** Nanoseconds since 1970 do not fit a number, and are parsed as text. */
+/** Nanoseconds since 1970 do not fit a number, so they are parsed from their digits. */
 function timeOf(name: string, time: unknown): bigint {
   const [, digits] = /^"?(-?\d+)[nN]?"?$/.exec(shown(time)) ?? [];
   if (digits === undefined) throw dataError(`${name} is ${shown(time)}: expected a whole number`);
   return BigInt(digits);
 }
 
-/** ClientId is optional, so an operation whose client is busy goes to a spare process. */
+/**
+ * Adds invocations and completions in time order. ClientId is optional, so an operation whose
+ * client is busy goes to a spare process.
+ */
 function addInOrder(intervals: readonly Interval[], builder: HistoryBuilder): void {
   const events = [
     ...intervals.map((interval) => ({ interval, time: interval.called })),

@@ -17,7 +17,10 @@ export interface Request {
 
 type Fields = ReadonlyMap<string, unknown>;
 
-/** By names in lower case without underscores; anything but an object is its own `value`. */
+/**
+ * The record's fields, with names in lower case and without underscores. A record that is not an
+ * object becomes the field `value`.
+ */
 export function fieldsOf(record: unknown): Fields {
   if (typeof record !== 'object' || record === null || Array.isArray(record))
     return new Map([['value', record]]);
@@ -26,26 +29,37 @@ export function fieldsOf(record: unknown): Fields {
   );
 }
 
-/** Throws a `data` error without file and line. */
+/** Interprets one operation. Throws a `data` error, to which the caller adds file and line. */
 export function requestOf(
   input: unknown,
   output: unknown,
   isPending: boolean,
   renames: Renames,
 ): Request {
-  const asked = fieldsOf(input);
-  const answer = fieldsOf(output);
+  const inputFields = fieldsOf(input);
+  const outputFields = fieldsOf(output);
   const error = errorNames
-    .map((name) => answer.get(name))
+    .map((name) => outputFields.get(name))
     .find((each) => Boolean(each) && each !== 'OK');
   const isUnknown =
-    isPending || error !== undefined || unknownNames.some((name) => answer.get(name) === true);
-  const f = functionOf(asked, renames);
-  if (etcdRequests.some((name) => asked.has(name)))
+    isPending ||
+    error !== undefined ||
+    unknownNames.some((name) => outputFields.get(name) === true);
+  const f = functionOf(inputFields, renames);
+  if (etcdRequests.some((name) => inputFields.has(name)))
     return isUnknown ? { f, input, type: 'info', error } : { f, input, type: 'ok', output };
-  if (asked.has('version')) return versioned(renamed(f, renames), asked, answer, isPending);
-  refuseOthers('Input', asked, [...functionNames, 'key', 'value', 'from', 'to', 'old', 'new']);
-  refuseOthers('Output', answer, [
+  if (inputFields.has('version'))
+    return versionedRequest(renamed(f, renames), inputFields, outputFields, isPending);
+  rejectUnknownFields('Input', inputFields, [
+    ...functionNames,
+    'key',
+    'value',
+    'from',
+    'to',
+    'old',
+    'new',
+  ]);
+  rejectUnknownFields('Output', outputFields, [
     ...errorNames,
     ...unknownNames,
     'key',
@@ -54,22 +68,22 @@ export function requestOf(
     'exists',
     'found',
   ]);
-  const meaning = renamed(f, renames);
-  const isRead = ['get', 'read', 'dequeue'].includes(meaning);
-  const isCas = ['cas', 'compare-and-set'].includes(meaning);
-  const value = isCas ? pairOf(asked) : (asked.get('value') ?? null);
-  const request = { f, key: asked.get('key'), input: isRead ? null : value };
+  const renamedF = renamed(f, renames);
+  const isRead = ['get', 'read', 'dequeue'].includes(renamedF);
+  const isCas = ['cas', 'compare-and-set'].includes(renamedF);
+  const value = isCas ? casArguments(inputFields) : (inputFields.get('value') ?? null);
+  const request = { f, key: inputFields.get('key'), input: isRead ? null : value };
   if (isUnknown) return { ...request, type: 'info', error };
-  if (isRead && (answer.get('exists') ?? answer.get('found')) === false)
+  if (isRead && (outputFields.get('exists') ?? outputFields.get('found')) === false)
     return { ...request, type: 'ok', output: null };
   if (isCas) {
-    const swapped = answer.get('ok') ?? answer.get('value');
+    const swapped = outputFields.get('ok') ?? outputFields.get('value');
     if (typeof swapped !== 'boolean') throw dataError(`Output of ${f} has no Ok`);
     return { ...request, type: swapped ? 'ok' : 'fail', output: value };
   }
-  const result = answer.get('value') ?? null;
+  const result = outputFields.get('value') ?? null;
   // Ok may be false after a timeout, for a missing key, or because only a cas sets it.
-  if (answer.get('ok') === false || (!isRead && result === false))
+  if (outputFields.get('ok') === false || (!isRead && result === false))
     throw dataError(
       `a false result of ${f} is ambiguous`,
       'record a failure as Error, and a missing key as Exists: false',
@@ -78,19 +92,24 @@ export function requestOf(
 }
 
 /** MIT 6.5840's store: a put names the version that it replaces. Its errors are responses. */
-function versioned(f: string, asked: Fields, answer: Fields, isPending: boolean): Request {
-  refuseOthers('Input', asked, [...functionNames, 'key', 'value', 'version']);
-  refuseOthers('Output', answer, ['err', 'value', 'version']);
+function versionedRequest(
+  f: string,
+  inputFields: Fields,
+  outputFields: Fields,
+  isPending: boolean,
+): Request {
+  rejectUnknownFields('Input', inputFields, [...functionNames, 'key', 'value', 'version']);
+  rejectUnknownFields('Output', outputFields, ['err', 'value', 'version']);
   if (f !== 'get' && f !== 'put')
     throw dataError(`${f} has a Version, which only get and put take`, 'use --rename 0=get,1=put');
   const stateIn = (fields: Fields) => [fields.get('value') ?? '', fields.get('version') ?? null];
-  const input = f === 'put' ? stateIn(asked) : null;
-  const request = { f: `${versionedPrefix}${f}`, key: asked.get('key'), input };
-  const error = answer.get('err') ?? '';
+  const input = f === 'put' ? stateIn(inputFields) : null;
+  const request = { f: `${versionedPrefix}${f}`, key: inputFields.get('key'), input };
+  const error = outputFields.get('err') ?? '';
   const responses: unknown[] = ['', 'OK', 'ErrNoKey', ...(f === 'put' ? putErrors : [])];
   if (isPending || !responses.includes(error)) return { ...request, type: 'info', error };
   if (f === 'put') return { ...request, type: 'ok', output: error === '' ? 'OK' : error };
-  return { ...request, type: 'ok', output: error === 'ErrNoKey' ? ['', 0] : stateIn(answer) };
+  return { ...request, type: 'ok', output: error === 'ErrNoKey' ? ['', 0] : stateIn(outputFields) };
 }
 
 const versionedPrefix = 'versioned-';
@@ -103,8 +122,8 @@ const errorNames = ['err', 'error', 'clienterror'];
 const unknownNames = ['unknown', 'persisted', 'partialresponse'];
 const etcdRequests = ['range', 'txn', 'leasegrant', 'leaserevoke', 'defragment', 'compact'];
 
-function functionOf(asked: Fields, renames: Renames): string {
-  const op = functionNames.map((name) => asked.get(name)).find((each) => each !== undefined);
+function functionOf(inputFields: Fields, renames: Renames): string {
+  const op = functionNames.map((name) => inputFields.get(name)).find((each) => each !== undefined);
   if (op === undefined)
     throw dataError('Input has no Op', 'Go writes only fields whose names begin with a capital');
   const name = typeof op === 'string' ? op : shown(op);
@@ -116,16 +135,16 @@ function functionOf(asked: Fields, renames: Renames): string {
   );
 }
 
-function pairOf(asked: Fields): unknown {
-  const value = asked.get('value');
-  if (!asked.has('from') && !asked.has('old')) return value;
+function casArguments(inputFields: Fields): unknown {
+  const value = inputFields.get('value');
+  if (!inputFields.has('from') && !inputFields.has('old')) return value;
   return [
-    asked.get('from') ?? asked.get('old') ?? null,
-    asked.get('to') ?? asked.get('new') ?? value ?? null,
+    inputFields.get('from') ?? inputFields.get('old') ?? null,
+    inputFields.get('to') ?? inputFields.get('new') ?? value ?? null,
   ];
 }
 
-function refuseOthers(part: string, fields: Fields, known: readonly string[]): void {
+function rejectUnknownFields(part: string, fields: Fields, known: readonly string[]): void {
   const other = fields.keys().find((name) => !known.includes(name));
   if (other !== undefined)
     throw dataError(`${part} has the unknown field ${shown(other)}`, `known: ${known.join(', ')}`);

@@ -1,6 +1,7 @@
 /**
- * Tells the words around a posted history, such as a title or a Markdown fence, from the remains of
- * a damaged operation. In doubt a line is damage: skipping an operation could change the verdict.
+ * Distinguishes prose around a posted history, such as a title or a Markdown fence, from fragments
+ * of a damaged operation. A doubtful line counts as damage, because skipping an operation could
+ * change the verdict.
  */
 import { shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
@@ -9,7 +10,7 @@ import type { HistoryBuilder } from './history-builder.ts';
 export function isProse(line: string): boolean {
   const text = line.trim();
   if (decoration.test(text)) return true;
-  return /\p{L}{2}/u.test(text) && !data.test(text) && !isGap(text) && isBalanced(text);
+  return /\p{L}{2}/u.test(text) && !dataSyntax.test(text) && !isGap(text) && isBalanced(text);
 }
 
 /** Mentions a skipped line, unless it is a fence, a rule, a heading or a comment. */
@@ -35,7 +36,7 @@ const decoration = /^(?:(?:```+|~~~+) ?[\w-]*$|[-=*_]{3,}$|#+\s|#{2,}$|\/\/)/;
 const gap =
   /^\W{0,9}(?:\.\.\.|…|(?:snip|omitted|truncated)\b)|\b(?:lines|operations|ops) (?:omitted|skipped|truncated|removed)\b/i;
 
-const data = new RegExp(
+const dataSyntax = new RegExp(
   [
     /[{}]|\[\s*[[:"]/,
     /(?<!\w):(?:invoke|ok|fail|info|type|process|f|key|value|index|time)\b/,

@@ -41,7 +41,7 @@ export interface ReadOptions {
   readonly memoryBytesMax?: number;
 }
 
-/** Names the standard input in place of a path; it can be read once. */
+/** Names the standard input instead of a path; it can be read once. */
 export const standardInput = '-';
 
 /** Throws a `data` error with file and line. `-` is the standard input. */
@@ -67,7 +67,7 @@ export function readHistoryFile(
     if (thrown instanceof DamagedArchive) throw dataError(thrown.message);
     throw thrown instanceof DspError || (thrown as { code?: unknown }).code === undefined
       ? thrown
-      : refusalOf(path, thrown);
+      : readErrorOf(path, thrown);
   }
 }
 
@@ -98,8 +98,8 @@ function readPieces(
   { bytes, remark }: Origin = { bytes: 0, remark: undefined },
 ): ReadHistory {
   const { head, all } = peek(withoutMark(pieces), lookedAtMax);
-  const room = roomFor(bytes, bytesPerEntry, roomMax);
-  const listRoom = roomFor(bytes, bytesPerItem, listRoomMax);
+  const room = capacityFor(bytes, bytesPerEntry, roomMax);
+  const listRoom = capacityFor(bytes, bytesPerItem, listRoomMax);
   const builder = historyBuilder(source, {
     strict,
     independent,
@@ -114,8 +114,10 @@ function readPieces(
   return builder.finish();
 }
 
-/** A generous estimate: unused room takes no physical memory. */
-const roomFor = (bytes: number, bytesEach: number, roomMax: number): number =>
+/**
+ * Estimates a capacity from the file size, generously: unused capacity takes no physical memory.
+ */
+const capacityFor = (bytes: number, bytesEach: number, roomMax: number): number =>
   Math.min(Math.max(Math.ceil(bytes / bytesEach), roomMin), roomMax);
 
 const bytesPerEntry = 48;
@@ -140,7 +142,7 @@ function filesOf(path: string): readonly string[] {
   return [path];
 }
 
-/** A verdict on one test of many must not look like one on all of them. */
+/** A remark for a folder with several tests, so that a verdict on one is not taken for all. */
 function choiceAmongTests(path: string, source: string): string | undefined {
   const count = source === path || dirname(source) === join(path, '.') ? 0 : testsIn(path).length;
   if (count < 2) return undefined;
@@ -165,13 +167,13 @@ function* piecesOfFiles(files: readonly string[]): Pieces {
   }
 }
 
-function refusalOf(path: string, thrown: unknown): DspError {
+function readErrorOf(path: string, thrown: unknown): DspError {
   const { code } = thrown as NodeJS.ErrnoException;
-  if (code === 'ENOENT') return dataError(`${path}: no such file`, sibling(path));
+  if (code === 'ENOENT') return dataError(`${path}: no such file`, suggestSibling(path));
   return dataError(`${path}: cannot be read: ${messageOf(thrown)}`, undefined, thrown);
 }
 
-function sibling(path: string): string | undefined {
+function suggestSibling(path: string): string | undefined {
   try {
     const meant = nearest(basename(path), readdirSync(dirname(path)));
     return meant === undefined ? undefined : `did you mean ${meant}?`;

@@ -7,10 +7,10 @@ import type { ProblemLog } from './problems.ts';
 /** New names by the names in the file. */
 export type Renames = Readonly<Record<string, string>>;
 
-/** Each text is `FROM=TO`, or several with commas. Throws a `usage` error. */
-export function parseRenames(texts: readonly string[]): Renames {
+/** Each value is `FROM=TO`, or several separated by commas. Throws a `usage` error. */
+export function parseRenames(values: readonly string[]): Renames {
   const renames = new Map<string, string>();
-  for (const text of texts.flatMap((each) => each.split(','))) {
+  for (const text of values.flatMap((each) => each.split(','))) {
     const [, from, to] = /^:?([^=\s]+)=:?([^=\s]+)$/.exec(text.trim()) ?? [];
     if (from === undefined || to === undefined)
       throw usageError(`--rename: "${text}" is not FROM=TO`, 'for example: --rename broadcast=add');
@@ -29,5 +29,5 @@ export function renameFunctions(columns: GrowingColumns, renames: Renames, log: 
   for (const from of Object.keys(renames))
     if (!names.includes(from)) log.remark(`--rename: the history has no function ${from}`);
   const numbers = names.map((f) => numberOf(columns.numberings.functions, renamed(f, renames)));
-  for (let at = 0; at < columns.length; at++) columns.f[at] = numbers[columns.f[at]!]!;
+  for (let row = 0; row < columns.length; row++) columns.f[row] = numbers[columns.f[row]!]!;
 }

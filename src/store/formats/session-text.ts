@@ -1,5 +1,5 @@
 /**
- * Transactions on registers by session, without times, one read or write a line:
+ * Reads transactions on registers, recorded by session and without times, one access per line:
  *
  *     w(KEY,VALUE,SESSION,TRANSACTION)   Plume, PolySI, IsoVista; transaction -1 was aborted
  *     w KEY VALUE                        AWDIT's tests; `---` ends a transaction, `===` a session
@@ -52,5 +52,5 @@ function transactionsIn(pieces: Pieces, { source, log }: HistoryBuilder): Sessio
 const isComment = (text: string): boolean => /^(?:$|#|\/\/|```)/.test(text);
 const isTitle = (text: string): boolean => /\p{L}{3}/u.test(text) && !/^[rw]\b/.test(text);
 
-/** Large numbers stay text, because two of them could round to the same. */
+/** Large numbers stay strings, because two of them could round to the same number. */
 const exact = (text: string): number | string => (/^-?\d{1,15}$/.test(text) ? Number(text) : text);

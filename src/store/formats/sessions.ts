@@ -1,6 +1,6 @@
 /**
- * Transactions on registers that were recorded by session, without times. A register starts at 0,
- * unless the history itself writes 0 to it.
+ * Adds transactions that were recorded by session, without times, to a history. A read of 0 is a
+ * read of the initial state (null), unless the history itself writes 0 to that register.
  */
 import { type MicroOperation, withoutResults } from './bare-transactions.ts';
 import type { HistoryBuilder } from './history-builder.ts';

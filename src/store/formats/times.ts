@@ -1,6 +1,6 @@
 /**
- * The times in other tools' histories. The order of the file says what came first; times only add
- * durations. A history has them for every entry of a client, or not at all.
+ * Reads and normalises the times in other tools' histories. The order of the file determines the
+ * order of entries; times only add durations. They are kept only if every client entry has one.
  */
 import { clientsIn, type GrowingColumns } from '../../core/history/entry-columns.ts';
 import { nsPerMs, nsPerSecond } from '../../core/time.ts';
@@ -32,7 +32,7 @@ function nanosecondsIn(text: string): bigint | undefined {
   return BigInt(ms) * BigInt(nsPerMs) + BigInt(fraction.padEnd(9, '0'));
 }
 
-/** Anywhere in a text, because a log has its level and logger around it. */
+/** Matches anywhere in a string, because a log has its level and logger around the date. */
 const date = /(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))?(Z|[+-]\d\d:\d\d)?/;
 
 /** The date in the words before an operation of a log. Whole seconds are too coarse to use. */
@@ -46,13 +46,14 @@ export const dateIn = (prefix: string): string | undefined =>
 export function settleTimes(columns: GrowingColumns): void {
   const { length, process, timeNs } = columns;
   if (timeNs === undefined) return;
+  // The times are put back at the end, unless a check below returns early.
   columns.timeNs = undefined;
   const isOfClient = clientsIn(columns);
   let first = noTime;
   let latest = Number.NEGATIVE_INFINITY;
-  for (let place = 0; place < length; place++) {
-    const time = timeNs[place]!;
-    if (Number.isNaN(time) && isOfClient[process[place]!] === 0) continue;
+  for (let row = 0; row < length; row++) {
+    const time = timeNs[row]!;
+    if (Number.isNaN(time) && isOfClient[process[row]!] === 0) continue;
     if (!(time >= latest - disorderNsMax)) return;
     if (Number.isNaN(first)) first = time;
     latest = Math.max(latest, time);
@@ -61,9 +62,9 @@ export function settleTimes(columns: GrowingColumns): void {
   if (!(latest - first >= length * gapNsMin) || isInMicroseconds) return;
   const origin = first < 0 || first > sinceStartNsMax ? first : 0;
   let previous = first - origin - 1;
-  for (let place = 0; place < length; place++) {
-    const time = timeNs[place]! - origin;
-    timeNs[place] = previous = time > previous ? time : previous + 1;
+  for (let row = 0; row < length; row++) {
+    const time = timeNs[row]! - origin;
+    timeNs[row] = previous = time > previous ? time : previous + 1;
   }
   columns.timeNs = timeNs;
 }

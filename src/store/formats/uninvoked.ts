@@ -1,4 +1,7 @@
-/** Holds back completions for as long as no client of the file has invoked anything. */
+/**
+ * Holds back completions until a client of the file invokes something. If none ever does, the file
+ * is an excerpt or a list of bare transactions, and the builder reads them as such.
+ */
 import { isClient } from '../../core/history/entry.ts';
 import type { Fields } from './foreign.ts';
 import type { InProgress } from './in-progress.ts';
@@ -15,7 +18,7 @@ export interface Uninvoked {
   release(): readonly Held[];
 }
 
-/** Once an invocation comes, those held back have lost theirs, and are noted as problems. */
+/** Once an invocation arrives, the held completions are noted as lacking their invocations. */
 export function uninvokedOf({ columns, admission }: InProgress): Uninvoked {
   const held: Held[] = [];
   let scanned = 0;

@@ -7,8 +7,8 @@ import { peek, type Pieces } from './pieces.ts';
 import { unzip, zipBytesMax } from './zip.ts';
 
 /**
- * Thrown while the pieces are read. It is not a `data` error, because readers take those for the
- * problem of one line, and go on.
+ * Thrown while the pieces are read. It is not a `data` error, because readers treat those as the
+ * problem of one line, and continue.
  */
 export class DamagedArchive extends Error {}
 
@@ -34,7 +34,7 @@ function withoutGzip(pieces: Pieces, source: string): Pieces {
   return all;
 }
 
-/** In pieces, so that it costs no more memory than the plain file. */
+/** Decompresses in pieces, so that it takes no more memory than the plain file. */
 function* gunzipped(packed: Pieces, source: string): Pieces {
   // Loaded here, because it would slow down the start of every check.
   const { Gunzip } = createRequire(import.meta.url)('minizlib') as typeof Minizlib;
@@ -76,6 +76,6 @@ function* piecesOf(bytes: Buffer): Generator<Buffer, undefined> {
 const damaged = (source: string, thrown: unknown): DamagedArchive =>
   new DamagedArchive(`${source}: cannot be unpacked: ${messageOf(thrown)}`);
 
-/** They unpack to at most 1,032 times as many. */
+/** Compressed bytes per write. They expand to at most 1,032 times as many. */
 const packedBytesAtOnce = 2 ** 13;
 const pieceBytes = 2 ** 16;

@@ -19,13 +19,13 @@ export interface TextWindow {
 }
 
 export function textWindow(pieces: Pieces, source: string): TextWindow {
-  /** Its text is a copy of the first bytes in the window. */
+  /** `scan.text` is the decoded start of the byte window. */
   const scan = scanOf('', source);
   const window = byteWindow(pieces);
-  /** Whether the text goes on to the end of the file. */
+  /** Whether `scan.text` extends to the end of the file. */
   let isLast = false;
-  /** Leaves the characters that were read, and forgets the text. */
-  const settle = (): void => {
+  /** Moves the byte window past the characters that were read, and clears `scan.text`. */
+  const consumeText = (): void => {
     window.from += bytesOfStart(scan.text, scan.at, window.bytes, window.from);
     scan.text = '';
     scan.at = 0;
@@ -34,7 +34,7 @@ export function textWindow(pieces: Pieces, source: string): TextWindow {
   /** Doubles the unread text, so that a long record is retried only a few times. */
   const widen = (): void => {
     const wanted = Math.max(bytesMin, 2 * Buffer.byteLength(scan.text.slice(scan.at)));
-    settle();
+    consumeText();
     while (window.to - window.from <= wanted && window.fill());
     const { bytes, from, to } = window;
     isLast = to - from <= wanted;
@@ -44,7 +44,7 @@ export function textWindow(pieces: Pieces, source: string): TextWindow {
   return {
     scan,
     readQuickly(quick) {
-      settle();
+      consumeText();
       quick.line = scan.line;
       for (;;) {
         if (window.to - window.from < bytesKept) window.fill();
@@ -107,7 +107,7 @@ function advance(scan: Scan, to: number): void {
   scan.depth = 0;
 }
 
-/** The least text that is decoded, for one usual record. */
+/** The minimum number of bytes to decode, enough for a typical record. */
 const bytesMin = 1024;
 /** With fewer bytes left, the quick reader could stop at a record that is cut off. */
 const bytesKept = 2 ** 15;

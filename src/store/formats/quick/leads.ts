@@ -1,15 +1,15 @@
 /**
- * Text between the values of a record, such as `, :type :ok, :f :read, :key `. A history repeats a
- * few of them a million times, so they are compared as a whole, eight bytes at a time, instead of
- * being read again.
+ * A "lead" is the text between two values of a record, such as `, :type :ok, :f :read, :key `. A
+ * history repeats a few leads a million times, so the quick reader caches them and compares each as
+ * a whole, eight bytes at a time, instead of parsing it again.
  */
 
-/** Types and functions have few values, and are part of the lead. */
+/** `type` and `f` have few distinct values, so their values are part of the lead. */
 export interface Lead {
   readonly bytes: Uint8Array;
-  /** The same in numbers of eight bytes; the last overlaps the one before. */
+  /** The bytes as 8-byte words. The last word may overlap the one before it. */
   readonly eights: Float64Array;
-  /** Fields whose names and values are in it. */
+  /** A bit set of the fields that the lead contains. */
   readonly has: number;
   readonly type: number;
   readonly f: number;
@@ -20,7 +20,7 @@ export interface Lead {
 /** Stands for the end of the record. */
 export const noField = -1;
 
-/** `bytes` must be ASCII: others may be no number, which equals nothing. */
+/** `bytes` must be ASCII: other bytes may form a NaN, which equals nothing. */
 export function leadOf(bytes: Uint8Array, fields: Omit<Lead, 'bytes' | 'eights'>): Lead {
   const copy = Uint8Array.from(bytes);
   const view = new DataView(copy.buffer);
@@ -30,7 +30,7 @@ export function leadOf(bytes: Uint8Array, fields: Omit<Lead, 'bytes' | 'eights'>
   return { bytes: copy, eights, ...fields };
 }
 
-/** Whether the lead is the text at `at`; `view` is on the same bytes. */
+/** Whether the lead occurs at offset `at`. `view` is a view of `bytes`. */
 export function matches(lead: Lead, bytes: Uint8Array, view: DataView, at: number): boolean {
   const { eights } = lead;
   const { length } = lead.bytes;

@@ -1,7 +1,7 @@
 /**
- * Reads histories quickly: adds plain operations to a history straight from the bytes of a file,
- * and leaves every other to the complete reader of the format. Both give the same history, which
- * the tests beside this file compare.
+ * The fast path for EDN and JSON histories. It adds simple operations to the history's columns
+ * straight from the file's bytes, and leaves all others to the complete reader of the format. Both
+ * give the same history, which the tests beside this file check.
  */
 import { absent, entryTypes, newRow } from '../../../core/history/entry-columns.ts';
 import { beginList, dropLists } from '../../../core/history/lists.ts';
@@ -19,7 +19,7 @@ export interface QuickForm {
   readonly notation: 'edn' | 'json';
   /** The entries are dsp's own: their indexes have no gaps, and each has a time. */
   readonly isOwn?: boolean;
-  /** Each operation must have a line to itself. */
+  /** Each operation must be on a separate line. */
   readonly isByLine?: boolean;
   readonly needsKey?: boolean;
 }
@@ -28,13 +28,13 @@ export interface QuickReader {
   /** The line that `read` is at. */
   line: number;
   /**
-   * Adds the plain operations that stand at `from`, and returns where the first other one begins.
-   * `bytes` must have a line break at `end`, or behind it, where reading stops.
+   * Adds consecutive simple operations from offset `from`, and returns the offset of the first one
+   * that it cannot read. `bytes` must have a line break at or after `end`, where reading stops.
    */
   read(bytes: Buffer, from: number, end: number): number;
 }
 
-/** `entries` is undefined for a history whose operations all need a closer look. */
+/** If `entries` is undefined, the reader reads nothing and leaves all to the complete reader. */
 export function quickReader(entries: InProgress | undefined, form: QuickForm): QuickReader {
   if (entries === undefined) return { line: 0, read: (_, from) => from };
   const { columns } = entries;
@@ -56,6 +56,7 @@ export function quickReader(entries: InProgress | undefined, form: QuickForm): Q
       (form.isByLine !== true || endsLine(cursor)) &&
       add(entries, form, record, line);
     if (isRead) return true;
+    // Roll back the list items of the abandoned record.
     columns.lists.length = length;
     dropLists(begin);
     return false;
@@ -90,13 +91,15 @@ function skipLines(cursor: Cursor, end: number): number {
   return lines;
 }
 
-/** Moves behind the line break, if nothing else follows in the line. */
+/** Moves past the line break. False if anything else follows in the line. */
 function endsLine(cursor: Cursor): boolean {
   if (cursor.bytes[cursor.at] === codes.carriageReturn) cursor.at++;
   return cursor.bytes[cursor.at++] === codes.newline;
 }
 
-/** Adds the entry of a client; false if a rule about whole histories may exclude it. */
+/**
+ * Adds a client's entry. Returns false if it may have a problem, which the complete reader notes.
+ */
 function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: number): boolean {
   const { columns, admission } = entries;
   const { has, type, process, f, index } = record;
@@ -114,18 +117,18 @@ function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: nu
     value = numberOf<unknown>(columns.numberings.values, isOwn ? undefined : null);
   }
   if (admission.admitNumbers(process, type, f, key) === leftOut) return false;
-  const place = newRow(columns);
-  columns.process[place] = process;
-  columns.type[place] = type;
-  columns.f[place] = f;
-  columns.key[place] = key;
-  columns.node[place] = isOwn && (has & bits.node) !== 0 ? record.node : absent;
-  columns.value[place] = value;
-  if ((has & bits.error) !== 0) columns.errors.set(place, record.error);
+  const row = newRow(columns);
+  columns.process[row] = process;
+  columns.type[row] = type;
+  columns.f[row] = f;
+  columns.key[row] = key;
+  columns.node[row] = isOwn && (has & bits.node) !== 0 ? record.node : absent;
+  columns.value[row] = value;
+  if ((has & bits.error) !== 0) columns.errors.set(row, record.error);
   const time = (has & bits.time) === 0 ? noTime : record.time;
-  columns.timeNs![place] = isOwn ? record.timeNs : time;
+  columns.timeNs![row] = isOwn ? record.timeNs : time;
   if (isNumbered) entries.lastIndex = index;
-  entries.lines.add(place, line);
-  admission.placed(place);
+  entries.lines.add(row, line);
+  admission.placed(row);
   return true;
 }

@@ -1,4 +1,11 @@
-/** Reads the record of one operation, such as `{:process 0, :type :ok, :f :read, :value 1}`. */
+/**
+ * The quick reader's parser for the record of one operation, such as `{:process 0, :type :ok, :f
+ * :read, :value 1}`.
+ *
+ * It alternates between a lead, which is the text up to the next value (`leads.ts`), and that value
+ * (`values.ts`). Fields are stored as their numbers in the history's columns, so no object is
+ * built. Anything unusual makes it give up, and the complete reader takes the record.
+ */
 import { absent, entryTypes, type GrowingColumns } from '../../../core/history/entry-columns.ts';
 import { isSmall, numbering, numberOf, numberOfSmall } from '../../../core/data/numbering.ts';
 import { isFieldInOtherCase } from '../field-names.ts';
@@ -37,11 +44,14 @@ export const bits = Object.fromEntries(
   fieldNames.map((name, number) => [name, 1 << number]),
 ) as Readonly<Record<(typeof fieldNames)[number], number>>;
 
-/** Names beyond this have no bit to find them twice by. */
+/** The highest field number. Beyond it, `has` has no bit with which to detect a duplicate field. */
 const fieldsMax = 30;
 
-/** What was read last. Fields that `has` lacks have their values from earlier records. */
+/**
+ * The record that was read last. It is reused, so fields that are not in `has` have stale values.
+ */
 export interface QuickRecord {
+  /** A bit set of the fields that the record has; see `bits`. */
   has: number;
   /** These are numbers in the columns of the history. */
   type: number;
@@ -56,7 +66,7 @@ export interface QuickRecord {
   time: number;
 }
 
-/** Numbers of the texts in each field. */
+/** The lookup tables from strings to numbers, one for each kind of field. */
 export interface Tables {
   readonly fields: TextNumbers;
   readonly types: TextNumbers;
@@ -64,24 +74,24 @@ export interface Tables {
   readonly keys: TextNumbers;
   readonly nodes: TextNumbers;
   readonly errors: TextNumbers;
-  /** By how many values were read before: the known leads to the next one. */
+  /** The cached leads, by the position of the next value in the record. */
   readonly leads: Lead[][];
 }
 
 /** New functions and nodes are left to the complete reader, which knows what is allowed. */
 export function tablesOf({ numberings }: GrowingColumns): Tables {
-  const fixed = (texts: readonly string[], addsNew: boolean): TextNumbers => {
+  const tableOf = (names: readonly string[], addsNew: boolean): TextNumbers => {
     const numbers = numbering<string>();
-    for (const text of texts) numberOf(numbers, text);
+    for (const text of names) numberOf(numbers, text);
     return textNumbers(numbers, addsNew);
   };
   return {
-    fields: fixed(fieldNames, true),
-    types: fixed(entryTypes, false),
+    fields: tableOf(fieldNames, true),
+    types: tableOf(entryTypes, false),
     functions: textNumbers(numberings.functions, false),
     keys: textNumbers(numberings.keys, true),
     nodes: textNumbers(numberings.nodes, false),
-    errors: fixed([], true),
+    errors: tableOf([], true),
     leads: [],
   };
 }
@@ -100,19 +110,19 @@ export const noRecord = (): QuickRecord => ({
   time: 0,
 });
 
-/** Reads the record at the cursor and moves behind it; false if any of it is unusual. */
+/** Reads the record at the cursor and moves past it. Returns false if any of it is unusual. */
 export function readRecord(cursor: Cursor, tables: Tables, record: QuickRecord): boolean {
   record.has = 0;
-  for (let place = 0; ; place++) {
-    const field = nextField(cursor, tables, record, place);
+  for (let position = 0; ; position++) {
+    const field = nextField(cursor, tables, record, position);
     if (field < 0) return field === noField;
     if (!readField(cursor, tables, record, field)) return false;
   }
 }
 
 /** Moves to the next value, and returns its field; `noField` at the end, or `unknownField`. */
-function nextField(cursor: Cursor, tables: Tables, record: QuickRecord, place: number): number {
-  const known = (tables.leads[place] ??= []);
+function nextField(cursor: Cursor, tables: Tables, record: QuickRecord, position: number): number {
+  const known = (tables.leads[position] ??= []);
   for (let i = 0; i < known.length; i++) {
     const lead = known[i]!;
     if (!matches(lead, cursor.bytes, cursor.view, cursor.at)) continue;
@@ -123,18 +133,19 @@ function nextField(cursor: Cursor, tables: Tables, record: QuickRecord, place: n
     if ((lead.has & bits.f) !== 0) record.f = lead.f;
     return lead.field;
   }
+  // No cached lead matches: parse the text, and cache it as a new lead.
   const { at: from } = cursor;
   const { has } = record;
-  const field = findField(cursor, tables, record, place === 0);
+  const field = findField(cursor, tables, record, position === 0);
   const bytes = cursor.bytes.subarray(from, cursor.at);
-  // A name without an end may be the beginning of another one.
+  // In EDN, a name that no space follows may be the prefix of another name, so it is not cached.
   const isComplete = field === noField || cursor.isJson || bytes.at(-1) === codes.space;
   if (field !== unknownField && isComplete && known.length < leadsMax)
     known.push(leadOf(bytes, { has: record.has ^ has, type: record.type, f: record.f, field }));
   return field;
 }
 
-/** More of them would take longer to try than to read the names. */
+/** Trying more cached leads would take longer than parsing the names. */
 const leadsMax = 16;
 const unknownField = -2;
 
@@ -178,16 +189,16 @@ function skipToValue(cursor: Cursor): boolean {
 
 function readField(cursor: Cursor, tables: Tables, record: QuickRecord, field: number): boolean {
   const name = fieldNames[field];
-  if (name === undefined) return skipsValue(cursor);
+  if (name === undefined) return skipValue(cursor);
   switch (name) {
     case 'type':
       return (record.type = wordHere(cursor, tables.types)) >= 0;
     case 'process':
-      return (record.process = clientHere(cursor)) >= 0;
+      return (record.process = readClient(cursor)) >= 0;
     case 'f':
       return (record.f = wordHere(cursor, tables.functions)) >= 0;
     case 'key':
-      return (record.key = keyHere(cursor, tables.keys)) !== unusual;
+      return (record.key = readKey(cursor, tables.keys)) !== unusual;
     case 'value':
       return (record.value = valueHere(cursor)) !== unusual;
     case 'error': {
@@ -207,18 +218,18 @@ function readField(cursor: Cursor, tables: Tables, record: QuickRecord, field: n
   }
 }
 
-/** Passes over a value that is not a list. */
-function skipsValue(cursor: Cursor): boolean {
+/** Skips a value that is not a list. */
+function skipValue(cursor: Cursor): boolean {
   return wordHere(cursor) !== unusual || !Number.isNaN(wholeNumber(cursor)) || isConstant(cursor);
 }
 
-/** The number of a client; names stand for nemeses. */
-function clientHere(cursor: Cursor): number {
+/** Reads a client's process. A name stands for a nemesis, and is `unusual`. */
+function readClient(cursor: Cursor): number {
   const client = wholeNumber(cursor);
   return isSmall(client) ? numberOfSmall(cursor.columns.numberings.processes, client) : unusual;
 }
 
-function keyHere(cursor: Cursor, keys: TextNumbers): number {
+function readKey(cursor: Cursor, keys: TextNumbers): number {
   const text = wordHere(cursor, keys);
   if (text !== unusual) return text;
   const key = wholeNumber(cursor);

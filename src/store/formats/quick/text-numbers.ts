@@ -1,25 +1,28 @@
 /**
- * Numbers texts by their bytes, so that no string is made of a text that was read before. The
- * numbers are those of a numbering which others use too.
+ * A hash table from the bytes of a string to its number in a `Numbering`, so that the quick reader
+ * allocates no string for one that it has read before. Other code shares the numbering.
  */
 import { numberOf, type Numbering } from '../../../core/data/numbering.ts';
 
 export interface TextNumbers {
   readonly numbering: Numbering<unknown>;
-  /** False if texts that the numbering does not have are left to the caller. */
+  /** Whether an unknown string is added to the numbering. Otherwise `unknownText` is returned. */
   readonly addsNew: boolean;
-  /** An open hash table: the fields below for each slot. A number of 0 marks a free one. */
+  /**
+   * Open addressing, with `slotLength` integers per slot: hash, number plus one (0 for a free
+   * slot), offset in `bytes`, and length.
+   */
   slots: Int32Array;
   count: number;
-  /** The bytes of all texts in the table. */
+  /** The bytes of all strings in the table. */
   bytes: Uint8Array;
   bytesUsed: number;
 }
 
-const atHash = 0;
-const atNumber = 1;
-const atBegin = 2;
-const atLength = 3;
+const hashField = 0;
+const numberField = 1;
+const beginField = 2;
+const lengthField = 3;
 const slotLength = 4;
 
 export const textNumbers = <T>(numbering: Numbering<T>, addsNew: boolean): TextNumbers => ({
@@ -36,12 +39,12 @@ export const unknownText = -1;
 /** To be called with each byte in turn, beginning with a hash of 0. */
 export const hashed = (hash: number, byte: number): number => (Math.imul(hash, 131) + byte) | 0;
 
-/** Up to this length no two ASCII texts of the same length have the same hash. */
+/** Up to this length no two ASCII strings of the same length have the same hash. */
 const distinctMax = 4;
-/** Longer texts seldom repeat. */
+/** Longer strings seldom repeat, so they are not cached. */
 const lengthMax = 64;
 
-/** The number of the ASCII text from `from` up to `to`; `unknownText` if it has none. */
+/** The number of the ASCII string from `from` up to `to`, or `unknownText` if it has none. */
 export function numberOfText(
   table: TextNumbers,
   source: Buffer,
@@ -52,11 +55,11 @@ export function numberOfText(
   const { slots, bytes } = table;
   const length = to - from;
   const mask = slots.length - 1;
-  let slot = startOf(hash) & mask;
-  for (; slots[slot + atNumber] !== 0; slot = (slot + slotLength) & mask) {
-    if (slots[slot + atHash] !== hash || slots[slot + atLength] !== length) continue;
-    if (length <= distinctMax || isSame(bytes, slots[slot + atBegin]!, source, from, to))
-      return slots[slot + atNumber]! - 1;
+  let slot = firstSlotOf(hash) & mask;
+  for (; slots[slot + numberField] !== 0; slot = (slot + slotLength) & mask) {
+    if (slots[slot + hashField] !== hash || slots[slot + lengthField] !== length) continue;
+    if (length <= distinctMax || isSame(bytes, slots[slot + beginField]!, source, from, to))
+      return slots[slot + numberField]! - 1;
   }
   const text = source.toString('latin1', from, to);
   const number = table.addsNew
@@ -64,12 +67,12 @@ export function numberOfText(
     : (table.numbering.others.get(text) ?? unknownText);
   if (number !== unknownText && length <= lengthMax) {
     slots.set([hash, number + 1, table.bytesUsed, length], slot);
-    keep(table, source, from, to);
+    storeBytes(table, source, from, to);
   }
   return number;
 }
 
-const startOf = (hash: number): number => Math.imul(hash ^ (hash >>> 15), slotLength);
+const firstSlotOf = (hash: number): number => Math.imul(hash ^ (hash >>> 15), slotLength);
 
 function isSame(
   bytes: Uint8Array,
@@ -82,7 +85,7 @@ function isSame(
   return true;
 }
 
-function keep(table: TextNumbers, source: Buffer, from: number, to: number): void {
+function storeBytes(table: TextNumbers, source: Buffer, from: number, to: number): void {
   const end = table.bytesUsed + to - from;
   if (end > table.bytes.length) {
     const more = new Uint8Array(2 * table.bytes.length);
@@ -90,17 +93,17 @@ function keep(table: TextNumbers, source: Buffer, from: number, to: number): voi
     table.bytes = more;
   }
   for (let at = from; at < to; at++) table.bytes[table.bytesUsed++] = source[at]!;
-  if (2 * slotLength * ++table.count > table.slots.length) spread(table);
+  if (2 * slotLength * ++table.count > table.slots.length) rehash(table);
 }
 
-function spread(table: TextNumbers): void {
+function rehash(table: TextNumbers): void {
   const { slots: old } = table;
   const slots = new Int32Array(2 * old.length);
   const mask = slots.length - 1;
   for (let from = 0; from < old.length; from += slotLength) {
-    if (old[from + atNumber] === 0) continue;
-    let slot = startOf(old[from + atHash]!) & mask;
-    while (slots[slot + atNumber] !== 0) slot = (slot + slotLength) & mask;
+    if (old[from + numberField] === 0) continue;
+    let slot = firstSlotOf(old[from + hashField]!) & mask;
+    while (slots[slot + numberField] !== 0) slot = (slot + slotLength) & mask;
     for (let i = 0; i < slotLength; i++) slots[slot + i] = old[from + i]!;
   }
   table.slots = slots;

@@ -1,6 +1,7 @@
 /**
- * Reads plain values from bytes: small whole numbers, short texts, keywords, and lists of these.
- * Each becomes the number that `numberOfValue` would give it, without being built.
+ * The quick reader's parser for simple values: whole numbers, short strings, keywords, and lists of
+ * these. It returns the number that `numberOfValue` would give the value, without building the
+ * value.
  *
  * Everything else is `unusual` and left to the complete reader: escapes, decimals, maps, comments,
  * any text that is not ASCII, and whatever is malformed. So this code need not know all rules of a
@@ -12,10 +13,10 @@ import { isSmall, numberOfSmall } from '../../../core/data/numbering.ts';
 import { isDelimiter } from '../edn-tokens.ts';
 import { hashed, numberOfText, type TextNumbers } from './text-numbers.ts';
 
-/** A position in bytes that have a line break at or after it, which stops every loop. */
+/** A position in a buffer. There is a line break at or after it, which stops every loop. */
 export interface Cursor {
   bytes: Buffer;
-  /** On the same bytes. */
+  /** A view of `bytes`. */
   view: DataView;
   at: number;
   readonly isJson: boolean;
@@ -23,7 +24,7 @@ export interface Cursor {
   readonly texts: TextNumbers;
 }
 
-/** The value is not plain, and the position undefined. */
+/** Returned for a value that is not simple. The cursor's position is then unspecified. */
 export const unusual = noValue;
 
 export const codes = {
@@ -44,7 +45,7 @@ export const codes = {
   closeBrace: 125,
 };
 
-/** Bytes that texts and keywords may have here. */
+/** Lookup tables of the bytes that the quick reader accepts in strings and in keywords. */
 const inText = new Uint8Array(256);
 const inKeyword = new Uint8Array(256);
 for (let code = codes.space; code < 127; code++) {
@@ -54,11 +55,11 @@ for (let code = codes.space; code < 127; code++) {
 
 export const isInKeyword = (code: number): boolean => inKeyword[code] === 1;
 
-/** Reads the value at the cursor and moves behind it. */
+/** Reads the value at the cursor and moves past it. */
 export function valueHere(cursor: Cursor, depth = 0): number {
   const { bytes, at, columns } = cursor;
   const code = bytes[at]!;
-  if (code === codes.openBracket) return depth === depthMax ? unusual : listHere(cursor, depth);
+  if (code === codes.openBracket) return depth === depthMax ? unusual : readList(cursor, depth);
   if (code === codes.quote || (code === codes.colon && !cursor.isJson))
     return wordHere(cursor, cursor.texts);
   if (code === codes.minus || isDigit(code)) {
@@ -68,15 +69,15 @@ export function valueHere(cursor: Cursor, depth = 0): number {
       ? numberOfSmall(columns.numberings.values, number)
       : numberOfPlain(columns.numberings.values, number);
   }
-  return constantHere(cursor);
+  return readConstant(cursor);
 }
 
 /** `numberOfValue` stores deeper lists in another way. */
 const depthMax = 16;
 
 /**
- * Reads a text, in EDN also a keyword; `unusual` if it is neither, or the table has no number.
- * Without a table it is only passed over.
+ * Reads a string, or in EDN also a keyword, and returns its number in `table`. Returns `unusual` if
+ * it is neither, or has no number. Without a table it is only skipped.
  */
 export function wordHere(cursor: Cursor, table?: TextNumbers): number {
   const { bytes, at } = cursor;
@@ -117,16 +118,16 @@ const endsToken = (code: number): boolean =>
   code === codes.closeBracket ||
   code === codes.newline;
 
-function constantHere(cursor: Cursor): number {
+function readConstant(cursor: Cursor): number {
   const { values } = cursor.columns.numberings;
-  if (takesWord(cursor, cursor.isJson ? 'null' : 'nil')) return numberOfPlain(values, null);
-  if (takesWord(cursor, 'true')) return numberOfPlain(values, true);
-  return takesWord(cursor, 'false') ? numberOfPlain(values, false) : unusual;
+  if (takeWord(cursor, cursor.isJson ? 'null' : 'nil')) return numberOfPlain(values, null);
+  if (takeWord(cursor, 'true')) return numberOfPlain(values, true);
+  return takeWord(cursor, 'false') ? numberOfPlain(values, false) : unusual;
 }
 
-export const isConstant = (cursor: Cursor): boolean => constantHere(cursor) !== unusual;
+export const isConstant = (cursor: Cursor): boolean => readConstant(cursor) !== unusual;
 
-function takesWord(cursor: Cursor, text: string): boolean {
+function takeWord(cursor: Cursor, text: string): boolean {
   const { bytes, at } = cursor;
   for (let i = 0; i < text.length; i++) if (bytes[at + i] !== text.charCodeAt(i)) return false;
   if (!endsToken(bytes[at + text.length]!)) return false;
@@ -134,7 +135,7 @@ function takesWord(cursor: Cursor, text: string): boolean {
   return true;
 }
 
-function listHere(cursor: Cursor, depth: number): number {
+function readList(cursor: Cursor, depth: number): number {
   cursor.at++;
   const begin = beginList();
   for (let isFirst = true; !closes(cursor, codes.closeBracket, isFirst); isFirst = false) {
@@ -146,8 +147,8 @@ function listHere(cursor: Cursor, depth: number): number {
 }
 
 /**
- * Moves to the next item, or behind the closing bracket, and then returns true. Where JSON lacks a
- * comma, the cursor moves to a place where no item can be read.
+ * Moves past the closing bracket and returns true, or to the next item and returns false. If JSON
+ * lacks a comma, the cursor moves to the line break, so that reading the next item fails.
  */
 export function closes(cursor: Cursor, close: number, isFirst: boolean): boolean {
   skipSpace(cursor);
@@ -166,7 +167,7 @@ export function closes(cursor: Cursor, close: number, isFirst: boolean): boolean
   return false;
 }
 
-/** Within a line; commas are space in EDN. */
+/** Skips space within a line. Commas are space in EDN. */
 export function skipSpace(cursor: Cursor): void {
   const { bytes, isJson } = cursor;
   let { at } = cursor;
