@@ -1,16 +1,17 @@
-/** The bounds of a demo system without faults. */
+/** The performance bounds that a demo system must keep in a run without faults (a "calm" run). */
 import type { CalmBounds } from '../src/core/model/calm.ts';
 import type { CalmContext, System } from '../src/core/seams/system.ts';
 import { patternNamed, patternNames } from './patterns/registry.ts';
 
 /**
- * They are stated only where they are known to hold: in virtual time, under a moderate load, and
- * with the values of options that campaigns draw.
+ * Returns the default bounds, with the system's overrides. Returns undefined unless the bounds are
+ * known to hold: in virtual time, under a moderate load, and with option values that campaigns
+ * draw.
  */
 export function demoCalm(
   system: Pick<System, 'name' | 'options' | 'varied' | 'rarePaths'>,
   { isVirtual, options, nodes, concurrency, rateOpsPerSec, workload }: CalmContext,
-  own: CalmBounds = {},
+  overrides: CalmBounds = {},
 ): CalmBounds | undefined {
   const isDrawn = ([name, value]: readonly [string, string]): boolean =>
     name.includes('.') ||
@@ -25,6 +26,6 @@ export function demoCalm(
     // This workload also asks for snapshots that have been discarded.
     ...(workload !== 'snapshot' && { failureShareMax: 0.02 }),
     ...(!('move-every-ms' in options) && { idleMessagesPerSecondMax: 30 * nodes ** 2 }),
-    ...own,
+    ...overrides,
   };
 }

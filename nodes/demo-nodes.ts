@@ -5,7 +5,7 @@ import { soleRole } from '../src/core/model/topology.ts';
 import { askStatusAt } from './sdk/host/client-env.ts';
 import { probeScript } from './sdk/wire.ts';
 
-/** In a container; as processes, the nodes get ports assigned. */
+/** The port in a container. Nodes that run as processes get their ports assigned. */
 const port = 7000;
 
 export const demoNodes = (

@@ -5,7 +5,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { Address } from '../../src/core/seams/system.ts';
 
-/** The reply to a request: an answer, or an action of the test on the connection. */
+/** What a request gets: a response, or an action of the test on the connection. */
 export type Reply =
   | { readonly status?: number; readonly json: object }
   | { readonly status?: number; readonly text: string }

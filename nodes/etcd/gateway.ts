@@ -1,5 +1,5 @@
 /**
- * One call of etcd's JSON gateway: JSON in, JSON out, with its errors classified.
+ * Makes one call to etcd's JSON gateway, and classifies its errors.
  *
  * Only `too many requests` proves that nothing was done: the node checks how far applying lags
  * behind committing before it proposes anything (etcd's v3_server.go,
@@ -16,18 +16,18 @@ import type { HttpAnswer, HttpConnection } from '../sdk/host/http-connection.ts'
  */
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Resolves with the gateway's answer; rejects with a SessionError. */
+/** Resolves with the gateway's response; rejects with a SessionError. */
 export async function callGateway(
   connection: HttpConnection,
   path: string,
   body: Fields,
   signal: AbortSignal,
 ): Promise<Fields> {
-  const answer = await connection.ask({ method: 'POST', path: `/v3/${path}`, body }, signal);
-  const fields = fieldsOf(answer);
-  if (answer.status !== 200) throw refusal(answer, fields);
-  // Every answer of etcd has a header; without one it comes from another server.
-  if (!isFields(fields?.['header'])) throw badAnswer(answer);
+  const response = await connection.ask({ method: 'POST', path: `/v3/${path}`, body }, signal);
+  const fields = fieldsOf(response);
+  if (response.status !== 200) throw errorOf(response, fields);
+  // Every response of etcd has a header; without one it comes from another server.
+  if (!isFields(fields?.['header'])) throw badResponse(response);
   return fields;
 }
 
@@ -36,18 +36,18 @@ export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** etcd's error messages by their beginning, and the code for each. */
-const meanings: readonly (readonly [description: string, code: SessionErrorCode])[] = [
+const errorCodes: readonly (readonly [description: string, code: SessionErrorCode])[] = [
   ['etcdserver: too many requests', 'too-many-waiting'],
   ['etcdserver: request timed out', 'timeout'],
   ['etcdserver: leader changed', 'leader-changed'],
 ];
 
 /** etcd 3.4 and 3.5 send `error` and `message`, later versions only `message`. */
-function refusal(answer: HttpAnswer, fields: Fields | undefined): SessionError {
+function errorOf(response: HttpAnswer, fields: Fields | undefined): SessionError {
   const description = fields?.['message'] ?? fields?.['error'];
   if (typeof description !== 'string')
-    return new SessionError('node-failed', `status ${answer.status}: ${excerpt(answer)}`);
-  const known = meanings.find(([words]) => description.startsWith(words));
+    return new SessionError('node-failed', `status ${response.status}: ${excerpt(response)}`);
+  const known = errorCodes.find(([prefix]) => description.startsWith(prefix));
   return new SessionError(known?.[1] ?? 'node-failed', description);
 }
 
@@ -60,7 +60,7 @@ function fieldsOf({ text }: HttpAnswer): Fields | undefined {
   }
 }
 
-const badAnswer = (answer: HttpAnswer): SessionError =>
-  new SessionError('bad-answer', `the node responded with ${excerpt(answer)}`);
+const badResponse = (response: HttpAnswer): SessionError =>
+  new SessionError('bad-answer', `the node responded with ${excerpt(response)}`);
 
 const excerpt = ({ text }: HttpAnswer): string => JSON.stringify(text.slice(0, 200));

@@ -27,7 +27,7 @@ const booleans = ['true', 'false'];
 export interface EtcdOptions {
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
-  /** Whether the node that receives a read answers it from its own state. */
+  /** Whether the node that receives a read serves it from its own state. */
   readonly serializableReads: boolean;
 }
 

@@ -44,7 +44,7 @@ export function compareAndSetOf(key: string, from: Value, to: Value): GatewayReq
   };
 }
 
-/** The value in the answer to a range of one key. */
+/** The value in the response to a range request for one key. */
 export function valueIn({ kvs }: Fields): Value {
   if (kvs === undefined) return null;
   const first: unknown = Array.isArray(kvs) ? kvs[0] : undefined;

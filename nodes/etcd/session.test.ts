@@ -116,7 +116,7 @@ describe('a session understands', () => {
     expect(await answered({}, get)).toBe(null);
   });
 
-  test('that a transaction was done, and, where nothing is said of that, that it was not', async () => {
+  test('that a transaction was done, and, if the response omits that, that it was not', async () => {
     expect(await answered({ succeeded: true }, cas)).toBe(true);
     expect(await answered({}, cas)).toBe(false);
   });
@@ -126,7 +126,7 @@ describe('a session understands', () => {
     ['a value that is no JSON', { kvs: [{ value: base64('{') }] }],
     ['a key without its value', { kvs: [{}] }],
     ['keys that are no list', { kvs: {} }],
-  ])('that %s is no answer to a read', async (_, json) => {
+  ])('that %s is not a valid response to a read', async (_, json) => {
     await expect(answered(json, get)).rejects.toMatchObject({ code: 'read-unanswered' });
   });
 
@@ -183,7 +183,7 @@ describe('only what definitely did not happen fails', () => {
     ['lost its connection', (_, socket) => socket.destroy(), 'connection-lost'],
     ['lost it by a reset', (_, socket) => socket.resetAndDestroy(), 'connection-lost'],
     [
-      'lost it in the middle of the answer',
+      'lost it in the middle of the response',
       (response, socket) => {
         response.writeHead(200, { 'content-length': 100 });
         response.write('{"header":{}', () => socket.destroy());
@@ -235,7 +235,7 @@ describe('a connection', () => {
     expect([gateway.asked.length, gateway.sockets.length]).toEqual([1, 1]);
   });
 
-  test('that the node closes as it answers serves that answer and no more', async () => {
+  test('that the node closes as it responds delivers that response and no more', async () => {
     await using gateway = await fakeGateway([
       (response) =>
         response.writeHead(200, { connection: 'close' }).end(JSON.stringify({ header })),
@@ -261,7 +261,7 @@ describe('no session is opened', () => {
       code: 'not-connected',
     });
 
-  test('where nobody listens', async () => {
+  test('if nothing listens', async () => {
     const gateway = await fakeGateway([done]);
     await gateway[Symbol.asyncDispose]();
     await opening(gateway.address);

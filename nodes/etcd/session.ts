@@ -3,7 +3,7 @@
  * connection, never retried.
  *
  * A link accepts connections even if there is no node behind it. So the session first asks the node
- * for its version, which changes nothing, and sends other requests only after the answer.
+ * for its version, which changes nothing, and sends other requests only after the response.
  */
 import { asRead, SessionError } from '../../src/core/model/error-registry.ts';
 import { messageOf } from '../../src/core/errors.ts';
@@ -16,7 +16,7 @@ import { compareAndSetOf, putOf, rangeOf, valueIn, type GatewayRequest } from '.
 
 const openMsMax = 2000;
 
-/** Resolves when the node has answered for the first time; rejects with `not-connected`. */
+/** Resolves when the node has responded for the first time; rejects with `not-connected`. */
 export async function openSession(
   address: Address,
   { serializableReads }: Pick<EtcdOptions, 'serializableReads'>,

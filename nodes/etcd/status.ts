@@ -5,8 +5,7 @@ import { HttpConnection } from '../sdk/host/http-connection.ts';
 import { callGateway, isFields } from './gateway.ts';
 
 /**
- * Both answers come from the node itself, without asking the others; rejects if they do not arrive
- * in time.
+ * The node serves both requests without asking the others. Rejects if it does not respond in time.
  */
 export async function askStatus(
   address: Address,

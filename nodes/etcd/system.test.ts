@@ -68,7 +68,7 @@ describe('the status of a node', () => {
     expect(await asked([status(leader), list])).toEqual({ node: n2, generation: 5, ...expected });
   });
 
-  test('is not known where the node refuses, or does not answer', async () => {
+  test('is not known where the node refuses, or does not respond', async () => {
     await expect(asked([{ status: 503, json: { message: 'no' } }])).rejects.toThrow('no');
     await expect(asked([() => {}], 50)).rejects.toThrow();
   });

@@ -19,7 +19,7 @@ const server: Role = {
   command: commandOf,
   ports: { client: clientPort, peers: [peerPort] },
   settled: allKnowOneLeader,
-  // Both ports speak HTTP, and both answer this.
+  // Both ports speak HTTP, and both respond to this request.
   probe: {
     greets: false,
     ask: new TextEncoder().encode(

@@ -12,7 +12,7 @@ export type GossipCall =
   | { readonly call: 'suspected-nodes' }
   | { readonly call: 'leave-cluster' };
 
-/** Undefined for anything else. */
+/** Parses a client's call; returns undefined for an invalid one. */
 export function readCall(fields: Fields): GossipCall | undefined {
   const { call, key, value, set, element } = fields;
   if (call === 'members' || call === 'suspected-nodes' || call === 'leave-cluster') return { call };

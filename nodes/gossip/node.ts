@@ -42,7 +42,9 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const options = readOptions(settings.options);
   const parts = nodeParts.with(settings.bugs);
   const entries = tracedEntries(env, parts.versionedEntries());
-  const own = await openOwnEntries(env, parts, options, entries, (error) => giveUp(env, error));
+  const ownEntries = await openOwnEntries(env, parts, options, entries, (error) =>
+    giveUp(env, error),
+  );
   const members = membership(env, {
     nodes: settings.members,
     incarnation: incarnationOfStart(incarnation),
@@ -57,7 +59,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     membership: members,
     send,
   });
-  const news = tracedGossip(env, options['fan-out'], send, (counted) =>
+  const gossiper = tracedGossip(env, options['fan-out'], send, (counted) =>
     gossip(env, {
       membership: members,
       entries,
@@ -69,27 +71,27 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   sendHeartbeats(env, options['round-ms'], () => {
     members.nextRound();
     probes.nextRound();
-    news.nextRound();
+    gossiper.nextRound();
   });
 
   const store = gossipStore(env, entries);
   const serve: Serve<GossipCall> = (request, reply) => {
-    if (request.call === 'members') reply({ ok: true, value: present(members) });
-    else if (request.call === 'suspected-nodes') reply({ ok: true, value: gone(members) });
+    if (request.call === 'members') reply({ ok: true, value: presentNodes(members) });
+    else if (request.call === 'suspected-nodes') reply({ ok: true, value: goneNodes(members) });
     else if (request.call === 'leave-cluster') {
       members.leave();
-      // By then the node has gossiped it to some others.
+      // Reply once the node has had time to gossip its departure to some others.
       env.after(leaveRounds * options['round-ms'], () => reply(done));
-    } else store(own, request, reply);
+    } else store(ownEntries, request, reply);
   };
   const receiver = channelReceiver<PeerMessage>(env, receiverLimits, (from, message) => {
-    if (message.kind === 'digest' || message.kind === 'news') news.receive(from, message);
+    if (message.kind === 'digest' || message.kind === 'news') gossiper.receive(from, message);
     else probes.receive(from, message);
   });
   const { accept, fromPeers } = acceptedConnections({ others, receiver, readCall, serve });
   const held = () => ({
     'connections from peers': { count: fromPeers.count(), max: others.length },
-    'log entries': { count: own.log.size, max: logEntriesMax(options, 0) },
+    'log entries': { count: ownEntries.log.size, max: logEntriesMax(options, 0) },
   });
   await listen(env, incarnation, {
     status: () => ({ ...statusOf(env, members), held: held() }),
@@ -102,8 +104,8 @@ const leaveRounds = 3;
 
 const isGone = ({ state }: Membership['members'][number]): boolean =>
   state === 'dead' || state === 'left';
-const gone = ({ members }: Membership) => members.filter(isGone).map(({ node }) => node);
-const present = ({ members }: Membership) =>
+const goneNodes = ({ members }: Membership) => members.filter(isGone).map(({ node }) => node);
+const presentNodes = ({ members }: Membership) =>
   members.filter((each) => !isGone(each)).map(({ node }) => node);
 
 /** `generation`: the number of known members that are not considered gone. */

@@ -1,4 +1,4 @@
-/** The system's options. */
+/** The options of the system `gossip`, as `--option NAME=VALUE` sets them. */
 import { wholeNumberOptions } from '../kit/options.ts';
 
 const table = wholeNumberOptions({
@@ -19,7 +19,7 @@ const table = wholeNumberOptions({
     samples: [0, 4],
   },
   'suspicion-rounds': {
-    // Longer than it takes to reach the suspected node and to spread its answer.
+    // Longer than it takes to reach the suspected node and to spread its refutation.
     default: 12,
     description: 'rounds a suspected node has to refute it',
     samples: [5, 30],

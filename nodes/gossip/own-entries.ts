@@ -33,32 +33,32 @@ export async function openOwnEntries(
   entries: VersionedEntries,
   failed: (error: unknown) => void,
 ): Promise<OwnEntries> {
-  const own = new Map<string, Entry>();
+  const byKey = new Map<string, Entry>();
   const log = await openOwnLog<Write>(env, {
     bounds: options,
     state: {
-      save: () => [...own.values()],
+      save: () => [...byKey.values()],
       load(saved) {
-        for (const entry of saved as readonly Entry[]) own.set(entry.key, entry);
+        for (const entry of saved as readonly Entry[]) byKey.set(entry.key, entry);
       },
     },
-    apply: (write, version) => void own.set(write.key, { ...write, version }),
+    apply: (write, version) => void byKey.set(write.key, { ...write, version }),
     waitingMax: options['queued-writes-max'],
     openLog: parts.openWriteAheadLog,
     failed,
   });
   const publish = (newer: readonly Entry[]): void =>
     entries.apply({ owner: env.node, since: 0, entries: newer });
-  publish([...own.values()]);
+  publish([...byKey.values()]);
   return {
     log,
     write(key, change, written) {
       const write = (unapplied: readonly Write[]): Write => {
-        const before = unapplied.findLast((each) => each.key === key) ?? own.get(key);
+        const before = unapplied.findLast((each) => each.key === key) ?? byKey.get(key);
         return { key, value: change(before?.value) };
       };
       return log.change(write, () => {
-        publish([own.get(key)!]);
+        publish([byKey.get(key)!]);
         written();
       });
     },

@@ -1,13 +1,13 @@
-/** The system's guarantees to its clients. */
+/** The guarantees that `gossip` gives its clients, as options for the workloads that check them. */
 import { readOptions } from './options.ts';
 
-type Given = Readonly<Record<string, string>>;
+type OptionValues = Readonly<Record<string, string>>;
 
 /**
- * Options of workloads, for a system with the given options. A dead node is probed within a few
- * rounds, then suspected, considered dead, and reported to all nodes.
+ * The detection time allows for a dead node to be probed within a few rounds, then suspected,
+ * considered dead, and reported to all nodes.
  */
-export function promises(given: Given): Given {
+export function promises(given: OptionValues): OptionValues {
   const { 'round-ms': roundMs, 'suspicion-rounds': suspicionRounds } = readOptions(given);
   return {
     // A node receives nothing while it is cut off.

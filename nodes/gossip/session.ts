@@ -17,9 +17,9 @@ export type GossipSession = Session<
 export async function openSession(env: ClientEnv, client: string): Promise<GossipSession> {
   const { request, isOpen, close } = await openRequestSession<GossipCall>(env, client);
   const list = async <T>(call: GossipCall, signal: AbortSignal): Promise<readonly T[]> => {
-    const answer = await request(call, signal);
-    if (Array.isArray(answer)) return answer as readonly T[];
-    throw new SessionError('bad-answer', `not a list: ${JSON.stringify(answer)}`);
+    const result = await request(call, signal);
+    if (Array.isArray(result)) return result as readonly T[];
+    throw new SessionError('bad-answer', `not a list: ${JSON.stringify(result)}`);
   };
   return {
     'add-to-set': async (set, element, signal) =>

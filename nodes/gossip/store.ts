@@ -23,19 +23,20 @@ const neverWritten: Register = { count: 0, writer: '', value: null };
 
 type StoreCall = Extract<GossipCall, { readonly set: string } | { readonly key: string }>;
 
-/** Answers a call from this node's entries; a write is answered once it is on disk. */
+/** Serves calls from this node's entries. A write is acknowledged once it is on disk. */
 export function gossipStore({ node }: Pick<Env, 'node'>, entries: VersionedEntries) {
   const elementsOf = (set: string): readonly number[] => [
     ...new Set(entries.withKey(`set/${set}`).flatMap(({ value }) => value as readonly number[])),
   ];
-  const lastWrite = (key: string, own?: Register): Register =>
-    [own ?? neverWritten, ...entries.withKey(`register/${key}`).map(({ value }) => value)]
+  const lastWrite = (key: string, ownWrite?: Register): Register =>
+    [ownWrite ?? neverWritten, ...entries.withKey(`register/${key}`).map(({ value }) => value)]
       .map((each) => each as Register)
       .reduce((last, each) => (isLater(each, last) ? each : last));
 
-  return (own: OwnEntries, request: StoreCall, reply: (reply: Reply) => void): void => {
+  return (ownEntries: OwnEntries, request: StoreCall, reply: (reply: Reply) => void): void => {
     const write = (key: string, change: (before: unknown) => unknown): void => {
-      if (!own.write(key, change, () => reply(done))) reply({ ok: false, code: 'queue-full' });
+      if (!ownEntries.write(key, change, () => reply(done)))
+        reply({ ok: false, code: 'queue-full' });
     };
     switch (request.call) {
       case 'read-set':

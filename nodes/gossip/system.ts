@@ -10,10 +10,7 @@ import { nodeParts } from './parts.ts';
 import { promises } from './promises.ts';
 import { openSession, type GossipSession } from './session.ts';
 
-/**
- * This module's own extension: a source file starts source files, the built package its built
- * files.
- */
+/** The nodes run `.ts` files in a source checkout, and `.js` files in the built package. */
 const extension = import.meta.url.endsWith('.ts') ? '.ts' : '.js';
 
 export const gossip: System<GossipSession> = {

@@ -1,4 +1,4 @@
-/** Connections to a node: from other members, from clients, and others that its system accepts. */
+/** Routes a node's incoming connections: from other members, from clients, or of other kinds. */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { ChannelReceiver } from '../patterns/single-socket-channel/receiver.ts';
 import type { ListenHandlers } from './listen.ts';

@@ -5,8 +5,7 @@ import { statusFrame, type StatusAnswer } from '../sdk/wire.ts';
 import type { ClientEnv } from './node-connection.ts';
 
 /**
- * Rejects if the node has not answered after `timeoutMs`; `where` identifies the node in the
- * message.
+ * Rejects if the node has not responded after `timeoutMs`. `where` names the node in the error.
  */
 export function askStatus(env: ClientEnv, where: string, timeoutMs: number): Promise<NodeStatus> {
   return new Promise((resolve, reject) => {

@@ -9,7 +9,7 @@ function waitingList(sizeMax = 10) {
   return { waiting: requestWaitingList<number, string>(env(), options), simulation };
 }
 
-test('resolves with the answer to its own question', async () => {
+test('resolves with the reply to its own request', async () => {
   const { waiting } = waitingList();
   const answers = [1, 2].map((id) => ask(waiting, id, () => true));
   waiting.answer(2, 'second');
@@ -17,7 +17,7 @@ test('resolves with the answer to its own question', async () => {
   expect(await Promise.all(answers)).toEqual(['first', 'second']);
 });
 
-test('resolves with undefined when no answer comes in time', async () => {
+test('resolves with undefined when no reply comes in time', async () => {
   const { waiting, simulation } = waitingList();
   const answer = ask(waiting, 1, () => true);
   await simulation.run(1001);
@@ -25,7 +25,7 @@ test('resolves with undefined when no answer comes in time', async () => {
   expect(await answer).toBeUndefined();
 });
 
-test('does not wait for an answer if nothing was sent', async () => {
+test('does not wait for a reply if nothing was sent', async () => {
   const { waiting } = waitingList();
   expect(await ask(waiting, 1, () => false)).toBeUndefined();
   expect(waiting.size()).toBe(0);

@@ -1,16 +1,15 @@
-/** Sends a question to other nodes, and waits for the answer as long as the waiting list allows. */
+/** Wraps a request to another node in a promise, with the timeout of a request waiting list. */
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 
 /**
- * Resolves with the answer that `waiting.answer` gets for this id, or with undefined if none
- * arrived in time, the list is full, or `send` returned false. `send` is not called if the list is
- * full.
+ * Resolves with the response that `waiting` receives for this id, or with undefined if none arrived
+ * in time, the list is full, or `send` returned false. `send` is not called if the list is full.
  */
-export const ask = <Id, Answer>(
-  waiting: RequestWaitingList<Id, Answer>,
+export const ask = <Id, Response>(
+  waiting: RequestWaitingList<Id, Response>,
   id: Id,
   send: () => boolean,
-): Promise<Answer | undefined> =>
+): Promise<Response | undefined> =>
   new Promise((resolve) => {
     if (waiting.add(id, { answer: resolve, expire: () => resolve(undefined) }) && send()) return;
     waiting.drop(id);

@@ -1,4 +1,4 @@
-/** The maximum silence of a leader before another node starts an election. */
+/** Computes how long a leader may be silent, at most, before another node starts an election. */
 
 export interface ElectionTimeouts {
   readonly 'election-timeout-ms-min': number;

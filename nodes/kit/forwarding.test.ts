@@ -7,7 +7,7 @@ import { forwarder, serveForwarded, type Forward, type Forwarder } from './forwa
 import type { Caller } from './leader-service.ts';
 import type { Call } from './requests.ts';
 
-/** A follower that forwards requests to a leader, which answers them when the test says so. */
+/** A follower that forwards requests to a leader, which replies to them when the test says so. */
 function followerAndLeader() {
   const { env } = simulatedNode();
   const asked: Caller[] = [];
@@ -44,14 +44,14 @@ function followerAndLeader() {
 const reply = (value: string) => ({ ok: true, value }) as const;
 
 describe('a request that a follower passed on', () => {
-  test("gets the leader's answer", () => {
+  test("gets the leader's reply", () => {
     const { request, asked, replies } = followerAndLeader();
     request('put');
     asked[0]!.answer(reply('to put'));
     expect(replies).toEqual([['put', reply('to put')]]);
   });
 
-  test('does not get the answer to one from before the follower restarted', () => {
+  test('does not get the reply to one from before the follower restarted', () => {
     const { request, restart, asked, replies } = followerAndLeader();
     request('put');
     restart();

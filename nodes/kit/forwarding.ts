@@ -1,13 +1,13 @@
 /**
- * How a follower forwards its clients' requests to the leader, and how the leader answers them: in
- * batches, with several batches in flight.
+ * Forwards a follower's client requests to the leader, and the leader's replies back: in batches,
+ * with several batches in flight.
  *
- * A restarted follower numbers its batches from 1 again, and an answer to an old batch may still
+ * A restarted follower numbers its batches from 1 again, and the reply to an old batch may still
  * arrive:
  *   the leader appends the put of batch 2, but has no quorum yet; the follower restarts and sends
  *     another batch 2, a get;
- *   the quorum is back, and the put is answered: the get would return the put's reply.
- * So an answer includes the incarnation that sent the batch.
+ *   the quorum is back, and the put is acknowledged: the get would return the put's reply.
+ * So a reply includes the incarnation (the number of the node's start) that sent the batch.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type {
@@ -27,9 +27,9 @@ import type { Call, Reply, Request } from './requests.ts';
 
 export interface Forward<C extends Call> {
   readonly kind: 'forward';
-  /** The sender's incarnation; the answer has the same. */
+  /** The sender's incarnation. The reply repeats it. */
   readonly incarnation: number;
-  /** Numbers the batches of this incarnation; the answer has the same. */
+  /** Numbers the batches of this incarnation. The reply repeats it. */
   readonly batch: number;
   readonly requests: readonly Request<C>[];
 }
@@ -46,7 +46,7 @@ export type ForwardingMessage<C extends Call> = Forward<C> | Forwarded;
 
 /** Serves requests by forwarding them to a peer. */
 export interface Forwarder<C extends Call> extends LeaderService<C> {
-  /** Receives the peer's answer to a batch. */
+  /** Receives the peer's reply to a batch. */
   receive(message: Forwarded): void;
   /** Called for a new connection to the peer: messages sent on the previous one may be lost. */
   reconnected(): void;
@@ -95,9 +95,9 @@ export function forwarder<C extends Call>(
       }),
   });
   return {
-    serve: (request, { answer, refuse }) =>
+    serve: (request, { answer: respond, refuse }) =>
       batches.add(request, (result) =>
-        result.kind === 'answered' ? answer(result.reply) : refuse(result.code),
+        result.kind === 'answered' ? respond(result.reply) : refuse(result.code),
       ),
     receive(message) {
       if (message.incarnation === incarnation) pipeline.receive(message.batch, message.results);
@@ -110,19 +110,19 @@ export function forwarder<C extends Call>(
 }
 
 /**
- * Leader: serves each request of a batch, and answers the batch when all are done. If the leader is
- * deposed first, the batch gets no answer, and its sender retries with the next leader.
+ * On the leader: serves each request of a batch, and replies when all are done. If the leader is
+ * deposed first, the batch gets no reply, and its sender retries with the next leader.
  */
 export function serveForwarded<C extends Call>(
   service: LeaderService<C>,
   { incarnation, batch, requests }: Forward<C>,
-  sendBack: (answer: Forwarded) => void,
+  sendBack: (reply: Forwarded) => void,
 ): void {
   const results: ItemResult<Reply>[] = [];
   let missing = requests.length;
-  requests.forEach((request, place) => {
+  requests.forEach((request, index) => {
     const done = (result: ItemResult<Reply>): void => {
-      results[place] = result;
+      results[index] = result;
       missing--;
       if (missing === 0) sendBack({ kind: 'forwarded', incarnation, batch, results });
     };

@@ -1,6 +1,6 @@
 /**
  * The gateway: a client's request waits in the node that the client is connected to, until the
- * leader has answered it or it expires.
+ * leader has replied or the request expires.
  *
  * The gateway sends a request to the leader, and sends it again when there is a new leader or a new
  * connection to it: the idempotent receiver makes that safe. A refusal applies to a single attempt
@@ -25,7 +25,7 @@ import type { Call, Reply, Request } from './requests.ts';
 export interface Gateway<C extends Call> {
   /** Receives a client's request. */
   readonly receive: Serve<C>;
-  /** Called when the leader has answered the request, or its entry was applied here. */
+  /** Called when the leader has replied to the request, or its entry was applied here. */
   receiveReply(request: RequestId, reply: Reply): void;
   /** Called for a new leader, or for a new connection to the same one. */
   leaderReached(): void;
@@ -52,12 +52,12 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
   const { env, service, waiting } = options;
   const pending = new Map<string, Pending<C>>();
 
-  const attempt = (id: string, one: Pending<C>): void => {
+  const attempt = (id: string, entry: Pending<C>): void => {
     const leader = options.leader();
-    if (leader === undefined) return refuseIfCertain(id, one, 'no-leader');
-    const { request } = one;
-    const number = ++one.attempts;
-    one.uncertain.add(number);
+    if (leader === undefined) return refuseIfCertain(id, entry, 'no-leader');
+    const { request } = entry;
+    const number = ++entry.attempts;
+    entry.uncertain.add(number);
     (leader === env.node ? service : options.forwarder(leader)).serve(request, {
       answer(reply) {
         if (leader !== env.node && pending.has(id))
@@ -69,36 +69,36 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
   };
   /** Called when the leader has not executed this attempt, and never will. */
   const refused = (id: string, number: number, code: SessionErrorCode): void => {
-    const one = pending.get(id);
-    if (one === undefined) return;
-    one.uncertain.delete(number);
-    refuseIfCertain(id, one, code);
+    const entry = pending.get(id);
+    if (entry === undefined) return;
+    entry.uncertain.delete(number);
+    refuseIfCertain(id, entry, code);
   };
-  const refuseIfCertain = (id: string, one: Pending<C>, code: SessionErrorCode): void => {
-    if (one.uncertain.size === 0) waiting.answer(id, { ok: false, code });
+  const refuseIfCertain = (id: string, entry: Pending<C>, code: SessionErrorCode): void => {
+    if (entry.uncertain.size === 0) waiting.answer(id, { ok: false, code });
   };
 
   return {
-    receive(request, answer) {
+    receive(request, respond) {
       const id = correlationId(request);
       const end = (reply: Reply): void => {
         pending.delete(id);
-        answer(reply);
+        respond(reply);
       };
       const expire = (): void => end({ ok: false, code: 'timeout' });
       if (!waiting.add(id, { answer: end, expire }))
-        return answer({ ok: false, code: 'too-many-waiting' });
+        return respond({ ok: false, code: 'too-many-waiting' });
       // A client may retry a request that is still waiting here: its earlier attempts still count.
-      const one = pending.get(id) ?? { request, attempts: 0, uncertain: new Set<number>() };
-      pending.set(id, one);
-      attempt(id, one);
+      const entry = pending.get(id) ?? { request, attempts: 0, uncertain: new Set<number>() };
+      pending.set(id, entry);
+      attempt(id, entry);
     },
     receiveReply(request, reply) {
       if (pending.size > 0) waiting.answer(correlationId(request), reply);
     },
     leaderReached() {
       if (options.leader() === undefined) return;
-      for (const [id, one] of pending) attempt(id, one);
+      for (const [id, entry] of pending) attempt(id, entry);
     },
   };
 }

@@ -1,7 +1,7 @@
 /**
- * How the leader serves a request, from its own client or forwarded by a follower: a read is
- * answered from the state once the leadership is confirmed, a change once a quorum holds it and it
- * is applied.
+ * Serves a request on the leader, from its own client or forwarded by a follower. A read is served
+ * from the state once the leadership is confirmed. A change is acknowledged once a quorum holds it
+ * and it is applied.
  */
 import type { SessionErrorCode } from '../../src/core/model/error-registry.ts';
 import type { Replica } from '../patterns/leader-and-followers/leader-and-followers.ts';
@@ -37,9 +37,9 @@ export interface LeaderServiceOptions<Read extends Call, Change extends Call> {
   /** Finds the waiting request of an applied entry. */
   readonly correlation: Correlation;
   readonly isRead: (request: Request<Read> | Request<Change>) => request is Request<Read>;
-  /** Answers from the current state. */
+  /** Serves a read from the current state. */
   readonly read: (request: Request<Read>) => Reply;
-  /** The reply to a change that has been applied: this request is a retry. */
+  /** The stored reply if the change has already been applied, which makes this request a retry. */
   readonly repliedTo: (request: RequestId) => Reply | undefined;
 }
 
@@ -52,22 +52,22 @@ export const leaderService = <Read extends Call, Change extends Call>({
   read,
   repliedTo,
 }: LeaderServiceOptions<Read, Change>): LeaderService<Read | Change> => ({
-  serve(request, { answer, refuse }) {
+  serve(request, { answer: respond, refuse }) {
     if (isRead(request))
       return replica.read({
-        confirmed: () => answer(read(request)),
+        confirmed: () => respond(read(request)),
         abandoned: () => refuse('not-leader'),
       });
     const reply = repliedTo(request);
-    if (reply !== undefined) return answer(reply);
-    const answerAt = (index: LogIndex) => (reply: Reply) => {
+    if (reply !== undefined) return respond(reply);
+    const replyAt = (index: LogIndex) => (reply: Reply) => {
       env.trace('request-answered', { request: correlationId(request), index });
-      answer(reply);
+      respond(reply);
     };
     replica.propose(request, {
       appended: (index) =>
         void proposals.add(correlation({ index, request }), {
-          answer: answerAt(index),
+          answer: replyAt(index),
           expire: () => {},
         }),
       refused: refuse,

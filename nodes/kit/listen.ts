@@ -1,7 +1,7 @@
 /**
- * A node's listening port. It sends a welcome on every connection, answers probes and queries for
- * its status or clock immediately, and passes all other connections to the system by their first
- * frame.
+ * A node's listening port. It sends a welcome on every connection, and responds to probes and to
+ * queries for its status or clock immediately. Any other first frame hands the connection to the
+ * system.
  */
 import type { NodeStatus } from '../../src/core/seams/system.ts';
 import type { Env } from '../sdk/env.ts';
@@ -36,30 +36,34 @@ export async function listen(
       connection: connections,
     };
     connection.send(welcome);
-    return accepted(env, handlers, connection);
+    return handleConnection(env, handlers, connection);
   });
 }
 
-function accepted(env: Env, handlers: ListenHandlers, connection: Connection): ConnectionEvents {
-  let owner: ConnectionEvents | undefined;
+function handleConnection(
+  env: Env,
+  handlers: ListenHandlers,
+  connection: Connection,
+): ConnectionEvents {
+  let handler: ConnectionEvents | undefined;
   return {
     frame(frame) {
       if (frame.kind === 'probe') connection.send(probeAnswerFrame);
       else if (frame.kind === 'status') {
-        const answer: StatusAnswer = { kind: 'status-answer', status: handlers.status() };
-        connection.send(answer);
+        const response: StatusAnswer = { kind: 'status-answer', status: handlers.status() };
+        connection.send(response);
       } else if (frame.kind === 'clock') {
         const { askedMs } = frame as ClockQuestion;
-        const answer: ClockAnswer = { kind: 'clock-answer', askedMs, wallMs: env.wallNow() };
-        connection.send(answer);
-      } else if (owner === undefined) {
-        owner = handlers.accept(connection, frame);
-        if (owner === undefined) {
+        const response: ClockAnswer = { kind: 'clock-answer', askedMs, wallMs: env.wallNow() };
+        connection.send(response);
+      } else if (handler === undefined) {
+        handler = handlers.accept(connection, frame);
+        if (handler === undefined) {
           env.log(`refused a connection that began with ${frame.kind}`);
           connection.close();
         }
-      } else owner.frame(frame);
+      } else handler.frame(frame);
     },
-    closed: (why) => owner?.closed(why),
+    closed: (why) => handler?.closed(why),
   };
 }

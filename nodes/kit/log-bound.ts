@@ -1,4 +1,4 @@
-/** The maximum length of a log with snapshots on an idle node. */
+/** The options that bound the size of a log, and the most entries that an idle node's log has. */
 import type { WholeNumber } from './options.ts';
 
 export const logBounds = {

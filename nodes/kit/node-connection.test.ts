@@ -9,7 +9,7 @@ import type { Frame } from '../sdk/network.ts';
 const [n1] = nodeIds(1) as [NodeId];
 const never = new AbortController().signal;
 
-/** A node that answers every request except `silence`, and disconnects at `leave`. */
+/** A node that replies to every request except `silence`, and disconnects at `leave`. */
 function nodeThatAnswers() {
   const program = (env: Env): Promise<void> =>
     listen(env, 7, {
@@ -42,7 +42,7 @@ describe('a connection to a node', () => {
     expect((await open()).welcome.connection).toBe(2);
   });
 
-  test('answers belong to their questions', async () => {
+  test('responses are matched to their requests', async () => {
     const { simulation, open } = nodeThatAnswers();
     await simulation.run(10);
     const talk = await open();
@@ -88,7 +88,7 @@ describe('a connection to a node', () => {
     await expect(talk.request(1, question(1), never)).rejects.toMatchObject({ code: 'not-sent' });
   });
 
-  test('a question that is given up is not answered later', async () => {
+  test('an aborted request ignores its late response', async () => {
     const { simulation, open } = nodeThatAnswers();
     await simulation.run(10);
     const talk = await open();
@@ -113,7 +113,7 @@ describe('a connection to a node', () => {
 });
 
 describe('a listening node', () => {
-  test('answers probes and status requests on any connection', async () => {
+  test('responds to probes and status requests on any connection', async () => {
     const { simulation } = nodeThatAnswers();
     await simulation.run(10);
     const frames: Frame[] = [];

@@ -1,9 +1,9 @@
 /**
- * A client's connection to one node: waits for the welcome, then sends requests and matches answers
- * by their ids.
+ * A client's connection to one node: waits for the welcome, then sends requests and matches
+ * responses by their ids.
  *
  * It is independent of the system and the transport, and never retries. Each request ends exactly
- * once: with its answer, or with a SessionError whose code says whether it may have taken effect.
+ * once: with its response, or with a SessionError whose code says whether it may have taken effect.
  */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Cancel, MonotonicTimeMs } from '../../src/core/time.ts';
@@ -18,13 +18,13 @@ export interface ClientEnv {
   after(delayMs: number, callback: () => void): Cancel;
 }
 
-/** A node's answer to the request of the same id. */
+/** A node's response to the request of the same id. */
 export interface ResponseFrame extends Frame {
   readonly id: number;
 }
 
 interface Pending {
-  readonly receive: (answer: ResponseFrame) => void;
+  readonly receive: (response: ResponseFrame) => void;
   readonly failed: (error: SessionError) => void;
 }
 
@@ -32,8 +32,7 @@ export class NodeConnection {
   readonly #connection: Connection;
   readonly #pending = new Map<number, Pending>();
   #welcome: Welcome | undefined;
-  /** Why it was closed. */
-  #closed: string | undefined;
+  #closeReason: string | undefined;
   #onWelcome: (() => void) | undefined;
 
   private constructor(env: ClientEnv) {
@@ -55,7 +54,7 @@ export class NodeConnection {
       opened.#onWelcome = () => {
         cancel();
         if (opened.#welcome !== undefined) resolve(opened);
-        else reject(new SessionError('not-connected', opened.#closed));
+        else reject(new SessionError('not-connected', opened.#closeReason));
       };
     });
   }
@@ -66,25 +65,25 @@ export class NodeConnection {
   }
 
   get isOpen(): boolean {
-    return this.#closed === undefined;
+    return this.#closeReason === undefined;
   }
 
-  /** Sends a request and resolves with its answer. After `signal` aborts, the answer is ignored. */
+  /** Sends a request and resolves with its response, which is ignored after `signal` aborts. */
   request(id: number, request: Frame, signal: AbortSignal): Promise<ResponseFrame> {
     return new Promise((resolve, reject) => {
       if (signal.aborted || !this.isOpen || !this.#connection.send(request)) {
-        reject(new SessionError('not-sent', this.#closed));
+        reject(new SessionError('not-sent', this.#closeReason));
         return;
       }
       const abort = (): void => settle(() => reject(new SessionError('aborted')));
-      const settle = (how: () => void): void => {
+      const settle = (finish: () => void): void => {
         this.#pending.delete(id);
         signal.removeEventListener('abort', abort);
-        how();
+        finish();
       };
       signal.addEventListener('abort', abort, { once: true });
       this.#pending.set(id, {
-        receive: (answer) => settle(() => resolve(answer)),
+        receive: (response) => settle(() => resolve(response)),
         failed: (error) => settle(() => reject(error)),
       });
     });
@@ -104,8 +103,8 @@ export class NodeConnection {
   }
 
   #end(why: string): void {
-    if (this.#closed !== undefined) return;
-    this.#closed = why;
+    if (this.#closeReason !== undefined) return;
+    this.#closeReason = why;
     this.#connection.close();
     this.#onWelcome?.();
     for (const each of this.#pending.values())

@@ -4,8 +4,8 @@ import type { Connection, ConnectionEvents } from '../sdk/network.ts';
 export interface OpenConnections {
   count(): number;
   /**
-   * Passes the connection to `take`, which refuses it with undefined, and counts it until it
-   * closes.
+   * Passes the connection to `accept`, and counts it until it closes. `accept` refuses it by
+   * returning undefined.
    */
   admit(
     connection: Connection,
@@ -17,22 +17,22 @@ export function openConnections(): OpenConnections {
   const open = new Set<Connection>();
   return {
     count: () => open.size,
-    admit(connection, take) {
+    admit(connection, accept) {
       open.add(connection);
-      const owner = take({
+      const handler = accept({
         send: (frame) => connection.send(frame),
         close() {
           open.delete(connection);
           connection.close();
         },
       });
-      if (owner === undefined) open.delete(connection);
+      if (handler === undefined) open.delete(connection);
       return (
-        owner && {
-          frame: (frame) => owner.frame(frame),
+        handler && {
+          frame: (frame) => handler.frame(frame),
           closed(why) {
             open.delete(connection);
-            owner.closed(why);
+            handler.closed(why);
           },
         }
       );

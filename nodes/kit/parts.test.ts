@@ -27,13 +27,13 @@ describe('parts that bugs can replace', () => {
     expect(parts.with([])).toEqual({ grow: double, shrink: half });
   });
 
-  test('a bug takes the place of its own part only', () => {
+  test('a bug replaces its own part only', () => {
     const { grow, shrink } = parts.with(['quorum/triples']);
     expect(grow(4)).toBe(12);
     expect(shrink).toBe(half);
   });
 
-  test('a bug of another pattern can take the same place', () => {
+  test('a bug of another pattern can replace the same part', () => {
     expect(parts.with(['quorum/thirds']).shrink(9)).toBe(3);
   });
 
@@ -59,7 +59,7 @@ describe('parts that bugs can replace', () => {
     );
   });
 
-  test('every bug is listed with its pattern, its mistake and what shows it', () => {
+  test('every bug is listed with its pattern, its description and what shows it', () => {
     expect(parts.bugs.map(({ id }) => id)).toEqual([
       'quorum/adds-one',
       'quorum/triples',

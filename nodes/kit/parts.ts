@@ -1,6 +1,7 @@
 /**
- * The parts that a system builds its nodes from, and the planted bugs that can replace each. The
- * correct part and its bugs have the same type, so a node program does not know which one it got.
+ * Selects the parts that a node is built from. A part is the code of one pattern, and a planted bug
+ * (`--bug`) is a faulty replacement for it. Both have the same type, so a node program does not
+ * know which one it got.
  */
 import { usageError } from '../../src/core/errors.ts';
 import { nearestHint } from '../../src/core/text/nearest.ts';
@@ -38,20 +39,23 @@ export interface ReplaceableParts<Parts> {
 }
 
 interface Plantable<Parts> {
-  readonly place: keyof Parts;
+  /** The name of the part that the bug replaces. */
+  readonly slot: keyof Parts;
   readonly info: BugInfo;
   readonly part: unknown;
 }
 
-/** By the name that the node program uses for each part. */
+/** The keys of `table` are the names that the node program uses for its parts. */
 export function replaceableParts<Parts extends object>(table: {
-  readonly [Place in keyof Parts]: Replaceable<Parts[Place]>;
+  readonly [Slot in keyof Parts]: Replaceable<Parts[Slot]>;
 }): ReplaceableParts<Parts> {
   const entries = Object.entries(table) as [keyof Parts, Replaceable<unknown>][];
-  const correct = Object.fromEntries(entries.map(([place, { part }]) => [place, part])) as Parts;
-  const plantable = entries.flatMap(([place, { pattern, bugs, bugsOf }]) =>
-    Object.entries({ [pattern]: bugs, ...bugsOf }).flatMap(([of, planted]) =>
-      Object.entries(planted).map(([name, bug]) => plantableAt<Parts>(place, `${of}/${name}`, bug)),
+  const correct = Object.fromEntries(entries.map(([slot, { part }]) => [slot, part])) as Parts;
+  const plantable = entries.flatMap(([slot, { pattern, bugs, bugsOf }]) =>
+    Object.entries({ [pattern]: bugs, ...bugsOf }).flatMap(([patternName, planted]) =>
+      Object.entries(planted).map(([name, bug]) =>
+        plantableAt<Parts>(slot, `${patternName}/${name}`, bug),
+      ),
     ),
   );
   return {
@@ -59,25 +63,25 @@ export function replaceableParts<Parts extends object>(table: {
     with(bugs) {
       const planted = new Map<keyof Parts, Plantable<Parts>>();
       for (const id of bugs) {
-        const bug = plantable.find(({ info }) => info.id === id) ?? refuse(id, plantable);
-        const other = planted.get(bug.place);
+        const bug = plantable.find(({ info }) => info.id === id) ?? throwUnknownBug(id, plantable);
+        const other = planted.get(bug.slot);
         if (other !== undefined && other !== bug)
           throw usageError(`--bug: ${id} and ${other.info.id} replace the same part; plant one`);
-        planted.set(bug.place, bug);
+        planted.set(bug.slot, bug);
       }
-      const wrong = Object.fromEntries([...planted].map(([place, { part }]) => [place, part]));
-      return { ...correct, ...wrong };
+      const buggy = Object.fromEntries([...planted].map(([slot, { part }]) => [slot, part]));
+      return { ...correct, ...buggy };
     },
   };
 }
 
 const plantableAt = <Parts>(
-  place: keyof Parts,
+  slot: keyof Parts,
   id: string,
   { mistake, shows, part }: PlantedBug<unknown>,
-): Plantable<Parts> => ({ place, info: { id, mistake, shows }, part });
+): Plantable<Parts> => ({ slot, info: { id, mistake, shows }, part });
 
-function refuse(id: string, known: readonly { readonly info: BugInfo }[]): never {
+function throwUnknownBug(id: string, known: readonly { readonly info: BugInfo }[]): never {
   const ids = known.map(({ info }) => info.id);
   throw usageError(`--bug: ${id} is not known`, nearestHint(id, ids));
 }

@@ -56,7 +56,7 @@ describe("a client's connection", () => {
     ]);
   });
 
-  test('is told that a request was bad, and stays open', () => {
+  test('gets an error for a bad request, and stays open', () => {
     const { sent, replies, events, isOpen } = served();
     events.frame(frame({ id: 2, call: 'drop' }));
     expect(sent).toEqual([{ kind: 'answer', id: 2, ok: false, code: 'bad-request' }]);
@@ -64,7 +64,7 @@ describe("a client's connection", () => {
     expect(isOpen()).toBe(true);
   });
 
-  test('is closed where a bad request has no id to answer to', () => {
+  test('is closed where a bad request has no id to reply to', () => {
     const { sent, events, isOpen } = served();
     events.frame(frame({ id: undefined }));
     expect(sent).toEqual([]);

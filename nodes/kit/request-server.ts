@@ -27,8 +27,8 @@ export function serveRequests<C extends Call>(
     if (request === undefined) return refuse(connection, received);
     serve(request, (reply) => {
       if (failpoint('close instead of a reply')) return connection.close();
-      const answer: ReplyFrame = { kind: 'answer', id: request.number, ...reply };
-      connection.send(answer);
+      const response: ReplyFrame = { kind: 'answer', id: request.number, ...reply };
+      connection.send(response);
     });
   };
   frame(first);
@@ -54,7 +54,7 @@ export function readRequest<C extends Call>(
 function refuse(connection: Connection, frame: Frame): void {
   if ('id' in frame && Number.isSafeInteger(frame.id)) {
     const id = frame.id as number;
-    const answer: ReplyFrame = { kind: 'answer', id, ok: false, code: 'bad-request' };
-    connection.send(answer);
+    const response: ReplyFrame = { kind: 'answer', id, ok: false, code: 'bad-request' };
+    connection.send(response);
   } else connection.close();
 }

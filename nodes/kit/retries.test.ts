@@ -6,7 +6,7 @@ import { nodesAfter, withRetries } from './retries.ts';
 
 const never = new AbortController().signal;
 
-/** The outcome of a request whose attempts end like this; silence means that no answer arrives. */
+/** The outcome of a request whose attempts end like this; silence means that no reply arrives. */
 async function ends(attempts: readonly ('ok' | 'silence' | SessionErrorCode)[]) {
   const settings = { members: [], bugs: [], options: {} };
   const simulation = new Simulation({ seed: 1, program: async () => {}, settings });
@@ -30,7 +30,7 @@ async function ends(attempts: readonly ('ok' | 'silence' | SessionErrorCode)[]) 
   return { end, asked };
 }
 
-describe('a request that got no answer', () => {
+describe('a request that got no reply', () => {
   test('is sent again, to one node after the other', async () => {
     expect(await ends(['silence', 'connection-lost', 'timeout', 'ok'])).toEqual({
       end: 'ok',

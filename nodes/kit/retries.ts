@@ -1,13 +1,12 @@
 /**
- * Retries of a client: a request without an answer is sent again, to the next node, until one
- * answers.
+ * A client's retries: a request without a response is sent to the next node, until one responds.
  *
  * The outcome that the client may report depends on all attempts:
  *   attempt 1 reaches the leader, which appends the request and dies;
  *   attempt 2 reaches a node that has no leader and refuses: "this did not happen".
  * The refusal applies to attempt 2 only, and the request may still take effect. So a refusal ends
- * the request only if it is the first outcome; after an attempt without an answer, only an answer
- * does.
+ * the request only if it is the first outcome. After an attempt without a response, only a
+ * successful response does.
  */
 import { isDefiniteError } from '../../src/core/model/error-registry.ts';
 import type { ClientEnv } from './node-connection.ts';
@@ -15,7 +14,7 @@ import type { ClientEnv } from './node-connection.ts';
 export interface Retries {
   /** How many times a request is retried; 0 for never. */
   readonly countMax: number;
-  /** How long an attempt waits for its answer before the next one starts. */
+  /** How long an attempt waits for its response before the next one starts. */
   readonly afterMs: number;
   /** Connections to the other nodes, which are tried in turn. */
   readonly others: readonly ClientEnv[];
@@ -26,7 +25,7 @@ export const neverRetried: Retries = { countMax: 0, afterMs: 0, others: [] };
 /** Makes one attempt, at another node or, with `undefined`, at the session's own. */
 export type Attempt<T> = (other: ClientEnv | undefined, signal: AbortSignal) => Promise<T>;
 
-/** Resolves with the first answer; rejects with a SessionError that holds for all attempts. */
+/** Resolves with the first response; rejects with a SessionError that holds for all attempts. */
 export async function withRetries<T>(
   env: Pick<ClientEnv, 'after'>,
   { countMax, afterMs, others }: Retries,
@@ -35,28 +34,28 @@ export async function withRetries<T>(
 ): Promise<T> {
   const nodes = [undefined, ...others];
   /** The error of the first attempt that may have taken effect. */
-  let unanswered: unknown;
+  let indefiniteError: unknown;
   for (let count = 0; ; count++) {
     const isLast = count >= countMax;
-    const turn = isLast ? undefined : turnOf(env, afterMs);
+    const slot = isLast ? undefined : timeSlot(env, afterMs);
     try {
-      const limit = turn === undefined ? signal : AbortSignal.any([signal, turn.over]);
+      const limit = slot === undefined ? signal : AbortSignal.any([signal, slot.over]);
       return await attempt(nodes[count % nodes.length], limit);
     } catch (thrown) {
-      if (!isDefiniteError(thrown)) unanswered ??= thrown;
-      if (unanswered === undefined || turn === undefined || signal.aborted)
-        throw unanswered ?? thrown;
+      if (!isDefiniteError(thrown)) indefiniteError ??= thrown;
+      if (indefiniteError === undefined || slot === undefined || signal.aborted)
+        throw indefiniteError ?? thrown;
       // A refusal arrives immediately: the next node gets the request when the time of this attempt
       // is over.
-      await turn.ended;
+      await slot.ended;
     } finally {
-      turn?.cancel();
+      slot?.cancel();
     }
   }
 }
 
 /** The time slot of one attempt. */
-function turnOf(env: Pick<ClientEnv, 'after'>, forMs: number) {
+function timeSlot(env: Pick<ClientEnv, 'after'>, forMs: number) {
   const limit = new AbortController();
   const { promise: ended, resolve } = Promise.withResolvers<void>();
   const cancel = env.after(forMs, () => {
@@ -68,6 +67,6 @@ function turnOf(env: Pick<ClientEnv, 'after'>, forMs: number) {
 
 /** The other nodes in order, starting with the one after this. */
 export function nodesAfter<Id extends string>(node: Id, all: readonly Id[]): Id[] {
-  const place = all.indexOf(node);
-  return [...all.slice(place + 1), ...all.slice(0, place)];
+  const index = all.indexOf(node);
+  return [...all.slice(index + 1), ...all.slice(0, index)];
 }

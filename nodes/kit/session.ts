@@ -2,7 +2,7 @@
  * A client's session with one node: each call is one request with one reply.
  *
  * Requests are identified by the client, its connection and a number, so no two sessions share an
- * id. A session may retry a request that got no answer under the same number; see `retries.ts`.
+ * id. A session may retry a request that got no reply under the same number; see `retries.ts`.
  */
 import {
   isSessionErrorCode,
@@ -19,9 +19,9 @@ const welcomeMsMax = 2000;
 export interface RequestSession<C extends Call> {
   /** Resolves with the value of the reply; rejects with a SessionError. */
   readonly request: (call: C, signal: AbortSignal) => Promise<unknown>;
-  /** The newest log index in any answer; 0 if none had one. */
+  /** The newest log index in any reply; 0 if none had one. */
   readonly seen: () => number;
-  /** The node that answered last. After a retry it may differ from the session's node. */
+  /** The node that replied last. After a retry it may differ from the session's node. */
   readonly answeredBy: () => string | undefined;
   readonly isOpen: () => boolean;
   readonly close: () => Promise<void>;
@@ -40,11 +40,11 @@ export async function openRequestSession<C extends Call>(
   let seen = 0;
   let answeredBy: string = node;
 
-  const askAt = async (at: NodeConnection, frame: RequestFrame, signal: AbortSignal) => {
-    answeredBy = at.welcome.node;
-    const answer = await at.request(frame.id, frame, signal);
-    const value = valueOf(answer);
-    seen = Math.max(seen, (answer as Partial<{ at: number }>).at ?? 0);
+  const askAt = async (target: NodeConnection, frame: RequestFrame, signal: AbortSignal) => {
+    answeredBy = target.welcome.node;
+    const response = await target.request(frame.id, frame, signal);
+    const value = valueOf(response);
+    seen = Math.max(seen, (response as Partial<{ at: number }>).at ?? 0);
     return value;
   };
   const askOther = async (other: ClientEnv, frame: RequestFrame, signal: AbortSignal) => {
@@ -73,14 +73,14 @@ export async function openRequestSession<C extends Call>(
   };
 }
 
-function valueOf(answer: ResponseFrame): unknown {
-  const { ok, value, code } = answer as unknown as Readonly<Record<string, unknown>>;
+function valueOf(response: ResponseFrame): unknown {
+  const { ok, value, code } = response as unknown as Readonly<Record<string, unknown>>;
   if (ok === true) return value;
   if (isSessionErrorCode(code)) throw refusal(code);
-  throw new SessionError('bad-answer', `the node answered ${JSON.stringify(answer)}`);
+  throw new SessionError('bad-answer', `the node answered ${JSON.stringify(response)}`);
 }
 
-/** Shared, because a cluster without a leader refuses thousands of requests with a few codes. */
+/** The errors are cached, because a cluster without a leader refuses thousands of requests. */
 const refusals = new Map<SessionErrorCode, SessionError>();
 
 function refusal(code: SessionErrorCode): SessionError {

@@ -1,6 +1,7 @@
 /**
- * A data node's part in the assignment: it follows the core's map, plans its own share, and moves
- * partitions.
+ * Wires up everything on a data node that concerns the assignment of partitions to nodes. The node
+ * follows the map of partitions in the core (the three nodes that run consensus), plans its own
+ * share, and moves and splits partitions.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
@@ -20,7 +21,7 @@ import type { Storage } from './storage.ts';
 
 export interface Assignment {
   readonly partitions: Partitions;
-  /** Starts to move partitions: `locks` are those of the transactions that use them. */
+  /** Starts to move partitions. `locks` are the key locks of this node's transactions. */
   readonly begin: (locks: Locks, send: MovingOptions['send']) => Pick<Moving, 'receive'> & Leaving;
 }
 
@@ -36,12 +37,12 @@ export interface AssignmentOptions {
   readonly parts: Parts;
   readonly clock: LamportClock;
   readonly storage: Storage;
-  /** Called for a defect of the program. */
+  /** Called for a bug in the program. */
   readonly failed: (error: unknown) => void;
 }
 
-export function assignment(env: Env, all: AssignmentOptions): Assignment {
-  const { incarnation, dataNodes, options, parts, storage, failed } = all;
+export function assignment(env: Env, context: AssignmentOptions): Assignment {
+  const { incarnation, dataNodes, options, parts, storage, failed } = context;
   const { holdings, log } = storage;
   const core = coreClient(env, coreNodes, env.node);
   const lease = keepCoreLease(env, core, `data/${env.node}.${incarnation}`);
@@ -59,8 +60,8 @@ export function assignment(env: Env, all: AssignmentOptions): Assignment {
     core: coreNodes,
     client: core,
     reconnection: parts.reconnection(env.random.fork('reconnection')),
-    seen(seen) {
-      for (const partition of seen)
+    seen(updates) {
+      for (const partition of updates)
         if (holdings.isNews(partition)) log.append({ kind: 'assigned', partition }, () => {});
     },
   }).catch(failed);
@@ -68,7 +69,7 @@ export function assignment(env: Env, all: AssignmentOptions): Assignment {
     partitions,
     begin(locks, send) {
       if (options.hasRanges) splitRanges(env, { options, parts, storage, core, uses });
-      const moves = moving(env, { ...all, partitions, locks, core, lease, send });
+      const moves = moving(env, { ...context, partitions, locks, core, lease, send });
       const { leave } = planner(env, { options, dataNodes, holdings, core, lease });
       return {
         receive: moves.receive,

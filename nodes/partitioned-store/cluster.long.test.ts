@@ -19,7 +19,7 @@ describe('a partitioned store', () => {
     }
   });
 
-  test('answers each step with what the steps before it have made', async () => {
+  test('returns for each step the result of the steps before it', async () => {
     const { ids, keys, at } = await partitionCluster();
     const [one, other] = keys;
     const steps = [
@@ -120,7 +120,7 @@ describe('a partitioned store', () => {
     expect(await get(n1, keys[2])).toBe(1);
   });
 
-  test('nothing waits in a node any more when its clients have their answers', async () => {
+  test('nothing waits in a node any more when its clients have their replies', async () => {
     const { ids, simulation, write } = await partitionCluster();
     const [n1, , n3] = ids;
     simulation.partition([n3], [n1]);

@@ -1,6 +1,6 @@
 /**
- * A data node's client of the core: an ordinary client of the replicated log, connected to any of
- * its nodes that answers.
+ * A data node's client of the core, the replicated log that holds the map of partitions. It is an
+ * ordinary client of that log, connected to any node that responds.
  *
  * Requests are not retried here: the map of partitions shows whether one took effect.
  */
@@ -12,13 +12,13 @@ import type { StoreCall } from '../replicated-log/messages.ts';
 import type { Env } from '../sdk/env.ts';
 
 export interface CoreClient {
-  /** Rejects with a SessionError, and switches to the next node, if there is no answer in time. */
+  /** Rejects with a SessionError, and switches to the next node, if there is no reply in time. */
   readonly request: (call: StoreCall) => Promise<unknown>;
   /** Has no effect if the partition is in another state by then. */
   readonly reassign: (reassignment: Reassignment) => Promise<void>;
 }
 
-const answerMsMax = 1000;
+const requestTimeoutMs = 1000;
 
 /** Prefix of the keys of all partitions. */
 export const partitionPrefix = 'partition/';
@@ -32,26 +32,26 @@ export const envTo = (env: Env, to: NodeId): ClientEnv => ({
 
 /** `name`: the node's client name at the core. */
 export function coreClient(env: Env, core: readonly NodeId[], name: string): CoreClient {
-  let turn = env.random.integer(0, core.length - 1);
+  let nodeIndex = env.random.integer(0, core.length - 1);
   let session: Promise<RequestSession<StoreCall>> | undefined;
 
-  const leave = (left: Promise<RequestSession<StoreCall>>): void => {
-    if (session !== left) return;
+  const switchNode = (failedSession: Promise<RequestSession<StoreCall>>): void => {
+    if (session !== failedSession) return;
     session = undefined;
-    turn++;
-    left.then(({ close }) => close()).catch(() => {});
+    nodeIndex++;
+    failedSession.then(({ close }) => close()).catch(() => {});
   };
   const request = async (call: StoreCall): Promise<unknown> => {
     const used = (session ??= openRequestSession<StoreCall>(
-      envTo(env, core[turn % core.length]!),
+      envTo(env, core[nodeIndex % core.length]!),
       name,
     ));
-    const isLate = new AbortController();
-    const cancel = env.after(answerMsMax, () => isLate.abort());
+    const timeout = new AbortController();
+    const cancel = env.after(requestTimeoutMs, () => timeout.abort());
     try {
-      return await (await used).request(call, isLate.signal);
+      return await (await used).request(call, timeout.signal);
     } catch (thrown) {
-      leave(used);
+      switchNode(used);
       throw thrown;
     } finally {
       cancel();

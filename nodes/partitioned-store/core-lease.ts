@@ -1,4 +1,4 @@
-/** The lease that a data node must hold to change the assignment. */
+/** Keeps the lease in the core that a data node must hold to move partitions. */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import { leaseHolder, type GrantedLease } from '../patterns/lease/lease-holder.ts';
 import { logIndex } from '../patterns/write-ahead-log/entry.ts';
@@ -41,11 +41,11 @@ export function keepCoreLease(env: Env, core: CoreClient, owner: string): CoreLe
     ({ token } = lease);
     holder.granted(name, lease, askedAt);
   };
-  const look = async (): Promise<void> => {
+  const ensureLease = async (): Promise<void> => {
     if (!holder.isHeld(name)) await acquire().catch(ignoreSessionError);
-    env.after(askEveryMs, () => void look());
+    env.after(askEveryMs, () => void ensureLease());
   };
-  void look();
+  void ensureLease();
   return {
     get name() {
       return name;
@@ -59,7 +59,7 @@ export function keepCoreLease(env: Env, core: CoreClient, owner: string): CoreLe
   };
 }
 
-/** The core could not be reached, or the outcome of the request is unknown. */
+/** Ignores that the core could not be reached, or that the outcome of a request is unknown. */
 export function ignoreSessionError(thrown: unknown): undefined {
   if (!(thrown instanceof SessionError)) throw thrown;
 }

@@ -1,4 +1,7 @@
-/** Keeps a data node's map of partitions up to date: it reads all of it once, and then watches. */
+/**
+ * Keeps a data node's copy of the core's map of partitions up to date: it reads the whole map once,
+ * and then watches for changes.
+ */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Reconnection } from '../patterns/consistent-core/consistent-core.ts';
@@ -29,13 +32,13 @@ export async function followMap(env: Env, options: FollowOptions): Promise<never
   const { core, client, reconnection, seen } = options;
   let revision: number | undefined;
   for (let turn = env.random.integer(0, core.length - 1); ; turn++) {
-    const watched = watchClient(envTo(env, core[turn % core.length]!), {
+    const watch = watchClient(envTo(env, core[turn % core.length]!), {
       match: 'prefix',
       key: partitionPrefix,
     });
     try {
       revision ??= await readAll(env, client, seen);
-      for await (const reached of changesAfter(revision, watched, seen)) {
+      for await (const reached of changesAfter(revision, watch, seen)) {
         revision = reached;
         reconnection.reached();
       }
@@ -47,7 +50,7 @@ export async function followMap(env: Env, options: FollowOptions): Promise<never
       } else if (revision !== undefined) revision = reconnection.resumeAfter(revision);
       await new Promise<void>((resolve) => env.after(reconnection.delayMs(), resolve));
     } finally {
-      watched.close();
+      watch.close();
     }
   }
 }
@@ -63,12 +66,12 @@ async function readAll(env: Env, client: CoreClient, seen: FollowOptions['seen']
 /** Yields the revisions reached; ends after a long silence of the watch. */
 async function* changesAfter(
   revision: number,
-  watched: WatchClient,
+  watch: WatchClient,
   seen: FollowOptions['seen'],
 ): AsyncGenerator<number> {
   let reached = revision;
   for (let silent = 0; silent < silentReadsMax; silent++) {
-    const events = await watched.read(reached + 1, neverAborted);
+    const events = await watch.read(reached + 1, neverAborted);
     if (events.length === 0) continue;
     silent = 0;
     seen(events.map(([, key, text]) => partitionOf(key, text)));

@@ -1,9 +1,10 @@
 /**
- * A data node's records about partitions: the latest map that it has seen, the versions that arrive
- * from others, and the partitions that it has handed over.
+ * A data node's durable state about partitions: the latest map that it has seen, the versions of
+ * keys that are arriving from other nodes, and the partitions that it has handed over. The state is
+ * built by applying the records of the node's log.
  *
- * Its values follow from that. A partition's versions become the node's own when the map assigns it
- * to this node, and are discarded when the map assigns it to another.
+ * It determines which values the node stores. A partition's versions are installed when the map
+ * assigns the partition to this node, and discarded when the map assigns it to another.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
@@ -36,11 +37,12 @@ export interface Holdings extends ReplicatedState<Saved> {
   readonly map: PartitionMap<Assigned>;
   /** Whether this state of the partition is later than the one in the map. */
   isNews(partition: Assigned): boolean;
+  /** Whether this node has recorded the handover of the partition in its current state. */
   hasGiven(partition: Assigned): boolean;
   /** The split keys of new ranges that are not in the map yet. */
   readonly splitting: Set<string>;
   isSplitting(range: Assigned): boolean;
-  /** Whether this is the next missing part. */
+  /** Whether this is the next part of the current transfer, or the first of a newer transfer. */
   isNext(part: Arriving): boolean;
   apply(record: HoldingRecord): void;
 }
@@ -52,17 +54,17 @@ export function holdings(
 ): Holdings {
   let map: PartitionMap<Assigned> = [];
   const arrived = new Map<string, Arriving>();
-  const given = new Map<string, number>();
+  const handedOver = new Map<string, number>();
   const splitting = new Set<string>();
 
-  const lastOf = ({ start }: Assigned): Assigned | undefined =>
+  const knownStateOf = ({ start }: Assigned): Assigned | undefined =>
     map.find((each) => each.start === start);
   const isNews = (partition: Assigned): boolean =>
-    partition.change > (lastOf(partition)?.change ?? 0);
+    partition.change > (knownStateOf(partition)?.change ?? 0);
   const assign = (partition: Assigned): void => {
     if (!isNews(partition)) return;
     const { start, change, owner } = partition;
-    const before = lastOf(partition);
+    const before = knownStateOf(partition);
     map = withPartition(map, partition);
     splitting.delete(start);
     const inTransit = arrived.get(start);
@@ -70,7 +72,7 @@ export function holdings(
       arrived.delete(start);
       if (owner === self) values.replace(inTransit.versions);
     }
-    given.delete(start);
+    handedOver.delete(start);
     if (before?.owner === self && owner !== self)
       values.discard((key) => partitionAt(map, placeIn(map, key))?.start === start);
   };
@@ -82,7 +84,7 @@ export function holdings(
     isNews,
     isSplitting: ({ start }) =>
       splitting.values().some((at) => partitionAt(map, at)?.start === start),
-    hasGiven: ({ start, change }) => given.get(start) === change,
+    hasGiven: ({ start, change }) => handedOver.get(start) === change,
     isNext({ start, begun, part }) {
       const last = arrived.get(start);
       return last?.begun === begun
@@ -91,7 +93,7 @@ export function holdings(
     },
     apply(record) {
       if (record.kind === 'assigned') assign(record.partition);
-      else if (record.kind === 'given') given.set(record.start, record.change);
+      else if (record.kind === 'given') handedOver.set(record.start, record.change);
       else if (record.kind === 'splitting') splitting.add(record.at);
       else {
         const { kind: _, ...arriving } = record;
@@ -102,13 +104,13 @@ export function holdings(
     save: () => ({
       map,
       arrived: [...arrived.values()],
-      given: [...given],
+      given: [...handedOver],
       splitting: [...splitting],
     }),
     load(saved) {
       ({ map } = saved);
       for (const each of saved.arrived) arrived.set(each.start, each);
-      for (const [start, change] of saved.given) given.set(start, change);
+      for (const [start, change] of saved.given) handedOver.set(start, change);
       for (const at of saved.splitting) splitting.add(at);
     },
   };

@@ -15,7 +15,7 @@ export interface Seen {
 /** Asks the owner of these keys for their values at a time, or for the newest ones. */
 export interface Question {
   readonly kind: 'read';
-  /** Unique among the questions of the asking node. */
+  /** Identifies the request among those of the sender. */
   readonly question: string;
   readonly keys: readonly string[];
   readonly at?: number | undefined;
@@ -23,6 +23,7 @@ export interface Question {
 
 export interface ReadReply {
   readonly kind: 'read-answer';
+  /** The id of the request. */
   readonly question: string;
   /** One per key, or the reason why there are none. */
   readonly seen: readonly Seen[] | 'discarded' | 'not mine';
@@ -33,16 +34,17 @@ export type Row = readonly [key: string, value: Stored];
 /** Asks an owner for its keys in a range at a time; without a time, only for its current time. */
 export interface ScanQuestion {
   readonly kind: 'scan';
-  /** Unique among the questions of all nodes. */
+  /** Identifies the request among those of all nodes. */
   readonly question: string;
   readonly keys: Span;
-  /** The places that the receiver should own. */
+  /** The ranges of the partition map that the receiver is expected to own. */
   readonly pieces: readonly Span[];
   readonly at?: number;
 }
 
 export interface ScanAnswer {
   readonly kind: 'scanned';
+  /** The id of the request. */
   readonly question: string;
   readonly answer: Scanned | Refusal;
 }
@@ -52,13 +54,14 @@ export interface Scanned {
   readonly rows: readonly Row[];
 }
 
-/** The reason for a missing answer, as an error of the client's session. */
+/** Why a scan has no result, as an error code of the client's session. */
 export type Refusal = 'partition-moving' | 'snapshot-discarded' | 'too-many-rows';
 
 export type KeyVersion = readonly [key: string, version: Version<Stored>];
 
 /** A part of a partition on its way to another node. */
 export interface Arriving {
+  /** The start of the partition, which identifies it. */
   readonly start: string;
   /** The state of the partition that instructs its owner to send it. */
   readonly change: number;
@@ -72,6 +75,7 @@ export interface Arriving {
 /** Asks whether the receiver would accept the partition, or sends a part of it. */
 export interface HandOver {
   readonly kind: 'hand-over';
+  /** Identifies the request. */
   readonly question: number;
   /** Part 0 has no versions: it only asks. */
   readonly part: Arriving;
@@ -80,6 +84,7 @@ export interface HandOver {
 /** The receiver has the part on its disk, or refuses the partition. */
 export interface HandedOver {
   readonly kind: 'handed-over';
+  /** The id of the request. */
   readonly question: number;
   readonly isTaken: boolean;
 }
@@ -93,17 +98,15 @@ export type TransactionMessage =
 export type PeerMessage = TransactionMessage | ScanQuestion | ScanAnswer | HandOver | HandedOver;
 
 export type StoreCall =
-  /** Answered with the time of the transaction, and the state before each step. */
+  /** Returns the time of the transaction, and the state before each step. */
   | { readonly call: 'transact'; readonly steps: readonly Step[] }
-  /**
-   * Answered with the time, and the keys' state at that time; the current one if no time is given.
-   */
+  /** Returns the time, and the keys' state at that time; the current state if `at` is null. */
   | {
       readonly call: 'read-snapshot';
       readonly keys: readonly string[];
       readonly at: number | null;
     }
-  /** Answered with all keys from `from` up to but excluding `to`, and their values, in order. */
+  /** Returns all keys from `from` up to but excluding `to`, and their values, in order. */
   | { readonly call: 'scan'; readonly from: string; readonly to: string }
   /** The node hands over its partitions. */
   | { readonly call: 'leave-cluster' };

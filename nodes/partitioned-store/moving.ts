@@ -38,7 +38,7 @@ export interface MovingOptions {
 type Offered = Assigned & { readonly to: NodeId };
 
 /** How often the owner checks for partitions that it has to hand over. */
-const lookMs = 50;
+const pollMs = 50;
 /**
  * Work on a partition takes milliseconds. A transaction in doubt may take arbitrarily long, and
  * other transactions should not wait for it.
@@ -46,16 +46,16 @@ const lookMs = 50;
 const drainMsMax = 250;
 const partBytesMax = 256 * 1024;
 
-export function moving(env: Env, all: MovingOptions): Moving {
-  const { options, parts, clock, storage, partitions, locks, core, lease, send } = all;
+export function moving(env: Env, context: MovingOptions): Moving {
+  const { options, parts, clock, storage, partitions, locks, core, lease, send } = context;
   const { holdings, values, log } = storage;
   const waiting = requestWaitingList<number, boolean>(env, {
     expiryMs: options['prepare-timeout-ms'],
     sizeMax: Infinity,
     done: true,
   });
-  /** States of partitions that the owner is currently handling. */
-  const attended = new Set<Assigned>();
+  /** The states of partitions whose handover is in progress. */
+  const inProgress = new Set<Assigned>();
   let isLeaving = false;
 
   /**
@@ -66,76 +66,77 @@ export function moving(env: Env, all: MovingOptions): Moving {
     return parts.permissions.mayReassign(lease.isHeld);
   };
   const handOver = async (to: NodeId, part: Arriving): Promise<boolean> => {
-    // A counter would restart with the node, and an old answer might match a new question.
-    const question = clock.tick();
-    const isTaken = await ask(waiting, question, () =>
-      send(to, { kind: 'hand-over', question, part }),
+    // A counter would restart with the node, and an old reply might match a new request.
+    const requestId = clock.tick();
+    const isTaken = await ask(waiting, requestId, () =>
+      send(to, { kind: 'hand-over', question: requestId, part }),
     );
     return isTaken ?? false;
   };
-  const written = (record: Parameters<typeof log.append>[0]): Promise<void> =>
+  const appendDurably = (record: Parameters<typeof log.append>[0]): Promise<void> =>
     new Promise((resolve) => log.append(record, resolve));
 
   /**
    * Resolves with whether the receiver has everything and the owner has committed to the handover.
    */
-  const give = async ({ start, change, to }: Offered): Promise<boolean> => {
+  const transfer = async ({ start, change, to }: Offered): Promise<boolean> => {
     const begun = clock.tick();
     const part = { start, change, begun };
     if (!mayReassign()) return false;
     env.trace('reassigned', { partition: start, as: 'owner' });
     if (!(await handOver(to, { ...part, part: 0, versions: [] }))) return false;
-    const isIn = (key: string): boolean => partitions.partitionOf(key)?.start === start;
+    const isInPartition = (key: string): boolean => partitions.partitionOf(key)?.start === start;
     partitions.sending.add(start);
     try {
-      if (!(await parts.drain(env, locks, isIn, drainMsMax))) return false;
+      if (!(await parts.drain(env, locks, isInPartition, drainMsMax))) return false;
       let count = 0;
-      for (const versions of inParts(values.versionsOf(isIn)))
+      for (const versions of inParts(values.versionsOf(isInPartition)))
         if (!(await handOver(to, { ...part, part: ++count, versions }))) return false;
       if (!mayReassign()) return false;
-      await written({ kind: 'given', start, change });
+      await appendDurably({ kind: 'given', start, change });
       return true;
     } finally {
       partitions.sending.delete(start);
     }
   };
-  const attend = async (partition: Offered): Promise<void> => {
-    attended.add(partition);
-    const isGiven = holdings.hasGiven(partition) || (await give(partition));
-    const owner = isGiven ? partition.to : partition.owner;
+  const completeHandover = async (partition: Offered): Promise<void> => {
+    inProgress.add(partition);
+    const isTransferred = holdings.hasGiven(partition) || (await transfer(partition));
+    const owner = isTransferred ? partition.to : partition.owner;
     await core.reassign({ from: partition, owner }).catch(ignoreSessionError);
     // The map shows whether it succeeded; otherwise the owner tries again.
-    env.after(options['retry-ms'], () => attended.delete(partition));
+    env.after(options['retry-ms'], () => inProgress.delete(partition));
   };
-  const look = (): void => {
-    for (const partition of holdings.map) if (isToGive(partition)) void attend(partition);
-    env.after(lookMs, look);
+  const poll = (): void => {
+    for (const partition of holdings.map)
+      if (needsHandover(partition)) void completeHandover(partition);
+    env.after(pollMs, poll);
   };
-  const isToGive = (partition: Assigned): partition is Offered =>
+  const needsHandover = (partition: Assigned): partition is Offered =>
     partition.owner === env.node &&
     partition.to !== undefined &&
-    !attended.has(partition) &&
+    !inProgress.has(partition) &&
     !holdings.isSplitting(partition) &&
     (holdings.hasGiven(partition) || parts.permissions.mayReassign(lease.isHeld));
 
-  const receivePart = (part: Arriving, answer: (isTaken: boolean) => void): void => {
+  const receivePart = (part: Arriving, reply: (isTaken: boolean) => void): void => {
     const known = holdings.map.find(({ start }) => start === part.start);
     const isLate = known !== undefined && known.change > part.change;
-    if (isLeaving || isLate || !mayReassign()) return answer(false);
+    if (isLeaving || isLate || !mayReassign()) return reply(false);
     env.trace('reassigned', { partition: part.start, as: 'receiver' });
-    if (part.part === 0) return answer(true);
-    if (!holdings.isNext(part)) return answer(false);
-    log.append({ kind: 'arrived', ...part }, () => answer(true));
+    if (part.part === 0) return reply(true);
+    if (!holdings.isNext(part)) return reply(false);
+    log.append({ kind: 'arrived', ...part }, () => reply(true));
   };
 
-  env.after(lookMs, look);
+  env.after(pollMs, poll);
   return {
     receive(from, message) {
-      const { kind, question } = message;
-      if (kind === 'handed-over') waiting.answer(question, message.isTaken);
+      const { kind, question: requestId } = message;
+      if (kind === 'handed-over') waiting.answer(requestId, message.isTaken);
       else
         receivePart(message.part, (isTaken) =>
-          send(from, { kind: 'handed-over', question, isTaken }),
+          send(from, { kind: 'handed-over', question: requestId, isTaken }),
         );
     },
     leave: () => void (isLeaving = true),

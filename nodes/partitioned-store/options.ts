@@ -1,4 +1,4 @@
-/** The system's options. */
+/** The options of the system `partitioned-store`, as `--option NAME=VALUE` sets them. */
 import { usageError } from '../../src/core/errors.ts';
 import { logBounds } from '../kit/log-bound.ts';
 import { wholeNumberOptions } from '../kit/options.ts';
@@ -95,19 +95,19 @@ export const optionSamples: readonly Readonly<Record<string, string>>[] = [
  * with ranges starts with one partition.
  */
 export function readOptions(given: Readonly<Record<string, string>>) {
-  const { clock: asked = 'hybrid', partitions, ...others } = given;
-  const clock = clocks.find((each) => each === asked);
+  const { clock: clockName = 'hybrid', partitions, ...others } = given;
+  const clock = clocks.find((each) => each === clockName);
   if (clock === undefined)
-    throw usageError(`--option clock is "${asked}", not ${clocks.join(' or ')}`);
+    throw usageError(`--option clock is "${clockName}", not ${clocks.join(' or ')}`);
   const hasRanges = partitions === 'ranges';
-  if (!hasRanges) refuseRangesIn(given);
+  if (!hasRanges) checkHashOptions(given);
   const options = table.read(hasRanges ? { ...others, partitions: '1' } : given);
-  if (clock === 'bounded') refuseHopelessClocks(options);
+  if (clock === 'bounded') checkClockErrors(options);
   return { ...options, clock, hasRanges };
 }
 
 /** A node can never measure a clock error below the stated error of most clocks. */
-function refuseHopelessClocks(options: ReturnType<typeof table.read>): void {
+function checkClockErrors(options: ReturnType<typeof table.read>): void {
   const [error, errorMax] = ['clock-error-ms', 'clock-error-ms-max'] as const;
   if (options[error] >= options[errorMax])
     throw usageError(
@@ -117,7 +117,7 @@ function refuseHopelessClocks(options: ReturnType<typeof table.read>): void {
 }
 
 /** Refuses options of ranges if partitions are hashes. */
-function refuseRangesIn(given: Readonly<Record<string, string>>): void {
+function checkHashOptions(given: Readonly<Record<string, string>>): void {
   const { partitions = '1' } = given;
   if (Number.isNaN(Number(partitions)))
     throw usageError(`--option partitions is "${partitions}", neither a whole number nor ranges`);
@@ -130,8 +130,8 @@ function refuseRangesIn(given: Readonly<Record<string, string>>): void {
 }
 
 /**
- * Options of workloads: whether timestamps follow real time, and the maximum clock error if they
- * do.
+ * The system's guarantees, as options for workloads: whether timestamps follow real time, and the
+ * maximum clock error if they do.
  */
 export function promises(given: Readonly<Record<string, string>>): Record<string, string> {
   const { clock, 'clock-error-ms': errorMs } = readOptions(given);

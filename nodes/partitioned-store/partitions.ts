@@ -1,6 +1,6 @@
 /**
- * The owner of each key according to this node's map, and whether this node accepts work on its own
- * keys.
+ * Looks up the owner of a key in this node's map of partitions, and decides whether this node
+ * accepts reads and writes ("work") on its own keys.
  */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
@@ -25,8 +25,9 @@ export interface Partitions {
   readonly ownersNow: () => OwnerOf;
   /** Whether the node accepts work on these keys. */
   takesWorkOn(keys: readonly string[]): boolean;
-  /** Whether the node accepts work on all keys whose places are in these spans. */
+  /** Whether the node accepts work on all keys whose positions in the map are in these spans. */
   takesWorkIn(spans: readonly Span[]): boolean;
+  /** The key's position in the map: its hash, or the key itself if partitions are ranges. */
   placeOf(key: string): string;
   /**
    * Partitions that the node is sending to another, by their starts: it accepts no work on them.
@@ -47,7 +48,7 @@ export function partitionsOf(
   env: Pick<Env, 'node' | 'trace'>,
   { options, holdings, lease, parts, used }: PartitionsOptions,
 ): Partitions {
-  const placeIn = placesBy(options, parts);
+  const positionIn = placesBy(options, parts);
   const mapAtStart = holdings.map;
   const sending = new Set<string>();
   const stateOf = (partition: Assigned): GivingState => {
@@ -55,7 +56,9 @@ export function partitionsOf(
     return sending.has(partition.start) ? 'sends it' : 'not giving';
   };
   const partitionIn = (map: PartitionMap<Assigned>, key: string): Assigned | undefined =>
-    map.length < options.partitions ? undefined : parts.rangeOf(map, placeIn(map, key), mapAtStart);
+    map.length < options.partitions
+      ? undefined
+      : parts.rangeOf(map, positionIn(map, key), mapAtStart);
   const partitionOf = (key: string): Assigned | undefined => partitionIn(holdings.map, key);
 
   const takesWorkNow = (state: GivingState): boolean =>
@@ -69,8 +72,8 @@ export function partitionsOf(
       env.trace('own-key-refused', { key, partition: start, state });
       return false;
     }
-    const place = placeIn(holdings.map, key);
-    env.trace('key-used', { key, place, partition: start, change });
+    const position = positionIn(holdings.map, key);
+    env.trace('key-used', { key, place: position, partition: start, change });
     used(key);
     return true;
   };
@@ -91,6 +94,6 @@ export function partitionsOf(
       spans
         .flatMap((span) => cutScan(holdings.map, span))
         .every(({ partition }) => partition.owner === env.node && takesWorkNow(stateOf(partition))),
-    placeOf: (key) => placeIn(holdings.map, key),
+    placeOf: (key) => positionIn(holdings.map, key),
   };
 }

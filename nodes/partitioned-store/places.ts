@@ -1,6 +1,6 @@
 /**
- * The place of a key in the map of partitions: its hash, or the key itself if partitions are
- * ranges.
+ * Computes the position of a key in the map of partitions: its hash, or the key itself if
+ * partitions are ranges.
  */
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
 import { numberedPlace } from '../patterns/fixed-partitions/fixed-partitions.ts';
@@ -8,7 +8,6 @@ import type { PartitionMap } from '../patterns/fixed-partitions/partition-map.ts
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
 
-/** The place of a key in this map. */
 export type PlaceIn = (map: PartitionMap<Assigned>, key: string) => string;
 
 export const placesBy = (

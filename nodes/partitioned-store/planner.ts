@@ -42,15 +42,15 @@ export function planner(
 ): Planner {
   let isLeaving = false;
 
-  /** `begun` is called when no other node is planning. */
+  /** Requests the moves under the lease `assigner`. `onGranted` is called once that is held. */
   const reassign = async (
     moves: readonly Reassignment[],
-    begun: () => void = () => {},
+    onGranted: () => void = () => {},
   ): Promise<void> => {
     if (moves.length === 0 || !lease.isHeld) return;
     const granted = await core.request({ call: 'acquire-lease', key: assigner });
     if (granted === false) return;
-    begun();
+    onGranted();
     try {
       await Promise.all(moves.map(core.reassign));
     } finally {

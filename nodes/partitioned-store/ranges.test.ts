@@ -28,7 +28,7 @@ describe('a scan', () => {
     },
   );
 
-  test('is refused when it has more keys than fit into an answer', async () => {
+  test('is refused when it has more keys than fit into a reply', async () => {
     const cluster = await partitionCluster({ options: ranges });
     const { ids, write } = cluster;
     for (let part = 0; part < 6; part++)

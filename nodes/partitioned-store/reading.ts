@@ -1,5 +1,6 @@
 /**
- * Reads that need no second phase: all keys belong to one node, or are read at a past time.
+ * Serves reads that need no two-phase commit: all keys belong to one node, or are read at a past
+ * time.
  *
  * The owner waits until no transaction holds the keys, because one that is in doubt may already be
  * committed elsewhere. Later transactions commit after the time that is read, because the owner's
@@ -20,45 +21,45 @@ export interface Owner {
   readonly keptFrom: () => number;
 }
 
-/** Answers the question when no transaction holds its keys. */
+/** On the owner: replies to a read once no transaction holds its keys. */
 export function answerQuestion(
   { locks, values, keptFrom }: Owner,
-  { question, keys, at = Infinity }: Question,
-  answer: (answer: ReadReply) => void,
+  { question: requestId, keys, at = Infinity }: Question,
+  respond: (reply: ReadReply) => void,
 ): void {
-  locks.acquire(question, keys, () => {
-    locks.release(question);
+  locks.acquire(requestId, keys, () => {
+    locks.release(requestId);
     const seen = at >= keptFrom() ? keys.map((key) => values.at(key, at)) : 'discarded';
-    answer({ kind: 'read-answer', question, seen });
+    respond({ kind: 'read-answer', question: requestId, seen });
   });
 }
 
 export interface Reading {
-  /** Reads keys of one owner; rejects with a SessionError if there is no answer in time. */
+  /** Reads keys of one owner; rejects with a SessionError if there is no reply in time. */
   ask(owner: NodeId, keys: readonly string[], at?: number): Promise<readonly Seen[]>;
-  receive(answer: ReadReply): void;
+  receive(reply: ReadReply): void;
 }
 
 export interface ReadingOptions {
-  /** Returns an id that no question of this or another node has had. */
+  /** Returns an id that no request of this or another node has had. */
   readonly nextId: () => string;
-  /** Questions that wait for their answers. */
+  /** The requests that wait for their replies. */
   readonly waiting: RequestWaitingList<string, ReadReply['seen']>;
   /** False if nothing was sent. */
-  readonly send: (to: NodeId, question: Question) => boolean;
+  readonly send: (to: NodeId, request: Question) => boolean;
 }
 
-/** Asks owners for values, each question once. */
+/** On the requesting node: asks owners for values, without retries. */
 export const reading = ({ nextId, waiting, send }: ReadingOptions): Reading => ({
   async ask(owner, keys, at) {
-    const question = nextId();
-    const seen = await ask(waiting, question, () =>
-      send(owner, { kind: 'read', question, keys, at }),
+    const requestId = nextId();
+    const seen = await ask(waiting, requestId, () =>
+      send(owner, { kind: 'read', question: requestId, keys, at }),
     );
     if (seen === undefined) throw new SessionError('read-unanswered');
     if (seen === 'discarded') throw new SessionError('snapshot-discarded');
     if (seen === 'not mine') throw new SessionError('partition-moving');
     return seen;
   },
-  receive: ({ question, seen }) => waiting.answer(question, seen),
+  receive: ({ question: requestId, seen }) => waiting.answer(requestId, seen),
 });

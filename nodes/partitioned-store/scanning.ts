@@ -40,37 +40,37 @@ export interface ScanningOptions {
   readonly send: (to: NodeId, message: ScanQuestion | ScanAnswer) => boolean;
 }
 
-/** An answer with this many keys and values of maximum length fits into a frame. */
+/** A reply with this many keys and values of maximum length fits into a frame. */
 const rowsMax = 500;
 
-export function scanning(env: Env, all: ScanningOptions): Scanning {
-  const { incarnation, options, parts, clock, storage, partitions, locks, send } = all;
+export function scanning(env: Env, context: ScanningOptions): Scanning {
+  const { incarnation, options, parts, clock, storage, partitions, locks, send } = context;
   const { holdings, values } = storage;
   const waiting = requestWaitingList<string, ScanAnswer['answer']>(env, {
     expiryMs: options['prepare-timeout-ms'],
     sizeMax: options['transactions-max'],
     done: 'partition-moving',
   });
-  let questions = 0;
+  let requestCount = 0;
 
   const askOwner = async (
     owner: NodeId,
-    what: Pick<ScanQuestion, 'keys' | 'pieces' | 'at'>,
+    query: Pick<ScanQuestion, 'keys' | 'pieces' | 'at'>,
   ): Promise<Scanned> => {
-    const question = `scan/${env.node}.${incarnation}.${++questions}`;
-    const answer = await ask(waiting, question, () =>
-      send(owner, { kind: 'scan', question, ...what }),
+    const requestId = `scan/${env.node}.${incarnation}.${++requestCount}`;
+    const result = await ask(waiting, requestId, () =>
+      send(owner, { kind: 'scan', question: requestId, ...query }),
     );
-    if (answer === undefined) throw new SessionError('read-unanswered');
-    if (typeof answer === 'string') throw new SessionError(answer);
-    return answer;
+    if (result === undefined) throw new SessionError('read-unanswered');
+    if (typeof result === 'string') throw new SessionError(result);
+    return result;
   };
   const scan = async (from: string, to: string): Promise<Scanned> => {
     const keys = { from, until: to };
     if (holdings.map.length < options.partitions) throw new SessionError('partition-moving');
-    const places = options.hasRanges ? keys : { from: '', until: null };
+    const span = options.hasRanges ? keys : { from: '', until: null };
     const byOwner = Map.groupBy(
-      parts.cutScan(holdings.map, places),
+      parts.cutScan(holdings.map, span),
       ({ partition }) => partition.owner,
     );
     const askAll = (at?: number): Promise<Scanned[]> =>
@@ -80,29 +80,29 @@ export function scanning(env: Env, all: ScanningOptions): Scanning {
           return askOwner(owner, { keys, pieces, ...(at === undefined ? {} : { at }) });
         }),
       );
-    const time = Math.max(clock.now, ...(await askAll()).map((answer) => answer.time));
-    const rows = (await askAll(time)).flatMap((answer) => answer.rows);
+    const time = Math.max(clock.now, ...(await askAll()).map((scanned) => scanned.time));
+    const rows = (await askAll(time)).flatMap((scanned) => scanned.rows);
     if (rows.length > rowsMax) throw new SessionError('too-many-rows');
     return { time, rows: rows.toSorted(([a], [b]) => (a < b ? -1 : 1)) };
   };
 
-  const answer = (
-    { question, keys, pieces, at }: ScanQuestion,
-    reply: (answer: ScanAnswer['answer']) => void,
+  const serveScan = (
+    { question: requestId, keys, pieces, at }: ScanQuestion,
+    reply: (result: ScanAnswer['answer']) => void,
   ): void => {
     if (!partitions.takesWorkIn(pieces)) return reply('partition-moving');
-    const read = pieces.map((piece) => parts.spanToRead(holdings.map, piece));
-    const isAsked = (key: string): boolean =>
-      isWithin(keys, key) && read.some((span) => isWithin(span, partitions.placeOf(key)));
-    locks.acquire(question, [...locks.wanted()].filter(isAsked), () => {
-      locks.release(question);
-      reply(at === undefined ? { time: clock.now, rows: [] } : rowsAt(at, isAsked));
+    const spansToRead = pieces.map((piece) => parts.spanToRead(holdings.map, piece));
+    const isInScan = (key: string): boolean =>
+      isWithin(keys, key) && spansToRead.some((span) => isWithin(span, partitions.placeOf(key)));
+    locks.acquire(requestId, [...locks.wanted()].filter(isInScan), () => {
+      locks.release(requestId);
+      reply(at === undefined ? { time: clock.now, rows: [] } : rowsAt(at, isInScan));
     });
   };
-  const rowsAt = (at: number, isAsked: (key: string) => boolean): Scanned | Refusal => {
+  const rowsAt = (at: number, isInScan: (key: string) => boolean): Scanned | Refusal => {
     if (at < clock.now - options['history-ms'] * timesPerMs) return 'snapshot-discarded';
     const rows = values
-      .keys(isAsked)
+      .keys(isInScan)
       .map((key): Row => [key, values.at(key, at).value])
       .filter(([, value]) => value !== null);
     return rows.length > rowsMax ? 'too-many-rows' : { time: at, rows };
@@ -110,10 +110,13 @@ export function scanning(env: Env, all: ScanningOptions): Scanning {
   return {
     scan,
     receive(from, message) {
-      const { question } = message;
-      if (message.kind === 'scanned') waiting.answer(question, message.answer);
+      const { question: requestId } = message;
+      if (message.kind === 'scanned') waiting.answer(requestId, message.answer);
       else
-        answer(message, (given) => void send(from, { kind: 'scanned', question, answer: given }));
+        serveScan(
+          message,
+          (result) => void send(from, { kind: 'scanned', question: requestId, answer: result }),
+        );
     },
   };
 }

@@ -24,11 +24,11 @@ export interface ServiceOptions {
   readonly reading: Reading;
   readonly coordinator: Coordinator<readonly Step[], readonly Seen[]>;
   readonly transactionsMax: number;
-  /** Called for a defect of the program. */
+  /** Called for a bug in the program. */
   readonly failed: (error: unknown) => void;
 }
 
-/** Answers each request when its transaction is committed, or with the reason why it was not. */
+/** Replies to each request when its transaction is committed, or with the reason why it was not. */
 export function serveClients(service: ServiceOptions): Serve<StoreCall> {
   const { untilOwned, leave, scan, clock, receiveClientTime, waits } = service;
   const { reading, coordinator, transactionsMax, failed } = service;
@@ -64,12 +64,12 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     if (at !== null && !(await receiveClientTime(clock, at)))
       throw new SessionError('snapshot-in-future');
     const time = at ?? clock.now;
-    const asked = [...Map.groupBy(keys, ownerOf)].map(
-      async ([owner, own]) => [owner, await reading.ask(owner, own, time)] as const,
+    const reads = [...Map.groupBy(keys, ownerOf)].map(
+      async ([owner, ownerKeys]) => [owner, await reading.ask(owner, ownerKeys, time)] as const,
     );
-    const answers = new Map(await Promise.all(asked));
+    const results = new Map(await Promise.all(reads));
     await new Promise<void>((resolve) => waits.beforeRead(time, resolve));
-    return { time, seen: inOrder(keys, ownerOf, answers) };
+    return { time, seen: inOrder(keys, ownerOf, results) };
   };
   const scanRange = async (from: string, to: string): Promise<Scanned> => {
     await waits.begin();
@@ -100,12 +100,12 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     );
 }
 
-/** Arranges the owners' answers in the order of the items. */
-function inOrder<Item, Answer>(
+/** Arranges the owners' results in the order of the items. */
+function inOrder<Item, Result>(
   items: readonly Item[],
   ownerOf: (item: Item) => NodeId,
-  answers: ReadonlyMap<NodeId, readonly Answer[]>,
-): readonly Answer[] {
-  const next = new Map([...answers].map(([owner, own]) => [owner, own.values()]));
+  results: ReadonlyMap<NodeId, readonly Result[]>,
+): readonly Result[] {
+  const next = new Map([...results].map(([owner, ownerResults]) => [owner, ownerResults.values()]));
   return items.map((item) => next.get(ownerOf(item))!.next().value!);
 }

@@ -1,4 +1,4 @@
-/** A client's session with one node of the store. */
+/** A client's session with one node of the partitioned store. */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { LeaveCall, Value } from '../../src/core/seams/system.ts';
@@ -55,27 +55,28 @@ export async function openSession(
 ): Promise<PartitionedStoreSession> {
   const { request, answeredBy, isOpen, close } = await openRequestSession<StoreCall>(env, client);
   const resultOf = async (call: StoreCall, signal: AbortSignal): Promise<TransactionResult> => {
-    const answer = await request(call, signal);
-    if (typeof answer === 'object' && answer !== null && 'seen' in answer)
-      return answer as TransactionResult;
-    throw new SessionError('bad-answer', `a transaction is ${JSON.stringify(answer)}`);
+    const result = await request(call, signal);
+    if (typeof result === 'object' && result !== null && 'seen' in result)
+      return result as TransactionResult;
+    throw new SessionError('bad-answer', `a transaction is ${JSON.stringify(result)}`);
   };
-  const onOne = async (step: Step, signal: AbortSignal): Promise<Seen & { at: number }> => {
+  const transactOne = async (step: Step, signal: AbortSignal): Promise<Seen & { at: number }> => {
     const { time, seen } = await resultOf({ call: 'transact', steps: [step] }, signal);
     return { ...seen[0]!, at: time };
   };
   return {
-    get: async (key, signal) => (await onOne(['r', key], signal)).value as Value,
+    get: async (key, signal) => (await transactOne(['r', key], signal)).value as Value,
     async put(key, value, signal) {
-      await onOne(['w', key, value], signal);
+      await transactOne(['w', key, value], signal);
     },
     'compare-and-set': async (key, from, to, signal) =>
-      (await onOne(['swap', key, from, to], signal)).value === from,
+      (await transactOne(['swap', key, from, to], signal)).value === from,
     async 'get-with-time'(key, signal) {
-      const { value, time } = await onOne(['r', key], signal);
+      const { value, time } = await transactOne(['r', key], signal);
       return [value as Value, time];
     },
-    'put-with-time': async (key, value, signal) => (await onOne(['w', key, value], signal)).at,
+    'put-with-time': async (key, value, signal) =>
+      (await transactOne(['w', key, value], signal)).at,
     async transact(steps, signal) {
       const { seen } = await resultOf(
         { call: 'transact', steps: steps as readonly Step[] },
@@ -98,8 +99,8 @@ export async function openSession(
       return { time, values: seen.map(({ value }) => value as Value) };
     },
     async scan(from, to, signal) {
-      const answer = await request({ call: 'scan', from, to }, signal);
-      return (answer as Scanned).rows as readonly ScannedRow[];
+      const result = await request({ call: 'scan', from, to }, signal);
+      return (result as Scanned).rows as readonly ScannedRow[];
     },
     'leave-cluster': async (signal) => void (await request({ call: 'leave-cluster' }, signal)),
     answeredBy: answeredBy(),
@@ -110,4 +111,4 @@ export async function openSession(
 
 /** The steps of a transaction, with the values that its reads returned. */
 const withReads = (steps: readonly AskedStep[], seen: readonly Seen[]): readonly AskedStep[] =>
-  steps.map((step, place) => (step[0] === 'r' ? ['r', step[1], seen[place]!.value] : step));
+  steps.map((step, index) => (step[0] === 'r' ? ['r', step[1], seen[index]!.value] : step));

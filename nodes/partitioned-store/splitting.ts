@@ -1,5 +1,6 @@
 /**
- * The owner's side of splits: finds its ranges that are due for a split, and adds their new starts.
+ * Splits the key ranges that this node owns when they are too large or too busy. A split adds the
+ * start of the new range to the core's map of partitions.
  */
 import type { Env } from '../sdk/env.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
@@ -21,7 +22,7 @@ export interface SplittingOptions {
 }
 
 /** How often the owner checks the size and load of its ranges. */
-const lookMs = 200;
+const checkEveryMs = 200;
 
 export function splitRanges(
   env: Env,
@@ -30,18 +31,18 @@ export function splitRanges(
   const { holdings, values, log } = storage;
   const limits = {
     keysMax: options['split-keys-max'],
-    usesMax: (options['split-uses-max'] * lookMs) / 1000,
+    usesMax: (options['split-uses-max'] * checkEveryMs) / 1000,
   };
 
   /**
    * Repeats the request until the new range is in the map, because a delayed request may always
    * take effect.
    */
-  const carryOut = async (at: string): Promise<void> => {
-    if (!holdings.splitting.has(at)) return;
-    const from = { start: at, change: 0 } as const;
+  const commitSplit = async (splitKey: string): Promise<void> => {
+    if (!holdings.splitting.has(splitKey)) return;
+    const from = { start: splitKey, change: 0 } as const;
     await core.reassign({ from, owner: env.node }).catch(ignoreSessionError);
-    env.after(options['retry-ms'], () => void carryOut(at));
+    env.after(options['retry-ms'], () => void commitSplit(splitKey));
   };
   const split = (range: Assigned, keys: readonly string[]): void => {
     const at = splitKeyOf(keys, (key) => uses.get(key) ?? 0, limits);
@@ -50,19 +51,20 @@ export function splitRanges(
     holdings.splitting.add(at);
     log.append({ kind: 'splitting', at }, () => {
       env.trace('range-split', { range: range.start, at, keys: keys.length });
-      void carryOut(at);
+      void commitSplit(at);
     });
   };
-  const look = (): void => {
+  const checkRanges = (): void => {
     const { map } = holdings;
     const isOwn = (key: string): boolean => partitionAt(map, key)?.owner === env.node;
     const ranges = Map.groupBy(values.keys(isOwn), (key) => partitionAt(map, key)!);
     for (const [range, keys] of ranges)
       if (range.to === undefined && !holdings.isSplitting(range)) split(range, keys);
     uses.clear();
-    env.after(lookMs, look);
+    env.after(checkEveryMs, checkRanges);
   };
 
-  for (const at of parts.resumeSplits(holdings.splitting, values, holdings.map)) void carryOut(at);
-  env.after(lookMs, look);
+  for (const at of parts.resumeSplits(holdings.splitting, values, holdings.map))
+    void commitSplit(at);
+  env.after(checkEveryMs, checkRanges);
 }

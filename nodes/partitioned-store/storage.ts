@@ -1,4 +1,7 @@
-/** A node's disk: the versions of its keys, and its promises and decisions. */
+/**
+ * A data node's durable state, kept in one log: the versions of its keys, its promises and
+ * decisions in two-phase commit, and its records about partitions.
+ */
 import { openOwnLog, type OwnLog } from '../kit/own-log.ts';
 import { timesPerMs } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import {

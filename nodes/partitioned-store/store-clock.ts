@@ -40,7 +40,7 @@ export async function openStoreClock(
   const uncertain = parts.uncertainClock(env, {
     others: members.filter((id) => id !== env.node),
     statedErrorMs: options['clock-error-ms'],
-    ask: askClocks(env, (from, answer) => uncertain.receive(from, answer)),
+    ask: askClocks(env, (from, reading) => uncertain.receive(from, reading)),
   });
   const bounds = { clock, uncertain, errorMsMax: options['clock-error-ms-max'] };
   return {

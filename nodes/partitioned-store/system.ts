@@ -15,10 +15,7 @@ import { optionSamples, optionsHelp, promises, readOptions } from './options.ts'
 import { nodeParts } from './parts.ts';
 import { openClusterSession, type PartitionedStoreSession } from './session.ts';
 
-/**
- * This module's own extension: a source file starts source files, the built package its built
- * files.
- */
+/** The nodes run `.ts` files in a source checkout, and `.js` files in the built package. */
 const extension = import.meta.url.endsWith('.ts') ? '.ts' : '.js';
 
 export const partitionedStore: System<PartitionedStoreSession> = {

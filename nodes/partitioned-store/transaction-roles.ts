@@ -75,12 +75,12 @@ export function transactionRoles(
     locks,
     receive(from, message) {
       const { kind } = message;
-      // Dropped: the sender times out.
+      // An overloaded node drops the request, and the sender times out.
       if ((kind === 'prepare' || kind === 'read') && locks.size >= options['transactions-max'])
         return;
       if (!takesWork(message)) refuse(from, message);
       else if (kind === 'read')
-        answerQuestion({ locks, values, keptFrom }, message, (answer) => void send(from, answer));
+        answerQuestion({ locks, values, keptFrom }, message, (reply) => void send(from, reply));
       else if (kind === 'read-answer') reading.receive(message);
       else if (kind === 'prepared' || kind === 'committed' || kind === 'refused')
         coordinator.receive(from, message);

@@ -16,10 +16,10 @@ const pauseMsMax = 30;
 /** Rejects with `partition-moving` when the last attempt is refused too. */
 export const untilOwned =
   (env: Pick<Env, 'after' | 'random'>, { ownersNow }: Pick<Partitions, 'ownersNow'>): UntilOwned =>
-  async (once) => {
+  async (tryOnce) => {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await once(ownersNow());
+        return await tryOnce(ownersNow());
       } catch (thrown) {
         const isMoving = thrown instanceof SessionError && thrown.code === 'partition-moving';
         if (!isMoving || attempt === attemptsMax) throw thrown;

@@ -15,23 +15,23 @@ export interface Values
   /** Applies the changes of a transaction that was committed at this time. */
   install(change: Change, time: number): void;
   /** All versions of the matching keys, oldest first for each key. */
-  versionsOf(isSuch: (key: string) => boolean): readonly KeyVersion[];
+  versionsOf(matches: (key: string) => boolean): readonly KeyVersion[];
   /** Replaces all versions of these keys. */
   replace(versions: readonly KeyVersion[]): void;
-  discard(isSuch: (key: string) => boolean): void;
+  discard(matches: (key: string) => boolean): void;
   /** All matching keys that were ever written, in order. */
-  keys(isSuch: (key: string) => boolean): readonly string[];
+  keys(matches: (key: string) => boolean): readonly string[];
 }
 
 type Saved = readonly (readonly [string, Versions<Stored>])[];
 
 const unwritten: Seen = { value: null, time: 0 };
 
-/** Keeps versions for reads of the last `history`, in the clock's unit. */
+/** `history` is how far back reads may go, in the clock's unit. Older versions are dropped. */
 export function versionedStore(versioning: Versioning, history: number): Values {
-  const all = new Map<string, Versions<Stored>>();
+  const versionsByKey = new Map<string, Versions<Stored>>();
   const at = (key: string, time: number): Seen =>
-    versioning.at(all.get(key) ?? [], time) ?? unwritten;
+    versioning.at(versionsByKey.get(key) ?? [], time) ?? unwritten;
   return {
     at,
     keysOf: (steps) => [...new Set(steps.map(([, key]) => key))],
@@ -49,26 +49,29 @@ export function versionedStore(versioning: Versioning, history: number): Values 
     },
     install(change, time) {
       for (const [key, value] of change)
-        all.set(key, versioning.add(all.get(key) ?? [], { time, value }, time - history));
-    },
-    versionsOf: (isSuch) =>
-      [...all]
-        .filter(([key]) => isSuch(key))
-        .flatMap(([key, versions]) => versions.map((version) => [key, version] as const)),
-    replace(versions) {
-      for (const [key, own] of Map.groupBy(versions, ([of]) => of))
-        all.set(
+        versionsByKey.set(
           key,
-          own.map(([, version]) => version),
+          versioning.add(versionsByKey.get(key) ?? [], { time, value }, time - history),
         );
     },
-    discard(isSuch) {
-      for (const key of [...all.keys()].filter(isSuch)) all.delete(key);
+    versionsOf: (matches) =>
+      [...versionsByKey]
+        .filter(([key]) => matches(key))
+        .flatMap(([key, versions]) => versions.map((version) => [key, version] as const)),
+    replace(versions) {
+      for (const [key, keyVersions] of Map.groupBy(versions, ([versionKey]) => versionKey))
+        versionsByKey.set(
+          key,
+          keyVersions.map(([, version]) => version),
+        );
     },
-    keys: (isSuch) => [...all.keys()].filter(isSuch).toSorted(),
-    save: () => [...all],
+    discard(matches) {
+      for (const key of [...versionsByKey.keys()].filter(matches)) versionsByKey.delete(key);
+    },
+    keys: (matches) => [...versionsByKey.keys()].filter(matches).toSorted(),
+    save: () => [...versionsByKey],
     load(saved) {
-      for (const [key, versions] of saved) all.set(key, versions);
+      for (const [key, versions] of saved) versionsByKey.set(key, versions);
     },
   };
 }

@@ -30,7 +30,7 @@ describe.each(all)('%s', (name, pattern) => {
     expect(possible).not.toEqual([]);
   });
 
-  test('has its bugs in that system, each with a mistake and what shows it', () => {
+  test('has its bugs in that system, each with a description and what shows it', () => {
     const { bugs } = systemOf(pattern);
     for (const [bug, { mistake, shows }] of Object.entries(pattern.bugs)) {
       expect(bugs).toContainEqual({ id: `${name}/${bug}`, mistake, shows });

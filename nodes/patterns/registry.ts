@@ -104,8 +104,8 @@ const labels: Readonly<Record<TraceEventName, EventLabel>> = Object.assign(
 /** Every event that a node may trace, and how the report shows it. */
 export const eventLabels: ReadonlyMap<string, EventLabel> = new Map(Object.entries(labels));
 
-/** Diagrams also show all events of the timeline. */
-export const eventsShownIn = (place: 'timeline' | 'diagrams'): readonly TraceEventName[] =>
+/** The events that one view of the report shows. Diagrams also show all events of the timeline. */
+export const eventsShownIn = (view: 'timeline' | 'diagrams'): readonly TraceEventName[] =>
   (Object.keys(labels) as TraceEventName[]).filter((name) =>
-    ['timeline', place].includes(labels[name].shown),
+    ['timeline', view].includes(labels[name].shown),
   );

@@ -1,4 +1,7 @@
-/** What a node keeps in memory, and the limits for an idle node. */
+/**
+ * Counts what a node keeps in memory, with the limit for each count on an idle node. The node
+ * reports them in its status, so that leaks can be detected.
+ */
 import type { Held } from '../../src/core/seams/system.ts';
 import { logEntriesMax } from '../kit/log-bound.ts';
 import type { OpenConnections } from '../kit/open-connections.ts';

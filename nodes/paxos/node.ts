@@ -2,7 +2,7 @@
  * A node of the system `paxos`: registers over a log that is decided slot by slot.
  *
  * A client's request enters at the gateway and goes to the leader, which may be another node. The
- * leader proposes changes for slots of the log, and answers reads from its state.
+ * leader proposes changes for slots of the log, and serves reads from its state.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { acceptedConnections } from '../kit/accepted-connections.ts';
@@ -87,7 +87,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   });
   const receiver = channelReceiver<PeerMessage>(env, receiverLimits, (from, message) => {
     if (message.kind === 'forward')
-      serveForwarded(service, message, (answer) => peers.get(from)?.channel.stream(answer));
+      serveForwarded(service, message, (reply) => peers.get(from)?.channel.stream(reply));
     else if (message.kind === 'forwarded') peers.get(from)?.forwarder.receive(message);
     else log.receive(from, message);
   });

@@ -1,4 +1,7 @@
-/** The system's options. Timeouts are many heartbeats long, and an election ends within seconds. */
+/**
+ * The options of the system `paxos`. The default timeouts are many heartbeats long, and an election
+ * ends within seconds.
+ */
 import { usageError } from '../../src/core/errors.ts';
 import { wholeNumberOptions } from '../kit/options.ts';
 

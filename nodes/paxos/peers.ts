@@ -23,7 +23,7 @@ export interface Peer {
 
 export interface PeerSettings {
   readonly incarnation: number;
-  /** How long forwarded requests wait for an answer. */
+  /** How long forwarded requests wait for a reply. */
   readonly answerMsMax: number;
   /** Called for each new connection to the peer. */
   readonly connected: (to: NodeId) => void;
@@ -43,12 +43,12 @@ function connectPeer(
 ): Peer {
   const channel = singleSocketChannel<PeerMessage>(env, peer, incarnation, channelLimits, {
     opened() {
-      passOn.reconnected();
+      peerForwarder.reconnected();
       connected(peer);
     },
     lost: () => {},
   });
-  const passOn = forwarder<RegisterCall>(
+  const peerForwarder = forwarder<RegisterCall>(
     env,
     { requestBatch, requestPipeline },
     {
@@ -59,5 +59,5 @@ function connectPeer(
       send: (message) => channel.datagram(message),
     },
   );
-  return { channel, forwarder: passOn };
+  return { channel, forwarder: peerForwarder };
 }

@@ -11,10 +11,7 @@ import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { nodeParts } from './parts.ts';
 import { openPaxosSession } from './session.ts';
 
-/**
- * This module's own extension: a source file starts source files, the built package its built
- * files.
- */
+/** The nodes run `.ts` files in a source checkout, and `.js` files in the built package. */
 const extension = import.meta.url.endsWith('.ts') ? '.ts' : '.js';
 
 export const paxos: System<RegisterSession> = {

@@ -3,7 +3,7 @@
  * client reads.
  *
  * At a fixed interval a node sends another node short digests of some of its keys. The receiver
- * answers with its states of the keys that differ, and gets back what it lacks itself. A node goes
+ * replies with its states of the keys that differ, and gets back what it lacks itself. A node goes
  * through all its keys with one node, then with the next; keys that only the other node has are
  * found when that node sends its digests. Messages may get lost: differences are found again in the
  * next pass.
@@ -31,7 +31,7 @@ export interface AntiEntropy {
 /** How many keys are compared at once. */
 const keysMax = 200;
 
-/** Sends digests only after `start`, but always answers. */
+/** Sends digests only after `start`, but always replies. */
 export function antiEntropy(
   env: Pick<Env, 'after'>,
   { others, replica, versionsOf, send }: AntiEntropyOptions,
@@ -40,13 +40,13 @@ export function antiEntropy(
   let passes = 0;
   let names = replica.names();
 
-  const compareSome = (): void => {
-    const some = [...names.take(keysMax)];
+  const sendNextDigests = (): void => {
+    const batch = [...names.take(keysMax)];
     send(others[passes % others.length]!, {
       kind: 'digests',
-      digests: some.map((name) => [name, digestOf(name)]),
+      digests: batch.map((name) => [name, digestOf(name)]),
     });
-    if (some.length === keysMax) return;
+    if (batch.length === keysMax) return;
     passes++;
     names = replica.names();
   };
@@ -54,7 +54,7 @@ export function antiEntropy(
     start(everyMs) {
       if (others.length === 0) return;
       const next = (): void => {
-        compareSome();
+        sendNextDigests();
         env.after(everyMs, next);
       };
       env.after(everyMs, next);
@@ -68,10 +68,10 @@ export function antiEntropy(
       }
       const { name, state } = message;
       const versions = versionsOf(name);
-      const own = replica.get(name);
+      const local = replica.get(name);
       replica.merge(name, state, () => {});
-      if (versions.covers(state, own)) return;
-      send(from, { kind: 'state', name, state: versions.merge(state, own) });
+      if (versions.covers(state, local)) return;
+      send(from, { kind: 'state', name, state: versions.merge(state, local) });
     },
   };
 }

@@ -92,7 +92,7 @@ describe('a quorum store', () => {
     expect(simulation.trace.at(-1)).toMatchObject({ node: n2, event: 'refused' });
   });
 
-  test('nothing waits in a node any more when its clients have their answers', async () => {
+  test('nothing waits in a node any more when its clients have their replies', async () => {
     const { ids, simulation, put } = await quorumCluster({});
     const [n1, , n3, n4, n5] = ids as Five;
     for (const node of [n3, n4, n5]) simulation.kill(node);

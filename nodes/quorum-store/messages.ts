@@ -11,9 +11,9 @@ export type Question =
 
 export interface ReplicaReply {
   readonly kind: 'answer';
-  /** The time of the question, which identifies it on the asking node. */
+  /** The Lamport time of the request, which identifies it on the node that sent it. */
   readonly to: number;
-  /** The replica's state; absent in the answer to a merge, which is on disk by then. */
+  /** The replica's state; absent in the reply to a merge, which is on disk by then. */
   readonly state?: unknown;
 }
 
@@ -28,9 +28,9 @@ export type Comparison =
 export type PeerMessage = (Question | ReplicaReply | Comparison) & { readonly time: number };
 
 export type StoreCall =
-  /** Answered with the result that the key's versions derive from their state. */
+  /** Returns the result that the key's `Versions` derive from its state. */
   | { readonly call: 'get' | 'read-set' | 'read-siblings'; readonly key: string }
-  /** Answered with the time of the write. */
+  /** Returns the time of the write. */
   | { readonly call: 'put' | 'add-to-set'; readonly key: string; readonly value: Value }
   | SiblingWrite;
 

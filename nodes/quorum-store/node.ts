@@ -57,11 +57,11 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const receive = (from: NodeId, message: PeerMessage): void =>
     void clock.receive(message.time).then(() => receiveInOrder(from, message), failed);
   const receiveInOrder = (from: NodeId, message: PeerMessage): void => {
-    const answer = (state?: unknown): void =>
+    const reply = (state?: unknown): void =>
       send(from, { kind: 'answer', to: message.time, state, time: clock.now });
     if (message.kind === 'answer') replicas.receive(from, message);
-    else if (message.kind === 'ask') answer(replica.get(message.name));
-    else if (message.kind === 'merge') replica.merge(message.name, message.state, answer);
+    else if (message.kind === 'ask') reply(replica.get(message.name));
+    else if (message.kind === 'merge') replica.merge(message.name, message.state, reply);
     else comparing.receive(from, message);
   };
   const replicas = askedReplicas({ members, clock, waiting, send });

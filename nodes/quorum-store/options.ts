@@ -1,4 +1,4 @@
-/** The system's options. */
+/** The options of the system `quorum-store`, as `--option NAME=VALUE` sets them. */
 import { usageError } from '../../src/core/errors.ts';
 import { logBounds } from '../kit/log-bound.ts';
 import { wholeNumberOptions } from '../kit/options.ts';
@@ -53,18 +53,21 @@ export const optionSamples: readonly Readonly<Record<string, string>>[] = [
 
 /** All options, with defaults for those not given; throws a usage error for invalid values. */
 export function readOptions(given: Readonly<Record<string, string>>) {
-  const { versions: asked = 'lamport' } = given;
-  const chosen = versions.find((each) => each === asked);
+  const { versions: name = 'lamport' } = given;
+  const chosen = versions.find((each) => each === name);
   if (chosen === undefined)
-    throw usageError(`--option versions is "${asked}", not ${versions.join(' or ')}`);
-  const alone = { 'read-quorum': '1', 'write-quorum': '1' };
-  return { ...table.read(chosen === 'vector' ? { ...alone, ...given } : given), versions: chosen };
+    throw usageError(`--option versions is "${name}", not ${versions.join(' or ')}`);
+  const singleReplica = { 'read-quorum': '1', 'write-quorum': '1' };
+  return {
+    ...table.read(chosen === 'vector' ? { ...singleReplica, ...given } : given),
+    versions: chosen,
+  };
 }
 
 /**
- * Options of workloads. With vectors, replicas converge later, and show one of several concurrently
- * written values. Quorums that do not overlap claim the same guarantees as others, so that tests
- * show what they cost.
+ * The system's guarantees, as options for workloads. With vectors, replicas converge later, and
+ * show one of several concurrently written values. Quorums that do not overlap claim the same
+ * guarantees as others, so that tests show what they cost.
  */
 export const promises = (given: Readonly<Record<string, string>>): Record<string, string> =>
   readOptions(given).versions === 'vector'

@@ -1,5 +1,5 @@
 /**
- * A node's own disk: a state of each key, in a write-ahead log and its snapshots.
+ * This node's replica: the state of each key, stored in a write-ahead log and its snapshots.
  *
  * Only durable states can be read. If a read returned a value that a power failure then removed, it
  * would have counted one replica too many. Each node writes its own log, in which the order does
@@ -10,7 +10,7 @@ import type { Env } from '../sdk/env.ts';
 import type { Options } from './options.ts';
 import type { VersionsOf } from './versions.ts';
 
-/** A state that was merged into the one of this name. */
+/** A log record: a state that was merged into the object with this name. */
 interface Merge {
   readonly name: string;
   readonly state: unknown;
@@ -67,7 +67,7 @@ export async function openReplica(
     names: () => states.keys(),
     merge(name, state, stored) {
       if (versionsOf(name).covers(get(name), state)) return stored();
-      // Dropped if the queue is full: the sender gets no answer, and uses other replicas.
+      // Dropped if the queue is full: the sender gets no reply, and uses other replicas.
       log.append({ name, state }, stored);
     },
     change(name, make, stored) {

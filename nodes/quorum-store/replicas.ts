@@ -1,12 +1,12 @@
 /**
- * All replicas, as the quorum's phases use them: a question is sent to every member at once, and is
- * complete when enough have answered.
+ * Sends the requests of quorum reads and writes to all replicas at once. A request is complete when
+ * enough of them have replied.
  *
- * A question is identified by its Lamport time, which this node never reuses, not even after a
- * restart. So a late answer matches its own question or none. A member that was not connected is
- * asked as soon as it is, if the question is still open.
+ * A request is identified by its Lamport time, which this node never reuses, not even after a
+ * restart. So a late reply matches its own request or none. A member that was not connected is
+ * asked as soon as it is, if the request is still open.
  *
- * If too few replicas answer, the error for the client depends on the phase:
+ * If too few replicas reply, the error for the client depends on the phase:
  *   the first phase of a write only reads from replicas: nothing has changed, and nothing will;
  *   the second has sent the new value: a replica may have it, and a later read may spread it.
  */
@@ -19,7 +19,7 @@ import type { RequestWaitingList } from '../patterns/request-waiting-list/reques
 import type { ReplicaReply, PeerMessage, Question } from './messages.ts';
 
 export interface AskedReplicas extends Replicas<unknown> {
-  receive(by: NodeId, answer: ReplicaReply): void;
+  receive(from: NodeId, reply: ReplicaReply): void;
   /** Called for a new connection to the member: messages sent on the previous one may be lost. */
   connected(to: NodeId): void;
 }
@@ -27,53 +27,53 @@ export interface AskedReplicas extends Replicas<unknown> {
 export interface ReplicasOptions {
   readonly members: readonly NodeId[];
   readonly clock: LamportClock;
-  /** Open questions, by their times. */
+  /** Open requests, by their times. */
   readonly waiting: RequestWaitingList<number, readonly ReplicaReply[]>;
   /** Sends to a member, which may be this node; the message may get lost. */
   readonly send: (to: NodeId, message: PeerMessage) => void;
 }
 
-interface Open {
+interface OpenRequest {
   readonly message: PeerMessage;
-  readonly enough: number;
-  readonly answers: Map<NodeId, ReplicaReply>;
+  readonly repliesNeeded: number;
+  readonly replies: Map<NodeId, ReplicaReply>;
 }
 
 export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions): AskedReplicas {
-  const open = new Map<number, Open>();
+  const open = new Map<number, OpenRequest>();
 
-  const question = async (
-    asked: Question,
-    enough: number,
-    unanswered: SessionErrorCode,
+  const broadcast = async (
+    request: Question,
+    repliesNeeded: number,
+    timeoutCode: SessionErrorCode,
   ): Promise<readonly ReplicaReply[]> => {
     const time = clock.tick();
-    const message = { ...asked, time };
-    const answers = await ask(waiting, time, () => {
-      open.set(time, { message, enough, answers: new Map() });
+    const message = { ...request, time };
+    const replies = await ask(waiting, time, () => {
+      open.set(time, { message, repliesNeeded, replies: new Map() });
       for (const to of members) send(to, message);
       return true;
     });
     const isSent = open.delete(time);
-    if (answers !== undefined) return answers;
-    throw new SessionError(isSent ? unanswered : 'too-many-waiting');
+    if (replies !== undefined) return replies;
+    throw new SessionError(isSent ? timeoutCode : 'too-many-waiting');
   };
 
   return {
     async ask(name, count) {
-      const answers = await question({ kind: 'ask', name }, count, 'no-quorum');
-      return answers.map(({ state }) => state);
+      const replies = await broadcast({ kind: 'ask', name }, count, 'no-quorum');
+      return replies.map(({ state }) => state);
     },
-    store: (name, state, count) => question({ kind: 'merge', name, state }, count, 'timeout'),
-    receive(by, answer) {
-      const asked = open.get(answer.to);
-      if (asked === undefined) return;
-      asked.answers.set(by, answer);
-      if (asked.answers.size === asked.enough)
-        waiting.answer(answer.to, [...asked.answers.values()]);
+    store: (name, state, count) => broadcast({ kind: 'merge', name, state }, count, 'timeout'),
+    receive(from, reply) {
+      const request = open.get(reply.to);
+      if (request === undefined) return;
+      request.replies.set(from, reply);
+      if (request.replies.size === request.repliesNeeded)
+        waiting.answer(reply.to, [...request.replies.values()]);
     },
     connected(to) {
-      for (const { message, answers } of open.values()) if (!answers.has(to)) send(to, message);
+      for (const { message, replies } of open.values()) if (!replies.has(to)) send(to, message);
     },
   };
 }

@@ -21,7 +21,7 @@ export interface ServiceOptions {
   readonly own: Replica;
   readonly replicas: Replicas<unknown>;
   readonly versionsOf: VersionsOf;
-  /** Called for a failed disk or a defect of the program. */
+  /** Called for a failed disk or a bug in the program. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -34,7 +34,7 @@ const kinds: Readonly<Record<StoreCall['call'], Kind>> = {
   'write-sibling': 'siblings',
 };
 
-/** Answers each request when its quorum has answered, or with the reason why it has not. */
+/** Replies to each request when its quorum is reached, or with the reason why it was not. */
 export function serveClients(service: ServiceOptions): Serve<StoreCall> {
   const { env, members, options, parts, clock, own, replicas, versionsOf } = service;
   const { node } = env;

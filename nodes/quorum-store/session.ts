@@ -1,4 +1,4 @@
-/** A client's session with one node of the store. */
+/** A client's session with one node of the quorum store. */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { CausalCalls } from '../../workloads/causal.ts';
 import type { RegisterCalls } from '../../workloads/register-calls.ts';
@@ -19,9 +19,9 @@ export type QuorumStoreSession = Pick<RegisterCalls, 'get' | 'put'> &
 export async function openSession(env: ClientEnv, client: string): Promise<QuorumStoreSession> {
   const { request, isOpen, close } = await openRequestSession<StoreCall>(env, client);
   const stamped = async (call: StoreCall, signal: AbortSignal): Promise<Stamped> => {
-    const answer = await request(call, signal);
-    if (typeof answer === 'object' && answer !== null && 'time' in answer) return answer as Stamped;
-    throw new SessionError('bad-answer', `a register is ${JSON.stringify(answer)}`);
+    const result = await request(call, signal);
+    if (typeof result === 'object' && result !== null && 'time' in result) return result as Stamped;
+    throw new SessionError('bad-answer', `a register is ${JSON.stringify(result)}`);
   };
   const writeSibling = async (
     key: string,

@@ -1,5 +1,6 @@
 /**
- * Reads and writes of siblings. They stay available in a partition, because a node always has its
+ * Reads and writes of siblings: concurrent values of one key, which version vectors keep apart
+ * (`patterns/version-vector`). They stay available in a partition, because a node always has its
  * own replica and concurrent writes can be merged later. `read-quorum` and `write-quorum` set how
  * many replicas, this one included, a client waits for.
  *
@@ -19,17 +20,16 @@ export type SiblingPhases = QuorumOptions<unknown> & {
 const siblingsMax = 1000;
 
 /**
- * Answers with the merged state of the replicas that it asked, and repairs all that lack some of
- * it.
+ * Returns the merged state of the replicas that it asked, and repairs all that lack some of it.
  */
 export async function readSiblings(
   { own, replicas, quorums, merging }: SiblingPhases,
   name: string,
 ): Promise<unknown> {
   const found = quorums.read > 1 ? await replicas.ask(name, quorums.read) : [];
-  const kept = merging(name);
-  const state = found.reduce((one, other) => kept.merge(one, other), own.get(name));
-  // The client does not wait for the repair: the next read may still miss what this one answers.
+  const rules = merging(name);
+  const state = found.reduce((one, other) => rules.merge(one, other), own.get(name));
+  // The client does not wait for the repair: the next read may still miss what this one returns.
   replicas.store(name, state, 1).catch(() => {});
   return state;
 }
@@ -55,6 +55,7 @@ export async function writeSibling(
 
 /** Undefined if the new state has too many siblings, and more than the previous one. */
 function bounded(before: unknown, after: unknown): unknown {
-  const [old, next] = [before, after].map((state) => (state as Siblings).versions.length);
-  return next! > Math.max(old!, siblingsMax) ? undefined : after;
+  const countBefore = (before as Siblings).versions.length;
+  const countAfter = (after as Siblings).versions.length;
+  return countAfter > Math.max(countBefore, siblingsMax) ? undefined : after;
 }

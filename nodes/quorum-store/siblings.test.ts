@@ -5,7 +5,7 @@ import { codeOf, quorumCluster } from './quorum-cluster.fixture.ts';
 
 type Five = [NodeId, NodeId, NodeId, NodeId, NodeId];
 
-/** A cluster whose replicas answer without a quorum, unless `options` say otherwise. */
+/** A cluster whose replicas reply without a quorum, unless `options` say otherwise. */
 async function siblingCluster(options: Readonly<Record<string, string>> = {}) {
   const cluster = await quorumCluster({ options: { versions: 'vector', ...options } });
   const { at, simulation, ids } = cluster;
@@ -46,7 +46,7 @@ describe('siblings', () => {
     await write(others[0], 2);
   });
 
-  test('that are written at once at one node do not take the place of each other', async () => {
+  test('that are written at once at one node do not replace each other', async () => {
     const { simulation, nodes, values, write } = await siblingCluster();
     const [n1] = nodes;
     await Promise.all([1, 2, 3].map((value) => write(n1, value)));

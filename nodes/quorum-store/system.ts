@@ -9,10 +9,7 @@ import { asksForQuorums, checkOptions, optionSamples, optionsHelp, promises } fr
 import { nodeParts } from './parts.ts';
 import { openSession, type QuorumStoreSession } from './session.ts';
 
-/**
- * This module's own extension: a source file starts source files, the built package its built
- * files.
- */
+/** The nodes run `.ts` files in a source checkout, and `.js` files in the built package. */
 const extension = import.meta.url.endsWith('.ts') ? '.ts' : '.js';
 
 export const quorumStore: System<QuorumStoreSession> = {

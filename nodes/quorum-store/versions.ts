@@ -64,7 +64,7 @@ export const nameOf = (kind: Kind, key: string): string => `${kind}/${key}`;
 /** The versions of the object with this name. */
 export type VersionsOf = (name: string) => Versions<unknown>;
 
-/** The given part versions siblings. */
+/** Selects the versioning by the kind in an object's name. `siblings` may be a planted bug. */
 export function versionsWith(siblings: VersionVectors): VersionsOf {
   const versions = { register: lastWrites, set: growingSets, siblings };
   return (name) => versions[name.slice(0, name.indexOf('/')) as Kind];

@@ -18,7 +18,7 @@ async function breakOneLink(bugs: readonly string[]) {
 }
 
 describe('a broken link between the leader and one follower', () => {
-  test('leaves the leader in place', async () => {
+  test('keeps the leader', async () => {
     const { leaders, judgement } = await breakOneLink([]);
     expect([leaders, judgement.kind]).toEqual([1, 'held']);
   });

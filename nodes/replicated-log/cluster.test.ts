@@ -75,7 +75,7 @@ describe('elections', () => {
     await put(cluster, session, 1);
   });
 
-  test('a leader without answers steps down within an election timeout', async () => {
+  test('a leader without replies steps down within an election timeout', async () => {
     const { cluster, simulation, leader } = await clusterOf(5);
     for (const other of cluster.others(leader)) simulation.network.cut(other, leader);
     await simulation.run(1100);
@@ -139,7 +139,7 @@ describe('a leader that is cut off', () => {
     return { cluster, simulation, leader, old, session };
   }
 
-  test('never answers a read with a value that the others have overwritten', async () => {
+  test('never returns a value that the others have overwritten', async () => {
     const { cluster, simulation, old, session } = await split();
     await cluster.simulation.run(2000);
     await put(cluster, session, 2);
@@ -198,7 +198,7 @@ describe('a request', () => {
     expect(await codeOf(put(cluster, session, 1))).toBe('timeout');
   });
 
-  test('whose answer is lost with the leader is executed once', async () => {
+  test('whose reply is lost with the leader is executed once', async () => {
     const { cluster, simulation, leader } = await clusterOf(5);
     const [follower, ...rest] = cluster.others(leader) as [NodeId, ...NodeId[]];
     const session = await cluster.session(follower);

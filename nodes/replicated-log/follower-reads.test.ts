@@ -12,7 +12,7 @@ import { readOptions } from './options.ts';
 
 const options = { reads: 'follower' };
 
-test('a client that moves from node to node reads its own writes, and a follower without a leader answers', async () => {
+test('a client that moves from node to node reads its own writes, and a follower without a leader serves reads', async () => {
   const cluster = new LogCluster({ nodes: 3, seed: 5, options });
   const leader = await cluster.elect();
   const [home] = cluster.others(leader);
@@ -27,7 +27,7 @@ test('a client that moves from node to node reads its own writes, and a follower
   expect(await cluster.call((signal) => alone.get('a', signal))).toBe(10);
 });
 
-test('with a limit on their age, answers stop when a follower is alone', async () => {
+test('with a limit on their age, reads stop when a follower is alone', async () => {
   const cluster = new LogCluster({
     nodes: 3,
     seed: 5,
@@ -45,7 +45,7 @@ test('with a limit on their age, answers stop when a follower is alone', async (
   });
 });
 
-test('a node that shows uncommitted values answers while a snapshot takes the place of its log', async () => {
+test('a node that shows uncommitted values serves reads while a snapshot replaces its log', async () => {
   const node = simulatedNode();
   const log = await node.settle(openWriteAheadLog<Command>(node.env(), logOptions));
   await node.settle(log.restartAfter({ index: logIndex(9), generation: generation(1) }));

@@ -64,7 +64,7 @@ describe('the key-value store', () => {
     expect(store.get('a')).toBe(1);
   });
 
-  test('a counter begins at 0, and answers the sum', () => {
+  test('a counter begins at 0, and returns the sum', () => {
     const { store, change } = storeWithClient();
     change({ call: 'add', key: 'a', amount: 2 });
     expect(change({ call: 'add', key: 'a', amount: 3 })).toMatchObject({ ok: true, value: 5 });

@@ -8,18 +8,15 @@ import type { Leases } from '../patterns/lease/lease.ts';
 import { logIndex, type LogIndex } from '../patterns/write-ahead-log/entry.ts';
 
 export type LeaseCall =
-  /**
-   * Answered with a `GrantedLease`, or false if another client holds the lease or there are too
-   * many.
-   */
+  /** Returns a `GrantedLease`, or false if another client holds the lease or there are too many. */
   | { readonly call: 'acquire-lease'; readonly key: string }
-  /** Answered with whether the lease was still held. */
+  /** Returns whether the lease was still held. */
   | {
       readonly call: 'renew-lease' | 'release-lease';
       readonly key: string;
       readonly token: LogIndex;
     }
-  /** Answered with false if the store has seen a newer token. */
+  /** Returns false if the store has seen a newer token. */
   | { readonly call: 'write-with-token'; readonly key: string; readonly token: LogIndex }
   /** Sent by the leader itself. */
   | ({ readonly call: 'revoke-lease' } & Revocation);

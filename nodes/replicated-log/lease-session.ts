@@ -2,7 +2,7 @@
  * Locks for clients: leases that the session keeps alive.
  *
  * Renewals use a separate connection, because a client has one request at a time on the other, and
- * a call that waits for its answer must not cost the client its leases.
+ * a call that waits for its reply must not cost the client its leases.
  */
 import type { LockCalls } from '../../workloads/lock.ts';
 import type { ClientEnv } from '../kit/node-connection.ts';

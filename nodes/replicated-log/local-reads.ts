@@ -1,6 +1,6 @@
 /**
- * Reads that this node answers from its own state, for clients that send the newest index they have
- * seen.
+ * Serves follower reads: a `get` that carries the newest log index that its client has seen is
+ * served from this node's own state, without the leader.
  */
 import type { Value } from '../../src/core/seams/system.ts';
 import type { Serve } from '../kit/request-server.ts';
@@ -51,7 +51,7 @@ export function localReads(
   };
 }
 
-/** How a follower gets the leader's newest entry; undefined if answers may be of any age. */
+/** How a follower gets the leader's newest entry; undefined if results may be of any age. */
 function newestEntry(
   env: Pick<Env, 'node' | 'monotonicNow'>,
   { 'read-stale-ms-max': staleMsMax }: Pick<Options, 'read-stale-ms-max'>,

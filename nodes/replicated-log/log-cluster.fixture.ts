@@ -14,7 +14,7 @@ export interface LogClusterOptions {
   readonly options?: Readonly<Record<string, string>>;
   /** The conditions of a quiet host if absent. */
   readonly conditions?: Partial<Conditions>;
-  /** Another system that answers the same requests; the replicated log if absent. */
+  /** Another system that serves the same requests; the replicated log if absent. */
   readonly program?: NodeProgram;
 }
 
@@ -81,7 +81,7 @@ export class LogCluster {
     return this.ids.filter((id) => !but.includes(id));
   }
 
-  /** Advances time until the call is answered; rethrows its error. */
+  /** Advances time until the call has its reply; rethrows its error. */
   call<T>(call: (signal: AbortSignal) => Promise<T>, limitMs = 10_000): Promise<T> {
     return this.simulation.settle(call(new AbortController().signal), limitMs);
   }

@@ -8,11 +8,11 @@ import type { LeaseCall } from './lease-calls.ts';
 export interface Get {
   readonly call: 'get';
   readonly key: string;
-  /** Any node that has applied this entry may answer; without it, the leader answers. */
+  /** Any node that has applied this entry may serve the read. Without it, the leader does. */
   readonly seen?: number;
 }
 
-/** Reads all keys with this prefix. Answered with `AllValues`, from which a watch can continue. */
+/** Reads all keys with this prefix. Returns `AllValues`, from which a watch can continue. */
 export interface GetAll {
   readonly call: 'get-all';
   readonly key: string;
@@ -33,7 +33,7 @@ export type Read = Get | GetAll | NewestEntry;
 
 /** A call that changes the store. */
 export type Change =
-  /** Answered with its revision: the log index of the entry. */
+  /** Returns its revision: the log index of the entry. */
   | { readonly call: 'put'; readonly key: string; readonly value: Value }
   | {
       readonly call: 'compare-and-set';
@@ -54,7 +54,7 @@ export interface Alive {
   readonly kind: 'alive';
 }
 
-/** Asks a node which others it suspects. Answered by that node only. */
+/** Asks a node which others it suspects. It is never forwarded. */
 export interface SuspectedNodes {
   readonly call: 'suspected-nodes';
 }

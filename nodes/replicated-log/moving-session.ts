@@ -1,6 +1,6 @@
 /**
- * A client that moves: after every few requests it continues at the next node, with its session
- * token. It never ends by itself; after a lost connection it moves too.
+ * A session that moves to the next node after every few requests, and takes its session token (the
+ * newest log index that it has seen) along. It also moves after an error, so it is always open.
  */
 import type { ClientEnv } from '../kit/node-connection.ts';
 import type { Call } from '../kit/requests.ts';
@@ -15,28 +15,28 @@ export function movingSession<C extends Call>(
 ): RequestSession<C> {
   const opened = new Map<number, RequestSession<C>>();
   let requests = 0;
-  let at = 0;
+  let current = 0;
   let seen = 0;
   let answeredBy: string | undefined;
 
-  const sessionAt = async (place: number): Promise<RequestSession<C>> => {
-    const known = opened.get(place);
+  const sessionAt = async (index: number): Promise<RequestSession<C>> => {
+    const known = opened.get(index);
     if (known?.isOpen() === true) return known;
-    const session = await openRequestSession<C>(nodes[place]!, client);
-    opened.set(place, session);
+    const session = await openRequestSession<C>(nodes[index]!, client);
+    opened.set(index, session);
     return session;
   };
   return {
     async request(call, signal) {
-      if (++requests % requestsPerNode === 0) at = (at + 1) % nodes.length;
+      if (++requests % requestsPerNode === 0) current = (current + 1) % nodes.length;
       try {
-        const session = await sessionAt(at);
+        const session = await sessionAt(current);
         const value = await session.request(call, signal);
         seen = Math.max(seen, session.seen());
         answeredBy = session.answeredBy();
         return value;
       } catch (thrown) {
-        at = (at + 1) % nodes.length;
+        current = (current + 1) % nodes.length;
         throw thrown;
       }
     },

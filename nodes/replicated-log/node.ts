@@ -7,7 +7,7 @@
  *
  * A request enters at the gateway and goes to the service of the leader, which may be another node.
  * Committed entries are applied to the key-value store, through the idempotent receiver, and the
- * waiting requests are answered.
+ * waiting requests get their replies.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { NodeStatus } from '../../src/core/seams/system.ts';
@@ -83,7 +83,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
       generations: storage.generations,
       ...machine,
       ...protocolOf(env, parts, options),
-      send: (to, message, how) => peers.get(to)?.channel[how](message) ?? false,
+      send: (to, message, delivery) => peers.get(to)?.channel[delivery](message) ?? false,
     },
     {
       leaderChanged(leader) {
@@ -107,7 +107,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const receiver = receivePeers(env, (from, message) => {
     if (message.kind === 'alive') monitor.receive(from);
     else if (message.kind === 'forward')
-      serveForwarded(service, message, (answer) => peers.get(from)?.channel.stream(answer));
+      serveForwarded(service, message, (reply) => peers.get(from)?.channel.stream(reply));
     else if (message.kind === 'forwarded') peers.get(from)?.forwarder.receive(message);
     else replica.receive(from, message);
   });

@@ -1,5 +1,5 @@
 /**
- * The system's options.
+ * The options of the system `replicated-log`, as `--option NAME=VALUE` sets them.
  *
  * The election timeout is many heartbeats long, so that a node that the host suspends for a moment
  * is not suspected, and short enough that a new leader serves within two seconds.
@@ -174,18 +174,18 @@ export function readOptions(given: Readonly<Record<string, string>>) {
   const [min, max] = ['election-timeout-ms-min', 'election-timeout-ms-max'] as const;
   if (options[min] > options[max])
     throw usageError(`--option ${min}=${options[min]} is above ${max}, which is ${options[max]}`);
-  const { reads: asked = 'leader' } = given;
-  const chosen = reads.find((each) => each === asked);
+  const { reads: name = 'leader' } = given;
+  const chosen = reads.find((each) => each === name);
   if (chosen === undefined)
-    throw usageError(`--option reads is "${asked}", not ${reads.join(' or ')}`);
-  return { ...withinLog(options), reads: chosen };
+    throw usageError(`--option reads is "${name}", not ${reads.join(' or ')}`);
+  return { ...capToLogLimit(options), reads: chosen };
 }
 
 /** Smaller than any entry on disk. */
 const entryBytesMin = 40;
 
 /** A log with a low limit needs a snapshot, and a full segment, before the limit is reached. */
-function withinLog(options: ReturnType<typeof table.read>): typeof options {
+function capToLogLimit(options: ReturnType<typeof table.read>): typeof options {
   const share = Math.floor(options['log-entries-max'] / 4);
   const atMost = (name: keyof typeof options, max: number) => ({
     [name]: Math.min(options[name], max),

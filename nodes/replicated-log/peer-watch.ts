@@ -1,4 +1,4 @@
-/** Monitors the other nodes of the store, and answers clients that ask for the suspected ones. */
+/** Monitors the other nodes of the store, and serves clients that ask for the suspected ones. */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { reconnectMsMax } from '../kit/channel-limits.ts';
 import type { Serve } from '../kit/request-server.ts';
@@ -50,7 +50,7 @@ export const peerTimeoutMsMin = (options: Options): number =>
 
 const regularGaps = (intervalMs: number) => ({ meanMs: intervalMs, deviationMs: intervalMs / 2 });
 
-/** Answers queries about this node; `others` handles all other requests. */
+/** Serves `suspected-nodes` on this node; `others` handles all other requests. */
 export const answerForSelf =
   (monitor: PeerMonitor, others: Serve<StoreCall>): Serve<StoreCall | SuspectedNodes> =>
   (request, reply) =>

@@ -55,19 +55,19 @@ function connectPeer(
     channelLimits,
     {
       opened() {
-        passOn.reconnected();
+        peerForwarder.reconnected();
         connected(to);
       },
       lost: () => lost(to),
     },
   );
-  const passOn = forwarder<StoreCall>(env, parts, {
+  const peerForwarder = forwarder<StoreCall>(env, parts, {
     peer: to,
     incarnation,
     ...forwardingLimits(options),
     send: (message) => channel.datagram(message),
   });
-  return { channel, forwarder: passOn };
+  return { channel, forwarder: peerForwarder };
 }
 
 /** For the appends of a new leader to a follower. */

@@ -51,7 +51,7 @@ function start(node: NodeId): ChildProcess {
   return child;
 }
 
-/** Polls until the condition holds for the nodes that answer. */
+/** Polls until the condition holds for the nodes that respond. */
 async function until(holds: (statuses: NodeStatus[]) => boolean): Promise<NodeStatus[]> {
   for (;;) {
     const asked = await Promise.allSettled(

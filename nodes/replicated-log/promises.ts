@@ -1,11 +1,13 @@
-/** The system's guarantees to its clients. Some take longer with longer timeouts. */
+/**
+ * The guarantees that `replicated-log` gives its clients, as options for the workloads that check
+ * them. Some take longer with longer timeouts.
+ */
 import { readOptions } from './options.ts';
 import { peerTimeoutMsMin } from './peer-watch.ts';
 
-type Given = Readonly<Record<string, string>>;
+type OptionValues = Readonly<Record<string, string>>;
 
-/** Options of workloads, for a system with the given options. */
-export function promises(given: Given): Given {
+export function promises(given: OptionValues): OptionValues {
   const options = readOptions(given);
   const { reads, 'peer-timeout-ms': timeoutMs, 'read-stale-ms-max': staleMs } = options;
   return {
@@ -20,6 +22,6 @@ export function promises(given: Given): Given {
   };
 }
 
-/** The maximum time without any answer: ten elections. */
-export const stallSecondsMax = (given: Given): number =>
+/** The maximum time without any reply: ten elections. */
+export const stallSecondsMax = (given: OptionValues): number =>
   Math.max(10, (10 * readOptions(given)['election-timeout-ms-max']) / 1000);

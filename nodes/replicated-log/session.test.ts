@@ -11,7 +11,7 @@ import { replicatedLog } from './system.ts';
 const [n1, n2] = nodeIds(2) as [NodeId, NodeId];
 const never = new AbortController().signal;
 
-/** A session with a node that always gives this answer, and the requests that it received. */
+/** A session with a node that always gives this reply, and the requests that it received. */
 async function sessionAnswered(answer: object) {
   const asked: Frame[] = [];
   const program = (env: Env): Promise<void> =>
@@ -51,7 +51,7 @@ describe('a session', () => {
     ]);
   });
 
-  test('takes no answer to another call for the value of a key', async () => {
+  test('does not mistake the reply to another call for the value of a key', async () => {
     const { simulation, session } = await sessionAnswered({ ok: true, value: false });
     const reading = simulation.settle(session.get('a', never), 1000);
     await expect(reading).rejects.toMatchObject({ code: 'bad-answer' });
@@ -61,7 +61,7 @@ describe('a session', () => {
     ['that is done', { ok: true, value: true }, true],
     ['that found another value', { ok: true, value: false }, false],
     ['that is answered before it was decided', { ok: true, value: null }, true],
-  ])('says of a compare-and-set %s what it was told', async (_, answer, expected) => {
+  ])('returns the result of a compare-and-set %s', async (_, answer, expected) => {
     const { simulation, session } = await sessionAnswered(answer);
     expect(await simulation.settle(session['compare-and-set']('a', 1, 2, never), 1000)).toBe(
       expected,
@@ -83,7 +83,7 @@ describe('a cluster is settled', () => {
   const leads = { node: n1, role: 'leader', leader: n1, generation: 2 } as const;
   const follows = { node: n2, role: 'follower', leader: n1, generation: 2 } as const;
 
-  test('when all answer and know the one leader', () => {
+  test('when all respond and know the one leader', () => {
     expect(roleIn(replicatedLog).settled([leads, follows], 2)).toBe(true);
   });
 

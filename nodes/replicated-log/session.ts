@@ -1,4 +1,4 @@
-/** A client's session with one node of the store. */
+/** A client's session with one node of the replicated log's key-value store. */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
 import type { LockCalls } from '../../workloads/lock.ts';
@@ -51,10 +51,10 @@ export async function openSession(
   const { request, isOpen, close } = session;
   const leases = leaseSession(env, client, request);
   const watch = watchClient(env, { match: 'prefix', key: '' });
-  return Object.assign(new Answering(session.answeredBy), {
+  return Object.assign(new SessionBase(session.answeredBy), {
     get,
     put: (key, value, signal) => request({ call: 'put', key, value }, signal).then(() => {}),
-    // Only false means that the value was another one: a planted bug may answer before the outcome
+    // Only false means that the value was another one: a planted bug may reply before the outcome
     // is known.
     'compare-and-set': (key, from, to, signal) =>
       request({ call: 'compare-and-set', key, from, to }, signal).then((set) => set !== false),
@@ -81,8 +81,8 @@ export async function openSession(
   } satisfies Omit<StoreSession, 'answeredBy'>);
 }
 
-/** A class, because a getter in an object literal is costly (see ADR 10). */
-class Answering {
+/** Provides the getter `answeredBy`. A getter in an object literal is costly (see ADR 10). */
+class SessionBase {
   readonly #node: () => string | undefined;
 
   constructor(node: () => string | undefined) {
@@ -94,8 +94,8 @@ class Answering {
   }
 }
 
-/** A node that mixes up answers may send that of another call. */
-function valueOf(answer: unknown): Value {
-  if (isValue(answer)) return answer;
-  throw new SessionError('bad-answer', `the value of a key is ${JSON.stringify(answer)}`);
+/** Validates a value, because a node with a planted bug may send the reply to another call. */
+function valueOf(result: unknown): Value {
+  if (isValue(result)) return result;
+  throw new SessionError('bad-answer', `the value of a key is ${JSON.stringify(result)}`);
 }

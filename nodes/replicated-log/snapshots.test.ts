@@ -94,7 +94,7 @@ describe('snapshots', () => {
     expect(cluster.events('snapshot-installed').map(({ node }) => node)).toEqual([away]);
   });
 
-  test('answer the reads that waited for what they have', async () => {
+  test('release the reads that waited for their entries', async () => {
     const { cluster, simulation, leader, put } = await clusterOf();
     const [away] = cluster.others(leader) as [NodeId];
     simulation.kill(away);

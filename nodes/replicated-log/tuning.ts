@@ -1,4 +1,4 @@
-/** Timing and limits of the parts: the configurable ones and the fixed ones. */
+/** Derives the timing and limits of the replicated log's parts from the system's options. */
 import { longestTimeoutMs } from '../kit/election-timeout.ts';
 import { fixedTimeout, type SuspicionPolicy } from '../patterns/heartbeat/failure-detector.ts';
 import { phiAccrual } from '../patterns/heartbeat/phi-accrual.ts';
@@ -6,7 +6,7 @@ import type { ReplicaLimits, ReplicaTiming } from '../patterns/leader-and-follow
 import type { Env } from '../sdk/env.ts';
 import type { Options } from './options.ts';
 
-/** A fixed timeout, unless a phi is given. */
+/** When to suspect the leader: after a fixed timeout, unless a phi is given. */
 export function suspicion(env: Env, options: Options): SuspicionPolicy {
   const { election, heartbeatMs } = replicaTiming(options);
   const random = env.random.fork('suspicion');
@@ -48,7 +48,7 @@ export const appendPipeline = (options: Options) => ({
 });
 
 /**
- * For requests that a follower forwards. They wait for an answer as long as the requests of its
+ * For requests that a follower forwards. They wait for a reply as long as the requests of its
  * clients.
  */
 export const forwardingLimits = (options: Options) => ({

@@ -27,10 +27,10 @@ export interface Files {
 
 /** Replaces a small file atomically: after any crash it has its old content or its new one. */
 export async function replaceFile(files: Files, name: string, bytes: Uint8Array): Promise<void> {
-  const fresh = `${name}.new`;
-  await files.remove(fresh);
-  await files.append(fresh, bytes);
-  await files.syncFile(fresh);
-  await files.rename(fresh, name);
+  const temporary = `${name}.new`;
+  await files.remove(temporary);
+  await files.append(temporary, bytes);
+  await files.syncFile(temporary);
+  await files.rename(temporary, name);
   await files.syncFolder();
 }

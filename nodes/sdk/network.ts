@@ -2,7 +2,7 @@
  * Connections that carry frames in both directions. A frame is one JSON object.
  *
  * Frames arrive whole and in the order in which they were sent, or not at all. The sender does not
- * learn which: when a connection closes, any frame that was not answered may or may not have
+ * learn which: when a connection closes, any frame without a reply may or may not have
  * arrived.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';

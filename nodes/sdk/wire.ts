@@ -3,7 +3,7 @@
  *
  * The node sends `welcome` as soon as it accepts a connection. Clients send nothing before it
  * arrives, so an operation that fails earlier definitely did not happen. `probe`, `status` and
- * `clock` are answered immediately, ahead of any queue.
+ * `clock` get their replies immediately, ahead of any queue.
  */
 import type { NodeStatus, ProbeScript } from '../../src/core/seams/system.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
@@ -26,7 +26,7 @@ export interface StatusAnswer {
 /** Asks a node for its host's date. */
 export interface ClockQuestion {
   readonly kind: 'clock';
-  /** The sender's monotonic time, which identifies the question. */
+  /** The sender's monotonic time, which identifies the request. */
   readonly askedMs: number;
 }
 

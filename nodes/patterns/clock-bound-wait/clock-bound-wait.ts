@@ -7,7 +7,7 @@
  * Hybrid clocks alone do not guarantee that:
  *   n1's clock is 50 ms ahead. Alice moves money there at 12:00:00.050, and phones Bob;
  *   Bob reads his account at n2, as it is at 12:00:00.020 there: without the money.
- * Reads have to wait too. If Bob's read at 12:00:00.050 were answered before that time has passed,
+ * Reads have to wait too. If Bob's read at 12:00:00.050 returned before that time has passed,
  * a later read at another node could return an earlier state.
  *
  * The length of the wait depends on how wrong the clocks may be. A node that does not know its
@@ -25,9 +25,9 @@ export interface ClockBoundWait {
    * the clock may be too wrong.
    */
   begin(): Promise<void>;
-  /** Calls back when a commit at this time may take effect and be answered. */
+  /** Calls back when a commit at this time may take effect and be acknowledged. */
   beforeCommit(time: number, then: () => void): void;
-  /** Calls back when a read at this time may be answered. */
+  /** Calls back when a read at this time may return. */
   beforeRead(time: number, then: () => void): void;
 }
 
@@ -44,12 +44,12 @@ export function clockBoundWait(
   env: Pick<Env, 'after'>,
   { clock, uncertain, errorMsMax }: ClockBoundWaitOptions,
 ): ClockBoundWait {
-  const untilOver = (time: number, then: () => void): void => {
+  const waitUntilPassed = (time: number, then: () => void): void => {
     const interval = uncertain.interval();
     const leftMs = interval && leftMsOf(time, interval, errorMsMax);
     if (leftMs === 0) return then();
     // The earliest possible time advances more slowly than the clock, because the error grows.
-    env.after(1 + (leftMs ?? 0) / (1 - rateErrorMax), () => untilOver(time, then));
+    env.after(1 + (leftMs ?? 0) / (1 - rateErrorMax), () => waitUntilPassed(time, then));
   };
   return {
     async begin() {
@@ -58,8 +58,8 @@ export function clockBoundWait(
         throw new SessionError('clock-uncertain');
       await clock.receive(Math.ceil(interval.latestMs * timesPerMs));
     },
-    beforeCommit: untilOver,
-    beforeRead: untilOver,
+    beforeCommit: waitUntilPassed,
+    beforeRead: waitUntilPassed,
   };
 }
 

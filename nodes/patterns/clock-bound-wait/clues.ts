@@ -1,4 +1,7 @@
-/** Clues about whether nodes waited out the uncertainty of their clocks. */
+/**
+ * Finds clues about whether nodes waited out the uncertainty of their clocks. A clue is a sentence
+ * that explains a finding from the nodes' traces.
+ */
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 
 const shortWaits = clueFinder({

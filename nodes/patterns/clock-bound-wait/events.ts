@@ -1,4 +1,4 @@
-/** Trace events for transactions that take effect or are answered. */
+/** Trace events for transactions that take effect or are acknowledged. */
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const clockBoundWaitEvents = {

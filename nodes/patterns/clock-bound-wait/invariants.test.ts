@@ -5,7 +5,7 @@ import { toldTimesAreOver } from './invariants.ts';
 const started = event('n1', 'started', { incarnation: 1 });
 const told = (leftMs: number) => event('n1', 'time-told', { time: 7000, leftMs });
 
-test('a time may be told when it is over on every clock, and not before', () => {
+test('a time may be acknowledged when it has passed on every clock, and not before', () => {
   expect(toldTimesAreOver.check(traceFrom(started, told(0))).kind).toBe('held');
   expect(toldTimesAreOver.check(traceFrom(started, told(0), told(12.5)))).toMatchObject({
     kind: 'violated',

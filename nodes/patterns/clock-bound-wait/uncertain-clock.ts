@@ -8,7 +8,7 @@
  * error.
  *
  * Between two measurements it advances with the monotonic clock, which does not jump, and the error
- * grows, because that clock may run fast or slow. Without answers from a majority the interval
+ * grows, because that clock may run fast or slow. Without replies from a majority the interval
  * keeps growing. A measurement that would make the interval larger is ignored.
  * Source: Marzullo, Owicki 1983, "Maintaining the Time in a Distributed System".
  */
@@ -26,14 +26,14 @@ export interface UncertainClock {
   /** Undefined until a majority of the clocks has been compared. */
   interval(): TimeInterval | undefined;
   /** The reading of the other node's clock, and when this node asked for it. */
-  receive(from: NodeId, answer: Pick<ClockAnswer, 'askedMs' | 'wallMs'>): void;
+  receive(from: NodeId, reply: Pick<ClockAnswer, 'askedMs' | 'wallMs'>): void;
 }
 
 export interface UncertainClockOptions {
   readonly others: readonly NodeId[];
   /** The maximum error of most members' clocks. */
   readonly statedErrorMs: number;
-  /** Asks a node for its clock; `askedMs` identifies the question. */
+  /** Asks a node for its clock; `askedMs` identifies the request. */
   readonly ask: (to: NodeId, askedMs: number) => unknown;
 }
 
@@ -66,13 +66,14 @@ export function uncertainClock(
   let best: Measurement | undefined;
 
   const errorMsOf = ({ monotonicMs, apartMs, distancesMs }: Measurement): number => {
+    // The distance within which a majority of the clocks lies.
     const [distanceMs = Infinity] = [...distancesMs.values()]
       .toSorted((a, b) => a - b)
       .slice(majority - 1);
     const growthMs = (env.monotonicNow() - monotonicMs) * rateErrorMax;
     return distanceMs + statedErrorMs + apartMs + growthMs;
   };
-  const compared = (measurement: Measurement, node: NodeId, distanceMs: number): void => {
+  const recordDistance = (measurement: Measurement, node: NodeId, distanceMs: number): void => {
     measurement.distancesMs.set(node, distanceMs);
     const errorMs = errorMsOf(measurement);
     if (errorMs < (best === undefined ? Infinity : errorMsOf(best))) best = measurement;
@@ -82,7 +83,7 @@ export function uncertainClock(
     const wallMs = env.wallNow();
     const apartMs = env.monotonicNow() - monotonicMs;
     newest = { monotonicMs, wallMs, apartMs, distancesMs: new Map() };
-    compared(newest, env.node, 0);
+    recordDistance(newest, env.node, 0);
     for (const to of others) ask(to, monotonicMs);
     env.after(periodMs, measure);
   };
@@ -96,10 +97,14 @@ export function uncertainClock(
     },
     receive(from, { askedMs, wallMs }) {
       if (newest?.monotonicMs !== askedMs) return;
-      // The other clock was read at some moment after the question was sent.
-      const atFirst = newest.wallMs;
-      const atLast = newest.wallMs + env.monotonicNow() - askedMs;
-      compared(newest, from, Math.max(Math.abs(wallMs - atFirst), Math.abs(wallMs - atLast)));
+      // The other clock was read at some moment between the request and its reply.
+      const ownAtRequest = newest.wallMs;
+      const ownAtReply = newest.wallMs + env.monotonicNow() - askedMs;
+      recordDistance(
+        newest,
+        from,
+        Math.max(Math.abs(wallMs - ownAtRequest), Math.abs(wallMs - ownAtReply)),
+      );
     },
   };
 }

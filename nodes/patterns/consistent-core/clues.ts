@@ -1,4 +1,7 @@
-/** Clues about the lease of an owner that refused work. */
+/**
+ * Finds clues about the state of the lease of an owner that refused work. A clue is a sentence that
+ * explains a finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 

@@ -29,7 +29,7 @@ export const permissions: Permissions = {
  */
 export interface Reconnection {
   delayMs(): number;
-  /** Called when the core answers. */
+  /** Called when the core responds. */
   reached(): void;
   /** The revision to resume after; undefined to read everything again. */
   resumeAfter(revision: number): number | undefined;

@@ -27,12 +27,12 @@ export const moversHaveLeases = eventInvariant<(typeof leaseEvents)[number]>({
         } else {
           moves++;
           // The lease was alive when the node checked it; the node may have been paused after that.
-          const look = consulted.get(event.node);
-          const end = look && revoked.get(nameOf(look));
-          if (end !== undefined && end.timeNs < look!.timeNs)
+          const check = consulted.get(event.node);
+          const end = check && revoked.get(nameOf(check));
+          if (end !== undefined && end.timeNs < check!.timeNs)
             return violated(
               `${event.node} took part in moving partition ${partitionName(event.partition)} after its lease was over`,
-              [end, look!, event],
+              [end, check!, event],
             );
         }
       },
@@ -86,7 +86,7 @@ export const ownersServe = eventInvariant<'started' | 'own-key-refused'>({
 
 const mapEvents = ['started', 'map-read', 'changes-compacted'] as const;
 
-/** Otherwise all nodes request everything at the moment when the core is back. */
+/** If reconnecting nodes read the whole map again, they overload the core just as it recovers. */
 export const mapIsReadOnce = eventInvariant<(typeof mapEvents)[number]>({
   name: 'map-is-read-once',
   description: 'a node that reconnects to the core asks only for new changes',

@@ -4,7 +4,7 @@
  *
  * Each state has its own number and is replaced by compare-and-set. Without the numbers a delayed
  * request could take effect twice:
- *   n4 asks for `n4>n5` to become `n5`, gets no answer, and takes the partition back: `n4`;
+ *   n4 asks for `n4>n5` to become `n5`, gets no reply, and takes the partition back: `n4`;
  *   later it is to go to n5 again: `n4>n5`; now the first request arrives, and n5 gets a partition
  *     whose data it does not have.
  */

@@ -1,4 +1,7 @@
-/** Clues about a key whose partition moved. */
+/**
+ * Finds clues about a key whose partition moved. A clue is a sentence that explains a finding from
+ * the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
@@ -10,32 +13,35 @@ const movedKey = clueFinder({
     const moves = only(events, 'reassigned');
     for (const move of moves) {
       const { node, partition, timeNs } = move;
-      const own = uses.filter((use) => use.node === node && use.partition === partition);
-      const next = uses.find((use) => use.timeNs > timeNs && use.node !== node);
-      if (move.as !== 'owner' || own.length === 0 || next === undefined) continue;
-      const open = calls.find((call) => call.fromNs <= timeNs && timeNs <= call.toNs);
-      const later = calls.findLast((call) => call.fromNs > timeNs && call.fromNs < next.timeNs);
-      const when = open
-        ? `, while client ${open.client}'s ${open.f} was in progress`
-        : later
-          ? `, ${offsetText(timeNs, later.fromNs)} client ${later.client}'s ${later.f} began`
+      const usesByOldOwner = uses.filter((use) => use.node === node && use.partition === partition);
+      const useByNextOwner = uses.find((use) => use.timeNs > timeNs && use.node !== node);
+      if (move.as !== 'owner' || usesByOldOwner.length === 0 || useByNextOwner === undefined)
+        continue;
+      const callInProgress = calls.find((call) => call.fromNs <= timeNs && timeNs <= call.toNs);
+      const laterCall = calls.findLast(
+        (call) => call.fromNs > timeNs && call.fromNs < useByNextOwner.timeNs,
+      );
+      const when = callInProgress
+        ? `, while client ${callInProgress.client}'s ${callInProgress.f} was in progress`
+        : laterCall
+          ? `, ${offsetText(timeNs, laterCall.fromNs)} client ${laterCall.client}'s ${laterCall.f} began`
           : ` ${offsetText(timeNs, toNs)}`;
-      const back = moves.find(
+      const movedBack = moves.find(
         (each) =>
           each.node === node &&
           each.partition === partition &&
           each.as === 'receiver' &&
           each.timeNs > timeNs,
       );
-      if (back !== undefined && back.timeNs < next.timeNs) continue;
-      if (next.partition !== partition) continue;
-      const last = lastAt(own, { node, timeNs: next.timeNs });
-      const still =
+      if (movedBack !== undefined && movedBack.timeNs < useByNextOwner.timeNs) continue;
+      if (useByNextOwner.partition !== partition) continue;
+      const last = lastAt(usesByOldOwner, { node, timeNs: useByNextOwner.timeNs });
+      const lateUse =
         last && last.timeNs > timeNs
           ? `; ${node} still accepted work on the key ${offsetText(last.timeNs, timeNs)} that`
           : '';
       yield clue(
-        `${node} began to hand over the partition of ${key}${when}${still}; ${next.node} served the key next`,
+        `${node} began to hand over the partition of ${key}${when}${lateUse}; ${useByNextOwner.node} served the key next`,
         [move, `began to hand over ${key}`],
       );
     }

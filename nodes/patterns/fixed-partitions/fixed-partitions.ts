@@ -9,7 +9,7 @@
  * A partition is stored on its owner's disk alone, so it never moves without the owner's help:
  *   1. the core's entry becomes `n4>n5`: n4 owns the partition and has to hand it over to n5;
  *   2. n4 accepts no more work on its keys, and waits until the work in progress is finished;
- *   3. n4 sends all versions to n5, and n5 has them on disk before it answers;
+ *   3. n4 sends all versions to n5, and n5 has them on disk before it replies;
  *   4. n4 records the handover on its own disk, and changes the core's entry to `n5`. Ownership
  *      changes at that moment, and n5 serves once it has seen the entry.
  * Until step 4 n4 can take the partition back. After it, n4 serves only if the core's entry allows
@@ -21,12 +21,12 @@ import type { Locks } from '../two-phase-commit/locks.ts';
 import type { Assigned } from './assigned.ts';
 import type { PartitionMap } from './partition-map.ts';
 
-/** The place of a key in the map. `partitions` is the number of partitions in a complete map. */
+/** The position of a key in the map. `partitions` is the number of partitions in a complete map. */
 export type PlaceOf = (key: string, partitions: number, map: PartitionMap<Assigned>) => string;
 
 export const placeOf: PlaceOf = (key, partitions) => numberedPlace(crc32(key) % partitions);
 
-/** The place of a partition's keys; padded, so that places sort like the numbers. */
+/** The position of a partition's keys. It is padded, so that positions sort like the numbers. */
 export const numberedPlace = (partition: number): string => String(partition).padStart(9, '0');
 
 /** For display: the partition's number, or the first key of a range. */
@@ -42,7 +42,7 @@ export type TakesWork = (state: GivingState) => boolean;
 export const takesWork: TakesWork = (state) => state === 'not giving';
 
 /** How often an owner checks whether its partition is in use. */
-const lookMs = 3;
+const pollMs = 3;
 
 /**
  * Resolves when no transaction holds or waits for a key of the partition; with false if that takes
@@ -55,14 +55,14 @@ export type Drain = (
   msMax: number,
 ) => Promise<boolean>;
 
-/** Polls, because locks are released in many places. */
+/** Polls, because many code paths release locks. */
 export const drain: Drain = (env, locks, isInPartition, msMax) =>
   new Promise((resolve) => {
     const end = env.monotonicNow() + msMax;
-    const look = (): void => {
+    const poll = (): void => {
       const isFree = !locks.wanted().values().some(isInPartition);
       if (isFree || env.monotonicNow() >= end) resolve(isFree);
-      else env.after(lookMs, look);
+      else env.after(pollMs, poll);
     };
-    look();
+    poll();
   });

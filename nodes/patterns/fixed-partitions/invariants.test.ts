@@ -20,7 +20,7 @@ describe('a partition', () => {
     });
   });
 
-  test('that nobody uses says nothing', () => {
+  test('that no client uses proves nothing', () => {
     expect(judge().kind).toBe('vacuous');
   });
 });

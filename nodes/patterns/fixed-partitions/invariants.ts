@@ -29,7 +29,7 @@ export const onePartitionOwner = eventInvariant<'key-used'>({
   },
 });
 
-/** Checked by the key's place, which the owner computes again for each use. */
+/** Compares the key's position in the map, which the owner computes again for each use. */
 export const keysKeepTheirPartition = eventInvariant<'key-used'>({
   name: 'keys-keep-their-partition',
   description: "a key's partition never changes",
@@ -56,7 +56,7 @@ export const keysKeepTheirPartition = eventInvariant<'key-used'>({
   },
 });
 
-/** Of P partitions and n nodes, P/n. */
+/** With P partitions and n nodes, a node's share is P/n, rounded up. */
 export const joinsMoveTheirShare = eventInvariant<'join-planned' | 'started'>({
   name: 'joins-move-their-share',
   description: 'a node that joins moves no more partitions than its share',

@@ -1,14 +1,14 @@
 /**
- * The map of partitions: from the place of a key to its partition and the partition's owner.
+ * The map of partitions: from the position of a key to its partition and the partition's owner.
  *
- * Places are strings in lexical order. A partition extends from its start to the next start, so
+ * Positions are strings in lexical order. A partition extends from its start to the next start, so
  * there are no gaps or overlaps, and adding a start splits a partition in two. The map does not
- * know how a key's place is computed, for example by a hash.
+ * know how a key's position is computed, for example by a hash.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 
 export interface Partition {
-  /** Its first place, which identifies it. */
+  /** Its first position, which identifies it. */
   readonly start: string;
   readonly owner: NodeId;
 }
@@ -16,11 +16,11 @@ export interface Partition {
 /** Partitions in the order of their starts. */
 export type PartitionMap<P extends Partition = Partition> = readonly P[];
 
-/** The partition with this place; undefined before the first start. */
+/** The partition that contains this position; undefined before the first start. */
 export const partitionAt = <P extends Partition>(
   map: PartitionMap<P>,
-  place: string,
-): P | undefined => map.findLast(({ start }) => start <= place);
+  position: string,
+): P | undefined => map.findLast(({ start }) => start <= position);
 
 /** The map with this partition added, or replacing the one with the same start. */
 export function withPartition<P extends Partition>(

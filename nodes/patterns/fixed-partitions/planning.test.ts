@@ -37,7 +37,7 @@ describe('a node that leaves', () => {
     expect(movesToLeave(map, n4, 1).map(words)).toEqual(['0: n4>n6', '1: n4>n5']);
   });
 
-  test('keeps them when there is nobody else', () => {
+  test('keeps them when there is no other node', () => {
     expect(movesToLeave(mapOf(n4, n4), n4, 0)).toEqual([]);
   });
 });

@@ -23,11 +23,13 @@ export function movesToJoin(map: PartitionMap<Assigned>, node: NodeId): readonly
   const nodes = new Set([...holders(map), node]);
   const held = Map.groupBy(map, holderOf);
   const missing = Math.floor(map.length / nodes.size) - (held.get(node)?.length ?? 0);
-  const others = [...held].filter(([holder]) => holder !== node).map(([, own]) => own.slice());
+  const others = [...held]
+    .filter(([holder]) => holder !== node)
+    .map(([, partitions]) => partitions.slice());
   const moves: Reassignment[] = [];
   while (moves.length < missing) {
-    const [most] = others.toSorted((a, b) => b.length - a.length);
-    const partition = most?.pop();
+    const [largest] = others.toSorted((a, b) => b.length - a.length);
+    const partition = largest?.pop();
     if (partition === undefined) break;
     // A partition that is already moving is skipped.
     if (partition.to === undefined)

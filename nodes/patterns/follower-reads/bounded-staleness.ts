@@ -1,23 +1,23 @@
 /**
- * Bounded staleness: what a follower must have applied before it answers, so that no answer is
- * older than a limit.
+ * Bounded staleness: what a follower must have applied before it serves a read, so that no result
+ * is older than a limit.
  *
  * A follower cannot tell how old its state is: when it is cut off, its newest entry stays the same.
  * So it asks the leader for the newest committed entry, and waits until it has applied that one.
- * The limit counts from when it *asked*, not from when the answer came:
- *   the leader answers 8; while the answer is on its way, entry 9 is committed.
- * One answer serves all reads for as long as the limit allows.
+ * The limit counts from when it *asked*, not from when the reply came:
+ *   the leader replies 8; while the reply is on its way, entry 9 is committed.
+ * One reply serves all reads for as long as the limit allows.
  */
 import type { Env } from '../../sdk/env.ts';
 import type { LogIndex } from '../write-ahead-log/entry.ts';
 
-/** The newest committed entry according to the leader; undefined if no leader answers. */
+/** The newest committed entry according to the leader; undefined if no leader replies. */
 export type AskLeader = () => Promise<LogIndex | undefined>;
 
 /** The share of the limit that is used, because this node's clock may be slow. */
 const share = 0.75;
 
-/** Asks the leader only if its last answer is too old for a read with the limit `staleMsMax`. */
+/** Asks the leader only if its last reply is too old for a read with the limit `staleMsMax`. */
 export function boundedStaleness(
   env: Pick<Env, 'monotonicNow'>,
   staleMsMax: number,
@@ -30,9 +30,9 @@ export function boundedStaleness(
     const now = env.monotonicNow();
     if (last === undefined || now - last.askedAt >= staleMsMax * share)
       last = { askedAt: now, newest: askLeader() };
-    const asked = last;
-    const newest = await asked.newest;
-    if (newest === undefined && last === asked) last = undefined;
+    const request = last;
+    const newest = await request.newest;
+    if (newest === undefined && last === request) last = undefined;
     return newest;
   };
 }

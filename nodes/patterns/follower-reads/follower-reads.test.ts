@@ -13,7 +13,7 @@ function follower() {
 }
 
 describe('a follower', () => {
-  test('answers at once a client that has seen no more than it has', () => {
+  test('immediately serves a client that has seen no more than it has', () => {
     const { answers, read, applied } = follower();
     applied(5);
     read(5);

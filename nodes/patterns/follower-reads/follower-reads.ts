@@ -1,10 +1,10 @@
 /**
- * Follower Reads: every node answers reads from its own state, so that not all reads go to the
+ * Follower Reads: every node serves reads from its own state, so that not all reads go to the
  * leader.
  *
  * A follower lags behind, and a client may read from one node after another:
  *   the client writes x at the leader, as entry 9, and reads x at a follower that has applied 8.
- * So every answer includes the log index of the state that it was read from. The client sends the
+ * So every reply includes the log index of the state that it was read from. The client sends the
  * highest index it has seen with each read: its session token. A follower that has not applied that
  * entry yet waits until it has. So a client reads its own writes and never sees an older state
  * after a newer one. It may see other clients' writes late.

@@ -1,4 +1,4 @@
-/** Wrong on purpose: generation clocks with one classic mistake each. */
+/** Wrong on purpose: generation clocks with one classic bug each. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { following } from '../leader-and-followers/following.ts';
 import { hasEntry } from '../leader-and-followers/log-matching.ts';
@@ -29,7 +29,7 @@ export const generationClockBugs = {
       under: ['partition', 'pause', 'succession'],
       as: ['not-linearizable', 'committed-entries-agree'],
     },
-    part: (env) => openWith(env, blindToOlder),
+    part: (env) => openWith(env, treatOlderAsCurrent),
   },
   // ZOOKEEPER-582: a server that restarted took its epoch from the newest file of its log.
   'generation-from-log-only': {
@@ -99,11 +99,11 @@ async function openWith(
   env: Parameters<OpenGenerationClock>[0],
   check: CheckGeneration,
 ): Promise<GenerationClock> {
-  const kept = await readBallot(env.files);
-  return generationClock(env, kept, (ballot) => writeBallot(env.files, ballot), check);
+  const stored = await readBallot(env.files);
+  return generationClock(env, stored, (ballot) => writeBallot(env.files, ballot), check);
 }
 
-const blindToOlder: CheckGeneration = (seen, own) => () =>
+const treatOlderAsCurrent: CheckGeneration = (seen, own) => () =>
   seen < own() ? 'current' : ageOf(seen, own());
 
 const checkAtArrival: CheckGeneration = (seen, own) => {

@@ -1,4 +1,7 @@
-/** Clues about a generation that went back. */
+/**
+ * Finds clues about whether a generation that went back was taken from the node's log. A clue is a
+ * sentence that explains a finding from the nodes' traces.
+ */
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
 

@@ -28,8 +28,8 @@ export interface GenerationClock {
   /** The candidate that this node voted for in the current generation. */
   readonly votedFor: NodeId | undefined;
   /**
-   * How a message of this generation compares with the node's own at the moment that the result is
-   * called. Messages of an older generation are refused; a newer generation is entered first.
+   * Returns a function that compares this generation with the node's own at the time of its call.
+   * Messages of an older generation are refused; a newer generation is entered first.
    */
   ageOf(generation: Generation): () => Age;
   /** Enters a newer generation; resolves when that is durable. */
@@ -50,23 +50,23 @@ export async function openGenerationClock(
   env: Pick<Env, 'files' | 'trace'>,
   newestInLog: Generation,
 ): Promise<GenerationClock> {
-  const kept = await readBallot(env.files);
-  if (kept.generation < newestInLog)
+  const stored = await readBallot(env.files);
+  if (stored.generation < newestInLog)
     throw new DiskDamaged(
-      `the file of the generation is lost or old: it says ${kept.generation}, and the log has entries of generation ${newestInLog}`,
+      `the file of the generation is lost or old: it says ${stored.generation}, and the log has entries of generation ${newestInLog}`,
     );
-  return generationClock(env, kept, (ballot) => writeBallot(env.files, ballot));
+  return generationClock(env, stored, (ballot) => writeBallot(env.files, ballot));
 }
 
-/** Begins with the ballot `kept`, and writes every change with `keep` before using it. */
+/** Starts from `initial`, and writes every change with `persist` before using it. */
 export function generationClock(
   env: Pick<Env, 'trace'>,
-  kept: Ballot,
-  keep: (ballot: Ballot) => Promise<void>,
+  initial: Ballot,
+  persist: (ballot: Ballot) => Promise<void>,
   check: CheckGeneration = checkWhenUsed,
 ): GenerationClock {
   const change = async (next: Ballot): Promise<void> => {
-    await keep(next);
+    await persist(next);
     const entered = next.generation !== clock.current;
     const { generation, votedFor } = next;
     clock.current = generation;
@@ -74,10 +74,10 @@ export function generationClock(
     if (entered) env.trace('generation-entered', { generation });
     if (votedFor !== undefined) env.trace('vote-granted', { generation, to: votedFor });
   };
-  env.trace('generation-entered', { generation: kept.generation });
+  env.trace('generation-entered', { generation: initial.generation });
   const clock: Writable<GenerationClock> = {
-    current: kept.generation,
-    votedFor: kept.votedFor,
+    current: initial.generation,
+    votedFor: initial.votedFor,
     ageOf: (generation) => check(generation, () => clock.current),
     enter: (generation) => change({ generation, votedFor: undefined }),
     vote: (candidate) => change({ generation: clock.current, votedFor: candidate }),

@@ -12,13 +12,13 @@ export const partnersBugs = {
     mistake: 'keeps gossiping with the nodes it reached last, so two halves never reconnect',
     shows: { under: ['partition'], as: ['news-reach-all', 'not-converged'] },
     part(random, fanOut) {
-      const drawn = partners(random, fanOut);
+      const randomPartners = partners(random, fanOut);
       let neighbours = new Set<NodeId>();
       return {
         choose(others) {
           const chosen = [...neighbours];
           neighbours = new Set();
-          return chosen.length > 0 ? chosen : drawn.choose(others);
+          return chosen.length > 0 ? chosen : randomPartners.choose(others);
         },
         receive: (partner) => void neighbours.add(partner),
       };

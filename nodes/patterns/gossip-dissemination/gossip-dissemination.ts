@@ -5,7 +5,7 @@
  *
  *   n1 ── digest: what I know, in numbers ───────────────► n4
  *   n1 ◄─ news: what you lack; and what I lack myself ──── n4
- *   n1 ── news: that ────────────────────────────────────► n4
+ *   n1 ── news: what you reported as missing ────────────► n4
  *
  * Only pulling or only pushing would also work, but more slowly: pushing is fast while few nodes
  * have an update, pulling once most do (Demers et al. 1987). Members that are considered dead are
@@ -22,10 +22,15 @@ import type { Update, VersionedEntries } from './versioned-entries.ts';
  * What a node knows of a member, and its newest version of that member's entries. A tuple keeps
  * digests short in large clusters.
  */
-type Known = readonly [node: NodeId, incarnation: number, state: Member['state'], version: number];
+type DigestItem = readonly [
+  node: NodeId,
+  incarnation: number,
+  state: Member['state'],
+  version: number,
+];
 
 export type GossipMessage =
-  | { readonly kind: 'digest'; readonly known: readonly Known[] }
+  | { readonly kind: 'digest'; readonly known: readonly DigestItem[] }
   | {
       readonly kind: 'news';
       readonly members: readonly Member[];
@@ -55,7 +60,7 @@ export function gossip(
   { node }: Pick<Env, 'node'>,
   { membership, entries, partners, entriesMax, send }: GossipOptions,
 ): Gossip {
-  const digest = (): readonly Known[] =>
+  const digest = (): readonly DigestItem[] =>
     membership.members.map((each) => [
       each.node,
       each.incarnation,
@@ -78,13 +83,16 @@ export function gossip(
         const { known } = message;
         for (const [member, incarnation, state] of known)
           membership.receive({ node: member, incarnation, state });
+        // The owners for which the sender is ahead (sign 1) or behind (sign -1).
         const differing = (sign: number) =>
           known.filter(([owner, , , version]) => (version - entries.versionOf(owner)) * sign > 0);
         send(from, {
           kind: 'news',
           members: known.flatMap(([member, incarnation, state]) => {
-            const own = membership.of(member);
-            return own.incarnation === incarnation && own.state === state ? [] : [own];
+            const ownBelief = membership.of(member);
+            return ownBelief.incarnation === incarnation && ownBelief.state === state
+              ? []
+              : [ownBelief];
           }),
           updates: updatesFor(differing(-1).map(([owner, , , version]) => [owner, version])),
           lacks: differing(1).map(([owner]) => [owner, entries.versionOf(owner)]),

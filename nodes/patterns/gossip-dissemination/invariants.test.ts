@@ -16,7 +16,7 @@ describe('versions never go back', () => {
     expect(versionsNeverGoBack.check(trace).kind).toBe('held');
   });
 
-  test('an older entry in place of a newer one is named with both', () => {
+  test('an older entry instead of a newer one is named with both', () => {
     const trace = traceFrom(known('n2', 3), known('n2', 1));
     expect(versionsNeverGoBack.check(trace)).toMatchObject({
       kind: 'violated',
@@ -55,12 +55,12 @@ describe('news reach all', () => {
     });
   });
 
-  test('nothing is said while the node that knows it has had no rounds', () => {
+  test('reports nothing while the node that knows it has had no rounds', () => {
     const ofOthers = rounds.filter(({ node }) => node === 'n2');
     expect(newsReachAll.check(traceFrom(...before, ...ofOthers), healedNs).kind).toBe('held');
   });
 
-  test('nothing is said of a run that ended before its faults', () => {
+  test('reports nothing for a run that ended before its faults', () => {
     expect(newsReachAll.check(traceFrom(...before, ...rounds)).kind).toBe('held');
   });
 });

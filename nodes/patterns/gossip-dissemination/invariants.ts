@@ -42,7 +42,7 @@ export const versionsNeverGoBack = eventInvariant<(typeof entryEvents)[number]>(
   },
 });
 
-/** Only digests start an exchange. All other messages are answers. */
+/** Only digests start an exchange. All other messages are replies. */
 export const fanOutKept = eventInvariant<'gossip-round'>({
   name: 'fan-out-kept',
   description: 'no node sends its digest to more others in a round than its fan-out',
@@ -89,27 +89,27 @@ export const newsReachAll = eventInvariant<(typeof roundEvents)[number]>({
     const healedNs = run.healedNs() ?? Infinity;
     const known = new KnownEntries();
     const rounds = new Map<NodeId, number>();
-    let due: readonly Traced<'entry-known'>[] | undefined;
+    let expected: readonly Traced<'entry-known'>[] | undefined;
     return {
       onEvent(event) {
-        if (event.timeNs >= healedNs) due ??= known.newest();
+        if (event.timeNs >= healedNs) expected ??= known.newest();
         if (event.event === 'entry-known') known.note(event);
         else if (event.event === 'started') {
           known.restarted(event.node);
           rounds.set(event.node, 0);
-        } else if (due !== undefined) {
+        } else if (expected !== undefined) {
           rounds.set(event.node, rounds.get(event.node)! + 1);
-          const least = Math.min(...rounds.values());
-          if (least < roundsToAgree(rounds.size)) return undefined;
+          const slowestRounds = Math.min(...rounds.values());
+          if (slowestRounds < roundsToAgree(rounds.size)) return undefined;
           for (const node of rounds.keys()) {
-            const missing = due.find((each) => !known.has(node, each));
+            const missing = expected.find((each) => !known.has(node, each));
             if (missing !== undefined)
               return violated(
-                `${node} did not know write ${missing.version} of ${missing.owner} ${least} rounds after all faults were healed`,
+                `${node} did not know write ${missing.version} of ${missing.owner} ${slowestRounds} rounds after all faults were healed`,
                 [missing, event],
               );
           }
-          return held(`all nodes knew in ${least} rounds what any had known`);
+          return held(`all nodes knew in ${slowestRounds} rounds what any had known`);
         }
       },
       atEnd: () =>
@@ -128,7 +128,7 @@ class KnownEntries {
   note(event: Traced<'entry-known'>): Traced<'entry-known'> | undefined {
     const entries = this.#byNode.get(event.node) ?? new Map<string, Traced<'entry-known'>>();
     this.#byNode.set(event.node, entries);
-    const name = nameOf(event);
+    const name = entryIdOf(event);
     const before = entries.get(name);
     entries.set(name, event);
     return before;
@@ -140,7 +140,7 @@ class KnownEntries {
   }
 
   has(node: NodeId, event: Traced<'entry-known'>): boolean {
-    return (this.#byNode.get(node)?.get(nameOf(event))?.version ?? 0) >= event.version;
+    return (this.#byNode.get(node)?.get(entryIdOf(event))?.version ?? 0) >= event.version;
   }
 
   /** Each entry, as traced by the node with the newest version. */
@@ -153,4 +153,4 @@ class KnownEntries {
   }
 }
 
-const nameOf = ({ owner, key }: Traced<'entry-known'>): string => JSON.stringify([owner, key]);
+const entryIdOf = ({ owner, key }: Traced<'entry-known'>): string => JSON.stringify([owner, key]);

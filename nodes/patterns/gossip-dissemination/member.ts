@@ -22,10 +22,10 @@ export const prevailsOver = (one: Member, other: Member): boolean =>
     : one.incarnation > other.incarnation;
 
 /** More than the number of wrong suspicions of a member between two starts. */
-const contradictionsMax = 1_000_000;
+const refutationsMax = 1_000_000;
 
 /**
  * The first incarnation after a start. The number of the start is durable and refutations are only
  * counted in memory, so that a slow disk never delays them; the next start is above them all.
  */
-export const incarnationOfStart = (start: number): number => start * contradictionsMax;
+export const incarnationOfStart = (start: number): number => start * refutationsMax;

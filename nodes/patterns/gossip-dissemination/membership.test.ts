@@ -41,7 +41,7 @@ describe('a suspected member', () => {
   });
 });
 
-describe('a node that hears that it is gone', () => {
+describe('a node that learns that it is gone', () => {
   test('contradicts with an incarnation that prevails everywhere', () => {
     const { members } = believedByN1();
     const rumour = { ...members.of(n1), state: 'dead' } as const;

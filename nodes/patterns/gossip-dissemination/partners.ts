@@ -7,6 +7,7 @@ import type { Random } from '../../../src/core/random.ts';
 
 export interface Partners {
   choose(others: readonly NodeId[]): readonly NodeId[];
+  /** Called when a partner has replied. The correct part ignores it. */
   receive(partner: NodeId): void;
 }
 

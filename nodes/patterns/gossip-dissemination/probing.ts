@@ -1,6 +1,6 @@
 /**
- * Probing: each round a node pings one other. If no answer comes within a round, it asks some
- * others to ping that node, because its own link may be broken. If no answer comes within the next
+ * Probing: each round a node pings one other. If no reply comes within a round, it asks some
+ * others to ping that node, because its own link may be broken. If no reply comes within the next
  * round either, it suspects the node.
  *
  * The order of the nodes is shuffled after each pass, so a dead one is found within two passes at
@@ -14,7 +14,7 @@ import type { Member } from './member.ts';
 import type { Membership } from './membership.ts';
 
 export type ProbeMessage =
-  /** `prober` is the node that wants the answer; the sender differs from it if it only helps. */
+  /** `prober` is the node that wants the reply; the sender differs from it if it only helps. */
   | {
       readonly kind: 'ping';
       readonly prober: NodeId;
@@ -65,7 +65,11 @@ export function probing({ node, random, helpers, membership, send }: ProbingOpti
     if (order.length === 0) order = random.shuffle([...candidates]);
     return order.pop();
   };
-  const overdue = (probe: Probe): boolean => {
+  /**
+   * Escalates a probe without a reply: to indirect pings, then to a suspicion. Returns whether the
+   * probe stays open.
+   */
+  const escalate = (probe: Probe): boolean => {
     const { number, target, wasHelped } = probe;
     if (wasHelped) membership.suspect(target);
     else {
@@ -79,7 +83,7 @@ export function probing({ node, random, helpers, membership, send }: ProbingOpti
 
   return {
     nextRound() {
-      open = open.filter(overdue);
+      open = open.filter(escalate);
       const target = nextTarget();
       if (target === undefined) return;
       const number = ++probes;

@@ -15,9 +15,9 @@ export const tracedEntries = (
     const versionOf = (key: string): number => entries.entryOf(owner, key)?.version ?? 0;
     const before = update.entries.map(({ key }) => versionOf(key));
     entries.apply(update);
-    for (const [place, { key }] of update.entries.entries()) {
+    for (const [index, { key }] of update.entries.entries()) {
       const version = versionOf(key);
-      if (version !== before[place]) env.trace('entry-known', { owner, key, version });
+      if (version !== before[index]) env.trace('entry-known', { owner, key, version });
     }
   },
 });

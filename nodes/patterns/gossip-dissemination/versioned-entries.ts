@@ -8,7 +8,7 @@
  * That is correct only while nothing below the number is missing. So an update includes the number
  * from which it is complete, and contains the oldest entries first if it cannot hold all of them:
  *   n1 asks for what n3 has written after 5, and restarts; it has no entries of n3 any more;
- *   the delayed answer arrives, with the writes 6 to 9. If n1 applied them, it would claim to have
+ *   the delayed reply arrives, with the writes 6 to 9. If n1 applied them, it would claim to have
  *     all of n3's writes up to 9, and never ask for 1 to 5.
  * Source: Scuttlebutt (van Renesse et al. 2008).
  */

@@ -1,4 +1,4 @@
-/** Wrong on purpose: monitors that suspect live nodes, each by one classic mistake. */
+/** Wrong on purpose: monitors that suspect live nodes, each by one classic bug. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { MonotonicTimeMs } from '../../sdk/env.ts';
 import {

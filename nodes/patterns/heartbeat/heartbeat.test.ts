@@ -30,7 +30,7 @@ describe('failure detector', () => {
     expect(suspicions[0]! - startedAt).toBeGreaterThanOrEqual(300);
   });
 
-  test('does not suspect a sender that is heard in time', async () => {
+  test('does not suspect a sender whose heartbeats arrive in time', async () => {
     const { simulation, env } = simulatedNode();
     let suspicions = 0;
     const detector = failureDetector(env(), policyOf(env()), () => suspicions++);
@@ -92,7 +92,7 @@ describe('failure detector', () => {
     expect(detector.silenceMs()).toBe(120);
   });
 
-  test('suspects nobody after it is stopped', async () => {
+  test('suspects no node after it is stopped', async () => {
     const { simulation, env } = simulatedNode();
     let suspicions = 0;
     failureDetector(env(), policyOf(env()), () => suspicions++).stop();

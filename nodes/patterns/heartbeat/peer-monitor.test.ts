@@ -28,14 +28,14 @@ function monitorWith(make: MakePeerMonitor = peerMonitor) {
 }
 
 describe('a monitor of peers', () => {
-  test('sends heartbeats to all, and suspects nobody who sends them', async () => {
+  test('sends heartbeats to all, and suspects no peer that sends them', async () => {
     const { simulation, monitor, sent } = monitorWith();
     await simulation.run(10_050);
     expect(sent.filter((to) => to === a).length).toBe(100);
     expect(monitor.suspected()).toEqual([]);
   });
 
-  test('suspects a silent peer, and trusts it when it is heard again', async () => {
+  test('suspects a silent peer, and trusts it when its heartbeats resume', async () => {
     const { simulation, monitor, silent } = monitorWith();
     await simulation.run(1000);
     silent.add(b);
@@ -58,7 +58,7 @@ describe('a monitor of peers', () => {
     expect(monitor.suspected()).toEqual([b]);
   });
 
-  test('suspects nobody after it was suspended itself', async () => {
+  test('suspects no node after it was suspended itself', async () => {
     const { simulation, node, monitor, silent } = monitorWith();
     await pauseFor(simulation, node, silent);
     expect(monitor.suspected()).toEqual([]);
@@ -66,7 +66,7 @@ describe('a monitor of peers', () => {
 });
 
 describe('planted monitors', () => {
-  test('forget-to-reset keeps suspecting a peer that is heard again', async () => {
+  test('forget-to-reset keeps suspecting a peer whose heartbeats have resumed', async () => {
     const { simulation, monitor, silent } = monitorWith(heartbeatBugs['forget-to-reset'].part);
     silent.add(b);
     await simulation.run(1000);

@@ -47,7 +47,7 @@ export interface SilenceClock extends Pick<Env, 'monotonicNow'> {
   tick(): void;
 }
 
-interface Watched {
+interface PeerState {
   readonly policy: SuspicionPolicy;
   receivedAt: number;
   /** Shorter silences are never suspicious, whatever the policy says. */
@@ -63,7 +63,7 @@ export function monitorBy(
   env: PeerMonitorEnv,
   { peers, intervalMs, connectMsMax, suspicion, send }: PeerMonitorOptions,
 ): PeerMonitor {
-  const watched = new Map<NodeId, Watched>(
+  const watched = new Map<NodeId, PeerState>(
     peers.map((peer) => [
       peer,
       {
@@ -74,31 +74,32 @@ export function monitorBy(
       },
     ]),
   );
-  const check = (peer: NodeId, one: Watched): void => {
-    const silenceMs = clock.monotonicNow() - one.receivedAt;
-    if (one.isSuspected || silenceMs <= one.graceMs || silenceMs < one.policy.timeoutMs()) return;
-    one.isSuspected = true;
-    one.policy.suspected();
+  const check = (peer: NodeId, state: PeerState): void => {
+    const silenceMs = clock.monotonicNow() - state.receivedAt;
+    if (state.isSuspected || silenceMs <= state.graceMs || silenceMs < state.policy.timeoutMs())
+      return;
+    state.isSuspected = true;
+    state.policy.suspected();
     env.trace('node-suspected', { peer });
   };
   sendHeartbeats(env, intervalMs, () => {
     clock.tick();
-    for (const [peer, one] of watched) {
+    for (const [peer, state] of watched) {
       send(peer);
-      check(peer, one);
+      check(peer, state);
     }
   });
   return {
     receive(peer) {
-      const one = watched.get(peer);
-      if (one === undefined) return;
-      one.receivedAt = clock.monotonicNow();
-      one.graceMs = intervalMs;
-      one.policy.heartbeat();
-      if (one.isSuspected) env.trace('node-trusted', { peer });
-      one.isSuspected = false;
+      const state = watched.get(peer);
+      if (state === undefined) return;
+      state.receivedAt = clock.monotonicNow();
+      state.graceMs = intervalMs;
+      state.policy.heartbeat();
+      if (state.isSuspected) env.trace('node-trusted', { peer });
+      state.isSuspected = false;
     },
-    suspected: () => [...watched].filter(([, one]) => one.isSuspected).map(([peer]) => peer),
+    suspected: () => [...watched].filter(([, state]) => state.isSuspected).map(([peer]) => peer),
   };
 }
 

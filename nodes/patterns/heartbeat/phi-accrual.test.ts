@@ -77,7 +77,7 @@ describe('a phi-accrual detector', () => {
     expect(await timeToSuspect()).toBeLessThan(250);
   });
 
-  test('waits longer when heartbeats are irregular, and then suspects nobody wrongly', async () => {
+  test('waits longer when heartbeats are irregular, and then suspects no node wrongly', async () => {
     const { simulation, suspicions, timeToSuspect } = watch(20, 380);
     await simulation.run(10_000);
     suspicions.length = 0;

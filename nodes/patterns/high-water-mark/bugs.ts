@@ -1,4 +1,4 @@
-/** Wrong on purpose: each is a complete part with the mistake in its name. */
+/** Wrong on purpose: high-water marks and followers that lose or overwrite committed entries. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { Generation } from '../generation-clock/generation.ts';
 import { following } from '../leader-and-followers/following.ts';
@@ -30,7 +30,7 @@ export const highWaterMarkBugs = {
     part: (quorumSize) =>
       highWaterMarkBy((followers, log) => heldByQuorum([log.durable, ...followers], quorumSize)),
   },
-  // etcd#14370: a leader applied entries and answered clients before its own log was on disk.
+  // etcd#14370: a leader applied entries and replied to clients before its own log was on disk.
   'commit-before-own-append': {
     mistake: "counts the leader's own entries before they are on its disk",
     shows: { under: ['slow-disk'], as: ['applied-entries-are-on-a-majority'] },

@@ -1,4 +1,7 @@
-/** Clues about how entries were committed, kept and removed. */
+/**
+ * Finds clues about how entries were committed, kept and removed. A clue is a sentence that
+ * explains a finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';

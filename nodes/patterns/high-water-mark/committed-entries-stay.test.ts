@@ -19,7 +19,7 @@ describe('committed entries stay', () => {
     });
   });
 
-  test('another entry at the same index may go, and so may one that nobody has applied', () => {
+  test('another entry at the same index may go, and so may one that no node has applied', () => {
     expect(judge(has('n2', 1, 1), applies('n1', 1, 2), cuts('n2', 1)).kind).toBe('held');
     const later = [has('n2', 1), has('n2', 2), applies('n1', 1), cuts('n2', 2)];
     expect(judge(...later).kind).toBe('held');
@@ -44,7 +44,7 @@ describe('committed entries stay', () => {
     expect(judge(has('n2', 1), opens, applies('n1', 1), cuts('n2', 1)).kind).toBe('held');
   });
 
-  test('nothing is said of entries that came with a snapshot', () => {
+  test('reports nothing for entries that came with a snapshot', () => {
     const events = [has('n2', 1), applies('n1', 1), applies('n1', 2), applies('n1', 3)];
     expect(judge(...events, has('n2', 9), cuts('n2', 3)).kind).toBe('held');
   });

@@ -14,7 +14,7 @@
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 
-const keptEvents = [
+const logEvents = [
   'generation-entered',
   'log-opened',
   'entry-appended',
@@ -22,11 +22,11 @@ const keptEvents = [
   'suffix-cut',
 ] as const;
 
-export const committedEntriesStay = eventInvariant<(typeof keptEvents)[number]>({
+export const committedEntriesStay = eventInvariant<(typeof logEvents)[number]>({
   name: 'committed-entries-stay',
   description:
     'no node removes an entry from its log that was committed in its generation or an older one',
-  reads: keptEvents,
+  reads: logEvents,
   begin() {
     const applied = generationsByIndex();
     /** The generation in which a node first applied the entry. */

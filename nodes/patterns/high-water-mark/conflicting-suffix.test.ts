@@ -27,7 +27,7 @@ function after(log: readonly number[], entries: readonly LogEntry[], how: Reconc
 }
 
 describe('a conflicting suffix', () => {
-  test('is cut from the first difference, and the leader’s entries take its place', () => {
+  test('is cut from the first difference, and the leader’s entries replace it', () => {
     expect(after([1, 1, 2, 2], sent(3, 3, 3, 3), reconcile)).toEqual([1, 1, 3, 3, 3]);
   });
 

@@ -1,9 +1,9 @@
 /**
- * How a follower merges entries from the leader that follow an entry that both logs have.
+ * How a follower merges the leader's entries into its log, after an entry that both logs have.
  *
  * An entry with the same index and generation is the same entry and stays. The first entry of
  * another generation was never committed: it is removed with all later ones, and the leader's
- * entries take their place. Cutting the log where nothing differs would be wrong:
+ * entries replace them. Cutting the log where nothing differs would be wrong:
  *   the leader sends 5, then 5 6; the second message arrives first, and 6 is acknowledged;
  *   cutting behind 5 when the first message arrives would remove 6, which the leader relies on.
  */
@@ -27,13 +27,13 @@ export function reconcile<Command>(
   log: FollowersLog,
   sent: readonly LogEntry<Command>[],
 ): Reconciliation<Command> {
-  const fresh = sent.findIndex(
+  const firstNew = sent.findIndex(
     ({ index, generation }) => index > log.last.index || log.generationAt(index) !== generation,
   );
-  if (fresh < 0) return { cutFrom: undefined, append: [] };
-  const first = sent[fresh]!.index;
+  if (firstNew < 0) return { cutFrom: undefined, append: [] };
+  const first = sent[firstNew]!.index;
   return {
     cutFrom: first <= log.last.index ? logIndex(first) : undefined,
-    append: sent.slice(fresh),
+    append: sent.slice(firstNew),
   };
 }

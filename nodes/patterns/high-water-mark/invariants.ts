@@ -31,6 +31,7 @@ export const committedEntriesAgree = eventInvariant<'entry-applied'>({
     let entries = 0;
     return {
       onEvent(event) {
+        // 0 stands for an index without an entry.
         const checksum = crc32(event.digest, event.generation) || 1;
         const known = checksums.put(event.index, checksum);
         if (known === 0) entries++;

@@ -1,4 +1,4 @@
-/** Wrong on purpose: hybrid clocks with one classic mistake each. */
+/** Wrong on purpose: hybrid clocks with one classic bug each. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { Env } from '../../sdk/env.ts';
 import {

@@ -1,4 +1,7 @@
-/** Clues about how a hybrid time relates to the host's clock. */
+/**
+ * Finds clues about how a hybrid time relates to the host's clock. A clue is a sentence that
+ * explains a finding from the nodes' traces.
+ */
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import { timesPerMs } from './hybrid-clock.ts';
@@ -8,14 +11,14 @@ const timeAndDate = clueFinder({
   name: 'time-and-date',
   reads: ['dated-time-given'],
   *find(events, { evidence }) {
-    const wrong = only(evidence, 'time-given', 'dated-time-given').at(-1);
-    const own = events.filter(({ node }) => node === wrong?.node);
-    const at = own.findLastIndex(
-      ({ time, timeNs }) => time === wrong!.time && timeNs <= wrong!.timeNs + nsPerMs,
+    const suspect = only(evidence, 'time-given', 'dated-time-given').at(-1);
+    const ofNode = events.filter(({ node }) => node === suspect?.node);
+    const index = ofNode.findLastIndex(
+      ({ time, timeNs }) => time === suspect!.time && timeNs <= suspect!.timeNs + nsPerMs,
     );
-    if (at < 0) return;
-    const { node, time, date } = own[at]!;
-    const before = own[at - 1];
+    if (index < 0) return;
+    const { node, time, date } = ofNode[index]!;
+    const before = ofNode[index - 1];
     if (time === date)
       yield clue(`That time is exactly the wall clock of ${node}, with a logical count of 0`);
     else if (time - date > leapMin && before !== undefined)
@@ -24,11 +27,12 @@ const timeAndDate = clueFinder({
       );
     else if (time > date)
       yield clue(
-        `That time is ${lengthOf(time - date)} ahead of the wall clock of ${node}, or ${time - date} logical counts, after ${at} events there; by the end of the run it was ${own.at(-1)!.time - own.at(-1)!.date} counts after ${own.length - 1} events`,
+        `That time is ${lengthOf(time - date)} ahead of the wall clock of ${node}, or ${time - date} logical counts, after ${index} events there; by the end of the run it was ${ofNode.at(-1)!.time - ofNode.at(-1)!.date} counts after ${ofNode.length - 1} events`,
       );
   },
 });
 
 export const hybridClockClues = [timeAndDate];
 
+/** A lead of more than a second over the wall clock counts as a leap. */
 const leapMin = 1000 * timesPerMs;

@@ -10,7 +10,7 @@
  * A clock that is ahead pulls the others forward. They count on from there until their hosts'
  * clocks have caught up.
  *
- * No time may be given twice across a restart either: see the durable limit.
+ * No time may be given twice across a restart either: see `lamport-clock/durable-limit.ts`.
  * Source: Kulkarni, Demirbas, Madappa, Avva, Leone 2014, "Logical Physical Clocks".
  */
 import type { Env } from '../../sdk/env.ts';
@@ -27,7 +27,7 @@ const fileName = 'hybrid-clock';
 export const timesPerMs = 1000;
 
 /** How far ahead the limit on disk is when it is written. */
-const reservedMsUsual = 10_000;
+const defaultReservedMs = 10_000;
 
 /** The host's date as a time of this clock. */
 export const hostTime = ({ wallNow }: Pick<Env, 'wallNow'>): number =>
@@ -55,16 +55,16 @@ export async function openHybridClock(
   return hybridClock(env, start, (limit) => writeSmallFile(env.files, fileName, limit), reservedMs);
 }
 
-/** Starts at `start`, and stays below a limit that `keep` has made durable. */
+/** Starts at `start`, and stays below a limit that `persist` has made durable. */
 export async function hybridClock(
   env: Pick<Env, 'wallNow'>,
   start: number,
-  keep: (limit: number) => Promise<void>,
-  reservedMs = reservedMsUsual,
+  persist: (limit: number) => Promise<void>,
+  reservedMs = defaultReservedMs,
 ): Promise<HybridClock> {
   const reserved = reservedMs * timesPerMs;
   let now = Math.max(start, hostTime(env));
-  const limit = await durableLimit(now, reserved, keep);
+  const limit = await durableLimit(now, reserved, persist);
   return {
     get now() {
       return now;

@@ -12,7 +12,7 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
   reads: ['started', 'dated-time-given'],
   begin() {
     let starts = 0;
-    let given = 0;
+    let timesChecked = 0;
     let latest = 0;
     return {
       onEvent(event) {
@@ -27,12 +27,12 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
             `${node} gave an event time ${time}, which is ${lengthOf(time - latest)} after all that dates and counts explain`,
             [event],
           );
-        given++;
+        timesChecked++;
       },
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
         // A store may use a clock that ignores the date, so this is a pass and not an unknown.
-        return held(`${given} times, none ahead of all hosts' dates`, given);
+        return held(`${timesChecked} times, none ahead of all hosts' dates`, timesChecked);
       },
     };
   },

@@ -1,4 +1,4 @@
-/** The difference between two hybrid times, in words. */
+/** Formats the difference between two hybrid times as a duration, for messages. */
 import { durationText } from '../../../src/core/text/duration.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import { timesPerMs } from './hybrid-clock.ts';

@@ -1,4 +1,7 @@
-/** Clues about retried requests that took effect twice. */
+/**
+ * Finds clues about retried requests that took effect twice. A clue is a sentence that explains a
+ * finding from the nodes' traces.
+ */
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
 
 const executedTwice = clueFinder({
@@ -20,23 +23,25 @@ const executedTwice = clueFinder({
               (each) => each.as === 'skipped' && each.node === node && each.number === number + 1,
             ),
       );
-    const harmless = [...repeats.values()].filter(([one]) => executionsOf(one!.index).length === 0);
+    const alwaysSkipped = [...repeats.values()].filter(
+      ([repeat]) => executionsOf(repeat!.index).length === 0,
+    );
     const gapMin = only(events, 'request-repeated').reduce(
       (least, { as, index, first }) => (as === 'executed' ? Math.min(least, index - first) : least),
       Infinity,
     );
-    for (const [index, all] of repeats) {
-      const first = all.find((each) => each.first > 0)?.first;
+    for (const [index, repeatsOfEntry] of repeats) {
+      const first = repeatsOfEntry.find((each) => each.first > 0)?.first;
       if (first === undefined) continue;
-      const skipped = all.filter(({ as }) => as === 'skipped');
+      const skipped = repeatsOfEntry.filter(({ as }) => as === 'skipped');
       const executed = executionsOf(index);
       const [again] = executed;
       const [original] = applied.get(first) ?? [];
       if (again === undefined || original === undefined) continue;
       // Where logs differ, an index does not identify a request.
       if (
-        [index, first].some((at) =>
-          applied.get(at)!.some(({ digest }) => digest !== original.digest),
+        [index, first].some((entry) =>
+          applied.get(entry)!.some(({ digest }) => digest !== original.digest),
         )
       )
         continue;
@@ -45,21 +50,28 @@ const executedTwice = clueFinder({
         (each) => each.node === again.node && each.index >= first && each.index < index,
       );
       const others = skipped.filter(({ node }) => !executed.some((each) => each.node === node));
+      const clauses = [
+        `A retried request took effect twice, as entries ${first} and ${index}, on ${nodesOf(executed)}`,
+      ];
+      if (others.length > 0) {
+        const asLeader = others.some(({ node }) => node === original.node)
+          ? ` (${original.node} had committed the first as the leader)`
+          : '';
+        clauses.push(`${nodesOf(others)} recognised the retry${asLeader}`);
+      }
+      if (hasSnapshot)
+        clauses.push(
+          `${again.node} had ${isRestored ? 'restored its state from' : 'taken'} a snapshot in between`,
+        );
+      const gap =
+        alwaysSkipped.length > 0 && gapMin < Infinity
+          ? `, and the others came at least ${gapMin} entries after the first`
+          : '';
+      clauses.push(
+        `of the run's ${repeats.size} repeated entries, ${alwaysSkipped.length} were skipped on every node${gap}`,
+      );
       yield clue(
-        [
-          `A retried request took effect twice, as entries ${first} and ${index}, on ${nodesOf(executed)}`,
-          ...(others.length > 0
-            ? [
-                `${nodesOf(others)} recognised the retry${others.some(({ node }) => node === original.node) ? ` (${original.node} had committed the first as the leader)` : ''}`,
-              ]
-            : []),
-          ...(hasSnapshot
-            ? [
-                `${again.node} had ${isRestored ? 'restored its state from' : 'taken'} a snapshot in between`,
-              ]
-            : []),
-          `of the run's ${repeats.size} repeated entries, ${harmless.length} were skipped on every node${harmless.length > 0 && gapMin < Infinity ? `, and the others came at least ${gapMin} entries after the first` : ''}`,
-        ].join('; '),
+        clauses.join('; '),
         [original, `executed a request as entry ${first}`],
         [again, `executed its retry as entry ${index}`],
       );

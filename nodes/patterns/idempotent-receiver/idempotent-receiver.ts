@@ -5,7 +5,7 @@
  * Requests are identified by client and number. A client numbers its requests upwards and has one
  * at a time, so remembering its last reply is enough. The replies are part of the replicated state.
  * Remembering them on the leader only is wrong:
- *   leader A executes request 7 and dies before it answers; the client sends 7 to the next leader
+ *   leader A executes request 7 and dies before it replies; the client sends 7 to the next leader
  *     B;
  *   B has the entry in its log, but not the reply, and executes 7 again.
  * For the same reason replies expire by log position and not by a clock: a client that sent nothing

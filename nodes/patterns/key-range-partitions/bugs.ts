@@ -10,9 +10,9 @@ export const cutScanBugs = {
     mistake: 'takes a range to begin after the key at which it was split off',
     shows: { under: ['partition', 'kill'], as: ['scans'] },
     part: (map, span) =>
-      cutScan(map, span).map(({ partition, from, until }, place) => ({
+      cutScan(map, span).map(({ partition, from, until }, index) => ({
         partition,
-        from: place === 0 ? from : `${from}\0`,
+        from: index === 0 ? from : `${from}\0`,
         until,
       })),
   },
@@ -37,10 +37,10 @@ export const rangeBugs = {
     shows: { under: ['kill'], as: ['scans', 'one-owner-for-a-key', 'ranges-do-not-overlap'] },
     part(map, key, atStart) {
       const before = partitionAt(atStart, key);
-      const isStill = map.find(
+      const unchanged = map.find(
         ({ start, owner }) => start === before?.start && owner === before.owner,
       );
-      return isStill ?? rangeOf(map, key, atStart);
+      return unchanged ?? rangeOf(map, key, atStart);
     },
   },
 } satisfies PlantedBugs<RangeOf>;
@@ -52,12 +52,12 @@ export const resumeSplitsBugs = {
   'roll-back-a-finished-split': {
     mistake: 'treats a split that a kill interrupted as failed, and removes the new range',
     shows: { under: ['kill'], as: ['scans'] },
-    part(begun, values, map) {
-      for (const at of begun) {
+    part(pending, values, map) {
+      for (const at of pending) {
         const range = partitionAt(map, at);
         values.discard((key) => key >= at && partitionAt(map, key) === range);
       }
-      begun.clear();
+      pending.clear();
       return [];
     },
   },

@@ -1,4 +1,7 @@
-/** Clues about the split that gave a key a new range. */
+/**
+ * Finds clues about the split that gave a key a new range. A clue is a sentence that explains a
+ * finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';

@@ -8,9 +8,9 @@
  * as the owner. That is a single change of the map, and no key moves. Later the new range can be
  * moved to another node like any partition.
  *
- * A split that was started is always completed, however long the answer takes, and until then the
+ * A split that was started is always completed, however long the reply takes, and until then the
  * range is not moved:
- *   n4 asks the core for the new range `m`, gets no answer, and assumes that the split failed;
+ *   n4 asks the core for the new range `m`, gets no reply, and assumes that the split failed;
  *   it gives the whole range to n5, with all keys from `m` on;
  *   the request arrives late: now `m` belongs to n4, which has none of its keys any more.
  */
@@ -28,13 +28,13 @@ export const rangeOf: RangeOf = (map, key) => partitionAt(map, key);
 
 /**
  * Called when a node starts: returns the split keys of the splits that have to be completed.
- * `begun` are splits that the core may or may not have recorded; `values` and `map` are the node's
- * stored state.
+ * `pending` are splits that the core may or may not have recorded; `values` and `map` are the
+ * node's stored state.
  */
 export type ResumeSplits = (
-  begun: Set<string>,
-  values: { discard(isSuch: (key: string) => boolean): void },
+  pending: Set<string>,
+  values: { discard(matches: (key: string) => boolean): void },
   map: PartitionMap<Assigned>,
 ) => readonly string[];
 
-export const resumeSplits: ResumeSplits = (begun) => [...begun];
+export const resumeSplits: ResumeSplits = (pending) => [...pending];

@@ -2,13 +2,13 @@
  * How a scan is divided among partitions. Each node receives the spans that it owns according to
  * the map of the node that scans. That map may be old:
  *   n5 asks n4 for `a` up to `z`; n4 has split that at `m` and still owns both;
- *   n4 reads its range `a`, which ends at `m`; n5 goes on at `z`, and `m` is never read.
- * So an owner reads the whole requested span, or answers that it does not own a part of it.
+ *   n4 reads its range `a`, which ends at `m`; n5 continues at `z`, and `m` is never read.
+ * So an owner reads the whole requested span, or replies that it does not own a part of it.
  */
 import type { Assigned } from '../fixed-partitions/assigned.ts';
 import type { PartitionMap } from '../fixed-partitions/partition-map.ts';
 
-/** From one place up to but excluding another; null means the end of all places. */
+/** From one position in the map up to but excluding another. `until` is null for no upper bound. */
 export interface Span {
   readonly from: string;
   readonly until: string | null;
@@ -24,21 +24,21 @@ export type CutScan = (map: PartitionMap<Assigned>, span: Span) => readonly Piec
 
 export const cutScan: CutScan = (map, span) =>
   map
-    .map((partition, place): Piece => {
+    .map((partition, index): Piece => {
       const from = partition.start < span.from ? span.from : partition.start;
-      return { from, until: earlier(map[place + 1]?.start ?? null, span.until), partition };
+      return { from, until: earlier(map[index + 1]?.start ?? null, span.until), partition };
     })
-    .filter(isSome);
+    .filter(isNonEmpty);
 
 /** What an owner with this map reads for a piece. */
 export type SpanToRead = (map: PartitionMap, piece: Span) => Span;
 
 export const spanToRead: SpanToRead = (_, piece) => piece;
 
-export const isWithin = ({ from, until }: Span, place: string): boolean =>
-  place >= from && (until === null || place < until);
+export const isWithin = ({ from, until }: Span, position: string): boolean =>
+  position >= from && (until === null || position < until);
 
 const earlier = (a: string | null, b: string | null): string | null =>
   a === null || (b !== null && b < a) ? b : a;
 
-const isSome = ({ from, until }: Span): boolean => until === null || from < until;
+const isNonEmpty = ({ from, until }: Span): boolean => until === null || from < until;

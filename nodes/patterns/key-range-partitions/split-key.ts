@@ -1,4 +1,4 @@
-/** When a range is split, and where. */
+/** Decides whether a range of keys is split, and at which key. */
 
 export interface SplitLimits {
   /** A range with more keys is split. */
@@ -25,8 +25,8 @@ export function splitKeyOf(
 }
 
 /**
- * The first key, excluding the first of all, with half of the weight before it; the last one if
- * there is none.
+ * The weighted median: the first key that has at least half of the weight before it, or else the
+ * last key. It is never the first key, so that neither half is empty.
  */
 function middleOf(
   keys: readonly string[],
@@ -34,8 +34,8 @@ function middleOf(
   total: number,
 ): string | undefined {
   let before = 0;
-  for (const [place, key] of keys.entries()) {
-    if (place > 0 && before >= total / 2) return key;
+  for (const [index, key] of keys.entries()) {
+    if (index > 0 && before >= total / 2) return key;
     before += weightOf(key);
   }
   return keys.length > 1 ? keys.at(-1) : undefined;

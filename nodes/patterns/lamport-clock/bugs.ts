@@ -1,4 +1,4 @@
-/** Wrong on purpose: Lamport clocks with one classic mistake each. */
+/** Wrong on purpose: Lamport clocks with one classic bug each. */
 import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { lamportClock, openLamportClock, type OpenLamportClock } from './lamport-clock.ts';

@@ -3,29 +3,29 @@
  * and never repeats a time. The limit is kept far ahead, because each write of it is slow.
  */
 export interface DurableLimit {
-  /** A later start gives no time up to this one. */
+  /** The limit that is on disk. After a restart the clock gives only later times. */
   readonly reached: number;
   /**
-   * Resolves when the limit is well above the time. Otherwise it is written again, in the
-   * background if no call is waiting for it.
+   * Resolves when the limit on disk is well above this time, after writing a new limit if
+   * necessary.
    */
   makeRoomAfter(time: number): Promise<void>;
 }
 
 /**
- * `keep` makes a limit durable that is `reserved` ahead of the current time. It is written again
- * when half of that is used.
+ * `persist` writes a limit durably. A new limit is `reserved` ahead of the current time, and is
+ * written when half of the previous reserve is used.
  */
 export async function durableLimit(
   start: number,
   reserved: number,
-  keep: (limit: number) => Promise<void>,
+  persist: (limit: number) => Promise<void>,
 ): Promise<DurableLimit> {
   let reached = start;
   let extending: Promise<void> | undefined;
 
   const extend = async (to: number): Promise<void> => {
-    await keep(to);
+    await persist(to);
     reached = to;
     extending = undefined;
   };

@@ -16,7 +16,7 @@ import { durableLimit } from './durable-limit.ts';
 import { readLimit, writeLimit } from './limit-file.ts';
 
 export interface LamportClock {
-  /** The time of the last event. Answers to messages carry it. */
+  /** The time of the last event. Replies to messages carry it. */
   readonly now: number;
   /** The time of a new event: higher than any that the node gave or received. */
   tick(): number;
@@ -36,13 +36,13 @@ export const openLamportClock = async ({ files }: Pick<Env, 'files'>): Promise<L
  */
 const reserved = 1_000_000;
 
-/** Starts at `start`, and stays below a limit that `keep` has made durable. */
+/** Starts at `start`, and stays below a limit that `persist` has made durable. */
 export async function lamportClock(
   start: number,
-  keep: (limit: number) => Promise<void>,
+  persist: (limit: number) => Promise<void>,
 ): Promise<LamportClock> {
   let now = start;
-  const limit = await durableLimit(start, reserved, keep);
+  const limit = await durableLimit(start, reserved, persist);
   return {
     get now() {
       return now;

@@ -1,4 +1,4 @@
-/** Wrong on purpose: members that vote or lead with one classic mistake each. */
+/** Wrong on purpose: members that vote or lead with one classic bug each. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { electionsFrom } from './elections.ts';
 import { leadership, type MakeLeadership } from './leadership.ts';
@@ -63,7 +63,7 @@ export const electionBugs = {
 export const leadershipBugs = {
   'stale-leader-reads': {
     mistake: 'assumes that it still leads, and serves reads without asking a quorum',
-    // A killed leader answers no requests. One that was cut off or paused does, from an old state.
+    // A killed leader serves no requests. One that was cut off or paused does, from an old state.
     shows: { under: ['partition', 'pause', 'succession'], as: ['not-linearizable'] },
     part: (env, options) => ({
       ...leadership(env, options),

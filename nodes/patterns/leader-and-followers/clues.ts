@@ -1,4 +1,7 @@
-/** Clues about elections and leaders. */
+/**
+ * Finds clues about elections and leaders. A clue is a sentence that explains a finding from the
+ * nodes' traces.
+ */
 import { durationText, offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
@@ -32,11 +35,11 @@ const minorityElection = clueFinder({
     const votesFor = Map.groupBy(only(events, 'vote-granted'), ({ to }) => to);
     for (const elected of only(events, 'leader-elected')) {
       const { node, generation, timeNs } = elected;
-      const given = (votesFor.get(node) ?? []).filter((vote) => vote.timeNs <= timeNs);
-      const votes = given.filter((vote) => vote.generation === generation);
+      const votesSoFar = (votesFor.get(node) ?? []).filter((vote) => vote.timeNs <= timeNs);
+      const votes = votesSoFar.filter((vote) => vote.generation === generation);
       const count = new Set(votes.map((vote) => vote.node)).size;
       if (count === 0 || 2 * count > members) continue;
-      const older = given.filter(
+      const older = votesSoFar.filter(
         (vote) => vote.generation === generation - 1 && vote.node !== node,
       );
       const earlier =
@@ -62,12 +65,14 @@ const voteForOlderLog = clueFinder({
     for (const event of events) {
       logs.note(event);
       if (event.event !== 'vote-granted' || !won.has(`${event.to} ${event.generation}`)) continue;
-      const own = logs.endOf(event.node);
-      const other = logs.endOf(event.to);
-      if (own.generation === undefined || other.generation === undefined) continue;
-      if ((own.generation - other.generation || own.index - other.index) > 0)
+      const voterEnd = logs.endOf(event.node);
+      const candidateEnd = logs.endOf(event.to);
+      if (voterEnd.generation === undefined || candidateEnd.generation === undefined) continue;
+      if (
+        (voterEnd.generation - candidateEnd.generation || voterEnd.index - candidateEnd.index) > 0
+      )
         yield clue(
-          `${event.node} voted for ${event.to}, which won generation ${event.generation} with a log behind the voter's: it ended at entry ${other.index} of generation ${other.generation}, the voter's at entry ${own.index} of generation ${own.generation}`,
+          `${event.node} voted for ${event.to}, which won generation ${event.generation} with a log behind the voter's: it ended at entry ${candidateEnd.index} of generation ${candidateEnd.generation}, the voter's at entry ${voterEnd.index} of generation ${voterEnd.generation}`,
           [event, `voted for ${event.to}, whose log was behind`],
         );
     }

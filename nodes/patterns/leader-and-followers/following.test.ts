@@ -101,7 +101,7 @@ describe('a follower', () => {
     expect(shown).toEqual(['3.1', '3.2']);
   });
 
-  test('answers where its log differs, and changes nothing', async () => {
+  test('reports where its log differs, and changes nothing', async () => {
     const { append, log } = await follower([1, 2]);
     const answer = await append([2, 1], [entry(3, 3)], 0);
     expect(answer).toMatchObject({ kind: 'mismatched', hint: { at: { index: 2, generation: 2 } } });

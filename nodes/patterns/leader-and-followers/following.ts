@@ -9,7 +9,7 @@
  * So the follower keeps the index up to which its log matches this leader's, and never applies
  * more.
  *
- * The leader sends appends without waiting for answers. Those that arrive while the disk is busy
+ * The leader sends appends without waiting for replies. Those that arrive while the disk is busy
  * are written together, with one sync.
  */
 import { sometimes } from '../../../src/assert/index.ts';
@@ -29,7 +29,7 @@ export function following<Command>(member: FollowersParts<Command>): Following<C
   const { log, committed, generations, reconcile, installer } = member;
   /** The log matches the leader's up to here, and is on disk up to here. */
   let verified = noEntry;
-  /** The same, once the log is on disk, and the leader's mark as of the last append. */
+  /** The value that `verified` will have after the next sync, and the leader's latest mark. */
   let unsynced = { verified: noEntry, mark: noEntry };
   const follow = (leadersMark: LogIndex): void =>
     committed.follow(leadersMark, verified, generations.current);
@@ -61,8 +61,9 @@ export function following<Command>(member: FollowersParts<Command>): Following<C
       // The log may restart after the snapshot. The entries below that point, and their comparison,
       // are gone then.
       verified = logIndex(Math.min(verified, committed.mark));
-      const taken = await installer.receive(chunk);
-      if (taken !== 'installed') return { kind: 'snapshot-received', generation, at, ...taken };
+      const progress = await installer.receive(chunk);
+      if (progress !== 'installed')
+        return { kind: 'snapshot-received', generation, at, ...progress };
       verified = logIndex(Math.max(verified, at.index));
       unsynced = { ...unsynced, verified };
       return { kind: 'appended', generation, number, matched: at.index };

@@ -59,7 +59,7 @@ describe('followed leaders stay', () => {
     });
   });
 
-  test('a member that heard the leader again may still have agreed to replace it', () => {
+  test('a member that received from the leader again may still have agreed to replace it', () => {
     const events = [misses('n2', 1), follows('n2', 1), misses('n3', 1), enters('n3', 2)];
     expect(judgeLeaders(...n1Leads, ...events, enters('n2', 2), enters('n1', 2)).kind).toBe('held');
   });
@@ -72,7 +72,7 @@ describe('followed leaders stay', () => {
     expect(judgeLeaders(...n1Leads, restarted, ...events).kind).toBe('held');
   });
 
-  test('says so when nobody followed a leader', () => {
+  test('reports when no node followed a leader', () => {
     expect(judgeLeaders(enters('n1', 1)).kind).toBe('vacuous');
   });
 });

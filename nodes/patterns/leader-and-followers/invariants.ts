@@ -55,7 +55,8 @@ export const followedLeadersStay = eventInvariant<FollowingEvent>({
     const members = new Set<NodeId>();
     const following = new Map<NodeId, number>();
     const missed = new Map<NodeId, number>();
-    const torn = new Map<number, Traced<'generation-entered'>[]>();
+    /** By generation: the members that left it while they still followed its leader. */
+    const leftWhileFollowing = new Map<number, Traced<'generation-entered'>[]>();
     return {
       onEvent(event) {
         const { node } = event;
@@ -79,8 +80,8 @@ export const followedLeadersStay = eventInvariant<FollowingEvent>({
             const left = following.get(node);
             if (left === undefined || left >= event.generation) break;
             following.delete(node);
-            const leaving = [...(torn.get(left) ?? []), event];
-            torn.set(left, leaving);
+            const leaving = [...(leftWhileFollowing.get(left) ?? []), event];
+            leftWhileFollowing.set(left, leaving);
             if (leaving.length >= majorityOf(members.size))
               return violated(
                 `the leader of generation ${left} was replaced while ${leaving.length} of ${members.size} nodes still received its messages: ${leaving.map((each) => each.node).join(' ')}`,
@@ -90,7 +91,7 @@ export const followedLeadersStay = eventInvariant<FollowingEvent>({
         }
       },
       atEnd: () =>
-        following.size === 0 && torn.size === 0 && missed.size === 0
+        following.size === 0 && leftWhileFollowing.size === 0 && missed.size === 0
           ? vacuous('no node followed a leader')
           : held('every leader that was replaced had been missed by a majority, or had failed'),
     };

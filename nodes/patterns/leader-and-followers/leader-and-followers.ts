@@ -3,7 +3,7 @@
  * leader whose heartbeats stop is replaced.
  *
  * Everything that changes the generation, the vote, the role or the log runs in the update queue,
- * one change at a time. Heartbeats, their answers and acknowledgements of the current generation
+ * one change at a time. Heartbeats, their replies and acknowledgements of the current generation
  * change none of these and are handled immediately. If heartbeats waited in the queue, a leader
  * with a slow disk would look dead to its followers, and each election would make its queue longer.
  */
@@ -22,13 +22,13 @@ import { LeaderTerm, type Read } from './leader-term.ts';
 import type { Candidacy, Elections, Following } from './role-interfaces.ts';
 import { sendDatagram } from './send.ts';
 
-/** Places in the update queue that are reserved for the protocol: far more than it ever needs. */
+/** Slots in the update queue that are reserved for the protocol: far more than it ever needs. */
 const protocolRoom = 256;
 
 export interface ReplicaEvents {
   /** This member now follows another leader, or none. */
   leaderChanged(leader: NodeId | undefined): void;
-  /** The disk failed, or the program has a defect: the node must exit. */
+  /** The disk failed, or the program has a bug: the node must exit. */
   failed(error: unknown): void;
 }
 
@@ -54,8 +54,8 @@ export class Replica<Command> {
   readonly #following: Following<Command>;
   readonly #elections: Elections;
   #role: Role<Command> = { kind: 'follower', leader: undefined };
-  /** Answers to appends that are not on disk yet. */
-  #unsent: { readonly to: NodeId; readonly answer: AppendAnswer }[] = [];
+  /** Replies that wait until the entries of their appends are on disk. */
+  #unsent: { readonly to: NodeId; readonly reply: AppendAnswer }[] = [];
 
   constructor(member: Member<Command>, events: ReplicaEvents) {
     const { env, timing, limits } = member;
@@ -104,12 +104,12 @@ export class Replica<Command> {
   /** Appends a command to the log, if this member leads. */
   propose(command: Command, { appended, refused }: Proposal): void {
     const { log, generations, limits } = this.#member;
-    const taken = this.#queue.submit(() => {
+    const isQueued = this.#queue.submit(() => {
       if (this.#role.kind !== 'leader') return refused('not-leader');
       if (log.last.index - log.first + 1 >= limits.entriesMax) return refused('log-full');
       appended(log.append(generations.current, command).index);
     }, 'request');
-    if (!taken) refused('queue-full');
+    if (!isQueued) refused('queue-full');
   }
 
   /** Calls back when the state may be read, if this member leads. */
@@ -130,14 +130,14 @@ export class Replica<Command> {
 
   /**
    * Called after each batch of updates. The leader sends new entries to its followers while they
-   * are written to disk here; a follower answers all appends of the batch after one sync.
+   * are written to disk here; a follower replies to all appends of the batch after one sync.
    */
   async #commit(): Promise<void> {
     if (this.#role.kind === 'leader') this.#role.replicate();
     await this.#member.log.sync();
     if (this.#role.kind === 'leader') this.#role.advance();
     this.#following.synced();
-    for (const { to, answer } of this.#unsent) this.#member.send(to, answer, 'stream');
+    for (const { to, reply } of this.#unsent) this.#member.send(to, reply, 'stream');
     this.#unsent = [];
   }
 
@@ -178,7 +178,7 @@ export class Replica<Command> {
     switch (message.kind) {
       case 'append':
         this.#follow(from);
-        this.#unsent.push({ to: from, answer: await this.#following.receiveAppend(message) });
+        this.#unsent.push({ to: from, reply: await this.#following.receiveAppend(message) });
         return;
       case 'snapshot-chunk':
         this.#follow(from);

@@ -3,11 +3,11 @@
  *
  * The term begins with an entry of its own. Until that entry is committed, the leader does not know
  * which entries of older generations are committed:
- *   A commits entry 5 and answers its client, then dies before others learn of the commit;
+ *   A commits entry 5 and replies to its client, then dies before others learn of the commit;
  *   B has entry 5 and is elected. Its high-water mark is still 4, so a read from its state is
  *     stale.
  * So reads wait for the first entry. Then each read waits until a quorum confirms the leadership,
- * and is answered from the state as it is at that moment.
+ * and is served from the state as it is at that moment.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { noGeneration, type Generation } from '../generation-clock/generation.ts';
@@ -49,7 +49,8 @@ export class LeaderTerm<Command> {
       pipelineTo: (follower) => member.pipelineTo(follower),
       batch: limits.batch,
       send: (to, number, before, entries) =>
-        // No entry comes before the very first one either, but that one can be sent.
+        // An unknown generation means that the preceding entry was discarded, so the follower needs
+        // a snapshot. It is also unknown before entry 1, which is why `log.first` is checked.
         log.first > 1 && before.generation === noGeneration
           ? this.#snapshots.send(to, number)
           : member.send(
@@ -101,10 +102,10 @@ export class LeaderTerm<Command> {
     for (const read of ready) this.#confirm(read);
   }
 
-  /** Receives a follower's answer to an append, or to a snapshot in place of one. */
-  receiveAppendAnswer(follower: NodeId, answer: AppendAnswer): void {
-    this.#snapshots.receiveAppendAnswer(follower, answer.number);
-    this.#replication.receive(follower, answer);
+  /** Receives a follower's reply to an append, or to the snapshot that replaced one. */
+  receiveAppendAnswer(follower: NodeId, reply: AppendAnswer): void {
+    this.#snapshots.receiveAppendAnswer(follower, reply.number);
+    this.#replication.receive(follower, reply);
     this.advance();
   }
 

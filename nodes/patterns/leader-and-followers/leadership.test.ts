@@ -19,7 +19,7 @@ function leaderOfFive(make: MakeLeadership = leadership) {
 }
 
 describe('the confirmation of a leadership', () => {
-  test('needs a quorum’s answers to a round that began after the read', () => {
+  test('needs a quorum’s replies to a round that began after the read', () => {
     const { led, ask, confirmed, rounds } = leaderOfFive();
     ask('read');
     expect(rounds).toEqual([1]);
@@ -29,7 +29,7 @@ describe('the confirmation of a leadership', () => {
     expect(confirmed).toEqual(['read']);
   });
 
-  test('does not accept answers to a round that began before the read', () => {
+  test('does not accept replies to a round that began before the read', () => {
     const { led, ask, confirmed } = leaderOfFive();
     led.beginRound();
     ask('read');
@@ -48,7 +48,7 @@ describe('the confirmation of a leadership', () => {
     expect(confirmed).toEqual([]);
   });
 
-  test('accepts answers to a later round, because earlier ones may be lost', () => {
+  test('accepts replies to a later round, because earlier ones may be lost', () => {
     const { led, ask, confirmed } = leaderOfFive();
     ask('read');
     led.beginRound();
@@ -82,7 +82,7 @@ describe('the confirmation of a leadership', () => {
 });
 
 describe('a leader is followed', () => {
-  test('as long as a quorum has answered within the timeout', async () => {
+  test('as long as a quorum has replied within the timeout', async () => {
     const { led, simulation } = leaderOfFive();
     await simulation.run(500);
     led.receive(n2, 1);
@@ -102,7 +102,7 @@ describe('a leader is followed', () => {
 });
 
 describe('stale-leader-reads', () => {
-  test('confirms without any answer, and never steps down', async () => {
+  test('confirms without any reply, and never steps down', async () => {
     const { led, ask, confirmed, simulation } = leaderOfFive(
       leadershipBugs['stale-leader-reads'].part,
     );

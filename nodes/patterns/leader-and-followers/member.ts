@@ -50,7 +50,7 @@ export interface Member<Command> {
    * A stream delivers everything in order; a datagram arrives immediately or is lost. False if not
    * sent.
    */
-  send(to: NodeId, message: LogMessage<Command>, how: 'stream' | 'datagram'): boolean;
+  send(to: NodeId, message: LogMessage<Command>, delivery: 'stream' | 'datagram'): boolean;
 }
 
 export interface ReplicaTiming {

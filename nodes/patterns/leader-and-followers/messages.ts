@@ -7,7 +7,7 @@ import type { LogEntry, LogIndex, LogPosition } from '../write-ahead-log/entry.t
 export interface Append<Command> {
   readonly kind: 'append';
   readonly generation: Generation;
-  /** Numbers the leader's appends to this follower; the answer has the same number. */
+  /** Numbers the leader's appends to this follower; the reply has the same number. */
   readonly number: number;
   readonly before: LogPosition;
   readonly entries: readonly LogEntry<Command>[];
@@ -42,7 +42,7 @@ export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly generation: Generation;
   readonly mark: LogIndex;
-  /** An answer confirms the leadership for this round. */
+  /** A reply confirms the leadership for this round. */
   readonly round: number;
   /**
    * True if sent at the fixed interval, so that its timing can be used; false if sent for a waiting
@@ -74,7 +74,7 @@ export interface VoteAnswer {
 }
 
 /**
- * The answer to any message of an older generation. Its sender enters the generation of this one.
+ * The reply to any message of an older generation. Its sender enters the generation of this one.
  */
 export interface Outdated {
   readonly kind: 'outdated';

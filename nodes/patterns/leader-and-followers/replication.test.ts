@@ -50,7 +50,7 @@ async function leaderOfTwo({ entriesBefore = 0, inFlightMax = 1 }: Settings = {}
 }
 
 /**
- * A leader whose follower has answered the first append, so that more than one can be in flight.
+ * A leader whose follower has replied to the first append, so that more than one can be in flight.
  */
 async function alignedLeader() {
   const leader = await leaderOfTwo({ inFlightMax: 2 });
@@ -87,7 +87,7 @@ describe('replication', () => {
     ]);
   });
 
-  test('appends follow each other without answers, up to the limit', async () => {
+  test('appends follow each other without replies, up to the limit', async () => {
     const { led, sent, append, matched } = await alignedLeader();
     for (let n = 0; n < 3; n++) {
       append(1);
@@ -101,7 +101,7 @@ describe('replication', () => {
     expect(sent.at(-1)).toEqual([4, 3, 4]);
   });
 
-  test('until the first answer, an append is sent alone', async () => {
+  test('until the first reply, an append is sent alone', async () => {
     const { led, sent, append } = await leaderOfTwo({ inFlightMax: 2 });
     append(1);
     led.replicate();
@@ -144,7 +144,7 @@ describe('replication', () => {
     expect(led.durable()).toEqual([1]);
   });
 
-  test('a follower that does not answer is asked again, without entries', async () => {
+  test('a follower that does not reply is asked again, without entries', async () => {
     const { led, sent, append, simulation } = await leaderOfTwo();
     append(1);
     led.replicate();
@@ -189,7 +189,7 @@ describe('replication', () => {
     ]);
   });
 
-  test('a leader whose term has ended asks nobody again', async () => {
+  test('a leader whose term has ended sends no more appends', async () => {
     const { led, sent, append, simulation } = await leaderOfTwo();
     append(1);
     led.replicate();
@@ -198,7 +198,7 @@ describe('replication', () => {
     expect(sent).toEqual([[1, 0, 1]]);
   });
 
-  test('an answer from a node that is not a follower is ignored', async () => {
+  test('a reply from a node that is not a follower is ignored', async () => {
     const { led } = await leaderOfTwo();
     const answer = { kind: 'appended', generation: g1, number: 1, matched: index(3) } as const;
     led.receive(nodeId(9), answer);

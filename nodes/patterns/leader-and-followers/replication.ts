@@ -2,15 +2,15 @@
  * The leader's side of replication: what each follower has, and what to send it next.
  *
  * While a follower's log is known to match the leader's up to the next entry to send, appends are
- * sent without waiting for answers, as many as the pipeline allows. Entries that arrive while it is
+ * sent without waiting for replies, as many as the pipeline allows. Entries that arrive while it is
  * full are sent with the next append, so batches grow with the load. When a follower lacks the
  * entry before an append, all later appends are useless too:
- *   appends of 4, 5 and 6 are in flight; the follower has only 2, and answers each with a mismatch;
+ *   appends of 4, 5 and 6 are in flight; the follower has only 2, and rejects each with a mismatch;
  *   going back once for each would send the same entries three times.
- * So only the first of these answers counts, and the next append is sent alone until it is
- * answered.
+ * So only the first of these replies counts, and the next append is sent alone until the follower
+ * replies.
  *
- * The channel delivers appends, but a busy follower may drop one. If an append is not answered for
+ * The channel delivers appends, but a busy follower may drop one. If an append gets no reply for
  * a while, an empty one is sent to find out what the follower has.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
@@ -48,8 +48,8 @@ export interface ReplicationOptions<Command> {
 export interface Replication {
   /** Sends new entries to every follower that can take another append. */
   replicate(): void;
-  /** Receives a follower's answer to an append. */
-  receive(follower: NodeId, answer: AppendAnswer): void;
+  /** Receives a follower's reply to an append. */
+  receive(follower: NodeId, reply: AppendAnswer): void;
   /** Called when appends to this follower may have been lost. */
   lost(follower: NodeId): void;
   /** The last entry that each follower is known to have on disk. */
@@ -65,7 +65,7 @@ interface Progress {
   next: LogIndex;
   /**
    * `aligned`: the logs match before `next`, provided that everything that was sent arrives.
-   * Otherwise the next append is sent alone: it is `due`, or `asked` and not answered yet.
+   * Otherwise the next append is sent alone: it is `due`, or `asked` and awaits its reply.
    */
   state: 'aligned' | 'due' | 'asked';
 }
@@ -81,61 +81,70 @@ export function replication<Command>(options: ReplicationOptions<Command>): Repl
   );
   const all = [...followers.values()];
 
-  const sendNext = (id: NodeId, to: Progress): void => {
-    // The entries it needs are discarded: a snapshot is sent in place of an append, and no append
-    // follows until it is answered.
-    if (to.state === 'aligned' && to.next < log.first) goBackTo(to, to.next);
-    while (to.state !== 'asked' && to.next <= log.last.index && to.pipeline.hasRoom()) {
-      const entries = log.entriesFrom(to.next, options.batch);
-      if (!append(id, to, entries)) return;
-      if (to.state === 'aligned') to.next = logIndex(to.next + entries.length);
-      else to.state = 'asked';
+  const sendNext = (id: NodeId, progress: Progress): void => {
+    // The entries it needs are discarded: a snapshot is sent instead of an append, and no append
+    // follows until the follower has replied.
+    if (progress.state === 'aligned' && progress.next < log.first)
+      goBackTo(progress, progress.next);
+    while (
+      progress.state !== 'asked' &&
+      progress.next <= log.last.index &&
+      progress.pipeline.hasRoom()
+    ) {
+      const entries = log.entriesFrom(progress.next, options.batch);
+      if (!append(id, progress, entries)) return;
+      if (progress.state === 'aligned') progress.next = logIndex(progress.next + entries.length);
+      else progress.state = 'asked';
     }
   };
-  const append = (id: NodeId, to: Progress, entries: readonly LogEntry<Command>[]): boolean => {
-    const index = logIndex(to.next - 1);
+  const append = (
+    id: NodeId,
+    progress: Progress,
+    entries: readonly LogEntry<Command>[],
+  ): boolean => {
+    const index = logIndex(progress.next - 1);
     const before = { index, generation: log.generationAt(index) };
     const last = index + entries.length;
-    return to.pipeline.send((number) => options.send(id, number, before, entries), {
-      receive(answer) {
-        update(to, answer, last);
-        sendNext(id, to);
+    return progress.pipeline.send((number) => options.send(id, number, before, entries), {
+      receive(reply) {
+        update(progress, reply, last);
+        sendNext(id, progress);
       },
       overdue: (number) => void options.send(id, number, before, []),
     });
   };
-  /** Handles the answer to an append whose last entry was `last`. */
-  const update = (to: Progress, answer: AppendAnswer, last: number): void => {
-    if (answer.kind === 'mismatched') {
-      goBackTo(to, nextAfterMismatch(log, answer.hint));
+  /** Handles the reply to an append whose last entry was `last`. */
+  const update = (progress: Progress, reply: AppendAnswer, last: number): void => {
+    if (reply.kind === 'mismatched') {
+      goBackTo(progress, nextAfterMismatch(log, reply.hint));
       // Lower than an earlier acknowledgement only if its disk has lost entries: they no longer
       // count.
-      to.matched = logIndex(Math.min(to.matched, to.next - 1));
+      progress.matched = logIndex(Math.min(progress.matched, progress.next - 1));
       return;
     }
-    to.matched = logIndex(Math.max(to.matched, answer.matched));
-    if (answer.matched < last) goBackTo(to, logIndex(to.matched + 1));
-    else if (to.state === 'asked') {
-      to.state = 'aligned';
-      to.next = logIndex(to.matched + 1);
+    progress.matched = logIndex(Math.max(progress.matched, reply.matched));
+    if (reply.matched < last) goBackTo(progress, logIndex(progress.matched + 1));
+    else if (progress.state === 'asked') {
+      progress.state = 'aligned';
+      progress.next = logIndex(progress.matched + 1);
     }
   };
-  const goBackTo = (to: Progress, next: LogIndex): void => {
-    to.pipeline.cancelAll();
-    to.next = next;
-    to.state = 'due';
+  const goBackTo = (progress: Progress, next: LogIndex): void => {
+    progress.pipeline.cancelAll();
+    progress.next = next;
+    progress.state = 'due';
   };
 
   return {
     replicate() {
-      for (const [id, to] of followers) sendNext(id, to);
+      for (const [id, progress] of followers) sendNext(id, progress);
     },
-    receive: (follower, answer) => followers.get(follower)?.pipeline.receive(answer.number, answer),
+    receive: (follower, reply) => followers.get(follower)?.pipeline.receive(reply.number, reply),
     lost(follower) {
-      const to = followers.get(follower);
-      if (to === undefined) return;
-      goBackTo(to, logIndex(to.matched + 1));
-      sendNext(follower, to);
+      const progress = followers.get(follower);
+      if (progress === undefined) return;
+      goBackTo(progress, logIndex(progress.matched + 1));
+      sendNext(follower, progress);
     },
     durable: () => all.map(({ matched }) => matched),
     end() {

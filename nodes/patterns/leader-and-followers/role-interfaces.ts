@@ -32,17 +32,17 @@ export interface ElectionCallbacks {
 export interface Elections {
   /** Tries to become leader, because no leader's messages arrive. */
   stand(): Promise<void>;
-  /** Counts an answer, unless it belongs to an earlier stage. */
-  receiveVoteAnswer(candidacy: Candidacy, from: NodeId, answer: VoteAnswer): Promise<void>;
-  /** Votes for the candidate or refuses, and answers when the vote is on disk. */
+  /** Counts a reply, unless it belongs to an earlier stage. */
+  receiveVoteAnswer(candidacy: Candidacy, from: NodeId, reply: VoteAnswer): Promise<void>;
+  /** Votes for the candidate or refuses, and replies when the vote is on disk. */
   receiveVoteRequest(candidate: NodeId, request: VoteRequest): Promise<void>;
-  /** Answers whether it would vote for the candidate; changes nothing. */
+  /** Replies whether it would vote for the candidate; changes nothing. */
   receivePreVoteRequest(candidate: NodeId, request: VoteRequest): void;
 }
 
 export interface Following<Command> {
   /**
-   * Appends the entries to the log, and returns the answer to send to the leader once the log is on
+   * Appends the entries to the log, and returns the reply to send to the leader once the log is on
    * disk. Runs in the update queue.
    */
   receiveAppend(message: Append<Command>): Promise<Appended | Mismatched>;

@@ -43,7 +43,7 @@ export function voting(): Voting {
   };
 }
 
-/** Voting again for the same candidate is allowed: the first answer may have been lost. */
+/** Voting again for the same candidate is allowed: the first reply may have been lost. */
 export const hasNotVotedForAnother = (candidate: Candidate, voter: Voter): boolean =>
   voter.votedFor === undefined || voter.votedFor === candidate.node;
 

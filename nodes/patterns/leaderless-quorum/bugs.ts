@@ -17,7 +17,7 @@ export const quorumReadBugs = {
     },
     part: (options) => readAnd(options, () => {}),
   },
-  // scylladb#6299: reads were answered before the replicas that lacked the value were repaired, so
+  // scylladb#6299: reads returned before the replicas that lacked the value were repaired, so
   // a later read could still return the old one (https://github.com/scylladb/scylladb/issues/6299).
   'async-read-repair': {
     mistake: 'responds to a read before the value is written back',
@@ -34,8 +34,8 @@ export const quorumsBugs = {
   'r-plus-w-equals-n': {
     mistake: 'uses read and write quorums that need not overlap (2 and 3 of 5)',
     shows: { under: ['partition', 'pause'], as: ['not-linearizable'] },
-    part(members, asked) {
-      const { write } = chooseQuorums(members, asked);
+    part(members, configured) {
+      const { write } = chooseQuorums(members, configured);
       return { read: Math.max(1, members - write), write };
     },
   },

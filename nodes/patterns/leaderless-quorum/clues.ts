@@ -1,4 +1,7 @@
-/** Clues about the sizes of quorums. */
+/**
+ * Finds clues about the sizes of quorums. A clue is a sentence that explains a finding from the
+ * nodes' traces.
+ */
 import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 
 const quorumSizes = clueFinder({

@@ -13,7 +13,7 @@ import { chooseQuorums } from './quorums.ts';
 const merging = () => ({ merge: Math.max, covers: (one: number, other: number) => one >= other });
 const majorities = { read: 3, write: 3 };
 
-/** Replicas in memory. Only the ones named by `reached` answer, in its order. */
+/** Replicas in memory. Only the ones named by `reached` reply, in its order. */
 function replicasWith(...states: number[]) {
   const reached = states.map((_, place) => place);
   const answering = (count: number): number[] => {
@@ -50,7 +50,7 @@ describe('a write', () => {
 });
 
 describe('a read', () => {
-  test('answers the newest value, and writes it back where too few have it', async () => {
+  test('returns the newest value, and writes it back where too few have it', async () => {
     const { states, read } = replicasWith(7, 0, 0, 0, 0);
     expect(await read()).toBe(7);
     expect(states).toEqual([7, 7, 7, 0, 0]);
@@ -64,7 +64,7 @@ describe('a read', () => {
     expect(await read()).toBe(7);
   });
 
-  test('is not followed by one that answers an older value, whichever replicas they ask', async () => {
+  test('is not followed by one that returns an older value, whichever replicas they ask', async () => {
     const { reach, read } = replicasWith(7, 0, 0, 0, 0);
     expect(await read()).toBe(7);
     reach(2, 3, 4);
@@ -88,7 +88,7 @@ test('quorums are majorities, unless others are asked for', () => {
 });
 
 describe('planted bugs', () => {
-  test('no-write-back answers a value that the next read does not find', async () => {
+  test('no-write-back returns a value that the next read does not find', async () => {
     const { reach, read } = replicasWith(7, 0, 0, 0, 0);
     const { part } = quorumReadBugs['no-write-back'];
     expect(await read(part)).toBe(7);
@@ -96,7 +96,7 @@ describe('planted bugs', () => {
     expect(await read(part)).toBe(0);
   });
 
-  test('async-read-repair answers though the value cannot be written back', async () => {
+  test('async-read-repair returns though the value cannot be written back', async () => {
     const replicas: Replicas<number> = {
       ask: async () => [7, 0, 0],
       store: () => Promise.reject(new Error('too few')),

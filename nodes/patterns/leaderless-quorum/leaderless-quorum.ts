@@ -8,9 +8,9 @@
  * write.
  *
  * That is not enough, because a write may be in progress or have been abandoned halfway:
- *   the new value is on n1 alone; a read that asks n1 n2 n3 answers it;
- *   the next read asks n3 n4 n5 and answers the old value: a stale read after a newer one.
- * So a read first writes back what it is about to answer, unless `write` replicas have it already.
+ *   the new value is on n1 alone; a read that asks n1 n2 n3 returns it;
+ *   the next read asks n3 n4 n5 and returns the old value: a stale read after a newer one.
+ * So a read first writes back what it is about to return, unless `write` replicas have it already.
  * Source: Attiya, Bar-Noy, Dolev 1995, "Sharing Memory Robustly in Message-Passing Systems".
  */
 
@@ -27,9 +27,9 @@ export interface Merging<State> {
   covers(one: State, other: State): boolean;
 }
 
-/** All replicas, including this node's own. Calls reject when too few answer in time. */
+/** All replicas, including this node's own. Calls reject when too few reply in time. */
 export interface Replicas<State> {
-  /** Resolves with the key's state on the first `count` replicas that answer. */
+  /** Resolves with the key's state on the first `count` replicas that reply. */
   ask(key: string, count: number): Promise<readonly State[]>;
   /** Resolves when `count` replicas have merged the state into theirs, on disk. */
   store(key: string, state: State, count: number): Promise<unknown>;
@@ -59,10 +59,10 @@ export const readAnd =
     repair: (writeBack: () => Promise<unknown>) => unknown,
   ): QuorumRead<State> =>
   async (key) => {
-    const kept = merging(key);
+    const rules = merging(key);
     const states = await replicas.ask(key, quorums.read);
-    const newest = states.reduce((one, other) => kept.merge(one, other));
-    const holders = states.filter((state) => kept.covers(state, newest)).length;
+    const newest = states.reduce((one, other) => rules.merge(one, other));
+    const holders = states.filter((state) => rules.covers(state, newest)).length;
     if (holders < quorums.write) await repair(() => replicas.store(key, newest, quorums.write));
     return newest;
   };
@@ -73,9 +73,9 @@ export async function quorumWrite<State>(
   key: string,
   change: (state: State) => State,
 ): Promise<State> {
-  const kept = merging(key);
+  const rules = merging(key);
   const states = await replicas.ask(key, quorums.read);
-  const next = change(states.reduce((one, other) => kept.merge(one, other)));
+  const next = change(states.reduce((one, other) => rules.merge(one, other)));
   await replicas.store(key, next, quorums.write);
   return next;
 }

@@ -1,4 +1,7 @@
-/** Clues about the node that ended a lease. */
+/**
+ * Finds clues about the node that ended a lease. A clue is a sentence that explains a finding from
+ * the nodes' traces.
+ */
 import { durationText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 

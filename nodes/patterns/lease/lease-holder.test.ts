@@ -3,7 +3,7 @@ import { nodeIds } from '../../../src/core/model/ids.ts';
 import { Simulation } from '../../../src/simulator/simulation.ts';
 import { leaseHolder } from './lease-holder.ts';
 
-/** A client that got a lease of a second; `renew` answers its renewals. */
+/** A client that got a lease of a second; `renew` handles its renewals. */
 function holderWith(renew: () => Promise<boolean>) {
   const settings = { members: nodeIds(1), bugs: [], options: {} };
   const simulation = new Simulation({ seed: 1, program: async () => {}, settings });
@@ -21,19 +21,19 @@ describe("a lease's holder", () => {
     expect(holder.giveUp('a')).toBeUndefined();
   });
 
-  test('without an answer, stops relying on it well before its time is over', async () => {
+  test('without a reply, stops relying on it well before its time is over', async () => {
     const { simulation, holder } = holderWith(() => Promise.reject(new Error('no answer')));
     await simulation.run(10_000);
     expect(holder.giveUp('a')).toEqual({ token: 7, isHeld: false, reliedMs: 750 });
   });
 
-  test('stops relying on it at once when it hears that the lease is over', async () => {
+  test('stops relying on it at once when it learns that the lease is over', async () => {
     const { simulation, holder } = holderWith(async () => false);
     await simulation.run(10_000);
     expect(holder.giveUp('a')).toEqual({ token: 7, isHeld: false, reliedMs: 200 });
   });
 
-  test('gains nothing from an answer that comes too late', async () => {
+  test('gains nothing from a reply that comes too late', async () => {
     const late = Promise.withResolvers<boolean>();
     const { simulation, holder } = holderWith(() => late.promise);
     await simulation.run(800);

@@ -67,7 +67,7 @@ export function leaseHolder(
     const askedAt = clock.monotonicNow();
     const isHeld = await renew(key, lease.token).catch(() => undefined);
     const now = clock.monotonicNow();
-    // An answer that arrives after the client stopped relying on the lease does not restore it.
+    // A reply that arrives after the client stopped relying on the lease does not restore it.
     if (isHeld === undefined || now >= lease.reliedUntil) return;
     if (isHeld)
       lease.reliedUntil = Math.max(lease.reliedUntil, askedAt + lease.durationMs * shareRelied);
@@ -80,13 +80,16 @@ export function leaseHolder(
   return {
     granted(key, lease, askedAt) {
       held.get(key)?.cancel();
-      const one: Held = {
+      const heldLease: Held = {
         ...lease,
         askedAt,
         reliedUntil: askedAt + lease.durationMs * shareRelied,
-        cancel: clock.after(lease.durationMs / renewalsPerLease, () => void keepAlive(key, one)),
+        cancel: clock.after(
+          lease.durationMs / renewalsPerLease,
+          () => void keepAlive(key, heldLease),
+        ),
       };
-      held.set(key, one);
+      held.set(key, heldLease);
     },
     isHeld: (key) => clock.monotonicNow() < (held.get(key)?.reliedUntil ?? -Infinity),
     giveUp(key) {

@@ -1,4 +1,7 @@
-/** Clues about a node whose state came from a snapshot. */
+/**
+ * Finds clues about a node whose state came from a snapshot. A clue is a sentence that explains a
+ * finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
@@ -7,14 +10,15 @@ const restoredState = clueFinder({
   reads: ['started', 'snapshot-durable', 'snapshot-installed'],
   *find(events, { type, calls: [call], evidence, toNs }) {
     if (type !== 'missing-event' && type !== 'snapshots-agree') return;
-    for (const at of call ? [{ node: call.node, timeNs: toNs }] : evidence) {
-      const restore = lastAt(only(events, 'started', 'snapshot-installed'), at);
+    for (const moment of call ? [{ node: call.node, timeNs: toNs }] : evidence) {
+      const restore = lastAt(only(events, 'started', 'snapshot-installed'), moment);
       const snapshot = restore && lastAt(only(events, 'snapshot-durable'), restore);
       if (restore === undefined || snapshot === undefined) continue;
-      const how = restore.event === 'started' ? 'restarted' : "installed the leader's snapshot";
+      const restoration =
+        restore.event === 'started' ? 'restarted' : "installed the leader's snapshot";
       yield clue(
-        `${restore.node} had ${how} ${offsetText(restore.timeNs, at.timeNs)}; the last snapshot that it had reported as on disk then ends at entry ${snapshot.index}`,
-        [restore, how],
+        `${restore.node} had ${restoration} ${offsetText(restore.timeNs, moment.timeNs)}; the last snapshot that it had reported as on disk then ends at entry ${snapshot.index}`,
+        [restore, restoration],
       );
     }
   },

@@ -5,7 +5,7 @@ import type { LogPosition } from '../write-ahead-log/entry.ts';
 export interface SnapshotChunk {
   readonly kind: 'snapshot-chunk';
   /**
-   * The number of the append that the snapshot replaces; the last chunk is answered like that
+   * The number of the append that the snapshot replaces; the last chunk is acknowledged like that
    * append.
    */
   readonly number: number;

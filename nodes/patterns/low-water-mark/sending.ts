@@ -1,6 +1,6 @@
 /**
  * The leader's side of sending snapshots: one chunk at a time to each follower, and the next one
- * after its answer. A snapshot is sent to its end, even if a newer one exists by then.
+ * after its reply. A snapshot is sent to its end, even if a newer one exists by then.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
@@ -12,12 +12,12 @@ const chunkLength = 128 * 1024;
 
 export interface SnapshotSender {
   /**
-   * Starts to send the newest snapshot, or repeats a chunk that was not answered for too long.
+   * Starts to send the newest snapshot, or repeats a chunk that had no reply for too long.
    * False if the follower's channel is full. `number` is that of the append that it replaces.
    */
   send(to: NodeId, number: number): boolean;
   receive(from: NodeId, message: SnapshotReceived): void;
-  /** The follower has answered the append of this number. */
+  /** The follower has replied to the append of this number. */
   receiveAppendAnswer(from: NodeId, number: number): void;
 }
 
@@ -55,8 +55,8 @@ export function snapshotSender(
       const snapshot = snapshots.newest;
       if (snapshot === undefined) return false;
       // If the follower has nothing of an older snapshot yet, the newest is sent instead.
-      const isBegun = current !== undefined && current.from > 0;
-      const transfer = isBegun
+      const isUnderWay = current !== undefined && current.from > 0;
+      const transfer = isUnderWay
         ? current
         : { snapshot, number, from: 0, sentAt: env.monotonicNow() };
       transfers.set(to, transfer);
@@ -65,7 +65,7 @@ export function snapshotSender(
     receive(from, { at, received }) {
       const transfer = transfers.get(from);
       if (transfer?.snapshot.at.index !== at.index) return;
-      // The answer to a repeated chunk: the next chunk is already on its way.
+      // The reply to a repeated chunk: the next chunk is already on its way.
       if (received === transfer.from) return;
       transfer.from = received;
       sendChunk(from, transfer);

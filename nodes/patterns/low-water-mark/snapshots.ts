@@ -1,6 +1,6 @@
 /**
- * A node's newest snapshot: its replicated state at one index of the log, in a file of its own with
- * a checksum that is replaced atomically.
+ * Stores a node's newest snapshot: its replicated state at one index of the log. The snapshot is
+ * one file with a checksum, which is replaced atomically.
  *
  * Position and state are in the same file. If the position were in another file, a crash between
  * the two writes could leave a state that lacks entries that the position claims.

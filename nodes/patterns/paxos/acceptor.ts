@@ -1,7 +1,7 @@
 /**
  * The acceptor: a member's durable record of its promises and accepted values.
  *
- * Both are on disk before any answer is sent. An acceptor that forgets a promise breaks the rule
+ * Both are on disk before any reply is sent. An acceptor that forgets a promise breaks the rule
  * that all of Paxos depends on:
  *   n3 promises ballot 5 to n2, which finds nothing accepted in slot 1, and restarts without it;
  *   n3 accepts "a" in ballot 4 of n1, which makes a majority with n1 and n4: "a" is chosen;
@@ -54,11 +54,11 @@ export type MakeAcceptor = typeof acceptor;
 /** `write` adds a change to the journal; it is durable after the journal's next sync. */
 export function acceptor<Command>(
   env: Pick<Env, 'trace'>,
-  before: AcceptorState<Command>,
+  initial: AcceptorState<Command>,
   write: (change: AcceptorChange<Command>) => void,
 ): Acceptor<Command> {
-  let { promised, forgotten } = before;
-  const accepted = new Map(before.accepted.map((value) => [value.slot, value]));
+  let { promised, forgotten } = initial;
+  const accepted = new Map(initial.accepted.map((value) => [value.slot, value]));
 
   const promise = (ballot: Ballot): boolean => {
     if (ballot <= promised) return ballot === promised;

@@ -1,7 +1,7 @@
 /**
  * Ballots: each attempt to decide values has a unique number.
  *
- * Every member has ballots of its own: of three members, the first has 1, 4, 7, the second 2, 5, 8.
+ * Every member has separate ballots: of three members, the first has 1, 4, 7, the second 2, 5, 8.
  * A member never takes a ballot twice, not even after a restart:
  *   n1 proposes "a" in ballot 4, only n2 accepts it, and n1 crashes;
  *   n1 takes ballot 4 again and proposes "b", which n3, n4 and n5 accept: it is chosen;

@@ -67,7 +67,7 @@ export const acceptorBugs = {
         get size() {
           return current.size;
         },
-        promise: (asked) => current.promise(asked),
+        promise: (requested) => current.promise(requested),
         accept: (value) => current.accept(value),
         learn: (value) => current.learn(value),
         valueAt: (slot) => current.valueAt(slot),
@@ -101,7 +101,7 @@ export const proposerBugs = {
       isChosen: (quorum, acceptedBy) => acceptedBy.size >= Math.max(1, quorum.size - 1),
     }),
   },
-  // Cassandra answered reads without finishing a round that it found in progress
+  // Cassandra served reads without finishing a round that it found in progress
   // (https://issues.apache.org/jira/browse/CASSANDRA-12126).
   'read-without-finishing-round': {
     mistake: 'serves reads before the values that it found in the promises are chosen',

@@ -15,14 +15,14 @@ import type { Learn, Learned, PaxosMessage } from './messages.ts';
 
 export interface CatchingUp<Command> {
   /** Asks the other member for all chosen values that this one lacks. */
-  ask(of: NodeId): void;
-  /** Answers a member that asks. */
+  ask(peer: NodeId): void;
+  /** Sends a member the values that it asked for, or a snapshot if some are discarded. */
   receiveLearn(to: NodeId, message: Learn): void;
   /** Receives chosen values, and asks for more if there may be more. */
   receiveLearned(from: NodeId, message: Learned<Command>): void;
   /** Receives a part of the state. Runs in the update queue. */
   receiveSnapshotChunk(from: NodeId, chunk: SnapshotChunk): Promise<void>;
-  /** Receives the other member's answer: how much of the state it has received. */
+  /** Receives the other member's reply: how much of the state it has received. */
   receiveSnapshotAnswer(from: NodeId, message: SnapshotReceived): void;
 }
 
@@ -64,10 +64,10 @@ export function catchingUp<Command>(
       await compact();
     },
   });
-  const ask = (of: NodeId, hasSnapshot: boolean): void =>
-    send(of, { kind: 'learn', after: chosen.mark, hasSnapshot });
+  const ask = (peer: NodeId, hasSnapshot: boolean): void =>
+    send(peer, { kind: 'learn', after: chosen.mark, hasSnapshot });
   return {
-    ask: (of) => ask(of, false),
+    ask: (peer) => ask(peer, false),
     receiveLearn(to, { after, hasSnapshot }) {
       if (hasSnapshot) sender.receiveAppendAnswer(to, 0);
       if (after < acceptor.forgotten) return void sender.send(to, 0);
@@ -81,9 +81,9 @@ export function catchingUp<Command>(
       if (values.length === valuesMax && chosen.mark > before) ask(from, false);
     },
     async receiveSnapshotChunk(from, chunk) {
-      const taken = await receiver.receive(chunk);
-      if (taken === 'installed') ask(from, true);
-      else send(from, { kind: 'snapshot-received', at: chunk.at, ...taken });
+      const progress = await receiver.receive(chunk);
+      if (progress === 'installed') ask(from, true);
+      else send(from, { kind: 'snapshot-received', at: chunk.at, ...progress });
     },
     receiveSnapshotAnswer: (from, message) => sender.receive(from, message),
   };

@@ -1,4 +1,7 @@
-/** Clues about ballots, promises and the values that proposers chose. */
+/**
+ * Finds clues about ballots, promises and the values that proposers chose. A clue is a sentence
+ * that explains a finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
@@ -72,7 +75,7 @@ const votesOfSlot = clueFinder({
         ? ''
         : `; ${nodesOf(informed)} had already accepted the earlier value when promising ballot ${last.ballot}`;
     yield clue(
-      `For slot ${slot}, of ${members} members ${rounds.map(([what, all]) => `${nodesOf(all)} accepted ${what}`).join(', then ')}${promised}`,
+      `For slot ${slot}, of ${members} members ${rounds.map(([vote, voters]) => `${nodesOf(voters)} accepted ${vote}`).join(', then ')}${promised}`,
     );
   },
 });
@@ -85,12 +88,14 @@ const unfinishedRound = clueFinder({
     const at = { node: read.node, timeNs: read.toNs };
     const chosen = only(events, 'value-chosen');
     const elected = lastAt(only(events, 'leader-elected'), at);
-    const own = lastAt(chosen, at);
-    if (own === undefined || elected === undefined) return;
-    const ahead = chosen.findLast(({ slot, timeNs }) => slot > own.slot && timeNs < elected.timeNs);
+    const lastChosen = lastAt(chosen, at);
+    if (lastChosen === undefined || elected === undefined) return;
+    const ahead = chosen.findLast(
+      ({ slot, timeNs }) => slot > lastChosen.slot && timeNs < elected.timeNs,
+    );
     if (ahead !== undefined)
       yield clue(
-        `The read returned ${offsetText(read.toNs, elected.timeNs)} ${elected.node} had won its ballot, when it knew only the slots up to ${own.slot}; slot ${ahead.slot} had been chosen before that election`,
+        `The read returned ${offsetText(read.toNs, elected.timeNs)} ${elected.node} had won its ballot, when it knew only the slots up to ${lastChosen.slot}; slot ${ahead.slot} had been chosen before that election`,
         [elected, `won ballot ${elected.generation}`],
       );
   },

@@ -49,7 +49,7 @@ export interface Journal<Command> {
 type JournalRecord<Command> = AcceptorChange<Command> & { readonly chosen: LogIndex };
 
 /** The journal has no leaders, so all records have the same generation. */
-const only = generation(1);
+const onlyGeneration = generation(1);
 
 /** Throws `LogDamaged` if the files are damaged. */
 export async function openJournal<Command>(
@@ -76,12 +76,15 @@ export async function openJournal<Command>(
     get unsaved() {
       return log.last.index - (snapshots.newest?.at.index ?? 0);
     },
-    write: (change, chosen) => void log.append(only, { ...change, chosen }),
+    write: (change, chosen) => void log.append(onlyGeneration, { ...change, chosen }),
     sync: () => log.sync(),
     async compact(saved) {
       // Adds a record, because of two snapshots with the same last record only the first is kept.
-      const { index } = log.append(only, { promised: kept.acceptor.promised, chosen: noEntry });
-      await snapshots.keep({ at: { index, generation: only }, state: saved });
+      const { index } = log.append(onlyGeneration, {
+        promised: kept.acceptor.promised,
+        chosen: noEntry,
+      });
+      await snapshots.keep({ at: { index, generation: onlyGeneration }, state: saved });
       await log.discardTo(index);
     },
   };

@@ -24,7 +24,7 @@ interface Waiting<Command> {
   readonly proposal?: Proposal;
 }
 
-interface Open<Command> {
+interface OpenSlot<Command> {
   readonly command: Command;
   readonly acceptedBy: Set<NodeId>;
   /** It was proposed before the last heartbeat. */
@@ -37,12 +37,13 @@ export class Leading<Command> {
   readonly #member: PaxosMember<Command>;
   readonly #leadership: Leadership;
   /** Proposed, and not yet known to be chosen. */
-  readonly #open = new Map<LogIndex, Open<Command>>();
+  readonly #open = new Map<LogIndex, OpenSlot<Command>>();
   #waiting: Waiting<Command>[];
   #next: LogIndex;
+  /** Reads are deferred until this slot is applied. */
   readonly #readableFrom: LogIndex;
   readonly #reads = new Set<Read>();
-  #readsBefore: Read[] = [];
+  #deferredReads: Read[] = [];
 
   /** `found`: all values that a majority has accepted after the mark. */
   constructor(member: PaxosMember<Command>, ballot: Ballot, found: readonly Accepted<Command>[]) {
@@ -110,14 +111,14 @@ export class Leading<Command> {
     }
     this.#fillSlots();
     if (chosen.mark < this.#readableFrom) return;
-    const ready = this.#readsBefore;
-    this.#readsBefore = [];
+    const ready = this.#deferredReads;
+    this.#deferredReads = [];
     for (const read of ready) this.#confirm(read);
   }
 
   read(read: Read): void {
     this.#reads.add(read);
-    if (this.#member.chosen.mark < this.#readableFrom) this.#readsBefore.push(read);
+    if (this.#member.chosen.mark < this.#readableFrom) this.#deferredReads.push(read);
     else this.#confirm(read);
   }
 

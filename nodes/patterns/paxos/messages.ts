@@ -25,7 +25,7 @@ export interface Prepare {
   readonly after: LogIndex;
 }
 
-/** The promise, or the answer to a trial that it would be given. */
+/** The promise, or the reply to a trial that it would be given. */
 export interface Promised<Command> {
   readonly kind: 'promised' | 'willing';
   readonly ballot: Ballot;

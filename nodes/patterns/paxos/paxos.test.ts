@@ -67,7 +67,7 @@ function member() {
   return { log, simulation, applied, receive };
 }
 
-describe('a member that hears what is chosen', () => {
+describe('a member that learns what is chosen', () => {
   test('applies it as a follower', async () => {
     const { log, applied, receive } = member();
     await receive('b');

@@ -12,7 +12,7 @@
  * others.
  * Source: Lamport, Paxos Made Simple (2001).
  *
- * Everything that writes to the journal runs in the update queue, and is answered after its sync.
+ * Everything that writes to the journal runs in the update queue, and replies wait for its sync.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { sendHeartbeats } from '../heartbeat/heartbeat.ts';
@@ -49,7 +49,7 @@ const updatesMax = 4096;
 export interface PaxosEvents {
   /** This member now follows another leader, or none. */
   leaderChanged(): void;
-  /** The disk failed, or the program has a defect: the node must exit. */
+  /** The disk failed, or the program has a bug: the node must exit. */
   failed(error: unknown): void;
 }
 
@@ -63,7 +63,7 @@ interface Candidate<Command> {
   readonly stage: 'trial' | 'prepare';
   readonly ballot: Ballot;
   /** The accepted values of each member that promised, or would promise. */
-  readonly answers: Map<NodeId, readonly Accepted<Command>[]>;
+  readonly promises: Map<NodeId, readonly Accepted<Command>[]>;
 }
 
 type Role<Command> = Following | Candidate<Command> | Leading<Command>;
@@ -97,7 +97,9 @@ export class PaxosLog<Command> {
       failed: (error) => events.failed(error),
     });
     const suspicion = fixedTimeout(env.random.fork('suspicion'), election);
-    this.#detector = failureDetector(env, suspicion, () => this.#enqueue(() => this.#stand()));
+    this.#detector = failureDetector(env, suspicion, () =>
+      this.#enqueue(() => this.#startElection()),
+    );
     sendHeartbeats(env, heartbeatMs, () => this.#heartbeat());
   }
 
@@ -138,10 +140,10 @@ export class PaxosLog<Command> {
   }
 
   async #commit(): Promise<void> {
-    const now = this.#afterSync;
+    const sends = this.#afterSync;
     this.#afterSync = [];
     await this.#member.journal.sync();
-    for (const send of now) send();
+    for (const send of sends) send();
   }
 
   /** False for a message that may change what is on disk. */
@@ -208,44 +210,51 @@ export class PaxosLog<Command> {
 
   // The acceptor.
 
-  #receivePrepare(proposer: NodeId, { kind, ballot: asked, after }: Prepare): void {
+  #receivePrepare(proposer: NodeId, { kind, ballot: requested, after }: Prepare): void {
     const { acceptor, chosen } = this.#member;
-    // Everything it lacks must be available here, and fit into one message.
+    // A proposer may lead only if all that it lacks is still kept here and fits into one message.
     const canLead = after >= Math.max(acceptor.forgotten, chosen.mark - slotsOpenMax);
     if (kind === 'trial') {
-      if (!canLead || asked < acceptor.promised || this.#hasLeader()) return this.#refuse(proposer);
-      return this.#member.send(proposer, { kind: 'willing', ballot: asked, accepted: [] });
+      if (!canLead || requested < acceptor.promised || this.#hasLeader())
+        return this.#refuse(proposer);
+      return this.#member.send(proposer, { kind: 'willing', ballot: requested, accepted: [] });
     }
-    if (!canLead || !acceptor.promise(asked)) return this.#refuse(proposer);
+    if (!canLead || !acceptor.promise(requested)) return this.#refuse(proposer);
     this.#detector.receive();
-    if (proposer !== this.#self) this.#stepDown(`${proposer} has ballot ${asked}`);
+    if (proposer !== this.#self) this.#stepDown(`${proposer} has ballot ${requested}`);
     const accepted = acceptor.valuesAfter(after);
-    this.#sendAfterSync(proposer, { kind: 'promised', ballot: asked, accepted });
+    this.#sendAfterSync(proposer, { kind: 'promised', ballot: requested, accepted });
   }
 
-  #receivePropose(proposer: NodeId, { ballot: of, values, chosen: upTo }: Propose<Command>): void {
+  #receivePropose(
+    proposer: NodeId,
+    { ballot: leaderBallot, values, chosen: upTo }: Propose<Command>,
+  ): void {
     const { env, acceptor, chosen, nameOf } = this.#member;
-    chosen.follow(of, upTo);
+    chosen.follow(leaderBallot, upTo);
     // A member that lags takes the other values once it has caught up.
-    const taken = values.filter(({ slot }) => slot <= chosen.mark + slotsOpenMax);
-    for (const value of taken) acceptor.accept({ ...value, ballot: of });
+    const inWindow = values.filter(({ slot }) => slot <= chosen.mark + slotsOpenMax);
+    for (const value of inWindow) acceptor.accept({ ...value, ballot: leaderBallot });
     this.#afterSync.push(() => {
-      for (const { slot, command } of taken)
-        env.trace('value-accepted', { ballot: of, slot, value: nameOf(command) });
+      for (const { slot, command } of inWindow)
+        env.trace('value-accepted', { ballot: leaderBallot, slot, value: nameOf(command) });
     });
     this.#sendAfterSync(proposer, {
       kind: 'accepted',
-      ballot: of,
-      slots: taken.map(({ slot }) => slot),
+      ballot: leaderBallot,
+      slots: inWindow.map(({ slot }) => slot),
     });
   }
 
-  #receiveHeartbeat(from: NodeId, { ballot: of, chosen: upTo, round, isRegular }: LeaderHeartbeat) {
+  #receiveHeartbeat(
+    from: NodeId,
+    { ballot: leaderBallot, chosen: upTo, round, isRegular }: LeaderHeartbeat,
+  ) {
     const { chosen, catchingUp, send } = this.#member;
     this.#detector.receive();
-    chosen.follow(of, upTo);
+    chosen.follow(leaderBallot, upTo);
     if (isRegular && chosen.mark < upTo) catchingUp.ask(from);
-    send(from, { kind: 'heartbeat-answer', ballot: of, round });
+    send(from, { kind: 'heartbeat-answer', ballot: leaderBallot, round });
   }
 
   /**
@@ -279,48 +288,48 @@ export class PaxosLog<Command> {
   // The proposer.
 
   /** Tries to become leader, because no leader's heartbeats arrive. */
-  #stand(): void {
+  #startElection(): void {
     if (this.#role.kind === 'leader') return;
     const { acceptor, nextBallot, env } = this.#member;
     env.trace('leader-missed', { generation: acceptor.promised });
     this.#campaign('trial', nextBallot(ballot(Math.max(acceptor.promised, this.#seen))));
   }
 
-  #campaign(stage: 'trial' | 'prepare', of: Ballot): void {
+  #campaign(stage: 'trial' | 'prepare', ownBallot: Ballot): void {
     const { others, chosen, send } = this.#member;
-    this.#changeRole({ kind: 'candidate', stage, ballot: of, answers: new Map() });
-    const message = { kind: stage, ballot: of, after: chosen.mark };
+    this.#changeRole({ kind: 'candidate', stage, ballot: ownBallot, promises: new Map() });
+    const message = { kind: stage, ballot: ownBallot, after: chosen.mark };
     this.#afterSync.push(() => {
       for (const to of [this.#self, ...others]) send(to, message);
     });
   }
 
-  #receivePromise(from: NodeId, { kind, ballot: of, accepted }: Promised<Command>): void {
+  #receivePromise(from: NodeId, { kind, ballot: ownBallot, accepted }: Promised<Command>): void {
     const role = this.#role;
     const { quorum, acceptor } = this.#member;
-    if (role.kind !== 'candidate' || role.ballot !== of) return;
+    if (role.kind !== 'candidate' || role.ballot !== ownBallot) return;
     if (role.stage !== (kind === 'willing' ? 'trial' : 'prepare')) return;
-    role.answers.set(from, accepted);
-    if (!quorum.isMet(role.answers.keys())) return;
-    if (role.stage === 'prepare') this.#lead(of, [...role.answers.values()].flat());
+    role.promises.set(from, accepted);
+    if (!quorum.isMet(role.promises.keys())) return;
+    if (role.stage === 'prepare') this.#lead(ownBallot, [...role.promises.values()].flat());
     // Durable before it is sent to other members: see `ballot.ts`.
-    else if (acceptor.promise(of)) this.#campaign('prepare', of);
+    else if (acceptor.promise(ownBallot)) this.#campaign('prepare', ownBallot);
   }
 
-  #lead(of: Ballot, found: readonly Accepted<Command>[]): void {
-    this.#member.env.trace('leader-elected', { generation: of });
-    const leading = new Leading(this.#member, of, found);
+  #lead(ownBallot: Ballot, found: readonly Accepted<Command>[]): void {
+    this.#member.env.trace('leader-elected', { generation: ownBallot });
+    const leading = new Leading(this.#member, ownBallot, found);
     this.#changeRole(leading);
     leading.begin();
   }
 
-  #receiveRefusal(by: NodeId, { promised, chosen: upTo }: Refused): void {
+  #receiveRefusal(from: NodeId, { promised, chosen: upTo }: Refused): void {
     const role = this.#role;
     const { chosen, catchingUp } = this.#member;
     this.#seen = ballot(Math.max(this.#seen, promised));
-    if (chosen.mark < upTo) catchingUp.ask(by);
+    if (chosen.mark < upTo) catchingUp.ask(from);
     if (role.kind !== 'follower' && role.ballot < promised)
-      this.#stepDown(`${by} has promised ballot ${promised}`);
+      this.#stepDown(`${from} has promised ballot ${promised}`);
   }
 
   #heartbeat(): void {
@@ -329,7 +338,7 @@ export class PaxosLog<Command> {
     else this.#stepDown('no quorum has answered for an election timeout');
   }
 
-  // Who leads.
+  // Tracking the leader.
 
   #hasLeader(): boolean {
     if (this.#role.kind === 'leader') return this.#role.isFollowed();
@@ -339,8 +348,8 @@ export class PaxosLog<Command> {
   }
 
   /** False if this member has promised a higher ballot than the leader's. */
-  #follow(leader: NodeId, of: Ballot): boolean {
-    if (!this.#member.acceptor.promise(of)) {
+  #follow(leader: NodeId, leaderBallot: Ballot): boolean {
+    if (!this.#member.acceptor.promise(leaderBallot)) {
       this.#refuse(leader);
       return false;
     }
@@ -348,7 +357,7 @@ export class PaxosLog<Command> {
     this.#detector.receive();
     if (this.leader === leader) return true;
     this.#stepDown(`${leader} leads`);
-    this.#member.env.trace('leader-followed', { generation: of, leader });
+    this.#member.env.trace('leader-followed', { generation: leaderBallot, leader });
     this.#changeRole({ kind: 'follower', leader });
     return true;
   }

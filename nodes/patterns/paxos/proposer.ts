@@ -39,8 +39,8 @@ export const proposer = (): Proposer => ({
     for (const value of found)
       if (value.ballot > (highest.get(value.slot)?.ballot ?? 0)) highest.set(value.slot, value);
     const last = Math.max(mark, ...highest.keys());
-    return Array.from({ length: last - mark }, (_, place) => {
-      const slot = logIndex(mark + 1 + place);
+    return Array.from({ length: last - mark }, (_, offset) => {
+      const slot = logIndex(mark + 1 + offset);
       const value = highest.get(slot);
       return { slot, command: value === undefined ? noOp : value.command };
     });

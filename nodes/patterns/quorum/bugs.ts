@@ -24,8 +24,8 @@ export const electionQuorumBugs = {
     shows: { under: ['partition'], as: ['not-linearizable', 'committed-entries-agree'] },
     part: (member, callbacks) => {
       const reachable = new Set([member.env.node, ...member.others]);
-      const send: typeof member.send = (to, message, how) => {
-        const isSent = member.send(to, message, how);
+      const send: typeof member.send = (to, message, delivery) => {
+        const isSent = member.send(to, message, delivery);
         if (isSent) reachable.add(to);
         else reachable.delete(to);
         return isSent;

@@ -1,4 +1,7 @@
-/** Clues about entries that were committed with too few copies: what they have in common. */
+/**
+ * Finds clues about entries that were committed with too few copies: what they have in common. A
+ * clue is a sentence that explains a finding from the nodes' traces.
+ */
 import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 

@@ -1,4 +1,7 @@
-/** Clues about batches that were treated as one request. */
+/**
+ * Finds clues about batches that were treated as one request. A clue is a sentence that explains a
+ * finding from the nodes' traces.
+ */
 import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 
 const repeatedBatch = clueFinder({

@@ -115,7 +115,7 @@ describe('planted bugs of a request batch', () => {
     return batch;
   };
 
-  test('answers-shifted-on-partial-failure gives a refused request the answer to another', () => {
+  test('answers-shifted-on-partial-failure gives a refused request the reply to another', () => {
     const { batches, results } = planted('answers-shifted-on-partial-failure');
     batches[0]!.receive([answered('1'), refused, answered('3')]);
     expect(results).toEqual(['a: 1', 'b: 3', 'c: queue-full']);

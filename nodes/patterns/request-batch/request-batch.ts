@@ -1,12 +1,12 @@
 /**
- * Request Batch: requests are collected and sent together, and each gets its own answer.
+ * Request Batch: requests are collected and sent together, and each gets its own reply.
  *
  * A batch is sent when it has `itemsMax` requests or its first one has waited for `lingerMs`,
  * whichever comes first. While the connection takes no more batches, requests wait for the next
  * one; so batches grow with the load, even without lingering.
  *
  * A batch has no result of its own. Some of its requests may have been refused and others executed,
- * so each answer belongs to the request at the same index. For the same reason a batch is never
+ * so each reply belongs to the request at the same index. For the same reason a batch is never
  * retried as a whole:
  *   put 1 and put 2 are sent together; 1 is executed, 2 is refused because the leader was
  *     deposed;
@@ -23,7 +23,7 @@ export type ItemResult<Reply> =
   /** The request was not executed, and never will be. */
   | { readonly kind: 'refused'; readonly code: SessionErrorCode };
 
-/** Called at most once; never if the answer was lost. */
+/** Called at most once; never if the reply was lost. */
 export type ReceiveResult<Reply> = (result: ItemResult<Reply>) => void;
 
 export interface RequestBatch<Item, Reply> {
@@ -36,7 +36,7 @@ export interface RequestBatch<Item, Reply> {
 export interface SentBatch<Reply> {
   /** One result per request, in the same order. */
   readonly receive: (results: readonly ItemResult<Reply>[]) => void;
-  /** No answer arrived in time; the requests may have been executed, or may still be. */
+  /** No reply arrived in time; the requests may have been executed, or may still be. */
   readonly lost: () => void;
 }
 
@@ -44,7 +44,7 @@ export interface RequestBatchOptions<Item, Reply> {
   readonly itemsMax: number;
   readonly lingerMs: number;
   /**
-   * Whether another batch may be sent now. If not, a batch in flight will be answered or lost
+   * Whether another batch may be sent now. If not, a batch in flight will complete or be lost
    * first.
    */
   readonly hasRoom: () => boolean;
@@ -75,7 +75,7 @@ export function requestBatch<Item extends RequestId, Reply>(
     const batch = waiting.slice(0, itemsMax);
     waiting = waiting.slice(itemsMax);
     const receiveAll = (results: readonly ItemResult<Reply>[]): void =>
-      results.forEach((result, place) => batch[place]?.receive(result));
+      results.forEach((result, index) => batch[index]?.receive(result));
     const isSent = send(
       batch.map(({ item }) => item),
       {

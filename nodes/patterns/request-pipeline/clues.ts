@@ -1,7 +1,10 @@
-/** Clues about answers that reached the wrong request. */
+/**
+ * Finds clues about responses that reached the wrong request. A clue is a sentence that explains a
+ * finding from the nodes' traces.
+ */
 import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 
-const mismatchedAnswer = clueFinder({
+const mismatchedResponse = clueFinder({
   name: 'mismatched-answer',
   reads: ['answer-mismatched'],
   *find(events) {
@@ -25,4 +28,4 @@ const reusedNumber = clueFinder({
   },
 });
 
-export const requestPipelineClues = [mismatchedAnswer, reusedNumber];
+export const requestPipelineClues = [mismatchedResponse, reusedNumber];

@@ -23,7 +23,7 @@ function pipelineOfTwo(part: MakeRequestPipeline = requestPipeline) {
 }
 
 describe('a request pipeline', () => {
-  test('matches answers by number, in whatever order they arrive', () => {
+  test('matches replies by number, in whatever order they arrive', () => {
     const { pipeline, send, log } = pipelineOfTwo();
     send('a');
     send('b');
@@ -32,7 +32,7 @@ describe('a request pipeline', () => {
     expect(log).toEqual(['b: to b', 'a: to a']);
   });
 
-  test('takes no more requests than its limit, until one is answered', () => {
+  test('takes no more requests than its limit, until one gets its reply', () => {
     const { pipeline, send } = pipelineOfTwo();
     expect([send('a'), send('b'), send('c')]).toEqual([true, true, false]);
     expect(pipeline.hasRoom()).toBe(false);
@@ -40,7 +40,7 @@ describe('a request pipeline', () => {
     expect(send('c')).toBe(true);
   });
 
-  test('gives a number to one request only, and ignores the answer to a cancelled one', () => {
+  test('gives a number to one request only, and ignores the reply to a cancelled one', () => {
     const { pipeline, send, numbers, log } = pipelineOfTwo();
     send('a');
     pipeline.cancel(1);
@@ -57,7 +57,7 @@ describe('a request pipeline', () => {
     expect(pipeline.hasRoom()).toBe(true);
   });
 
-  test('says when an answer is overdue, and again after as long', async () => {
+  test('says when a reply is overdue, and again after as long', async () => {
     const { pipeline, send, log, simulation } = pipelineOfTwo();
     send('a');
     await simulation.run(60);
@@ -71,7 +71,7 @@ describe('a request pipeline', () => {
 });
 
 describe('planted bugs of a request pipeline', () => {
-  test('match-by-arrival-order confuses answers after one was lost', () => {
+  test('match-by-arrival-order confuses replies after one was lost', () => {
     const { pipeline, send, log } = pipelineOfTwo(
       requestPipelineBugs['match-by-arrival-order'].part,
     );

@@ -1,7 +1,7 @@
 /**
  * Traces how many requests a pipeline has in flight. It counts them itself, from the requests and
- * answers, so that a pipeline without a bound cannot hide it. It also traces numbers that are
- * reused, and answers that reach another request than their own.
+ * replies, so that a pipeline without a bound cannot hide it. It also traces numbers that are
+ * reused, and replies that reach another request than their own.
  */
 import type { Env } from '../../sdk/env.ts';
 import type {
@@ -10,17 +10,18 @@ import type {
   RequestPipelineOptions,
 } from './request-pipeline.ts';
 
-export function tracedPipeline<Answer>(
+export function tracedPipeline<Response>(
   env: Pick<Env, 'after' | 'monotonicNow' | 'trace'>,
   part: MakeRequestPipeline,
   options: RequestPipelineOptions,
-): RequestPipeline<Answer> {
+): RequestPipeline<Response> {
   const { peer, inFlightMax: limit } = options;
-  const pipeline = part<Answer>(env, options);
+  const pipeline = part<Response>(env, options);
   const inFlight = new Set<number>();
+  /** The count at which the next event is traced. It doubles, to keep the trace short. */
   let traceAt = 1;
   let highest = 0;
-  let answered = 0;
+  let receivedNumber = 0;
 
   const sent = (number: number): void => {
     if (number <= highest) env.trace('number-reused', { peer, request: number });
@@ -34,14 +35,14 @@ export function tracedPipeline<Answer>(
   return {
     ...pipeline,
     send(transmit, request) {
-      let own = 0;
-      const receive = (answer: Answer): void => {
-        if (answered !== own)
-          env.trace('answer-mismatched', { peer, answer: answered, request: own });
-        request.receive(answer);
+      let sentNumber = 0;
+      const receive = (response: Response): void => {
+        if (receivedNumber !== sentNumber)
+          env.trace('answer-mismatched', { peer, answer: receivedNumber, request: sentNumber });
+        request.receive(response);
       };
       const tracedTransmit = (number: number): boolean => {
-        own = number;
+        sentNumber = number;
         const isSent = transmit(number);
         if (isSent) sent(number);
         return isSent;
@@ -51,10 +52,10 @@ export function tracedPipeline<Answer>(
         overdue: (number) => request.overdue(number),
       });
     },
-    receive(number, answer) {
+    receive(number, response) {
       inFlight.delete(number);
-      answered = number;
-      pipeline.receive(number, answer);
+      receivedNumber = number;
+      pipeline.receive(number, response);
     },
     cancel(number) {
       inFlight.delete(number);

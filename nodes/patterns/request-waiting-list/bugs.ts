@@ -1,4 +1,4 @@
-/** Wrong on purpose: waiting lists that answer too early, twice, or the wrong request. */
+/** Wrong on purpose: waiting lists that respond too early, twice, or to the wrong request. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Correlation } from './correlation.ts';
@@ -31,9 +31,9 @@ export const requestWaitingListBugs = {
   },
   'double-reply': {
     mistake: 'leaves a completed request on the list, and responds again when it expires',
-    // Clients ignore an answer that they are not waiting for, so only the traces show it.
+    // Clients ignore a reply that they are not waiting for, so only the traces show it.
     shows: { under: ['pause', 'kill', 'partition'], as: ['answered-once'] },
-    part: answeredAndKept,
+    part: keptAfterReply,
   },
   'never-expire': {
     mistake: 'keeps a request for as long as its condition is not met',
@@ -58,7 +58,7 @@ export const correlationBugs = {
   },
 } satisfies PlantedBugs<Correlation>;
 
-function answeredAndKept<Id, Reply>(
+function keptAfterReply<Id, Reply>(
   env: Pick<Env, 'after' | 'monotonicNow'>,
   options: WaitingListOptions<Reply>,
 ): RequestWaitingList<Id, Reply> {

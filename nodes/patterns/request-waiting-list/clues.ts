@@ -1,8 +1,11 @@
-/** Clues about answers that did not wait for their own entry. */
+/**
+ * Finds clues about responses that did not wait for their own entry. A clue is a sentence that
+ * explains a finding from the nodes' traces.
+ */
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
-const earlyAnswer = clueFinder({
+const earlyResponse = clueFinder({
   name: 'early-answer',
   reads: ['request-answered', 'entry-applied'],
   *find(events) {
@@ -11,24 +14,24 @@ const earlyAnswer = clueFinder({
       if (event === 'entry-applied') applied.set(node, index);
       return index > (applied.get(node) ?? Infinity);
     });
-    const answers = only(events, 'request-answered').length;
-    // A few are retries, which the entry of their first attempt answers.
-    if (2 * early.length <= answers) return;
+    const responses = only(events, 'request-answered').length;
+    // A few are retries, which are completed by the entry of their first attempt.
+    if (2 * early.length <= responses) return;
     for (const event of early)
       yield clue(
-        `${event.node} responded to the request of entry ${event.index} before that entry was committed, as with ${early.length} of the run's ${answers} responses`,
+        `${event.node} responded to the request of entry ${event.index} before that entry was committed, as with ${early.length} of the run's ${responses} responses`,
         [event, `responded for the uncommitted entry ${event.index}`],
       );
   },
 });
 
-const answerForReplacedEntry = clueFinder({
+const responseForReplacedEntry = clueFinder({
   name: 'answer-for-replaced-entry',
   reads: ['request-answered', 'entry-applied', 'leader-elected'],
   *find(events) {
     const led = new Map<string, number>();
     const applied = new Map<string, Traced<'entry-applied'>>();
-    const answers = Map.groupBy(only(events, 'request-answered'), ({ index }) => index);
+    const responses = Map.groupBy(only(events, 'request-answered'), ({ index }) => index);
     const byGeneration = Map.groupBy(only(events, 'entry-applied'), ({ generation }) => generation);
     for (const event of events) {
       const { node } = event;
@@ -40,7 +43,7 @@ const answerForReplacedEntry = clueFinder({
         if (entry?.index !== index || entry.generation <= (led.get(node) ?? Infinity)) continue;
         // A retry may have got the same index from the next leader, but not that leader's first.
         const isFirst = byGeneration.get(entry.generation)![0]!.index === index;
-        if (isFirst || answers.get(index)!.some((other) => other.request !== request))
+        if (isFirst || responses.get(index)!.some((other) => other.request !== request))
           yield clue(
             `${node}, last the leader in generation ${led.get(node)}, responded to the request that it had put at index ${index} when it applied another leader's entry there, of generation ${entry.generation}`,
             [event, `responded for the replaced entry ${index}`],
@@ -50,4 +53,4 @@ const answerForReplacedEntry = clueFinder({
   },
 });
 
-export const requestWaitingListClues = [earlyAnswer, answerForReplacedEntry];
+export const requestWaitingListClues = [earlyResponse, responseForReplacedEntry];

@@ -1,5 +1,5 @@
 /**
- * Which waiting request an applied entry answers: the one that the entry was created for.
+ * Matches an applied log entry to the waiting request that the entry was created for.
  *
  * The entry's index alone is not enough:
  *   leader A appends request 7 as entry 5, and is cut off before any other member has it;

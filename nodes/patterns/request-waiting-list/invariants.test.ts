@@ -6,12 +6,12 @@ const answered = (node: string, request: string, index: number) =>
   event(node, 'request-answered', { request, index });
 
 describe('answered-once', () => {
-  test('holds when a request is sent again and both are answered', () => {
+  test('holds when a request is sent again and both get a reply', () => {
     const trace = traceFrom(answered('n1', 'a#1', 5), answered('n1', 'a#1', 7));
     expect(answeredOnce.check(trace).kind).toBe('held');
   });
 
-  test('is violated by a second answer for the same entry', () => {
+  test('is violated by a second reply for the same entry', () => {
     const trace = traceFrom(
       answered('n1', 'a#1', 5),
       answered('n1', 'b#1', 6),

@@ -3,30 +3,30 @@ import { durationText } from '../../../src/core/text/duration.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
-/** A retried request gets an entry of its own, so it may be answered again. */
+/** A retried request gets a separate entry, so it may get a second response for that entry. */
 export const answeredOnce = eventInvariant<'request-answered'>({
   name: 'answered-once',
   description: 'no waiting request gets two responses',
   reads: ['request-answered'],
   provedByItsEvents: true,
   begin() {
-    const answered = new Map<string, Traced<'request-answered'>>();
+    const responses = new Map<string, Traced<'request-answered'>>();
     return {
       onEvent(event) {
         const { node, request, index } = event;
         const id = `${node} ${index} ${request}`;
-        const earlier = answered.get(id);
+        const earlier = responses.get(id);
         if (earlier !== undefined)
           return violated(
             `${node} responded to request ${request} twice, ${durationText(event.timeNs - earlier.timeNs)} apart`,
             [earlier, event],
           );
-        answered.set(id, event);
+        responses.set(id, event);
       },
       atEnd: () =>
-        answered.size === 0
+        responses.size === 0
           ? vacuous('no request waited for its response')
-          : held(`${answered.size} requests, each with one response`),
+          : held(`${responses.size} requests, each with one response`),
     };
   },
 });

@@ -19,7 +19,7 @@ function listWith(make: MakeWaitingList = requestWaitingList, sizeMax = 100) {
 }
 
 describe('request waiting list', () => {
-  test('a request is answered when its condition is met, and not before', async () => {
+  test('a request gets its reply when its condition is met, and not before', async () => {
     const { list, add, seen, simulation } = listWith();
     add('a');
     await simulation.run(999);
@@ -28,7 +28,7 @@ describe('request waiting list', () => {
     expect(seen).toEqual(['a: yes']);
   });
 
-  test('it is answered once, however often the condition is met', async () => {
+  test('it gets one reply, however often the condition is met', async () => {
     const { list, add, seen, simulation } = listWith();
     add('a');
     list.answer('a', 'yes');
@@ -37,7 +37,7 @@ describe('request waiting list', () => {
     expect(seen).toEqual(['a: yes']);
   });
 
-  test('a request whose condition is not met expires, and is not answered later', async () => {
+  test('a request whose condition is not met expires, and gets no reply later', async () => {
     const { list, add, seen, simulation } = listWith();
     add('a');
     await simulation.run(600);
@@ -62,7 +62,7 @@ describe('request waiting list', () => {
     expect(list.size()).toBe(2);
   });
 
-  test('a request that is dropped gets no answer', async () => {
+  test('a request that is dropped gets no reply', async () => {
     const { list, add, seen, simulation } = listWith();
     add('a');
     list.drop('a');
@@ -75,7 +75,7 @@ describe('request waiting list', () => {
     id: fc.constantFrom('a', 'b', 'c', 'd'),
   });
   test.prop([fc.array(step, { maxLength: 60 })])(
-    'every request gets one answer, and the list is empty after one expiry',
+    'every request gets one reply, and the list is empty after one expiry',
     async (steps) => {
       const { list, add, seen, simulation } = listWith();
       const asked = new Map<string, number>();
@@ -93,7 +93,7 @@ describe('request waiting list', () => {
 });
 
 describe('reply-before-quorum', () => {
-  test('answers when the request is added, and not again', async () => {
+  test('replies when the request is added, and not again', async () => {
     const { part } = requestWaitingListBugs['reply-before-quorum'];
     const { list, add, seen, simulation } = listWith(part);
     add('a');
@@ -105,7 +105,7 @@ describe('reply-before-quorum', () => {
 });
 
 describe('double-reply', () => {
-  test('answers a request when its condition is met, and again when it expires', async () => {
+  test('replies to a request when its condition is met, and again when it expires', async () => {
     const { list, add, seen, simulation } = listWith(requestWaitingListBugs['double-reply'].part);
     add('a');
     list.answer('a', 'yes');
@@ -117,12 +117,12 @@ describe('double-reply', () => {
 describe('an applied entry', () => {
   const entry = (client: string) => ({ index: logIndex(5), request: { client, number: 7 } });
 
-  test('answers the request that it was made of, and not another one that waited for its index', () => {
+  test('completes the request that it was created for, and not another one that waited for its index', () => {
     expect(correlation(entry('a'))).toBe(correlation({ ...entry('a'), index: logIndex(9) }));
     expect(correlation(entry('a'))).not.toBe(correlation(entry('b')));
   });
 
-  test('answers any request that waits for its index, with match-by-index-only', () => {
+  test('completes any request that waits for its index, with match-by-index-only', () => {
     const { part } = correlationBugs['match-by-index-only'];
     expect(part(entry('a'))).toBe(part(entry('b')));
   });

@@ -1,8 +1,8 @@
 /**
- * Request Waiting List: keeps requests until enough nodes have answered, each under its correlation
+ * Request Waiting List: keeps requests until enough nodes have replied, each under its correlation
  * id.
  *
- * Each request is answered exactly once: when its condition is met, or when it expires. Answering
+ * Each request gets exactly one response: when its condition is met, or when it expires. Responding
  * earlier, when the request was appended or sent, is wrong: a crash can still undo the change after
  * the client received a success. The list is bounded, and every request in it expires, so it is
  * empty once no request was added for as long as the expiry.
@@ -13,16 +13,16 @@ import type { Cancel } from '../../../src/core/time.ts';
 export interface WaitingRequest<Reply> {
   /** Called once, when the condition is met. */
   readonly answer: (reply: Reply) => void;
-  /** Called once instead of `answer`, if the condition was not met in time. */
+  /** Called once instead, if the condition was not met in time. */
   readonly expire: () => void;
 }
 
 export interface RequestWaitingList<Id, Reply> {
-  /** False if the list is full. A request with the same id is replaced and not answered. */
+  /** False if the list is full. A request with the same id is replaced and gets no response. */
   add(id: Id, request: WaitingRequest<Reply>): boolean;
-  /** Answers the request if it is still waiting. Called when its condition is met. */
+  /** Completes the request if it is still waiting. Called when its condition is met. */
   answer(id: Id, reply: Reply): void;
-  /** Removes the request without an answer, because its caller already has one or is gone. */
+  /** Removes the request without a reply, because its caller already has one or is gone. */
   drop(id: Id): void;
   size(): number;
 }
@@ -63,9 +63,9 @@ export function requestWaitingList<Id, Reply>(
       held.delete(id);
       expire();
     }
-    watch();
+    setTimer();
   };
-  const watch = (): void => {
+  const setTimer = (): void => {
     if (cancel !== undefined) return;
     const [first] = held.values();
     if (first === undefined) return;
@@ -73,12 +73,12 @@ export function requestWaitingList<Id, Reply>(
   };
 
   return {
-    add(id, { answer, expire }) {
+    add(id, { answer: complete, expire }) {
       if (held.size >= options.sizeMax && !held.has(id)) return false;
       held.delete(id);
       const expiresAt = (env.monotonicNow() + options.expiryMs) as MonotonicTimeMs;
-      held.set(id, { answer, expire, expiresAt });
-      watch();
+      held.set(id, { answer: complete, expire, expiresAt });
+      setTimer();
       return true;
     },
     answer: (id, reply) => remove(id)?.answer(reply),

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
-type Begun = Traced<'segment-begun'>;
+type SegmentStart = Traced<'segment-begun'>;
 
 /** A segment has to begin with the entry in its name, directly after the previous segment. */
 export const segmentsAreContiguous = eventInvariant<'segment-begun'>({
@@ -13,7 +13,7 @@ export const segmentsAreContiguous = eventInvariant<'segment-begun'>({
   reads: ['segment-begun'],
   provedByItsEvents: true,
   begin() {
-    const newest = new Map<NodeId, Begun>();
+    const newest = new Map<NodeId, SegmentStart>();
     let segments = 0;
     return {
       onEvent(event) {
@@ -31,7 +31,7 @@ export const segmentsAreContiguous = eventInvariant<'segment-begun'>({
   },
 });
 
-function problemOf({ node, base, first, last }: Begun): string | undefined {
+function problemOf({ node, base, first, last }: SegmentStart): string | undefined {
   if (first !== last + 1)
     return `a segment of ${node} begins with entry ${first}, and the one before it ends with ${last}`;
   if (base !== first)

@@ -40,7 +40,7 @@ export async function readSegments(
       continue;
     }
     if (segments.length === 0) before = replayed.before;
-    refuseDamage(replayed, base, logIndex((entries.at(-1) ?? before).index + 1), isLast);
+    throwIfDamaged(replayed, base, logIndex((entries.at(-1) ?? before).index + 1), isLast);
     for (const entry of replayed.entries) entries.push(entry);
     segments.push({ base, name, bytes: replayed.sound });
     if (replayed.tail.kind !== 'torn') continue;
@@ -62,10 +62,17 @@ async function neededBases({ files }: SegmentEnv, snapshot: LogPosition): Promis
   return bases.slice(needed);
 }
 
-function refuseDamage({ tail }: Replayed, base: LogIndex, due: LogIndex, isLast: boolean): void {
+function throwIfDamaged(
+  { tail }: Replayed,
+  base: LogIndex,
+  expected: LogIndex,
+  isLast: boolean,
+): void {
   if (tail.kind === 'damaged') throw new LogDamaged(`the log is damaged: ${tail.why}`);
-  if (base !== due)
-    throw new LogDamaged(`the log is damaged: segment ${base} begins where entry ${due} is due`);
+  if (base !== expected)
+    throw new LogDamaged(
+      `the log is damaged: segment ${base} begins where entry ${expected} is due`,
+    );
   if (tail.kind === 'torn' && !isLast)
     throw new LogDamaged(`the log is damaged: segment ${base} ends in the middle of an entry`);
 }

@@ -1,4 +1,4 @@
-/** A file of the log: its name, and the two rules that are easy to get wrong. */
+/** One file of a segmented log: its name, and the two rules that planted bugs replace. */
 import { logIndex, type LogIndex, type LogPosition } from '../write-ahead-log/entry.ts';
 import type { Replayed } from '../write-ahead-log/replay.ts';
 

@@ -82,7 +82,7 @@ describe('segmented log', () => {
     expect(filesOf(node)).toEqual([7, 10]);
   });
 
-  test('a snapshot after the last entry takes the place of the whole log', async () => {
+  test('a snapshot after the last entry replaces the whole log', async () => {
     const { node } = await filled(5);
     const log = await open(node, at(20));
     expect([log.first, log.last, log.durable]).toEqual([21, at(20), 20]);
@@ -91,7 +91,7 @@ describe('segmented log', () => {
     expect(commandsOf(await open(node, at(20)))).toEqual([21]);
   });
 
-  test('a crash while a snapshot takes the place of the log leaves one that can be opened', async () => {
+  test('a crash while a snapshot replaces the log leaves one that can be opened', async () => {
     const { node } = await filled(10);
     // Entry 5 of the snapshot is of another generation, so the log begins anew after it.
     const snapshot = { index: logIndex(5), generation: generation(2) };

@@ -5,11 +5,11 @@
  * A full segment is never written again: the next write begins another one. The new file's name is
  * durable before anything in it is acknowledged, because an `fsync` of a file does not cover its
  * name:
- *   entry 100 is written to the new file 100 and synced, its client gets an answer, the power
+ *   entry 100 is written to the new file 100 and synced, its client gets a reply, the power
  *   fails; the folder was never synced, so there is no file 100, and no sign that there ever
  *   was one.
  * A segment is complete on disk before the next one begins, so a gap in it is damage; only the last
- * one may end in a torn write.
+ * one may end in a torn write. A "mark" is a record that says up to which entry the log is durable.
  */
 import type { LogIndex, LogPosition } from '../write-ahead-log/entry.ts';
 import { encodeMark } from '../write-ahead-log/record.ts';

@@ -1,4 +1,7 @@
-/** Clues about the connection over which a message came out of order. */
+/**
+ * Finds clues about the connection over which a message came out of order. A clue is a sentence
+ * that explains a finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 

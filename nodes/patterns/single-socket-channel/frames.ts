@@ -1,7 +1,7 @@
 /**
  * The frames between the two ends of a channel.
  *
- * After the node's welcome the sender sends `hello` with the id of its stream. The receiver answers
+ * After the node's welcome the sender sends `hello` with the id of its stream. The receiver sends
  * `resume` with the number of messages it has of that stream, and the sender continues from there.
  * Datagrams have no number.
  */

@@ -57,7 +57,7 @@ describe('appends arrive in order', () => {
     return judge(...events);
   };
 
-  test('holds where a snapshot came in place of an append', () => {
+  test('holds where a snapshot came instead of an append', () => {
     expect(judgeGap('a snapshot')).toBe('held');
     expect(judgeGap('nothing')).toBe('violated');
   });

@@ -31,14 +31,16 @@ export const oneConnectionToEachPeer = eventInvariant<(typeof connectionEvents)[
         const pair = `${node}→${event.peer}`;
         const other = open.get(pair);
         if (event.event === 'peer-disconnected') open.delete(pair);
-        else if (other === undefined) opened = open.set(pair, event) && opened + 1;
-        else
+        else if (other === undefined) {
+          open.set(pair, event);
+          opened++;
+        } else
           return violated(`${node} had two connections to ${event.peer} open at once`, [
             other,
             event,
           ]);
       },
-      atEnd: () => judged(opened, nodes.size, 'connections to peers, never two at once'),
+      atEnd: () => finalJudgement(opened, nodes.size, 'connections to peers, never two at once'),
     };
   },
 });
@@ -66,12 +68,12 @@ export const appendsArriveInOrder = eventInvariant<(typeof orderEvents)[number]>
           );
         streams++;
       },
-      atEnd: () => judged(streams, nodes.size, 'streams of appends, all in order'),
+      atEnd: () => finalJudgement(streams, nodes.size, 'streams of appends, all in order'),
     };
   },
 });
 
-function judged(count: number, nodes: number, what: string): Judgement {
-  if (count > 0) return held(`${count} ${what}`);
+function finalJudgement(count: number, nodes: number, description: string): Judgement {
+  if (count > 0) return held(`${count} ${description}`);
   return nodes === 1 ? held('a single node has no peers', 0) : vacuous('no peers were connected');
 }

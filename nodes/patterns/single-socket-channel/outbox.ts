@@ -35,7 +35,7 @@ export function outbox<Message>(sizeMax: number): Outbox<Message> {
       return true;
     },
     unacknowledged: () =>
-      kept.map((message, place) => ({ number: acknowledged + place + 1, message })),
+      kept.map((message, offset) => ({ number: acknowledged + offset + 1, message })),
     acknowledged: () => acknowledged,
     size: () => kept.length,
   };

@@ -38,7 +38,7 @@ export interface Channel<Message> {
 
 export interface ChannelLimits {
   readonly unacknowledgedMax: number;
-  /** The connection is closed when an expected answer has not come for this long. */
+  /** The connection is closed when an expected reply has not come for this long. */
   readonly silenceMsMax: number;
   readonly backoff: BackoffLimits;
 }
@@ -77,7 +77,7 @@ class Sender<Message> implements Channel<Message> {
   #connection: Connection | undefined;
   /** The receiver has sent its message count, so messages can be sent. */
   #resumed = false;
-  #cancelWatch: Cancel = () => {};
+  #cancelTimeout: Cancel = () => {};
 
   constructor(
     env: Env,
@@ -109,7 +109,7 @@ class Sender<Message> implements Channel<Message> {
 
   #send(frame: Streamed<Message> | Datagram<Message> | Hello): boolean {
     const sent = this.#connection?.send(frame) ?? false;
-    if (sent && frame.kind === 'streamed' && this.#outbox.size() === 1) this.#watch();
+    if (sent && frame.kind === 'streamed' && this.#outbox.size() === 1) this.#restartTimeout();
     return sent;
   }
 
@@ -125,7 +125,7 @@ class Sender<Message> implements Channel<Message> {
       closed: () => this.#connection === dialled && this.#redial(),
     });
     this.#connection = dialled;
-    this.#watch();
+    this.#restartTimeout();
   }
 
   #receive(frame: Frame): void {
@@ -138,7 +138,7 @@ class Sender<Message> implements Channel<Message> {
     if (message.kind === 'resume') this.#resume(message.received);
     else if (message.kind === 'received' && !this.#outbox.acknowledge(message.received))
       this.#redial();
-    this.#watch();
+    this.#restartTimeout();
   }
 
   #resume(received: number): void {
@@ -156,17 +156,17 @@ class Sender<Message> implements Channel<Message> {
 
   /** Closes the connection, if there is one, and reconnects after the backoff. */
   #redial(): void {
-    this.#cancelWatch();
+    this.#cancelTimeout();
     this.#connection?.close();
     this.#connection = undefined;
     this.#resumed = false;
     this.#env.after(this.#backoff.next(), () => this.#dial());
   }
 
-  /** Restarts the timeout, if an answer is expected. */
-  #watch(): void {
-    this.#cancelWatch();
+  /** Restarts the timeout, if a reply is expected. */
+  #restartTimeout(): void {
+    this.#cancelTimeout();
     if (this.#connection === undefined || (this.#resumed && this.#outbox.size() === 0)) return;
-    this.#cancelWatch = this.#env.after(this.#limits.silenceMsMax, () => this.#redial());
+    this.#cancelTimeout = this.#env.after(this.#limits.silenceMsMax, () => this.#redial());
   }
 }

@@ -1,4 +1,7 @@
-/** Clues about a queue that skipped updates. */
+/**
+ * Finds clues about a queue that skipped updates. A clue is a sentence that explains a finding from
+ * the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt } from '../../../src/core/seams/clue.ts';
 

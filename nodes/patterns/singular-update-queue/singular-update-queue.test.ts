@@ -72,7 +72,7 @@ describe('singular update queue', () => {
     expect(queue.submit(() => {}, 'request')).toBe(true);
   });
 
-  test('requests cannot take the places of the protocol', () => {
+  test('requests cannot take the slots of the protocol', () => {
     const queue = queueWith({ requestsMax: 1, protocolRoom: 1 });
     expect(queue.submit(() => {}, 'request')).toBe(true);
     expect(queue.submit(() => {}, 'request')).toBe(false);

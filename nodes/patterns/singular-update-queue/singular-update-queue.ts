@@ -5,7 +5,7 @@
  * An update may wait for the disk; the next one begins only when it has finished. Updates that
  * arrive meanwhile become one batch, and the batch is committed once: one fsync for many updates
  * (group commit). The queue is bounded. An update that does not fit is refused immediately, and its
- * caller is informed; an accepted update is never dropped. Some places are reserved for the
+ * caller is informed; an accepted update is never dropped. Some slots are reserved for the
  * cluster's own protocol, because otherwise busy clients could prevent the election of a leader.
  */
 
@@ -22,7 +22,7 @@ export interface UpdateQueue {
 export interface UpdateQueueOptions {
   /** Requests are refused when this many updates wait. */
   readonly requestsMax: number;
-  /** Additional places that only the protocol may use. */
+  /** Additional slots that only the protocol may use. */
   readonly protocolRoom: number;
   /** Called after each batch of updates, to make it durable. */
   readonly commit: () => Promise<void>;

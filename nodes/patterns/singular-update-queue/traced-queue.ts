@@ -20,13 +20,13 @@ export function tracedQueue(
     request: options.requestsMax,
     protocol: options.requestsMax + options.protocolRoom,
   };
-  const most = { request: 0, protocol: 0 };
+  const lengthsMax = { request: 0, protocol: 0 };
   let accepted = 0;
   let previous = 0;
   let unfinished = 0;
   let traceAt = 1;
 
-  const begins = (number: number): void => {
+  const noteStart = (number: number): void => {
     if (number >= traceAt || number !== previous + 1 || unfinished > 0)
       env.trace('update-begun', { update: number, previous, unfinished });
     if (number >= traceAt) traceAt = number * 2;
@@ -36,13 +36,13 @@ export function tracedQueue(
   const numbered =
     (number: number, update: Update): Update =>
     () => {
-      begins(number);
-      const made = update();
-      if (made === undefined) return;
+      noteStart(number);
+      const result = update();
+      if (result === undefined) return;
       unfinished++;
       // Registered first, so it runs before the queue continues.
-      made.then(finished, finished);
-      return made;
+      result.then(finished, finished);
+      return result;
     };
 
   return {
@@ -51,8 +51,8 @@ export function tracedQueue(
       if (!queue.submit(numbered(accepted + 1, update), kind)) return false;
       accepted++;
       const count = queue.length();
-      if (count > most[kind]) {
-        most[kind] = count;
+      if (count > lengthsMax[kind]) {
+        lengthsMax[kind] = count;
         env.trace('updates-waiting', { count, limit: limits[kind] });
       }
       return true;

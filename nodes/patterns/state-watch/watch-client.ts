@@ -55,7 +55,7 @@ interface OpenWatch {
 function openWatch(env: WatchClientEnv, request: WatchFrame): OpenWatch {
   let next = request.from;
   let unread: ChangeEvent[] = [];
-  let hasBegun = false;
+  let isConfirmed = false;
   let ended: SessionError | undefined;
   let wake = (): void => {};
 
@@ -69,7 +69,7 @@ function openWatch(env: WatchClientEnv, request: WatchFrame): OpenWatch {
     if (frame.kind === ('compacted' satisfies CompactedFrame['kind']))
       end(new SessionError('revision-compacted'));
     if (frame.kind !== 'events') return;
-    hasBegun = true;
+    isConfirmed = true;
     unread.push(...(frame as EventsFrame).events);
     if (unread.length > unreadEventsMax) end(new SessionError('connection-lost'));
     if (unread.length > 0) wake();
@@ -80,13 +80,13 @@ function openWatch(env: WatchClientEnv, request: WatchFrame): OpenWatch {
     closed: (why) => end(new SessionError('connection-lost', why)),
   });
 
-  const somethingNew = (signal: AbortSignal): Promise<void> =>
+  const waitForEvents = (signal: AbortSignal): Promise<void> =>
     new Promise((resolve) => {
       wake = resolve;
       signal.addEventListener('abort', () => resolve(), { once: true });
       const expire = (): void => {
-        // Until the node has answered, it is unknown whether there are events.
-        if (hasBegun || ended !== undefined || signal.aborted) resolve();
+        // Until the node has replied, it is unknown whether there are events.
+        if (isConfirmed || ended !== undefined || signal.aborted) resolve();
         else env.after(waitMs, expire);
       };
       env.after(waitMs, expire);
@@ -100,7 +100,7 @@ function openWatch(env: WatchClientEnv, request: WatchFrame): OpenWatch {
       return ended === undefined;
     },
     async read(signal) {
-      if (unread.length === 0 && ended === undefined) await somethingNew(signal);
+      if (unread.length === 0 && ended === undefined) await waitForEvents(signal);
       if (signal.aborted) throw new SessionError('aborted');
       if (unread.length === 0 && ended !== undefined) throw ended;
       const events = unread;

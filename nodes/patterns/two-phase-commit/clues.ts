@@ -1,4 +1,7 @@
-/** Clues about participants that disagree, and keys that were not locked. */
+/**
+ * Finds clues about participants that disagree, and keys that were not locked. A clue is a sentence
+ * that explains a finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 

@@ -11,7 +11,7 @@ function observedLocks() {
 }
 
 describe('locks', () => {
-  test('are granted at once where nobody has or wants the keys', () => {
+  test('are granted at once if no transaction holds or waits for the keys', () => {
     const { locks, granted, take } = observedLocks();
     take('one', 'x', 'y');
     take('other', 'z');

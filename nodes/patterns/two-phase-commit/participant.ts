@@ -5,7 +5,7 @@
  * After its vote it may not decide on its own. Not even a timeout may end the transaction:
  *   n1 and n2 have voted; the coordinator commits, informs n1, and is cut off from n2;
  *   n2 waits, gives up and releases its locks: half of the transaction has happened.
- * So it repeats its vote until the coordinator, which may have restarted, answers with the outcome.
+ * So it repeats its vote until the coordinator, which may have restarted, replies with the outcome.
  * Until then the keys stay locked, and other transactions on them wait.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';

@@ -5,7 +5,7 @@
  *
  * The decision to commit is on disk before it is sent. Without that:
  *   all have voted, the coordinator sends the commit to n1, crashes and restarts;
- *   n2 asks for the outcome; the coordinator has no record of the transaction, and answers: abort.
+ *   n2 asks for the outcome; the coordinator has no record of the transaction, and replies: abort.
  * A missing record always means that the transaction was aborted. So aborts need no record, and a
  * decision to commit is kept until all participants have applied it.
  *
@@ -58,7 +58,7 @@ export interface CoordinatorOptions<Work, Result> {
   readonly send: (to: NodeId, message: ToParticipant<Work>) => boolean;
   /** A transaction is aborted if not all participants have voted after this time. */
   readonly prepareMsMax: number;
-  /** How long a decision waits for its answer before it is sent again. */
+  /** How long a decision waits for its reply before it is sent again. */
   readonly retryMs: number;
 }
 
@@ -83,29 +83,29 @@ export function coordinator<Work, Result>(
   /** The participants that have not applied the decision yet. */
   const pending = new Map<TransactionId, Set<NodeId>>();
 
-  const askNext = (transaction: TransactionId, one: Running<Work, Result>): void => {
-    const next = one.unasked.shift();
-    if (next === undefined) return commit(transaction, one);
-    const work = one.work.get(next)!;
-    if (!send(next, { kind: 'prepare', transaction, work })) abort(transaction, one);
+  const askNext = (transaction: TransactionId, state: Running<Work, Result>): void => {
+    const next = state.unasked.shift();
+    if (next === undefined) return commit(transaction, state);
+    const work = state.work.get(next)!;
+    if (!send(next, { kind: 'prepare', transaction, work })) abort(transaction, state);
   };
   const abort = (
     transaction: TransactionId,
-    one: Running<Work, Result>,
+    state: Running<Work, Result>,
     kind: 'aborted' | 'refused' = 'aborted',
   ): void => {
-    one.cancelTimeout();
+    state.cancelTimeout();
     running.delete(transaction);
-    for (const to of one.work.keys()) send(to, { kind: 'abort', transaction });
-    one.done({ kind });
+    for (const to of state.work.keys()) send(to, { kind: 'abort', transaction });
+    state.done({ kind });
   };
-  const commit = (transaction: TransactionId, one: Running<Work, Result>): void => {
-    one.cancelTimeout();
-    const decision = { transaction, at: tick(), participants: [...one.work.keys()] };
+  const commit = (transaction: TransactionId, state: Running<Work, Result>): void => {
+    state.cancelTimeout();
+    const decision = { transaction, at: tick(), participants: [...state.work.keys()] };
     write({ kind: 'decided', ...decision }, () => {
       running.delete(transaction);
       sendDecision(decision);
-      one.done({ kind: 'committed', at: decision.at, results: one.results });
+      state.done({ kind: 'committed', at: decision.at, results: state.results });
     });
   };
   const sendDecision = ({ transaction, at, participants }: Decision): void => {
@@ -120,18 +120,18 @@ export function coordinator<Work, Result>(
     env.after(retryMs, resendDecisions);
   };
   const receiveVote = (
-    by: NodeId,
+    from: NodeId,
     vote: ToCoordinator<Result> & { readonly kind: 'prepared' },
   ): void => {
     const { transaction } = vote;
-    const one = running.get(transaction);
-    if (one === undefined) {
+    const state = running.get(transaction);
+    if (state === undefined) {
       const decision = table.decided.get(transaction);
-      if (decision === undefined) send(by, { kind: 'abort', transaction });
-      else send(by, { kind: 'commit', transaction, at: decision.at });
-    } else if (!one.results.has(by)) {
-      one.results.set(by, vote.result);
-      askNext(transaction, one);
+      if (decision === undefined) send(from, { kind: 'abort', transaction });
+      else send(from, { kind: 'commit', transaction, at: decision.at });
+    } else if (!state.results.has(from)) {
+      state.results.set(from, vote.result);
+      askNext(transaction, state);
     }
   };
 
@@ -141,23 +141,23 @@ export function coordinator<Work, Result>(
   return {
     run(work, done) {
       const transaction = nextId();
-      const one: Running<Work, Result> = {
+      const state: Running<Work, Result> = {
         work,
         unasked: [...work.keys()].toSorted(),
         results: new Map(),
-        cancelTimeout: env.after(prepareMsMax, () => abort(transaction, one)),
+        cancelTimeout: env.after(prepareMsMax, () => abort(transaction, state)),
         done,
       };
-      running.set(transaction, one);
-      askNext(transaction, one);
+      running.set(transaction, state);
+      askNext(transaction, state);
     },
-    receive(by, message) {
-      if (message.kind === 'prepared') return receiveVote(by, message);
+    receive(from, message) {
+      if (message.kind === 'prepared') return receiveVote(from, message);
       const { transaction } = message;
-      const refused = running.get(transaction);
-      if (message.kind === 'refused') return refused && abort(transaction, refused, 'refused');
+      const state = running.get(transaction);
+      if (message.kind === 'refused') return state && abort(transaction, state, 'refused');
       const unfinished = pending.get(transaction);
-      if (unfinished?.delete(by) !== true || unfinished.size > 0) return;
+      if (unfinished?.delete(from) !== true || unfinished.size > 0) return;
       pending.delete(transaction);
       write({ kind: 'finished', transaction }, () => {});
     },

@@ -31,7 +31,7 @@ describe('versioned value', () => {
 });
 
 describe('planted bugs', () => {
-  test('overwrite-in-place answers the newest value for any time', () => {
+  test('overwrite-in-place returns the newest value for any time', () => {
     const { part } = versionedValueBugs['overwrite-in-place'];
     expect(read(part, versionsOf(part, [3, 8]), 5)).toBe(8);
   });

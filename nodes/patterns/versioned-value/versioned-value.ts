@@ -1,6 +1,6 @@
 /**
  * Versioned Value: a write adds a version with its timestamp, and replaces none. So a client can
- * read a past state, and gets the same answer every time.
+ * read a past state, and gets the same result every time.
  *
  * A read at some time returns the newest version that is not later. So one of the versions before
  * the low-water mark is still needed:
@@ -31,12 +31,8 @@ export interface Versioning {
 export const versioning: Versioning = {
   add(versions, version, mark) {
     const all = [...versions, version];
-    return all.slice(
-      Math.max(
-        0,
-        all.findLastIndex(({ time }) => time <= mark),
-      ),
-    );
+    const oldestNeeded = all.findLastIndex(({ time }) => time <= mark);
+    return all.slice(Math.max(0, oldestNeeded));
   },
   at: (versions, time) => versions.findLast((version) => version.time <= time),
 };

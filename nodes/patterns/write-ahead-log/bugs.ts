@@ -1,4 +1,4 @@
-/** Wrong on purpose: write-ahead logs with one classic mistake each. */
+/** Wrong on purpose: write-ahead logs with one classic bug each. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { replaceFile } from '../../sdk/files.ts';
 import {

@@ -1,4 +1,7 @@
-/** CRC-32 of a range of bytes. For a few bytes, the call into zlib costs more than the sum. */
+/**
+ * CRC-32 of a range of bytes. Short ranges are computed here, because the call into zlib would cost
+ * more than the checksum itself.
+ */
 import { crc32 } from 'node:zlib';
 
 const shortBytesMax = 128;

@@ -1,4 +1,7 @@
-/** Clues about what nodes found on their disks when they restarted. */
+/**
+ * Finds clues about what nodes found on their disks when they restarted. A clue is a sentence that
+ * explains a finding from the nodes' traces.
+ */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from './traced-logs.ts';
@@ -10,9 +13,9 @@ const shortenedLog = clueFinder({
     const logs = new TracedLogs();
     const segments = only(events, 'segment-begun');
     for (const event of events) {
-      const had = logs.endOf(event.node).index;
+      const reportedEnd = logs.endOf(event.node).index;
       logs.note(event);
-      if (event.event !== 'log-opened' || event.last >= had) continue;
+      if (event.event !== 'log-opened' || event.last >= reportedEnd) continue;
       const { node, last, timeNs } = event;
       const log = last === 0 ? 'an empty log' : `a log that ends at entry ${last}`;
       const isSegment =
@@ -22,10 +25,10 @@ const shortenedLog = clueFinder({
         );
       yield clue(
         [
-          `${node} restarted with ${log}, though it had reported entries up to ${had} as on disk`,
+          `${node} restarted with ${log}, though it had reported entries up to ${reportedEnd} as on disk`,
           ...(isSegment ? ['the loss begins exactly with a new segment file'] : []),
         ].join('; '),
-        [event, `restarted without entries ${last + 1} to ${had}`],
+        [event, `restarted without entries ${last + 1} to ${reportedEnd}`],
       );
     }
   },
@@ -39,10 +42,10 @@ const emptiedLog = clueFinder({
     const opened = cut && lastAt(events, cut);
     if (cut === undefined || opened?.event !== 'log-opened' || cut.index > opened.first) return;
     const next = events.find(({ node, timeNs }) => node === cut.node && timeNs > cut.timeNs);
-    const then =
+    const rejoined =
       next && next.event !== 'log-opened' ? ', and then took part as an ordinary member' : '';
     yield clue(
-      `${cut.node} restarted, dropped its whole log (entries ${opened.first} to ${opened.last}) before it heard from any leader${then}`,
+      `${cut.node} restarted, dropped its whole log (entries ${opened.first} to ${opened.last}) before it heard from any leader${rejoined}`,
       [opened, 'restarted'],
     );
   },
@@ -62,9 +65,9 @@ const refusal = clueFinder({
       const when = start
         ? ` ${offsetText(event.timeNs, start.timeNs)} its start number ${start.incarnation}`
         : '';
-      const had = append ? `; it had reported entries up to ${append.index} as on disk` : '';
+      const reported = append ? `; it had reported entries up to ${append.index} as on disk` : '';
       yield clue(
-        `${event.node} gave up${when}: ${event.reason}${had}`,
+        `${event.node} gave up${when}: ${event.reason}${reported}`,
         ...(append ? [[append, `reported entry ${append.index} as on disk`] as const] : []),
         [event, 'gave up'],
       );

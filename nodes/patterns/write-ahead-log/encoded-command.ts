@@ -17,8 +17,8 @@ const encodings: EncodedCommand[] = [];
 let oldest = 0;
 
 export function encodedCommand(command: unknown): EncodedCommand {
-  const place = commands.indexOf(command);
-  if (place >= 0) return encodings[place]!;
+  const slot = commands.indexOf(command);
+  if (slot >= 0) return encodings[slot]!;
   const bytes = Buffer.from(JSON.stringify(command));
   const encoded = { bytes, digest: hex(checksum(bytes, 0, bytes.length)) };
   commands[oldest] = command;

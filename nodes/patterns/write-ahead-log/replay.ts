@@ -51,7 +51,7 @@ export function replay(
   let before = beforeFirst;
   let head = 0;
   let sound = 0;
-  const stopped = (tail: Replayed['tail']): Replayed => ({
+  const resultWith = (tail: Replayed['tail']): Replayed => ({
     head,
     before,
     entries,
@@ -63,8 +63,8 @@ export function replay(
     const record = decode(bytes, sound);
     if (record === undefined) break;
     const last = entries.at(-1) ?? { ...before, index: logIndex(first - 1) };
-    const problem = misplaced(record.at, record.entry === undefined, last);
-    if (problem !== undefined) return stopped({ kind: 'damaged', why: problem });
+    const problem = positionProblem(record.at, record.entry === undefined, last);
+    if (problem !== undefined) return resultWith({ kind: 'damaged', why: problem });
     sound += record.length;
     if (record.entry === undefined) {
       if (entries.length === 0) {
@@ -76,13 +76,13 @@ export function replay(
     entries.push(record.entry);
     ends.push(sound);
   }
-  if (sound === bytes.length) return stopped({ kind: 'sound' });
+  if (sound === bytes.length) return resultWith({ kind: 'sound' });
   const damaged = logIndex(first + entries.length);
   // The mark at the beginning was synced before anything was written after it.
   const isDurable = recordsAfter(bytes, sound + 1, decode).some(
     ({ durable }) => sound === 0 || durable >= damaged,
   );
-  return stopped(
+  return resultWith(
     isDurable
       ? {
           kind: 'damaged',
@@ -93,12 +93,12 @@ export function replay(
 }
 
 /** A crash cannot leave a valid record of the wrong entry, so this is damage. */
-function misplaced(at: LogPosition, isMark: boolean, last: LogPosition): string | undefined {
-  const due = isMark ? last.index : last.index + 1;
-  if (at.index !== due)
+function positionProblem(at: LogPosition, isMark: boolean, last: LogPosition): string | undefined {
+  const expected = isMark ? last.index : last.index + 1;
+  if (at.index !== expected)
     return isMark
-      ? `the mark of entry ${at.index} stands after entry ${due}`
-      : `entry ${at.index} stands where entry ${due} is due`;
+      ? `the mark of entry ${at.index} stands after entry ${expected}`
+      : `entry ${at.index} stands where entry ${expected} is due`;
   if (at.generation < last.generation)
     return `entry ${at.index} is of generation ${at.generation}, older than the entry before it`;
   return undefined;

@@ -1,4 +1,4 @@
-/** The nodes' logs on disk, as far as their traces tell. */
+/** Reconstructs the nodes' logs on disk from their trace events, for the clue finders. */
 import type { Traced } from '../../../src/core/model/trace.ts';
 
 export const logChanges = [
@@ -18,7 +18,7 @@ export class TracedLogs {
   readonly #ends = new Map<string, number>();
   readonly #generations = new Map<string, Map<number, number>>();
 
-  /** Ignores other events than `logChanges`. */
+  /** Updates the node's log. Ignores events that are not in `logChanges`. */
   note(event: Traced): void {
     const { node } = event;
     if (event.event === 'suffix-cut') this.#ends.set(node, event.index - 1);
@@ -26,7 +26,7 @@ export class TracedLogs {
       if (event.last > this.endOf(node).index) this.#generations.get(node)?.delete(event.last);
       this.#ends.set(node, event.last);
     } else if (event.event === 'entry-appended' || event.event === 'snapshot-installed') {
-      // A snapshot that the log agrees with leaves the later entries in place.
+      // A snapshot that the log agrees with does not remove the later entries.
       if (this.generationAt(node, event.index) === event.generation) return;
       const generations = this.#generations.get(node) ?? new Map<number, number>();
       this.#generations.set(node, generations.set(event.index, event.generation));

@@ -77,7 +77,7 @@ describe('write-ahead log', () => {
     expect(log.durable).toBe(0);
   });
 
-  test('entries that were cut stay cut, and other entries take their place', async () => {
+  test('entries that were cut stay cut, and other entries replace them', async () => {
     const node = simulatedNode();
     const log = await open(node);
     for (const command of ['a', 'b', 'c']) log.append(g1, command);

@@ -193,8 +193,8 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
     await this.#segments.restartAfter(this.#before);
   }
 
-  #bytesAt(place: number): number {
-    return (this.#bytes[place] ??= encodeRecord(this.#entries[place]!, noEntry).length);
+  #bytesAt(offset: number): number {
+    return (this.#bytes[offset] ??= encodeRecord(this.#entries[offset]!, noEntry).length);
   }
 
   #forgetBefore(first: LogIndex): void {

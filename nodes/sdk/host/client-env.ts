@@ -16,6 +16,6 @@ export function hostClientEnv(address: Address): ClientEnv {
   };
 }
 
-/** Asks the node at this address for its status; rejects if it does not answer in time. */
+/** Asks the node at this address for its status; rejects if it does not respond in time. */
 export const askStatusAt = (address: Address, timeoutMs: number): Promise<NodeStatus> =>
   askStatus(hostClientEnv(address), `${address.host}:${address.port}`, timeoutMs);

@@ -14,15 +14,19 @@ export function faultyFiles(
   faults: () => HostFaults,
   random: Random,
 ): Files {
-  /** A process that starts after a one-time error must not see it. */
-  let met = faults().errors?.number;
+  /**
+   * The number of the last error that was injected. A process that starts after a one-time error
+   * must not see it.
+   */
+  let lastErrorNumber = faults().errors?.number;
   /** Bytes appended to each file after its last sync. */
   const unsynced = new Map<string, number>();
 
-  const fails = (of: DiskErrors['of']): boolean => {
+  const fails = (operation: DiskErrors['of']): boolean => {
     const { errors } = faults();
-    if (errors?.of !== of || (errors.number === met && !errors.lasting)) return false;
-    met = errors.number;
+    if (errors?.of !== operation || (errors.number === lastErrorNumber && !errors.lasting))
+      return false;
+    lastErrorNumber = errors.number;
     writeHit(folders.hits, 'error');
     return true;
   };
@@ -59,8 +63,9 @@ export function faultyFiles(
     },
     async syncFile(name) {
       const isLost = fails('sync');
-      const fresh = unsynced.get(name) ?? 0;
-      if (isLost && fresh > 0) zeroEnd(join(folders.files, name), random.integer(1, fresh));
+      const unsyncedBytes = unsynced.get(name) ?? 0;
+      if (isLost && unsyncedBytes > 0)
+        zeroEnd(join(folders.files, name), random.integer(1, unsyncedBytes));
       await slowly(() => files.syncFile(name));
       unsynced.delete(name);
       if (isLost) throw ioError('sync');
@@ -82,4 +87,4 @@ function zeroEnd(path: string, bytes: number): void {
   truncateSync(path, size);
 }
 
-const ioError = (of: DiskErrors['of']): Error => new Error(`EIO: i/o error, ${of}`);
+const ioError = (operation: DiskErrors['of']): Error => new Error(`EIO: i/o error, ${operation}`);

@@ -28,7 +28,7 @@ export function unorderedFiles(folder: string): Files & AsyncDisposable {
     handles.delete(name);
   };
   return {
-    read: (name) => readIfThere(join(folder, name)),
+    read: (name) => readIfExists(join(folder, name)),
     append: async (name, bytes) => (await handleOf(name)).appendFile(bytes),
     truncate: async (name, length) => (await handleOf(name)).truncate(length),
     async rename(from, to) {
@@ -69,7 +69,7 @@ export function oneAtATime(files: Files): Files {
   };
 }
 
-async function readIfThere(path: string): Promise<Uint8Array | undefined> {
+async function readIfExists(path: string): Promise<Uint8Array | undefined> {
   try {
     return await readFile(path);
   } catch (error) {

@@ -46,7 +46,7 @@ describe('a framed socket', () => {
     expect(frames).toEqual([{ kind: 'a!' }, { kind: 'b!' }, { kind: 'c!' }]);
   });
 
-  test('is closed with the reason when nobody listens', async () => {
+  test('is closed with the reason when nothing listens', async () => {
     const server = await listen(() => {});
     server[Symbol.dispose]();
     const { closed } = dialled(server.address);

@@ -26,7 +26,7 @@ export interface HttpAnswer {
   readonly text: string;
 }
 
-const answerBytesMax = 2 ** 20;
+const responseBytesMax = 2 ** 20;
 
 export class HttpConnection {
   readonly #address: Address;
@@ -65,10 +65,10 @@ export class HttpConnection {
    * Resolves with the response, whatever its status. Must not be called again before that. Aborting
    * closes the connection.
    */
-  async ask(asked: HttpRequest, signal: AbortSignal): Promise<HttpAnswer> {
+  async ask(httpRequest: HttpRequest, signal: AbortSignal): Promise<HttpAnswer> {
     if (signal.aborted || !this.isOpen) throw new SessionError('not-sent');
     try {
-      const response = await this.#send(asked, signal);
+      const response = await this.#send(httpRequest, signal);
       return { status: response.statusCode ?? 0, text: await textOf(response) };
     } catch (error) {
       this.close();
@@ -123,7 +123,7 @@ async function textOf(response: IncomingMessage): Promise<string> {
   let bytes = 0;
   for await (const chunk of response as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > answerBytesMax) throw new SessionError('bad-answer', 'the response is too long');
+    if (bytes > responseBytesMax) throw new SessionError('bad-answer', 'the response is too long');
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');

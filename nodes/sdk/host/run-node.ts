@@ -2,7 +2,7 @@
  * Runs a node program as this process.
  *
  * The process exits at SIGTERM, and when the controller that holds its standard input open is gone.
- * A defect of the program ends it with status 70 and a stack trace on standard error, because a
+ * A bug in the program ends it with status 70 and a stack trace on standard error, because a
  * node in an unknown state must not continue. An invalid option ends it with one sentence there.
  */
 import { flushCompileCache } from 'node:module';
