@@ -1,4 +1,7 @@
-/** The role of an application that no Compose file starts, and the jobs that come before it. */
+/**
+ * Generates the configuration code for an "added role": the project's application when no Compose
+ * file starts it, with the migration and seed jobs that run before it.
+ */
 import type { SetUpJob } from './application.ts';
 import { type Database, springVariablesFor, variablesFor } from './database.ts';
 import type { Need } from './runtime.ts';
@@ -13,13 +16,14 @@ export interface AddedRole {
   readonly dependsOn: readonly string[];
   readonly databases: readonly Database[];
   readonly jobs: readonly SetUpJob[];
-  /** What else the user must point it to. */
+  /** Dependencies that the user must still connect it to. Each becomes a FILL IN comment. */
   readonly open: readonly string[];
   /** Its state is in other roles, so it can have two instances. */
   readonly sharesData: boolean;
   readonly usesDocker: boolean;
 }
 
+/** What the host needs in order to run the application. */
 export function needOfAdded({ findings: { command, image }, application }: Survey): Need {
   if (command === undefined && image !== undefined) return 'image';
   return (application?.image ?? 'node').startsWith('node') ? 'node' : 'toolchain';
@@ -30,7 +34,7 @@ export const hasSql = (databases: readonly Database[]): boolean =>
 
 const portOf = ({ findings }: Survey): number => httpPortOf(findings.ports?.value ?? []) ?? 8080;
 
-/** The constant `app`, which the role and its jobs share. */
+/** Generates the constant `app`, which holds the fields that the role and its jobs share. */
 export function appLines(surveyed: Survey, role: AddedRole): string {
   const { application, findings } = surveyed;
   const folder = application?.folder ?? '.';
@@ -59,6 +63,7 @@ export function appLines(surveyed: Survey, role: AddedRole): string {
 
 function environmentOf(surveyed: Survey, { databases }: AddedRole): Map<string, string> {
   const port = String(portOf(surveyed));
+  // At most one SQL database and one Redis, in that order.
   const used = [false, true].flatMap(
     (isCache) => databases.find(({ kind }) => (kind === 'redis') === isCache) ?? [],
   );
@@ -72,20 +77,21 @@ function environmentOf(surveyed: Survey, { databases }: AddedRole): Map<string, 
   return new Map([
     ['SERVER_PORT', port],
     ...(profiles ? [['SPRING_PROFILES_ACTIVE', profiles] as const] : []),
-    // It would start the Compose file itself, and use those databases.
+    // Otherwise Spring would start the Compose file itself, and use those databases.
     ['SPRING_DOCKER_COMPOSE_ENABLED', 'false'],
     ...used.flatMap(springVariablesFor),
   ]);
 }
 
-/** Entries of `roles`. */
+/** Generates the entries of `roles` for the application and its jobs. */
 export function roleLines(surveyed: Survey, role: AddedRole): string {
   const { command, image, ports, dataFolder } = surveyed.findings;
   const { name, jobs, dependsOn } = role;
   const port = portOf(surveyed);
-  const after = (index: number) => printed(index === 0 ? dependsOn : [jobs[index - 1]!.name]);
-  const needed = [...dependsOn, ...jobs.slice(-1).map((job) => job.name)];
-  // Only npm has the programs of every package on PATH.
+  const jobDependencies = (index: number) =>
+    printed(index === 0 ? dependsOn : [jobs[index - 1]!.name]);
+  const dependencies = [...dependsOn, ...jobs.slice(-1).map((job) => job.name)];
+  // Only npm puts the executables of the project's packages on PATH.
   const needsNpm =
     command?.from.includes('package.json') &&
     command.value[0] !== 'node' &&
@@ -103,19 +109,20 @@ export function roleLines(surveyed: Survey, role: AddedRole): string {
     role.sharesData
       ? 'count: 2,'
       : '// With count: 2, requests race between instances. They must share their data for that.',
-    ...(needed.length > 0 ? [`dependsOn: ${printed(needed, '      ')},`] : []),
+    ...(dependencies.length > 0 ? [`dependsOn: ${printed(dependencies, '      ')},`] : []),
     ports ? source(ports) : fillIn('where it listens, unless it reads PORT'),
     `ports: { client: ${port} },`,
     ...(dataFolder ? [source(dataFolder), `dataFolder: ${quoted(dataFolder.value)},`] : []),
   ];
   const jobLines = jobs.map(
     (job, index) =>
-      `${job.name}: { ...app, job: true, command: ${printed(job.command)}, dependsOn: ${after(index)} },`,
+      `${job.name}: { ...app, job: true, command: ${printed(job.command)}, dependsOn: ${jobDependencies(index)} },`,
   );
-  const own = [`${fieldName(name)}: {`, ...fields.map((line) => `  ${line}`), '},'];
-  return indented([...jobLines, ...own], '    ');
+  const roleEntry = [`${fieldName(name)}: {`, ...fields.map((line) => `  ${line}`), '},'];
+  return indented([...jobLines, ...roleEntry], '    ');
 }
 
+/** Prints a command as code, replacing the placeholders `$HOST` and `$PORT`. */
 function commandText(command: readonly string[], port: number): string {
   const words = command.map((word) =>
     /^[\w=-]*\$HOST(:\$PORT)?$/.test(word)

@@ -1,4 +1,7 @@
-/** Recognises an application by its manifest: how it starts, and what sets up its database. */
+/**
+ * Detects the project's application from its manifest (package.json, pom.xml, manage.py and so on):
+ * how it starts, and which commands migrate and seed its database.
+ */
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { found, type Findings } from './findings.ts';
@@ -7,12 +10,12 @@ import { readProjectFile } from './project-files.ts';
 import { type SpringProfiles, springProfilesIn } from './spring.ts';
 
 export interface Application {
-  /** Both are relative to the project's folder. */
+  /** `folder` and `manifest` are relative to the project's folder. */
   readonly folder: string;
   readonly manifest: string;
-  /** A command may have `$HOST` and `$PORT`. */
+  /** The command may contain the placeholders `$HOST` and `$PORT`. */
   readonly findings: Findings;
-  /** An image with its language. */
+  /** A Docker image that has the application's language. */
   readonly image: string;
   readonly jobs: readonly SetUpJob[];
   /** Undefined unless it uses Spring Boot. */
@@ -25,8 +28,9 @@ export interface SetUpJob {
 }
 
 interface Framework {
-  /** Names or patterns, separated by spaces. */
+  /** File names or glob patterns, separated by spaces. */
   readonly manifest: string;
+  /** If set, the manifest's content must match it. */
   readonly mentions?: RegExp;
   readonly image: string;
   readonly start?: readonly string[];
@@ -41,7 +45,7 @@ const spring = {
   port: 8080,
 };
 
-/** These come before a package.json, which then only builds their assets. */
+/** These take precedence over a package.json, which in such projects only builds assets. */
 const frameworks: readonly Framework[] = [
   {
     manifest: 'manage.py',
@@ -90,7 +94,7 @@ const serverFolders = ['', 'apps/', 'packages/'].flatMap((parent) =>
   ['backend', 'api', 'server'].map((name) => parent + name),
 );
 
-/** In the folder itself or in one below it; one with a known command comes first. */
+/** Searches `root` and its likely subfolders, preferring an application with a start command. */
 export function findApplication(root: string, hasCompose: boolean): Application | undefined {
   // Django names the folder after the project.
   const django = globSync('*/manage.py', { cwd: root })
@@ -105,7 +109,7 @@ export function findApplication(root: string, hasCompose: boolean): Application 
 
 export function applicationIn(root: string, folder: string): Application | undefined {
   const cwd = join(root, folder);
-  // The slash rules out a file.
+  // The trailing slash makes the check fail for a plain file.
   if (!existsSync(`${cwd}/`)) return undefined;
   const read = (file: string): string => readProjectFile(join(cwd, file)) ?? '';
   const exists = (file: string): boolean => existsSync(join(cwd, file));
@@ -132,7 +136,7 @@ export function applicationIn(root: string, folder: string): Application | undef
   return undefined;
 }
 
-/** The best first. Names such as `migrate:undo` and `migration:generate` fit none. */
+/** Names of migration scripts, best first. `migrate:undo` and `migration:generate` match none. */
 const migrateScripts = [
   /^(\w+[:-])?migrat(e|ions?)[:_-](deploy|run|up|latest|apply)$|^(db|prisma):deploy$/,
   /^((db|database|prisma|knex|typeorm|drizzle|sequelize|run)[:_-])?migrat(e|ions)([:-]db)?$/,
@@ -140,18 +144,21 @@ const migrateScripts = [
 ];
 const seedScripts = [/^((db|database|prisma|knex|run)[:_-])?seeds?([:-](run|up|all|db))?$/];
 
-/** Empty for a package that only lists dependencies. */
+/** Describes a Node.js package. The result is empty if the package has nothing to start. */
 function nodePackage(text: string, exists: (file: string) => boolean): readonly Framework[] {
   const scripts = scriptsIn(text);
   const start = packageFindings(text, exists).command?.value;
   if (start === undefined && !scripts.has('dev')) return [];
-  const run = (patterns: readonly RegExp[]): string | undefined =>
+  const scriptCommand = (patterns: readonly RegExp[]): string | undefined =>
     patterns
       .flatMap((pattern) => [...scripts.keys()].filter((name) => pattern.test(name)))
       .map((name) => `npm run ${name}`)[0];
   // A script for Prisma is often `migrate dev`, which prompts.
   const hasPrisma = dependenciesIn(text).includes('prisma') && exists('prisma/migrations');
-  const migrate = hasPrisma ? 'npx --no prisma migrate deploy' : run(migrateScripts);
-  const jobs = !/migrat/.test(scripts.get('start') ?? '') && { migrate, seed: run(seedScripts) };
+  const migrate = hasPrisma ? 'npx --no prisma migrate deploy' : scriptCommand(migrateScripts);
+  const jobs = !/migrat/.test(scripts.get('start') ?? '') && {
+    migrate,
+    seed: scriptCommand(seedScripts),
+  };
   return [{ manifest: 'package.json', image: 'node:24', ...(start && { start }), ...jobs }];
 }

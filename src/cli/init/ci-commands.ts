@@ -1,4 +1,7 @@
-/** Chooses the dsp commands of a CI job from the text of the configuration. */
+/**
+ * Chooses the dsp commands for a generated CI job. The configuration is never executed: the
+ * decisions come from matching patterns in its source code.
+ */
 import { isDatabasePort } from '../../core/host/database-addresses.ts';
 import { serversIn } from './ci-servers.ts';
 import type { Row } from './row.ts';
@@ -6,11 +9,14 @@ import type { CiCommand } from './workflow-text.ts';
 
 export interface CiCommands {
   readonly commands: readonly CiCommand[];
-  /** What was chosen or left out, and why. */
+  /** Rows for the user that explain which commands were chosen or left out. */
   readonly rows: readonly Row[];
 }
 
-/** `code` is from `configText`. Compose files are found from `folder`. All get `flags`. */
+/**
+ * `code` is the result of `configText`, Compose files are resolved from `folder`, and `flags` are
+ * added to every command.
+ */
 export function ciCommands(code: string, folder: string, flags: readonly string[]): CiCommands {
   const whyNot = whyNotExplored(code, folder);
   const commands = [...(whyNot === undefined ? [exploreCommand(code)] : []), faultCommand(code)];
@@ -39,7 +45,10 @@ const hasActions = (code: string): boolean => /\bactions\s*[:,}]/.test(code);
 const hasChecks = (code: string): boolean =>
   /\b(once|invariants|checks)\s*([,}]|:(?!\s*(\{\s*\}|\[\s*\])))/.test(code);
 
-/** The refusals of `validateExploration`, as far as the text shows them. */
+/**
+ * Returns why `dsp explore` would refuse the configuration, if it would. This mirrors the checks of
+ * `validateExploration`, as far as the source code reveals them.
+ */
 function whyNotExplored(code: string, folder: string): string | undefined {
   if (!hasActions(code)) return 'it needs a workload of actions';
   if (/\baddresses\s*:/.test(code)) return 'a role has addresses, so dsp cannot restore it';
@@ -56,9 +65,9 @@ function whyNotExplored(code: string, folder: string): string | undefined {
 function faultCommand(code: string): CiCommand {
   const isSweep = /\bnemesis\s*:\s*\[?\s*['"]sweep['"]/.test(code);
   // The configuration of a service names its own nemeses, and a flag would replace them.
-  const hasOwn = isSweep || (hasActions(code) && /\bnemesis\s*:/.test(code));
-  const nemeses = hasOwn ? [] : ['--nemesis', 'partition,kill,pause'];
-  const faults = hasOwn ? 'the configured faults' : 'partitions, kills and pauses';
+  const hasConfiguredFaults = isSweep || (hasActions(code) && /\bnemesis\s*:/.test(code));
+  const nemeses = hasConfiguredFaults ? [] : ['--nemesis', 'partition,kill,pause'];
+  const faults = hasConfiguredFaults ? 'the configured faults' : 'partitions, kills and pauses';
   if (isSimulated(code))
     return {
       name: 'campaign',

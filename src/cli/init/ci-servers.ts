@@ -1,4 +1,7 @@
-/** The servers that a CI job must install. The configuration is read as text, and is not run. */
+/**
+ * Determines which server packages a CI job must install, by matching patterns in the
+ * configuration's source code.
+ */
 import { resolve } from 'node:path';
 import { imageName, readyMadeFor } from '../../compose/project/images.ts';
 import { unique } from '../../compose/project/values.ts';
@@ -10,9 +13,9 @@ import type { CiService } from './workflow-text.ts';
 export const usesDocker = (code: string): boolean => /\bruntime:\s*['"]docker['"]/.test(code);
 
 /**
- * Whether a job must choose containers although the configuration does not. GitLab's runners allow
- * no mounts, which most Compose services need as processes. A role with a command may lack an
- * image.
+ * Whether the job must pass `--runtime docker` although the configuration does not choose it.
+ * GitLab's runners forbid mounts, which most Compose services need in order to run as processes. A
+ * configuration with a `command` is not switched, because that role may have no image.
  */
 export const switchesToDocker = (code: string, service: CiService): boolean =>
   service === 'gitlab' &&
@@ -26,7 +29,7 @@ interface Servers {
   readonly all: readonly string[];
 }
 
-/** `code` is from `configText`. */
+/** Lists the servers that a configuration uses. `code` is the result of `configText`. */
 export function serversIn(code: string, folder: string): Servers {
   const images = composeImages(code, folder);
   const readyMade = [
@@ -40,7 +43,10 @@ export function serversIn(code: string, folder: string): Servers {
   return { readyMade, all: [...readyMade, ...others, ...images].map(imageName) };
 }
 
-/** Packages of Ubuntu 24.04 for GitHub, and of Debian 13 for GitLab, which has no MySQL. */
+/**
+ * The apt packages to install: on Ubuntu 24.04 for GitHub, and on Debian 13 for GitLab. Debian has
+ * MariaDB instead of MySQL.
+ */
 export function serverPackages(code: string, folder: string, service: CiService): string[] {
   const isUbuntu = service === 'github';
   // dsp builds images with Docker's client, which GitHub's runners have.
@@ -58,7 +64,7 @@ export function serverPackages(code: string, folder: string, service: CiService)
     [/^nats(-server)?$/, 'nats-server'],
     [/^etcd$/, 'etcd-server'],
   ];
-  // The first two give servers separate networks.
+  // dsp needs iproute2 and nftables to give servers separate networks.
   return [
     'iproute2',
     'nftables',

@@ -1,4 +1,7 @@
-/** Finds a project's Compose file, and reads it in a fresh checkout, which lacks the env files. */
+/**
+ * Finds and reads a project's Compose file. A fresh checkout often lacks the env files that it
+ * refers to, so samples such as `.env.example` are read instead.
+ */
 import { existsSync, globSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
@@ -22,10 +25,13 @@ export const findComposeFile = (root: string): string | undefined =>
     )
     .find((file) => existsSync(join(root, file)));
 
-/** The env files that the user must create, each with its samples. Paths are relative. */
+/** Maps each env file that the user must create to its sample files. Paths are relative. */
 export type MissingFiles = ReadonlyMap<string, readonly string[]>;
 
-/** Reads a sample for each env file that is missing, unless the project is complete without. */
+/**
+ * Reads the project. If that fails or leaves variables unset, reads it again with a sample in place
+ * of each missing env file.
+ */
 export function readWithSamples(
   source: ComposeSource,
   root: string,
@@ -52,7 +58,10 @@ export function readWithSamples(
 
 const wordsOf = (name: string): string[] => name.toLowerCase().match(/[a-z\d]+/g) ?? [];
 
-/** `.env.example`, `TEMPLATE.env` or `env-example-mysql` for `.env`; only the closest names. */
+/**
+ * Finds the samples of an env file, such as `.env.example`, `TEMPLATE.env` or `env-example-mysql`
+ * for `.env`. Only the names with the fewest words are returned.
+ */
 function samplesOf(path: string): readonly string[] {
   const wanted = wordsOf(basename(path));
   const isSample = (words: readonly string[]): boolean =>
@@ -61,9 +70,9 @@ function samplesOf(path: string): readonly string[] {
   const names = globSync(['*', '.*'], { cwd: dirname(path) }).filter((name) =>
     isSample(wordsOf(name)),
   );
-  const least = Math.min(...names.map((name) => wordsOf(name).length));
+  const fewestWords = Math.min(...names.map((name) => wordsOf(name).length));
   return names
-    .filter((name) => wordsOf(name).length === least)
+    .filter((name) => wordsOf(name).length === fewestWords)
     .toSorted()
     .map((name) => join(dirname(path), name));
 }

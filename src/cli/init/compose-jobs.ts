@@ -1,6 +1,7 @@
 /**
- * Migrations and seeds that a Compose file leaves to the developer. They go into a second Compose
- * file that extends the service, so they get its image and variables and no secret is copied.
+ * Generates the migration and seed jobs that a Compose file expects the developer to run by hand.
+ * They go into a second Compose file that extends the service, so they inherit its image and
+ * variables and no secret is copied.
  */
 import { globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -15,7 +16,10 @@ export const jobsFileBeside = (file: string): string => join(dirname(file), 'com
 
 const migrates = /migrat|alembic|flyway|liquibase|db[: ](prepare|push|setup)/i;
 
-/** `source` is the folder of the service's code. */
+/**
+ * Returns the application's jobs that no service runs already, judging by commands, npm scripts and
+ * entrypoint scripts. `source` is the folder of the service's code.
+ */
 export function missingJobs(
   service: Service,
   stage: Stage | undefined,
@@ -34,17 +38,20 @@ export function missingJobs(
     ...(service.command ?? stage?.command ?? []),
   ].flatMap((word) => word.split(/[\s;&"']+/));
   const scripts = scriptsIn(readProjectFile(join(source, 'package.json')) ?? '');
-  const started = [
+  const startupText = [
     ...words,
     ...words.flatMap((word) => [scripts.get(word), scripts.get(`pre${word}`)]),
     ...[...new Set(words)].flatMap((word) => shellScripts(word, source)),
   ].join(' ');
   // A seed cannot run before a service that creates the tables itself.
-  if (migrates.test(started)) return [];
-  return jobs.filter(({ name }) => !started.includes(name));
+  if (migrates.test(startupText)) return [];
+  return jobs.filter(({ name }) => !startupText.includes(name));
 }
 
-/** The path is one in the image, so the file is looked for by its name. */
+/**
+ * Reads the shell scripts that `path` may refer to. The path is valid only inside the image, so the
+ * project is searched by file name.
+ */
 function shellScripts(path: string, cwd: string): (string | undefined)[] {
   const name = basename(path);
   if (!/^[\w.-]+$/.test(name) || !/\.sh$|entrypoint|\/start/.test(path)) return [];
@@ -56,14 +63,14 @@ function shellScripts(path: string, cwd: string): (string | undefined)[] {
 
 const json = (value: unknown): string => JSON.stringify(value).replaceAll('","', '", "');
 
-/** `services` wait for the jobs, which wait for `databases`. */
+/** Generates the second Compose file. `services` wait for the jobs, which wait for `databases`. */
 export function jobsText(
   [file = '', override]: readonly string[],
   services: readonly string[],
   jobs: readonly SetUpJob[],
   databases: readonly string[],
 ): string {
-  const after = (index: number): string =>
+  const dependsOnLine = (index: number): string =>
     index === 0
       ? `depends_on: ${json(databases)}`
       : `depends_on: { ${jobs[index - 1]!.name}: { condition: service_completed_successfully } }`;
@@ -72,10 +79,10 @@ export function jobsText(
     extends: { file: ${json(basename(file))}, service: ${json(services[0])} }
     entrypoint: []
     command: ${json(command)}
-    ${after(index)}
+    ${dependsOnLine(index)}
 ${notInherited.map((key) => `    ${key}: !reset null\n`).join('')}`,
   );
-  const waiting = services.map((name) => `  ${json(name)}:\n    ${after(jobs.length)}\n`);
+  const waiting = services.map((name) => `  ${json(name)}:\n    ${dependsOnLine(jobs.length)}\n`);
   const note = override
     ? `# FILL IN: what the jobs need from ${basename(override)}, which they do not inherit.\n`
     : '';

@@ -7,10 +7,13 @@ import { isTool } from './stock-servers.ts';
 
 type Loaded = ReturnType<typeof readWithSamples>;
 
-/** The project is read once for each. */
+/** Limits the work, because the project is read once for each profile. */
 const profilesMax = 12;
 
-/** `profiles` is empty if none is needed. Otherwise its first is enabled. */
+/**
+ * Reads the project. `profiles` is empty if none is needed; otherwise it is sorted best first, and
+ * the first one is enabled.
+ */
 export function readWithProfile(
   files: string,
   root: string,
@@ -29,14 +32,17 @@ export function readWithProfile(
   return { ...read(profiles[0]!), profiles };
 }
 
-/** PostgreSQL wins a tie, because as a process MySQL is often replaced with MariaDB. */
+/**
+ * Scores a profile by its number of services, not counting tools. PostgreSQL wins a tie, because
+ * the process runtime often has to substitute MariaDB for MySQL.
+ */
 function scoreOf(read: () => Loaded): number {
   try {
     const images = read().project.services.map(({ image = '' }) => image);
     const hasPostgres = images.some((image) => readyMadeFor(image) === 'postgres');
     return images.filter((image) => !isTool(image)).length + (hasPostgres ? 0.5 : 0);
   } catch (thrown) {
-    // It depends on a service of another profile.
+    // The profile depends on a service of another profile.
     if (thrown instanceof DspError) return -1;
     throw thrown;
   }

@@ -1,4 +1,4 @@
-/** The text of a new `dsp.config.ts` whose roles come from a Compose file. */
+/** Generates a new `dsp.config.ts` whose roles come from a Compose file. */
 import { appLines, roleLines } from './added-role.ts';
 import { jobsFileBeside } from './compose-jobs.ts';
 import { candidateText, type ComposeSystem } from './compose-system.ts';
@@ -18,15 +18,15 @@ export function composeScaffold(surveyed: Survey, system: ComposeSystem): string
     ...(profiles.length > 0 ? [`profiles: ${printed(profiles.slice(0, 1))}`] : []),
     ...(tools.length > 0 ? [`exclude: ${printed(tools, '  ')}`] : []),
   ];
-  const doubt =
+  const profileFillIn =
     profiles.length > 1
       ? `  ${fillIn(commentText(`which of the profiles ${profiles.join(', ')} to enable`))}\n`
       : '';
   const roles = added
     ? `  roles: {\n${roleLines(surveyed, added)}  },\n`
-    : changedRoleLines(surveyed, system);
-  const fields = `${doubt}  compose: ${selection.length === 0 ? files : `{ files: ${files}, ${selection.join(', ')} }`},
-${roles}${doubtLines(system)}  clients: ${quoted(clients)},`;
+    : roleOverrideLines(surveyed, system);
+  const fields = `${profileFillIn}  compose: ${selection.length === 0 ? files : `{ files: ${files}, ${selection.join(', ')} }`},
+${roles}${clientsFillIn(system)}  clients: ${quoted(clients)},`;
   const settings = system.runtime.usesDocker ? ["runtime: 'docker'"] : [];
   if (isService)
     return `${serviceHeading(surveyed, 'guides/compose.md')}
@@ -50,7 +50,7 @@ ${exportLines(surveyed.name, settings)}
 `;
 }
 
-function changedRoleLines({ envPort }: Survey, { compose, clients }: ComposeSystem): string {
+function roleOverrideLines({ envPort }: Survey, { compose, clients }: ComposeSystem): string {
   const { port, ports } = compose.roles.find(({ name }) => name === clients)!;
   const others = ports.filter((each) => each !== port).map((each) => `port${each}: ${each}`);
   if (port !== ports[0])
@@ -65,7 +65,7 @@ function changedRoleLines({ envPort }: Survey, { compose, clients }: ComposeSyst
     : `  // To change single fields: roles: { ${fieldName(clients)}: { environment: { LOG: 'debug' } } },\n`;
 }
 
-const doubtLines = ({ candidates }: ComposeSystem): string =>
+const clientsFillIn = ({ candidates }: ComposeSystem): string =>
   candidates.length < 2
     ? ''
     : `  ${fillIn('which of these clients use')}

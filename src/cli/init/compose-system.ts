@@ -1,4 +1,7 @@
-/** Decides what clients use beside a Compose file, and what must be added to that file's roles. */
+/**
+ * Plans the system for a project with a Compose file: which role clients connect to, whether the
+ * application must be added as a role, which jobs set up its database, and which runtime to use.
+ */
 import { type AddedRole, hasSql, needOfAdded } from './added-role.ts';
 import type { SetUpJob } from './application.ts';
 import { type ComposeRole, type ComposeSurvey, ranked } from './compose.ts';
@@ -13,18 +16,22 @@ export interface ComposeSystem {
   readonly compose: ComposeSurvey;
   /** The role that clients use. */
   readonly clients: string;
-  /** The likeliest first. There are several if the choice is in doubt. */
+  /**
+   * The roles that clients might use, likeliest first. There are several if the choice is unclear.
+   */
   readonly candidates: readonly Candidate[];
-  /** The folder's application, if the Compose file only has what that needs. */
+  /** The project's application, if the Compose file starts only its dependencies. */
   readonly added: AddedRole | undefined;
   readonly jobs: readonly SetUpJob[];
   readonly databases: readonly Database[];
   readonly runtime: RuntimeChoice;
-  /** Clients get actions. A cluster or a stock program gets a key-value client instead. */
+  /**
+   * A service gets a workload of actions. A cluster or third-party server gets a key-value client.
+   */
   readonly isService: boolean;
 }
 
-/** Undefined without a Compose file, or with one that has only databases and nothing uses them. */
+/** Returns undefined if there is no Compose file, or if it has nothing for clients to use. */
 export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
   const { compose, findings, application, host } = surveyed;
   if (compose === undefined || compose.roles.length === 0) return undefined;
@@ -51,8 +58,10 @@ export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
     sharesData: compose.stock.length > 0,
     usesDocker: runtime.usesDocker,
   };
-  const hasOwn = roles.some(({ kind, origin }) => kind === 'own' || origin.startsWith('built '));
-  const isService = !role || surveyed.api !== undefined || (hasOwn && !role.isCluster);
+  const hasProjectCode = roles.some(
+    ({ kind, origin }) => kind === 'own' || origin.startsWith('built '),
+  );
+  const isService = !role || surveyed.api !== undefined || (hasProjectCode && !role.isCluster);
   return {
     compose,
     clients,
@@ -67,13 +76,16 @@ export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
 
 function candidatesOf(surveyed: Survey, compose: ComposeSurvey): readonly Candidate[] {
   const own = ranked(compose, 'own');
-  const stock = ranked(compose, 'infrastructure');
+  const infrastructure = ranked(compose, 'infrastructure');
   // PHP-FPM speaks FastCGI, so clients need the web server in front of it.
-  const front = /\bfpm\b/.test(own[0]?.origin ?? '')
-    ? stock.filter(({ origin }) => /nginx|caddy|httpd/.test(origin))
+  const webServers = /\bfpm\b/.test(own[0]?.origin ?? '')
+    ? infrastructure.filter(({ origin }) => /nginx|caddy|httpd/.test(origin))
     : [];
-  const likely = [...own, ...outside(surveyed, compose)].toSorted((a, b) => b.score - a.score);
-  const all: readonly Candidate[] = [front, likely].find(({ length }) => length > 0) ?? stock;
+  const likely = [...own, ...uncomposedApplication(surveyed, compose)].toSorted(
+    (a, b) => b.score - a.score,
+  );
+  const all: readonly Candidate[] =
+    [webServers, likely].find(({ length }) => length > 0) ?? infrastructure;
   return all.filter(({ name, score }) =>
     surveyed.clients === undefined
       ? score >= all[0]!.score - doubtMargin
@@ -81,14 +93,14 @@ function candidatesOf(surveyed: Survey, compose: ComposeSurvey): readonly Candid
   );
 }
 
-/** The folder's application, unless a service runs it. */
-function outside(
+/** The project's application as a candidate, unless a Compose service already runs it. */
+function uncomposedApplication(
   { name, application, findings, api }: Survey,
   compose: ComposeSurvey,
 ): Candidate[] {
   const own = ranked(compose, 'own');
   const folder = application?.folder ?? '.';
-  const isInside = own.some(
+  const isRunByCompose = own.some(
     ({ name: role, origin, source, isCluster }) =>
       role === name ||
       `-${origin.replaceAll(/[/:_]/g, '-')}-`.includes(`-${name}-`) ||
@@ -97,7 +109,7 @@ function outside(
   );
   const described = own.length === 0 ? (findings.image ? 'Dockerfile' : api?.file) : undefined;
   const from = application?.manifest ?? findings.program?.value ?? described;
-  if (from === undefined || isInside) return [];
+  if (from === undefined || isRunByCompose) return [];
   const isTaken = compose.roles.some((role) => role.name === name);
   return [
     {

@@ -1,4 +1,4 @@
-/** The roles that a folder's Compose file has, and what each of them is. */
+/** Analyses a project's Compose file: groups its services into roles, and classifies each role. */
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { buildOf, stageOf } from '../../compose/project/build.ts';
 import { type Group, groupServices } from '../../compose/project/groups.ts';
@@ -27,7 +27,7 @@ export interface ComposeSurvey {
   /** Empty unless every service needs a profile. The first is enabled. */
   readonly profiles: readonly string[];
   readonly roles: readonly ComposeRole[];
-  /** Admin consoles and the like, on which nothing depends. */
+  /** Admin consoles and similar services that nothing depends on. They are left out of the run. */
   readonly tools: readonly string[];
   /** The databases and brokers among the roles. */
   readonly stock: readonly Sourced<StockServer>[];
@@ -37,7 +37,7 @@ export interface ComposeRole {
   readonly name: string;
   readonly services: readonly string[];
   readonly nodes: number;
-  /** Its services replicate data, unlike two instances of a web service. */
+  /** True if its services replicate data, as opposed to being instances of a web service. */
   readonly isCluster: boolean;
   /** Its image, or how it is built. */
   readonly origin: string;
@@ -47,16 +47,20 @@ export interface ComposeRole {
   readonly ports: readonly number[];
   /** Where clients should connect. */
   readonly port: number | undefined;
+  /**
+   * `own`: the project's code. `stock`: a known database, broker or tool. `infrastructure`: another
+   * third-party program, such as a proxy. `job`: a command that runs to completion.
+   */
   readonly kind: 'own' | 'infrastructure' | 'stock' | 'job';
   readonly need: Need;
   readonly database: Database | undefined;
   /** The application's migration and seed jobs that the Compose file does not run. */
   readonly jobs: readonly SetUpJob[];
-  /** The higher, the likelier it is what the user wants to test. */
+  /** Higher for a role that is more likely the one that the user wants to test. */
   readonly score: number;
 }
 
-/** `name` is the project's. Both fields are absent if the folder has no Compose file. */
+/** `name` is the project's name. The result is empty if the folder has no Compose file. */
 export function surveyCompose(
   folder: string,
   name: string,
@@ -72,12 +76,13 @@ export function surveyCompose(
 }
 
 function surveyOf(file: string, root: string, projectName: string): ComposeSurvey {
-  const { project: whole, missing, profiles } = readWithProfile(file, root);
-  const { services } = whole;
-  const baseOf = (service: Service): string => stageOf(service, whole)?.base ?? service.image!;
+  const { project: fullProject, missing, profiles } = readWithProfile(file, root);
+  const { services } = fullProject;
+  const baseOf = (service: Service): string =>
+    stageOf(service, fullProject)?.base ?? service.image!;
   const needed = new Set(services.filter((service) => !isTool(baseOf(service))));
-  for (const service of needed) for (const other of usedBy(service, whole)) needed.add(other);
-  const project = { ...whole, services: services.filter((service) => needed.has(service)) };
+  for (const service of needed) for (const other of usedBy(service, fullProject)) needed.add(other);
+  const project = { ...fullProject, services: services.filter((service) => needed.has(service)) };
   const stock = project.services.flatMap((service) => {
     const value = serverOfImage(baseOf(service));
     return value === undefined ? [] : [{ value, from: `${file} (${service.name})` }];
@@ -98,7 +103,7 @@ function surveyOf(file: string, root: string, projectName: string): ComposeSurve
   };
 }
 
-/** The services that it waits for, or names in its settings. */
+/** The services that `service` depends on, or whose host names appear in its settings. */
 function usedBy(service: Service, { services }: Project): readonly Service[] {
   const words = new Set([...service.dependsOn, ...settingsOf([service]).split(/[^\w.-]+/)]);
   return services.filter(({ name, aliases }) => [name, ...aliases].some((host) => words.has(host)));
@@ -123,7 +128,7 @@ function roleOf(group: Group, { project, root, projectName, stores, text }: Cont
   const ports = client === undefined ? [] : [client, ...Object.values(others)];
   const port = peers ? client : httpPortOf(ports);
   const nodes = members.length * service.replicas;
-  // A cluster that is built on a stock image, such as Patroni on PostgreSQL, is the user's own.
+  // A cluster built on a stock image, such as Patroni on PostgreSQL, counts as the project's own.
   const kind = stage && members.length > 1 ? 'own' : kindOf(service, base);
   const source =
     kind === 'own' ? sourceOf(service, stage?.workingFolder ?? '', project) : undefined;
@@ -150,7 +155,7 @@ function roleOf(group: Group, { project, root, projectName, stores, text }: Cont
   };
 }
 
-/** `base` is its image, or the one that it is built from. */
+/** `base` is the service's image, or the image that it is built from. */
 function kindOf({ name, isJob }: Service, base: string): ComposeRole['kind'] {
   if (isJob) return 'job';
   if (serverOfImage(base) || isTool(base)) return 'stock';
@@ -166,21 +171,28 @@ function needOf(service: Service, base: string, isBuilt: boolean, kind: ComposeR
   return extensionOf(base) ? 'toolchain' : (readyMadeFor(base) ?? 'image');
 }
 
-/** For development, the code is often mounted into the image of its language. */
+/**
+ * Finds the folder of a service's code. Development setups often mount it into a language image
+ * instead of building it, so bind mounts are candidates too.
+ */
 function sourceOf(service: Service, workingFolder: string, project: Project): string | undefined {
   const build = buildOf(service, project);
   const mounted = service.mounts.filter(({ type }) => type === 'bind').map(({ source }) => source);
-  const beside = build?.dockerfile ? [dirname(resolve(build.context, build.dockerfile))] : [];
-  // `WORKDIR /app/src`
-  const inner =
+  const dockerfileFolder = build?.dockerfile
+    ? [dirname(resolve(build.context, build.dockerfile))]
+    : [];
+  // With `WORKDIR /app/src`, the code may be in the `src` folder of the build context.
+  const workingSubfolder =
     build && workingFolder.split('/').length > 2
       ? [join(build.context, basename(workingFolder))]
       : [];
   return (
-    [...inner, ...mounted, ...beside].find((folder) => applicationIn(folder, '.')) ?? build?.context
+    [...workingSubfolder, ...mounted, ...dockerfileFolder].find((folder) =>
+      applicationIn(folder, '.'),
+    ) ?? build?.context
   );
 }
 
-/** The roles of a kind, the likeliest to be under test first. */
+/** The roles of one kind, sorted by how likely each is the one under test. */
 export const ranked = ({ roles }: ComposeSurvey, kind: ComposeRole['kind']): ComposeRole[] =>
   roles.filter((role) => role.kind === kind).toSorted((a, b) => b.score - a.score);

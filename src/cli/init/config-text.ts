@@ -1,33 +1,36 @@
-/** A configuration's source code, from which a CI job is derived. It is read, and never run. */
+/** Reads a configuration's source code without executing it, so that a CI job can be derived. */
 import { dirname, join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
 import { readProjectFile } from './project-files.ts';
 
-/** A configuration that imports the application itself would bring in all of it. */
+/** Limits the files read, in case the configuration imports the whole application. */
 const filesMax = 20;
 
-/** The configuration in the folder and the project's files that it imports, without comments. */
+/**
+ * Concatenates the folder's configuration and the local files that it imports, without comments.
+ */
 export function configText(folder: string): string {
-  const texts = new Map<string, string>();
+  const sources = new Map<string, string>();
   const addFirstOf = (paths: readonly string[]): void => {
     for (const path of paths) {
       const text = readProjectFile(path);
       if (text === undefined) continue;
-      if (texts.size < filesMax) texts.set(path, withoutComments(text));
+      if (sources.size < filesMax) sources.set(path, withoutComments(text));
       return;
     }
   };
   addFirstOf(configFileNames.map((name) => join(folder, name)));
-  for (const [path, text] of texts)
+  // The loop also visits the files that it adds to the map.
+  for (const [path, text] of sources)
     for (const [, specifier] of text.matchAll(/\bfrom\s*['"](\.\.?\/[^'"]+)['"]/g))
-      addFirstOf(filesFor(join(dirname(path), specifier!)));
-  return [...texts.values()].join('\n');
+      addFirstOf(importCandidates(join(dirname(path), specifier!)));
+  return [...sources.values()].join('\n');
 }
 
-const filesFor = (path: string): readonly string[] => [
+const importCandidates = (path: string): readonly string[] => [
   path,
   path.replace(/js$/, 'ts'),
-  ...['.ts', '.js', '/index.ts', '/index.js'].map((ending) => path + ending),
+  ...['.ts', '.js', '/index.ts', '/index.js'].map((extension) => path + extension),
 ];
 
 const withoutComments = (text: string): string =>

@@ -1,4 +1,4 @@
-/** The variables that point an application to the databases of a run. */
+/** Derives the environment variables that connect an application to the databases of a run. */
 import type { ReadyMade } from '../../compose/project/images.ts';
 import type { Service } from '../../compose/project/service.ts';
 import { placeholder } from './openapi/security.ts';
@@ -25,23 +25,32 @@ export const defaultDatabases: Readonly<Record<ReadyMade, Database>> = {
   redis: { kind: 'redis', host: 'cache', port: 6379, user: '', password: '', name: '' },
 };
 
-/** A password is copied only from `publicText`: one from `.env` or the shell may be a secret. */
+/**
+ * Reads a database's connection settings from its Compose service. The password is copied only if
+ * it appears in `publicText`, because one from `.env` or the shell may be a secret.
+ */
 export function databaseOf(kind: ReadyMade, service: Service, publicText: string): Database {
-  const usual = defaultDatabases[kind];
+  const defaults = defaultDatabases[kind];
   const get = (suffix: string): string | undefined =>
     ['POSTGRES', 'MYSQL', 'MARIADB', 'REDIS']
       .map((prefix) => service.environment[`${prefix}_${suffix}`])
       .find(Boolean);
-  const user = get('USER') ?? usual.user;
+  const user = get('USER') ?? defaults.user;
   const password =
     (user === 'root' ? get('ROOT_PASSWORD') : undefined) ??
     get('PASSWORD') ??
     /--requirepass[ =]["']?([^\s"']+)/.exec(service.command?.join(' ') ?? '')?.[1] ??
     '';
-  const written = publicText.match(/(?<=PASS|requirepass).*/g) ?? [];
-  const isPublic = password === '' || written.some((line) => line.includes(password));
+  const passwordLines = publicText.match(/(?<=PASS|requirepass).*/g) ?? [];
+  const isPublic = password === '' || passwordLines.some((line) => line.includes(password));
   const name = get('DB') ?? get('DATABASE') ?? (kind === 'postgres' ? user : '');
-  return { ...usual, host: service.name, user, password: isPublic ? password : placeholder, name };
+  return {
+    ...defaults,
+    host: service.name,
+    user,
+    password: isPublic ? password : placeholder,
+    name,
+  };
 }
 
 const prefixes: Readonly<Record<ReadyMade, RegExp>> = {
@@ -50,7 +59,10 @@ const prefixes: Readonly<Record<ReadyMade, RegExp>> = {
   redis: /^(REDIS|VALKEY)_/,
 };
 
-/** `names` are those in the project's env files, of which `DB_HOST` and the like are set too. */
+/**
+ * Returns `DATABASE_URL` or `REDIS_URL`, plus values for those of `names` (the variables in the
+ * project's env files) that look like `DB_HOST`, `DB_PORT` and so on.
+ */
 export function variablesFor(database: Database, names: readonly string[]): [string, string][] {
   const { kind, host, port, user, password, name } = database;
   const login = [user, ...(password === '' ? [] : [password])].map(encoded).join(':');

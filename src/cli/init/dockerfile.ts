@@ -1,4 +1,4 @@
-/** The findings of a Dockerfile: the ports that it exposes, and its data folder. */
+/** Extracts a server's image, exposed ports and data folder from its Dockerfile. */
 import { parseDockerfile } from '../../compose/project/dockerfile.ts';
 import { found, type Findings } from './findings.ts';
 
@@ -12,7 +12,10 @@ export function dockerfileFindings(text: string, name: string): Findings {
   };
 }
 
-/** An image for development or CI, into which the code is mounted, cannot run the application. */
+/**
+ * Whether the image has no command and copies no files. Such an image is for development or CI,
+ * with the code mounted into it, and cannot run the application by itself.
+ */
 export function hasOnlyTools(text: string): boolean {
   const { command, entrypoint, copies } = parseDockerfile(text);
   return (command ?? entrypoint ?? copies) === undefined;

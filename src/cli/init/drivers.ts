@@ -1,4 +1,4 @@
-/** The databases whose drivers an application in Python, Java, Ruby or PHP depends on. */
+/** Detects the databases of a Python, Java, Ruby or PHP application from the drivers it uses. */
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Sourced } from './findings.ts';
@@ -16,7 +16,7 @@ const drivers = {
   redis: /\b(p?redis|jedis)\b/i,
 };
 
-/** `folder` is the application's, whose dependencies may be listed in `root` instead. */
+/** Searches the manifests in the application's `folder` and in the project's `root`. */
 export function serversOfManifests(root: string, folder: string): readonly Sourced<StockServer>[] {
   const files = [...new Set([folder, '.'])]
     .flatMap((each) =>

@@ -1,15 +1,16 @@
 /**
- * The `PORT` of a project's `.env`. Such files are written for dotenv, Compose or a shell, so a
- * line that cannot be read is passed over. No other value is taken: many are secrets.
+ * Reads `PORT` and the variable names from a project's `.env` files. Such files are written for
+ * dotenv, Compose or a shell, so unparsable lines are skipped. No other value is read, because many
+ * are secrets.
  */
 import { join } from 'node:path';
 import { type Sourced, portOf } from './findings.ts';
 import { readProjectFile } from './project-files.ts';
 
-/** A fresh checkout has only a sample. */
+/** Includes the samples, which are all that a fresh checkout has. */
 const files = ['.env', '.env.local', '.env.development', '.env.example', '.env.sample'];
 
-/** Of the first file that sets `PORT`. A value that is not a port is a `problem`. */
+/** Returns the port from the first file that sets `PORT`, or a `problem` if it is invalid. */
 export function portInEnvFiles(folder: string): {
   readonly port?: Sourced<number>;
   readonly problem?: Sourced<string>;
@@ -37,7 +38,10 @@ export const namesInEnvFiles = (folder: string): readonly string[] =>
 const assignment =
   /^[^\S\n]*(?:(?:export|set)[^\S\n]+)?([\w.-]+)[^\S\n]*[=:][^\S\n]*(?:"([^"]*)"(?!\w)|'([^']*)'(?!\w)|(.*))/gim;
 
-/** Empty if it is not set. The last assignment counts. */
+/**
+ * Returns the value of the last assignment to `PORT`, or an empty string. References such as
+ * `${APP_PORT:-3000}` are resolved.
+ */
 export function portText(text: string): string {
   const values = new Map<string, string>();
   for (const [, name, double, single, bare] of text.matchAll(assignment)) {
@@ -46,6 +50,6 @@ export function portText(text: string): string {
     values.set(name!, other === undefined ? value : values.get(other) || fallback || value);
   }
   const port = values.get('PORT') ?? values.get('port') ?? values.get('Port') ?? '';
-  // Go servers write `:8080`. Word processors curl quotes, and habit adds a semicolon.
+  // Tolerate Go's `:8080`, curly quotes and a trailing semicolon or comma.
   return port.replace(/^[:`“”‘’]?(\d+)[`“”‘’]?\s*[;,]?$/, '$1');
 }

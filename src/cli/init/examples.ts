@@ -1,4 +1,7 @@
-/** The examples of the package, and what each of them shows: its `findings.json`. */
+/**
+ * Reads the `findings.json` of the bundled examples. Each entry describes a failure that the
+ * example demonstrates, with an unsafe setting that shows it and a safe one that does not.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { dataError, messageOf } from '../../core/errors.ts';
@@ -22,7 +25,7 @@ const exampleFinding = z.strictObject({
   safe: setting,
   /** The time limit of both runs. */
   seconds: z.int().positive(),
-  /** Found in every run, in some 30 s, with servers that Debian has. */
+  /** True if every run finds it in about 30 s, with servers that Debian packages. */
   fast: z.boolean().optional(),
   /** What `npm run examples -- --write` measured. */
   measured: z.strictObject({ version: z.string(), seconds: z.int().positive() }).optional(),
@@ -32,7 +35,7 @@ export type Setting = z.infer<typeof setting>;
 
 export type ExampleFinding = z.infer<typeof exampleFinding>;
 
-/** A folder's `findings.json`; a folder without one shows nothing. */
+/** Reads a folder's `findings.json`. Returns an empty list if there is none. */
 export function readExample(folder: URL): readonly ExampleFinding[] {
   const file = new URL('findings.json', folder);
   if (!existsSync(file)) return [];
@@ -58,7 +61,7 @@ export const readExamples = (examples: URL): ReadonlyMap<string, readonly Exampl
       .filter(([, findings]) => findings.length > 0),
   );
 
-/** The command that shows a setting; it names no time limit where that is dsp's own. */
+/** The command that runs an example with a setting. It omits the default time limit. */
 export const commandOf = ({ arguments: settings }: Setting, seconds: number): string =>
   ['npx dsp test', settings, seconds === 30 ? '' : `--time-limit ${seconds}`]
     .filter(Boolean)

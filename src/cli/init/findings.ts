@@ -1,9 +1,9 @@
 /**
- * What can be found out about a server from the files that stand beside it, each with the file that
- * said so.
+ * The facts that `dsp init` detects about a server in the project's files, each with the file that
+ * it came from. They are unrelated to the findings of checkers.
  */
 
-/** A value and where it stands: `package.json (start)`. */
+/** A value and its source, such as `package.json (start)`. */
 export interface Sourced<T> {
   readonly value: T;
   readonly from: string;
@@ -13,26 +13,26 @@ export interface Findings {
   readonly name?: Sourced<string>;
   /** Program and arguments. */
   readonly command?: Sourced<readonly string[]>;
-  /** The file that the command starts, if it is one of Node.js. */
+  /** The entry file that the command runs, for a Node.js server. */
   readonly program?: Sourced<string>;
   readonly image?: Sourced<string>;
-  /** The client's port first. */
+  /** The client port comes first. */
   readonly ports?: Sourced<readonly number[]>;
   readonly dataFolder?: Sourced<string>;
 }
 
-/** The findings of several files: for each field, the first file that says something. */
+/** Merges findings. For each field, the first one that has a value wins. */
 export const firstOf = (all: readonly Findings[]): Findings =>
   Object.assign({}, ...all.toReversed()) as Findings;
 
-/** A finding only where there is something: an empty list is nothing. */
+/** Creates findings with one field, or with none if the value is undefined or empty. */
 export const found = <Field extends keyof Findings>(
   field: Field,
   value: NonNullable<Findings[Field]>['value'] | undefined,
   from: string,
 ): Findings => (value === undefined || value.length === 0 ? {} : { [field]: { value, from } });
 
-/** A port as it is written somewhere, or undefined for what is none. */
+/** Parses a port number; undefined if it is invalid. */
 export function portOf(text: string): number | undefined {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : 0;
   return port > 0 && port < 65_536 ? port : undefined;

@@ -1,6 +1,7 @@
 /**
- * Decides what a new configuration tests, and writes it: a server of the user's own, or else the
- * stock database of the folder.
+ * The entry point of `dsp init`. It surveys the folder and writes a configuration for the project's
+ * own server. If the project has none but uses a well-known ("stock") database, or if `--server`
+ * names one, it copies the bundled example for that database instead.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,21 +22,25 @@ export interface Initialized {
   readonly rows: readonly Row[];
 }
 
-/** `server` is the stock database to test, and `taken` are names that no system may have. */
+/**
+ * `server` is the value of `--server`, and `reservedNames` are names that a new system must not
+ * use.
+ */
 export function init(
   folder: string,
   server: string | undefined,
-  taken: readonly string[],
+  reservedNames: readonly string[],
   dspPackage: URL,
-  given: Given = {},
+  options: Given = {},
 ): Initialized {
   const examples = new URL('examples/', dspPackage);
-  const surveyed = survey(folder, taken, given);
+  const surveyed = survey(folder, reservedNames, options);
   const { findings, stock, isModule } = surveyed;
   const system = composeSystemOf(surveyed);
   const hasOwnServer = (system ?? findings.command ?? findings.image ?? surveyed.api) !== undefined;
-  const found = hasOwnServer ? undefined : stock[0];
-  const name = server === undefined ? found?.value.example : exampleNamed(server, examples);
+  const detectedServer = hasOwnServer ? undefined : stock[0];
+  const name =
+    server === undefined ? detectedServer?.value.example : exampleNamed(server, examples);
   if (name === undefined) {
     const written = writeConfig(folder, surveyed);
     const rows = [
@@ -47,7 +52,7 @@ export function init(
     return { written, rows };
   }
   const example = writeExample(folder, isModule, new URL(`${name}/`, examples));
-  const from = server === undefined ? found!.from : '--server';
+  const from = server === undefined ? detectedServer!.from : '--server';
   const rows = [...brokenRows(surveyed), ...exampleRows(name, from, example, surveyed, dspPackage)];
   return { written: example.paths, rows };
 }
@@ -58,19 +63,24 @@ const hasConfig = (folder: string): boolean =>
 /** The roles that the clients of a new configuration might use. */
 export const candidatesIn = (
   folder: string,
-  taken: readonly string[],
-  given: Given,
+  reservedNames: readonly string[],
+  options: Given,
 ): readonly Candidate[] =>
-  hasConfig(folder) ? [] : (composeSystemOf(survey(folder, taken, given))?.candidates ?? []);
+  hasConfig(folder)
+    ? []
+    : (composeSystemOf(survey(folder, reservedNames, options))?.candidates ?? []);
 
 /** Writes a CI job, and a configuration if the folder has none. */
-export function initWithCi(service: CiService, ...asked: Parameters<typeof init>): Initialized {
-  const [folder, server, , , given] = asked;
+export function initWithCi(
+  service: CiService,
+  ...initArguments: Parameters<typeof init>
+): Initialized {
+  const [folder, server, , , options] = initArguments;
   const workflow = newWorkflow(folder, service);
   const { written, rows } =
-    hasConfig(folder) && (server ?? given?.openapi) === undefined
+    hasConfig(folder) && (server ?? options?.openapi) === undefined
       ? { written: [], rows: [] }
-      : init(...asked);
+      : init(...initArguments);
   const steps = writeWorkflow(workflow);
   return { written: [...written, workflow.path], rows: [...rows, ...steps] };
 }

@@ -152,7 +152,9 @@ export function exampleRows(
   ];
 }
 
-/** The package is not published, so a project installs it from the folder that runs. */
+/**
+ * dsp is not published to a registry, so projects install it from the folder of the running copy.
+ */
 const dspPackages = (dspPackage: URL): readonly string[] => [
   'node@24',
   `'${fileURLToPath(dspPackage).replace(/\/$/, '')}'`,

@@ -1,10 +1,10 @@
-/** What a package.json says about the server of its package: its name, and how it is started. */
+/** Reads a package.json: the server's name and start command, its scripts and its dependencies. */
 import { messageOf } from '../../core/errors.ts';
 import { strictJson } from '../../core/text/json-comments.ts';
 import { found, portOf, type Findings } from './findings.ts';
 import { lowerCaseFields } from './project-files.ts';
 
-/** Whether a `.ts` beside it is an ES module; where it says nothing, `.mts` is safe. */
+/** Whether `.ts` files in the package are ES modules. If not, a configuration needs `.mts`. */
 export const isModulePackage = (text: string): boolean => fieldsOf(text)['type'] === 'module';
 
 /**
@@ -15,13 +15,13 @@ export function packageFindings(text: string, exists: (file: string) => boolean)
   const { name, scripts, main } = fieldsOf(text);
   const script = textOf(lowerCaseFields(scripts)['start']);
   const file = textOf(main);
-  const named = file !== undefined && exists(file) ? file : undefined;
-  const started = named ?? usualFiles.find(exists);
-  const mainCommand = started === undefined ? undefined : ['node', started];
+  const mainFile = file !== undefined && exists(file) ? file : undefined;
+  const entryFile = mainFile ?? commonEntryFiles.find(exists);
+  const mainCommand = entryFile === undefined ? undefined : ['node', entryFile];
   const command = script === undefined ? mainCommand : commandOf(script);
-  const source = named === undefined ? 'its name' : 'package.json (main)';
+  const source = mainFile === undefined ? 'its name' : 'package.json (main)';
   const port = script === undefined ? undefined : portIn(script);
-  const program = script?.match(/[\w./-]+\.[cm]?[jt]s\b/g)?.find(exists) ?? started;
+  const program = script?.match(/[\w./-]+\.[cm]?[jt]s\b/g)?.find(exists) ?? entryFile;
   return {
     ...found('name', textOf(name), 'package.json'),
     ...found('command', command, script === undefined ? source : 'package.json (start)'),
@@ -30,12 +30,12 @@ export function packageFindings(text: string, exists: (file: string) => boolean)
   };
 }
 
-/** The usual names of a server's first file. */
-const usualFiles = ['server', 'app', 'index', 'src/server', 'src/app', 'src/index'].flatMap(
-  (name) => ['js', 'mjs', 'cjs', 'ts', 'mts'].map((ending) => `${name}.${ending}`),
+/** Common names of a server's entry file. */
+const commonEntryFiles = ['server', 'app', 'index', 'src/server', 'src/app', 'src/index'].flatMap(
+  (name) => ['js', 'mjs', 'cjs', 'ts', 'mts'].map((extension) => `${name}.${extension}`),
 );
 
-/** A script that only a shell understands is left to npm. */
+/** Splits a simple script into arguments. A script that needs a shell is run through npm. */
 const commandOf = (script: string): readonly string[] =>
   /^[\w./@:=,+-]+( +[\w./@:=,+-]+)*$/.test(script) && !/^\w+=/.test(script)
     ? script.split(/ +/)
@@ -53,13 +53,13 @@ export const scriptsIn = (text: string): ReadonlyMap<string, string> =>
     ]),
   );
 
-/** The packages that it depends on. */
+/** The names of the package's dependencies and dev dependencies. */
 export const dependenciesIn = (text: string): readonly string[] => {
   const { dependencies, devdependencies: devDependencies } = fieldsOf(text);
   return Object.keys({ ...(dependencies as object), ...(devDependencies as object) });
 };
 
-/** The name and version that it asks for, such as `['pnpm', '10.1.0']`; empty if it does not. */
+/** The package manager that the package pins, such as `['pnpm', '10.1.0']`, or an empty list. */
 export function packageManagerIn(text: string): readonly (string | undefined)[] {
   const { packagemanager: pinned, devengines: engines } = fieldsOf(text);
   const [wanted] = [lowerCaseFields(engines)['packagemanager']].flat();
@@ -67,13 +67,13 @@ export function packageManagerIn(text: string): readonly (string | undefined)[] 
   return textOf(pinned)?.split(/[@+]/) ?? (textOf(name) ? [textOf(name), textOf(version)] : []);
 }
 
-/** The patterns of the members' folders. Yarn and Bun also accept them as `packages`. */
+/** The glob patterns of the workspace's members. Yarn and Bun also accept them as `packages`. */
 export function workspacesIn(text: string): unknown {
   const { workspaces } = fieldsOf(text);
   return lowerCaseFields(workspaces)['packages'] ?? workspaces;
 }
 
-/** Why the text is not JSON, if it is not. */
+/** The parse error of a package.json, if it has one. */
 export const packageProblem = (text: string): string | undefined => parsed(text).problem;
 
 const fieldsOf = (text: string): Readonly<Record<string, unknown>> =>

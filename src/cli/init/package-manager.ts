@@ -20,9 +20,9 @@ interface Commands {
   /** Installs the package manager. */
   readonly setUp: readonly string[];
   readonly install: string;
-  /** Never fetches another package of that name. */
+  /** The command prefix that runs dsp. It never downloads another package of that name. */
   readonly dsp: string;
-  /** Yarn then replaces file handles by ones without `datasync`, which our nodes call. */
+  /** Under Plug'n'Play, Yarn's file handles lack `datasync`, which the built-in nodes call. */
   readonly isPlugAndPlay?: boolean;
 }
 
@@ -40,47 +40,54 @@ const managers: readonly Manager[] = ['pnpm', 'bun', 'yarn', 'npm'];
 
 const pnpmWorkspace = 'pnpm-workspace.yaml';
 
-/** `folder` is the tested one, relative to `root`. */
+/** Works out how CI installs dsp for the tested `folder`, which is relative to `root`. */
 export function installation(root: string, folder: string): Installation {
   const tested = join(root, folder);
-  const own = foldersUp(tested, root).find((each) => has(each, 'package.json')) ?? tested;
-  const hasLock = managers.some((each) => lockIn(own, each));
-  const home = hasLock ? own : (foldersUp(own, root).find((each) => isMember(own, each)) ?? own);
-  const [named, version] = packageManagerIn(packageIn(home));
+  const packageFolder = foldersUp(tested, root).find((each) => has(each, 'package.json')) ?? tested;
+  const hasLock = managers.some((each) => lockIn(packageFolder, each));
+  const installFolder = hasLock
+    ? packageFolder
+    : (foldersUp(packageFolder, root).find((each) => isMember(packageFolder, each)) ??
+      packageFolder);
+  const [pinnedManager, version] = packageManagerIn(packageIn(installFolder));
   const manager =
-    managers.find((each) => each === named) ??
-    managers.find((each) => lockIn(home, each)) ??
-    (has(home, pnpmWorkspace) ? 'pnpm' : 'npm');
-  const lockFile = lockIn(home, manager);
-  if (lockFile === undefined && !has(home, 'package.json')) return fromTarball(root, tested);
+    managers.find((each) => each === pinnedManager) ??
+    managers.find((each) => lockIn(installFolder, each)) ??
+    (has(installFolder, pnpmWorkspace) ? 'pnpm' : 'npm');
+  const lockFile = lockIn(installFolder, manager);
+  if (lockFile === undefined && !has(installFolder, 'package.json'))
+    return fromTarball(root, tested);
   const hasDsp = (each: string): boolean => dependenciesIn(packageIn(each)).includes('dsp-harness');
   return {
     manager,
-    folder: relative(root, home),
+    folder: relative(root, installFolder),
     lockFile: lockFile && relative(root, lockFile),
     ...commands[manager]({
-      version: named === manager ? version : undefined,
+      version: pinnedManager === manager ? version : undefined,
       lock: lockFile && (readProjectFile(lockFile) ?? ''),
-      isDspAbove: !hasDsp(own) && hasDsp(home),
-      isInsideMember: tested !== own && own !== home,
-      nodeLinker: fieldsOf(yamlIn(join(home, '.yarnrc.yml')))['nodeLinker'],
+      isDspAbove: !hasDsp(packageFolder) && hasDsp(installFolder),
+      isInsideMember: tested !== packageFolder && packageFolder !== installFolder,
+      nodeLinker: fieldsOf(yamlIn(join(installFolder, '.yarnrc.yml')))['nodeLinker'],
     }),
   };
 }
 
 const tarballs = 'dsp-harness-*.tgz';
 
-/** Takes the newest version in the nearest folder. Without one, CI's shell expands the pattern. */
+/**
+ * Installs dsp from the newest tarball in the nearest folder that has one. If there is none, the
+ * command keeps the glob pattern for CI's shell to expand.
+ */
 function fromTarball(root: string, tested: string): Installation {
   const newestIn = (cwd: string): string | undefined =>
     globSync(tarballs, { cwd }).toSorted((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0];
-  const home = foldersUp(tested, root).find(newestIn) ?? root;
-  const file = newestIn(home);
+  const installFolder = foldersUp(tested, root).find(newestIn) ?? root;
+  const file = newestIn(installFolder);
   return {
     manager: 'npm',
-    folder: relative(root, home),
+    folder: relative(root, installFolder),
     lockFile: undefined,
-    tarball: relative(root, join(home, file ?? tarballs)),
+    tarball: relative(root, join(installFolder, file ?? tarballs)),
     setUp: [],
     install: `npm install --prefix . --no-save ./${file === undefined ? tarballs : quoted(file)}`,
     dsp: npx(false),
@@ -113,19 +120,19 @@ function yamlIn(path: string): unknown {
 }
 
 interface Project {
-  /** Of the package manager, if the project names one. */
+  /** The version of the package manager, if the project pins one. */
   readonly version: string | undefined;
   /** The text of the lock file. */
   readonly lock: string | undefined;
   /** Only the root of the workspace depends on dsp. */
   readonly isDspAbove: boolean;
-  /** The tested folder is below that of a workspace's member. */
+  /** The tested folder is a subfolder of a workspace member. */
   readonly isInsideMember: boolean;
-  /** Yarn's setting. */
+  /** The `nodeLinker` setting in `.yarnrc.yml`. */
   readonly nodeLinker: unknown;
 }
 
-/** In a member of a workspace, npx would leave the tested folder for that of the member. */
+/** Inside a workspace member, npx would change to the member's folder without `--no-workspaces`. */
 const npx = (isInside: boolean): string => `npx --no ${isInside ? '--no-workspaces ' : ''}-- dsp`;
 
 const commands: Readonly<Record<Manager, (project: Project) => Commands>> = {
@@ -135,7 +142,7 @@ const commands: Readonly<Record<Manager, (project: Project) => Commands>> = {
     dsp: npx(isInsideMember),
   }),
   pnpm: ({ version, lock }) => ({
-    setUp: [fromNpm('pnpm', version ?? pnpmThatReads(lock ?? ''))],
+    setUp: [fromNpm('pnpm', version ?? pnpmVersionFor(lock ?? ''))],
     install: `pnpm install${frozen(lock)}`,
     dsp: 'pnpm exec dsp',
   }),
@@ -147,7 +154,7 @@ const commands: Readonly<Record<Manager, (project: Project) => Commands>> = {
   yarn({ version, lock, isDspAbove, isInsideMember, nodeLinker }) {
     const setUp = ['corepack enable'];
     const isClassic = version ? /^\D*1\b/.test(version) : !/^__metadata:/m.test(lock ?? '');
-    // Its `yarn run` would leave the tested folder for that of the package.
+    // Classic `yarn run` would change from the tested folder to the package's folder.
     if (isClassic)
       return { setUp, install: `yarn install${frozen(lock)}`, dsp: npx(isInsideMember) };
     return {
@@ -165,6 +172,6 @@ const frozen = (lock: string | undefined): string =>
 const fromNpm = (name: string, version: string): string =>
   `npm install --global ${quoted(`${name}@${version}`)}`;
 
-/** pnpm refuses a frozen lock file of an older format. */
-const pnpmThatReads = (lock: string): string =>
+/** The pnpm version for a lock file's format, because pnpm refuses an older one when frozen. */
+const pnpmVersionFor = (lock: string): string =>
   ({ 5: '7', 6: '8' })[/^lockfileVersion: '?(\d+)/m.exec(lock)?.[1] ?? ''] ?? '10';

@@ -1,4 +1,4 @@
-/** Reads the files of a project however an editor has saved them. */
+/** Tolerant helpers for reading a project's files, whatever encoding an editor saved them in. */
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { decodeText } from '../../core/text/decode-text.ts';
@@ -12,17 +12,17 @@ export function readProjectFile(path: string): string | undefined {
   }
 }
 
-/** The folder and those above it, as far as `top`. Both are absolute. */
+/** The folder and its ancestors, up to and including `top`. Both paths must be absolute. */
 export const foldersUp = (folder: string, top?: string): readonly string[] =>
   folder === top || folder === dirname(folder)
     ? [folder]
     : [folder, ...foldersUp(dirname(folder), top)];
 
-/** Empty for anything but a mapping. */
+/** A copy of an object's fields; an empty object for any other value. */
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
 
-/** For keys that a format defines; the names that users choose keep their case. */
+/** Lower-cases the keys. Use it for keys that a format defines, not for names that users choose. */
 export const lowerCaseFields = (value: unknown): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
     Object.entries(fieldsOf(value)).map(([key, field]) => [key.toLowerCase(), field]),

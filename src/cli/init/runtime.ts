@@ -28,7 +28,10 @@ export const thisHost = (): Host => ({
   installed: programs.filter(([, names]) => programPath(names)).map(([kind]) => kind),
 });
 
-/** `toolchain` is a program that must first be built or installed on the host. */
+/**
+ * What a role needs in order to run: a database server, a container image, Node.js, or a
+ * `toolchain` that first builds or installs the program on the host.
+ */
 export type Need = ReadyMade | 'image' | 'toolchain' | 'node';
 
 export interface RuntimeChoice {
@@ -37,7 +40,10 @@ export interface RuntimeChoice {
   readonly rows: readonly Row[];
 }
 
-/** `needs` is by role. Without `hasImages`, the user would have to write a Dockerfile first. */
+/**
+ * `needs` maps each role to its need. If `hasImages` is false, Docker is chosen only when there is
+ * no alternative, because the user would have to write a Dockerfile first.
+ */
 export function chooseRuntime(
   host: Host,
   needs: ReadonlyMap<string, Need>,
@@ -50,13 +56,16 @@ export function chooseRuntime(
   const missing = programs
     .filter(([kind]) => rolesWith(kind) !== '' && !host.installed.includes(kind))
     .map(([kind]) => serverOfImage(kind)!);
-  const isOption = host.hasDocker && hasImages;
+  const canUseDocker = host.hasDocker && hasImages;
   const reasons: readonly (readonly [boolean, string])[] = [
     [!host.isLinux, 'servers run as processes only on Linux'],
     [images !== '', `for ${images}; docs/guides/compose.md says how to run without it`],
-    [isOption && built !== '', `for ${built}; docs/guides/compose.md says how to run without it`],
-    [isOption && missing.length > 0, `${missing[0]?.title} is not installed`],
-    [isOption && !host.allowsNamespaces, 'this host forbids user namespaces'],
+    [
+      canUseDocker && built !== '',
+      `for ${built}; docs/guides/compose.md says how to run without it`,
+    ],
+    [canUseDocker && missing.length > 0, `${missing[0]?.title} is not installed`],
+    [canUseDocker && !host.allowsNamespaces, 'this host forbids user namespaces'],
   ];
   const reason = reasons.find(([applies]) => applies)?.[1];
   if (reason !== undefined) {

@@ -1,23 +1,24 @@
 /**
- * The text of a new `dsp.config.ts` for a cluster: what was found stands in it with its source,
- * what was not is marked FILL IN.
+ * Generates a new `dsp.config.ts` for a replicated cluster. Detected values are written with a
+ * comment that names their source, and everything else is marked FILL IN.
  */
 import type { Sourced } from './findings.ts';
 import type { Survey } from './survey.ts';
 import { quoted } from './typescript.ts';
 
-/** The text type-checks and loads as it is, but its author must adapt it to the server. */
+/** The result type-checks and loads as it is, but the user must adapt it to the server. */
 export function scaffold({ name, findings }: Survey): string {
   const { image, ports, dataFolder } = findings;
   const [client = 8080, ...peers] = ports?.value ?? [];
   const inContainersOnly = image !== undefined;
-  const said = ports === undefined ? fillIn('where clients connect, and peers') : source(ports);
+  const portsComment =
+    ports === undefined ? fillIn('where clients connect, and peers') : source(ports);
   return `// How dsp starts ${name} and speaks to it. What was not found is marked FILL IN;
 // docs/guides/your-own-system.md of dsp-harness explains every field with a complete example.
 import { defineConfig, defineSystem, type Value } from 'dsp-harness';
 
 const server = defineSystem({
-${imageLines(image)}${commandLines(inContainersOnly)}${environmentLines}  ${said}
+${imageLines(image)}${commandLines(inContainersOnly)}${environmentLines}  ${portsComment}
   ports: { client: ${client}, peers: [${(peers.length === 0 ? [client] : peers).join(', ')}] },
 ${dataFolder === undefined ? '' : `  ${source(dataFolder)}\n  dataFolder: ${quoted(dataFolder.value)},\n`}${statusLines}${clientLines}});
 
@@ -84,7 +85,7 @@ const environmentLines = `  // FILL IN: how a member gets its name, its address 
   }),
 `;
 
-export const fillIn = (what: string): string => `// FILL IN: ${what}.`;
+export const fillIn = (instruction: string): string => `// FILL IN: ${instruction}.`;
 
 export const source = ({ from }: Sourced<unknown>): string =>
   `// From ${from.replaceAll(/\s+/g, ' ')}`;

@@ -1,6 +1,6 @@
 /**
- * `once` and `invariants` of a new configuration. They are empty, with examples in comments: only
- * the user knows what must hold, and a guess could pass.
+ * Generates the `once` and `invariants` of a new configuration. Both are left empty, with examples
+ * in comments: only the user knows what must hold, and a guessed check could pass falsely.
  */
 import type { Database } from './database.ts';
 import type { Action } from './openapi/action.ts';
@@ -44,16 +44,19 @@ const functions = {
   ],
 };
 
-/** Prefers an action whose effects another one lists, and then one with an idempotency key. */
+/**
+ * Writes the example for `once`. It prefers a POST action, then one with a field that carries its
+ * `id`, then one whose effects another action lists, then one with an idempotency key.
+ */
 function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
-  const listOf = ({ operation: { path } }: Action) =>
+  const listingAction = ({ operation: { path } }: Action) =>
     actions.find(
       ({ operation, variables }) =>
         operation.method === 'get' && operation.path === path && !variables.includes('prepared'),
     );
   const rankOf = (each: Action): number =>
-    [each.operation.method === 'post', each.marked, listOf(each), each.isIdempotent].reduce(
-      (rank: number, sign) => rank * 2 + (sign ? 1 : 0),
+    [each.operation.method === 'post', each.marked, listingAction(each), each.isIdempotent].reduce(
+      (rank: number, criterion) => rank * 2 + (criterion ? 1 : 0),
       0,
     );
   const action = actions.toSorted((a, b) => rankOf(b) - rankOf(a))[0]!;
@@ -66,15 +69,15 @@ function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
   if (hasSql && /^(id|String\(id\))$/.test(code.text)) {
     const column = wordsOf(name).join('_');
     const table = wordsOf(action.operation.path.replaceAll(/\{[^{}]*\}/g, '')).at(-1) ?? 'orders';
-    const own =
+    const notPrepared =
       code.form === 'number'
         ? `${column} < ${preparedIdBase}`
         : `length(${column}) < ${String(preparedIdBase).length}`;
     return [
-      `${action.name}: 'SELECT ${column} FROM ${table}${isPrepared ? ` WHERE ${own}` : ''}',`,
+      `${action.name}: 'SELECT ${column} FROM ${table}${isPrepared ? ` WHERE ${notPrepared}` : ''}',`,
     ];
   }
-  const list = listOf(action);
+  const list = listingAction(action);
   const get = `http.get(${list?.target ?? "'/path/that/lists/them'"})`;
   const all = list?.variables.includes('key')
     ? `(await Promise.all([1, 2, 3, 4, 5].map((key) => ${get}))).flat()`

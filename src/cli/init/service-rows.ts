@@ -15,14 +15,16 @@ export function actionRows({ api }: Survey): readonly Row[] {
       : ['actions', `${actions.length} of ${total} operations`, file],
     ...Array.from(leftOut, ([why, operations]) => [
       'left out',
-      firstOf(operations.map(({ method, path }) => `${method.toUpperCase()} ${path}`)),
+      firstAndCount(operations.map(({ method, path }) => `${method.toUpperCase()} ${path}`)),
       why,
     ]),
-    ...(unresolved.length === 0 ? [] : [['not read', firstOf(unresolved), `$ref in ${file}`]]),
+    ...(unresolved.length === 0
+      ? []
+      : [['not read', firstAndCount(unresolved), `$ref in ${file}`]]),
   ];
 }
 
-const firstOf = ([first = '', ...others]: readonly string[]): string =>
+const firstAndCount = ([first = '', ...others]: readonly string[]): string =>
   commentText(first, 36) + (others.length === 0 ? '' : ` and ${others.length} more`);
 
 export const serviceSteps = ({ api }: Survey): readonly Row[] => [
@@ -41,6 +43,6 @@ const credentialRows = (api: Api | undefined): readonly Row[] =>
         [
           'next',
           'fill in the credentials',
-          `${api.file} asks for ${firstOf(api.credentials.map(({ scheme }) => scheme))}`,
+          `${api.file} asks for ${firstAndCount(api.credentials.map(({ scheme }) => scheme))}`,
         ],
       ];

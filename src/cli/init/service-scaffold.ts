@@ -1,4 +1,4 @@
-/** The text of a new `dsp.config.ts` for a service without a Compose file. */
+/** Generates a new `dsp.config.ts` for a service without a Compose file. */
 import { readyMadeFor } from '../../compose/project/images.ts';
 import {
   type AddedRole,
@@ -15,21 +15,21 @@ import { serviceLines } from './service-workload.ts';
 import type { Survey } from './survey.ts';
 
 /**
- * A server is taken for a member of a cluster only if nothing is known about it, or if all that is
- * known is an image with several ports.
+ * Whether to treat the server as a service. It is treated as a member of a cluster instead only if
+ * nothing is known about it, or only an image with several ports.
  */
 export const isService = ({ api, findings: { command, image, ports } }: Survey): boolean =>
   api !== undefined ||
   command !== undefined ||
   (image !== undefined && (ports?.value.length ?? 0) < 2);
 
-/** Its drivers decide which databases it gets. */
+/** The service's role. Its database drivers determine which databases it gets. */
 export function serviceRoleOf(surveyed: Survey): AddedRole & RuntimeChoice {
   const { stock, application, findings } = surveyed;
   const kinds = stock.map(({ value }) => readyMadeFor(value.images[0]));
   const all = kinds.flatMap((kind) => (kind === undefined ? [] : [defaultDatabases[kind]]));
   const databases = all.filter(
-    ({ host }, at) => all.findIndex((each) => each.host === host) === at,
+    ({ host }, index) => all.findIndex((each) => each.host === host) === index,
   );
   const needs = new Map([
     ...databases.map(({ host, kind }) => [host, kind] as const),
@@ -42,7 +42,7 @@ export function serviceRoleOf(surveyed: Survey): AddedRole & RuntimeChoice {
     sharesData: hasSql(databases),
     jobs: hasSql(databases) ? (application?.jobs ?? []) : [],
     open: stock
-      .filter((_, at) => !databases.some(({ kind }) => kind === kinds[at]))
+      .filter((_, index) => !databases.some(({ kind }) => kind === kinds[index]))
       .map(({ value }) => `a role for ${value.title}, and a variable that points to it`),
     ...chooseRuntime(surveyed.host, needs, findings.image !== undefined),
   };

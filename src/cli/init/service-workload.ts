@@ -1,4 +1,4 @@
-/** The workload of a new configuration for a service, and its settings. */
+/** Generates the workload and the settings of a new configuration for a service. */
 import type { Database } from './database.ts';
 import type { Action } from './openapi/action.ts';
 import type { Api } from './openapi/api.ts';
@@ -10,7 +10,10 @@ import { serviceSettings } from './service-settings.ts';
 import type { Survey } from './survey.ts';
 import { accessor, commentText, printed } from './typescript.ts';
 
-/** What follows the system, which is called `server`. `settings` are added to the usual ones. */
+/**
+ * The code after the system definition, which must be named `server`. `settings` are added to the
+ * defaults.
+ */
 export function serviceLines(
   { name, api }: Survey,
   settings: readonly string[],
@@ -18,7 +21,7 @@ export function serviceLines(
 ): string {
   const actions = api?.actions ?? [];
   const idempotent = actions.filter((each) => each.isIdempotent).map((each) => each.name);
-  const usual = Object.entries(serviceSettings).map(
+  const defaults = Object.entries(serviceSettings).map(
     ([field, value]) => `${field}: ${printed(value, '  ', 90)}`,
   );
   const lines = [
@@ -37,7 +40,7 @@ export function serviceLines(
     ...checkLines(api, databases),
     '});',
     '',
-    exportLines(name, ['workloads: { actions }', "workload: 'actions'", ...settings, ...usual]),
+    exportLines(name, ['workloads: { actions }', "workload: 'actions'", ...settings, ...defaults]),
   ];
   return lines.join('\n');
 }
@@ -105,8 +108,8 @@ function keyLines(requests: readonly Action[]): string[] {
 function prepareLines(prepared: Api['prepared']): string[] {
   const requests = [...prepared.values()];
   const used = new Set(requests.flatMap(({ variables }) => variables));
-  const needsNewId = ({ operation, variables }: Action, at: number): boolean =>
-    variables.includes('id') && requests.findIndex((each) => each.operation === operation) < at;
+  const needsNewId = ({ operation, variables }: Action, index: number): boolean =>
+    variables.includes('id') && requests.findIndex((each) => each.operation === operation) < index;
   const keyword = requests.some(needsNewId) ? 'let' : 'const';
   return [
     '  // Creates the objects that the clients of one key share.',
@@ -116,12 +119,12 @@ function prepareLines(prepared: Api['prepared']): string[] {
       : []),
     ...(requests.some(({ isUndescribed }) => isUndescribed) ? createLines : []),
     '    const prepared: any = {};',
-    ...[...prepared].flatMap(([field, request], at) => {
+    ...[...prepared].flatMap(([field, request], index) => {
       const call = request.isUndescribed
         ? request.call.replace('http.post', 'create')
         : request.call;
       const line = `    ${accessor('prepared', [field])} = await ${call};`;
-      return needsNewId(request, at) ? ['    id += 1000000;', line] : [line];
+      return needsNewId(request, index) ? ['    id += 1000000;', line] : [line];
     }),
     '    return prepared;',
     '  },',

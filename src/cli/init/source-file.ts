@@ -1,4 +1,4 @@
-/** What the first file of a Node.js server says about its port. */
+/** Detects the port of a Node.js server from the source code of its entry file. */
 import { found, portOf, type Findings } from './findings.ts';
 
 export function sourceFindings(text: string, file: string): Findings {
@@ -7,7 +7,7 @@ export function sourceFindings(text: string, file: string): Findings {
   return found('ports', port === undefined ? [] : [port], file);
 }
 
-/** Whether it listens at a port that no variable changes. */
+/** Whether the server listens on a hard-coded port that no environment variable overrides. */
 export function hasFixedPort(text: string): boolean {
   const code = withoutComments(text);
   return fixedPort.test(code) || (!/\benv\b/.test(code) && ports.some((each) => each.test(code)));

@@ -24,13 +24,19 @@ export function springProfilesIn(folder: string): SpringProfiles {
   };
 }
 
-/** As a property or in YAML, where it may be a list. Of `${NAME:a,b}` it takes the default. */
+/**
+ * Matches the active profiles in a properties or YAML file. For `${NAME:a,b}` it captures the
+ * default.
+ */
 const activeSetting =
   /\bprofiles(?:\.|:\s+)active *[=:] *["']?(?:\$\{[\w.]+:)?([\w.,"'[ -]*(?:\n *- .*)*)/;
 
 const databaseProfile = /^(h2|hsql(db)?|derby|sqlite|postgres(ql)?|mysql|mariadb|oracle|mssql)$/;
 
-/** Undefined if the database has no profile. Active profiles stay, except another database's. */
+/**
+ * Returns the value for `SPRING_PROFILES_ACTIVE`: the active profiles without those of other
+ * databases, plus this database's. Undefined if the database has no profile.
+ */
 export function profilesFor(
   { available, active }: SpringProfiles,
   { kind }: Database,

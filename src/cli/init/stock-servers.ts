@@ -1,6 +1,6 @@
 /**
- * Databases and brokers for which the package has an example, and how to recognise them: by the
- * image of a Compose service, or by the driver that a package.json lists.
+ * The "stock" servers: well-known databases and brokers for which dsp has an example. They are
+ * recognised by the image of a Compose service, or by a driver in package.json.
  */
 import { imageName } from '../../compose/project/images.ts';
 import type { Sourced } from './findings.ts';
@@ -68,13 +68,13 @@ export const stockServers: readonly StockServer[] = [
   },
 ];
 
-/** The usual name of each. */
+/** The primary name of each server. */
 export const stockServerNames = stockServers.map(({ images }) => images[0]!);
 
 export const serverOfImage = (image: string): StockServer | undefined =>
   stockServers.find(({ images }) => images.includes(imageName(image)));
 
-/** Those whose drivers a package depends on, in the order above. */
+/** The servers whose drivers are among `packages`, in the order of `stockServers`. */
 export const serversOfDrivers = (packages: readonly string[]): readonly Sourced<StockServer>[] =>
   stockServers.flatMap((server) => {
     const driver = server.drivers.find((each) => packages.includes(each));

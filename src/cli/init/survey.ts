@@ -1,6 +1,6 @@
 /**
- * Collects what the files of a folder say about the server in it. Runs nothing, and asks no
- * questions.
+ * Collects everything that a folder's files reveal about the server in it. The rest of `dsp init`
+ * works from this survey. It executes nothing and never prompts.
  */
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -37,14 +37,14 @@ export interface Survey extends Pick<Given, 'clients'> {
   readonly findings: Findings;
   readonly application: Application | undefined;
   readonly compose: ComposeSurvey | undefined;
-  /** What its OpenAPI file describes. */
+  /** The workload generated from the project's OpenAPI file. */
   readonly api: Api | undefined;
-  /** `PORT` in its `.env`. */
+  /** `PORT` in the project's `.env`. */
   readonly envPort: Sourced<number> | undefined;
   readonly envNames: readonly string[];
   /** Why files could not be parsed. */
   readonly broken: readonly Sourced<string>[];
-  /** Databases and brokers that are used here, each once. */
+  /** The databases and brokers that the project uses, without duplicates. */
   readonly stock: readonly Sourced<StockServer>[];
   /** The packages that package.json lists. */
   readonly dependencies: readonly string[];
@@ -54,23 +54,27 @@ export interface Survey extends Pick<Given, 'clients'> {
   readonly hasDsp: boolean;
 }
 
-/** `taken` are names that no system of a user's may have. */
-export function survey(folder: string, taken: readonly string[], given: Given = {}): Survey {
-  const { openapi, clients, host = thisHost() } = given;
-  const here = resolve(folder);
-  const manifest = readProjectFile(join(here, 'package.json')) ?? '';
-  const fromPackage = packageFindings(manifest, (file) => existsSync(join(here, file)));
-  const name = systemName(fromPackage.name?.value ?? basename(here), taken);
-  const dockerfile = readProjectFile(join(here, 'Dockerfile'));
-  const { compose, problem } = surveyCompose(here, name);
+/** `reservedNames` are names that the user's system must not have. */
+export function survey(
+  folder: string,
+  reservedNames: readonly string[],
+  options: Given = {},
+): Survey {
+  const { openapi, clients, host = thisHost() } = options;
+  const root = resolve(folder);
+  const manifest = readProjectFile(join(root, 'package.json')) ?? '';
+  const fromPackage = packageFindings(manifest, (file) => existsSync(join(root, file)));
+  const name = systemName(fromPackage.name?.value ?? basename(root), reservedNames);
+  const dockerfile = readProjectFile(join(root, 'Dockerfile'));
+  const { compose, problem } = surveyCompose(root, name);
   const program = fromPackage.program?.value;
-  const code = program === undefined ? '' : (readProjectFile(join(here, program)) ?? '');
-  const application = findApplication(here, compose !== undefined);
-  const home = join(here, application?.folder ?? '.');
-  const { port: envPort, problem: envProblem } = portInEnvFiles(home);
+  const code = program === undefined ? '' : (readProjectFile(join(root, program)) ?? '');
+  const application = findApplication(root, compose !== undefined);
+  const applicationFolder = join(root, application?.folder ?? '.');
+  const { port: envPort, problem: envProblem } = portInEnvFiles(applicationFolder);
   const ignoresEnv = fromPackage.ports !== undefined || hasFixedPort(code);
-  const described = surveyApi(
-    here,
+  const apiSurvey = surveyApi(
+    root,
     openapi,
     clients ?? (compose && ranked(compose, 'own')[0]?.name),
   );
@@ -85,7 +89,7 @@ export function survey(folder: string, taken: readonly string[], given: Given = 
     program === undefined ? {} : sourceFindings(code, program),
   ]);
   const dependencies = dependenciesIn(manifest);
-  const manifests = foldersUp(here).map((each) => readProjectFile(join(each, 'package.json')));
+  const manifests = foldersUp(root).map((each) => readProjectFile(join(each, 'package.json')));
   return {
     host,
     clients,
@@ -93,33 +97,33 @@ export function survey(folder: string, taken: readonly string[], given: Given = 
     findings,
     application,
     compose,
-    api: described.api,
+    api: apiSurvey.api,
     envPort,
-    envNames: namesInEnvFiles(home),
+    envNames: namesInEnvFiles(applicationFolder),
     broken: [
       { from: 'package.json', value: packageProblem(manifest) },
       problem,
       envProblem,
-      described.problem,
+      apiSurvey.problem,
     ].filter((each): each is Sourced<string> => each?.value !== undefined),
-    stock: onceEach([
+    stock: uniqueServers([
       ...(compose?.stock ?? []),
       ...serversOfDrivers(dependencies),
-      ...(isFramework ? serversOfManifests(here, application.folder) : []),
+      ...(isFramework ? serversOfManifests(root, application.folder) : []),
     ]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),
-    hasDsp: foldersUp(here).some((each) =>
+    hasDsp: foldersUp(root).some((each) =>
       existsSync(join(each, 'node_modules', 'dsp-harness', 'package.json')),
     ),
   };
 }
 
-const onceEach = (all: readonly Sourced<StockServer>[]): readonly Sourced<StockServer>[] =>
-  all.filter(({ value }, at) => all.findIndex((each) => each.value === value) === at);
+const uniqueServers = (all: readonly Sourced<StockServer>[]): readonly Sourced<StockServer>[] =>
+  all.filter(({ value }, index) => all.findIndex((each) => each.value === value) === index);
 
 /** `@acme/My KV` → `my-kv`. */
-function systemName(text: string, taken: readonly string[]): string {
+function systemName(text: string, reservedNames: readonly string[]): string {
   const name = text
     .replace(/^@[^/]*\//, '')
     .toLowerCase()
@@ -127,7 +131,7 @@ function systemName(text: string, taken: readonly string[]): string {
     .slice(0, nameLengthMax)
     .replaceAll(/^-|-$/g, '');
   if (name === '') return 'my-server';
-  return taken.includes(name) ? `my-${name}` : name;
+  return reservedNames.includes(name) ? `my-${name}` : name;
 }
 
 const nameLengthMax = 30;

@@ -15,27 +15,27 @@ export interface Signs {
 }
 
 /**
- * For an application that is in the folder, and not in the Compose file. An unknown image with a
- * port may be that application, so it is within the margin.
+ * The score of an application that is in the folder but not in the Compose file. An unknown image
+ * with a port may be that same application, so the two scores are within `doubtMargin`.
  */
 export const outsideScore = 8;
 
 /** Scores that differ by at most this leave the choice to the user. */
 export const doubtMargin = 2;
 
-export function scoreOf(signs: Signs): number {
-  const { service, source, port, nodes } = signs;
+export function scoreOf(signals: Signs): number {
+  const { service, source, port, nodes } = signals;
   const points: readonly (readonly [boolean, number])[] = [
     [port !== undefined && mayBeHttp(port), 6],
-    [signs.usesDatabase, 3],
+    [signals.usesDatabase, 3],
     [source !== undefined, 3],
-    [signs.hasProjectName, 3],
+    [signals.hasProjectName, 3],
     [isNamed(service, 'api|back-?end|gateway'), 3],
     [isNamed(service, 'app|web|server'), 1],
     [nodes > 1, 1],
     [isNamed(service, 'workers?|cron|scheduler|beat|celery|sidekiq|flower|consumer|queue'), -7],
     [isNamed(service, 'tests?|e2e|mocks?|docs|storybook|studio'), -7],
-    [isFrontEnd(signs), -7],
+    [isFrontEnd(signals), -7],
   ];
   return points.reduce((sum, [applies, value]) => sum + (applies ? value : 0), 0);
 }
@@ -43,7 +43,7 @@ export function scoreOf(signs: Signs): number {
 const isNamed = ({ name }: Service, words: string): boolean =>
   new RegExp(`(^|[-_.])(${words})\\d*($|[-_.])`, 'i').test(name);
 
-/** One with a database renders on the server, and has the API too. */
+/** A front end with a database does not count: it renders on the server and has the API too. */
 function isFrontEnd({ service, source, usesDatabase }: Signs): boolean {
   if (usesDatabase) return false;
   const packages = dependenciesIn((source && readProjectFile(join(source, 'package.json'))) ?? '');
@@ -64,6 +64,6 @@ export const mayBeHttp = (port: number): boolean => !otherProtocols.has(port);
 
 export const isWebPort = (port: number): boolean => [80, 3000, 5000, 8000, 8080].includes(port);
 
-/** The first that may serve plain HTTP. */
+/** The first port that may serve plain HTTP, or else the first port. */
 export const httpPortOf = (ports: readonly number[]): number | undefined =>
   ports.find((port) => mayBeHttp(port) && port % 1000 !== 443) ?? ports[0];

@@ -1,6 +1,9 @@
-/** Text and values as they stand in a program. Nothing in them can end its literal or comment. */
+/**
+ * Prints strings and values as TypeScript source code. They are escaped, so that no input can break
+ * out of its literal or comment.
+ */
 
-/** A literal in single quotes. */
+/** A string literal in single quotes. */
 export const quoted = (text: string): string =>
   `'${JSON.stringify(text)
     .slice(1, -1)
@@ -11,7 +14,7 @@ export const quoted = (text: string): string =>
 const escaped = (character: string): string =>
   `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** The name of a field, in quotes where it needs them. A plain `__proto__` would not be a field. */
+/** A property name, quoted if necessary. A plain `__proto__` would set the prototype instead. */
 export function fieldName(text: string): string {
   if (text === '__proto__') return `[${quoted(text)}]`;
   return /^[A-Za-z_]\w*$/.test(text) ? text : quoted(text);
@@ -28,7 +31,7 @@ export function commentText(text: string, lengthMax = 90): string {
   return (line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line).toWellFormed();
 }
 
-/** An expression that dsp wrote, as opposed to data. */
+/** An expression that is printed as it is, as opposed to data, which is escaped. */
 export class Code {
   readonly text: string;
 
@@ -46,7 +49,7 @@ export type Literal =
   | readonly Literal[]
   | ReadonlyMap<string, Literal>;
 
-/** On one line if that has at most `width` columns. Further lines begin with `indent`. */
+/** Prints a value, on one line if it fits in `width` columns. Further lines start with `indent`. */
 export function printed(value: Literal, indent = '', width = 96 - indent.length): string {
   if (value instanceof Code) return value.text;
   if (typeof value === 'string') return quoted(value);

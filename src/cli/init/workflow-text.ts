@@ -1,4 +1,7 @@
-/** The text of a CI job that runs dsp and keeps its report and JUnit file. */
+/**
+ * Generates the YAML of a GitHub Actions or GitLab CI job that runs dsp and keeps its report and
+ * JUnit file.
+ */
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
 import { quoted } from '../../core/text/shell-quoting.ts';
@@ -19,7 +22,7 @@ export interface Job {
   readonly packages: Installation;
   /** Packages for apt. */
   readonly servers: readonly string[];
-  /** Each runs even if the one before it fails. */
+  /** Each command runs even if the previous one fails. */
   readonly commands: readonly CiCommand[];
   readonly usesDocker: boolean;
 }
@@ -27,17 +30,17 @@ export interface Job {
 export const workflowText = (service: CiService, job: Job): string =>
   service === 'github' ? github(job) : gitlab(job);
 
-/** As it is written in YAML. */
+/** The job's name, quoted for YAML if necessary. */
 export const jobName = (folder: string): string => scalar(`dsp ${folder}`.trim());
 
 const scalar = (text: string): string =>
   stringify(text, { lineWidth: 0, blockQuote: false }).trimEnd();
 
-/** A pattern for files below the folder. Both services take `[*]` for a literal `*`. */
+/** A glob for `files` below the folder. Both CI services read `[*]` as a literal `*`. */
 const pattern = (folder: string, files: string): string =>
   join(folder.replaceAll(/[[*?]/g, '[$&]'), files);
 
-const below = (folder: string, files: string): string => scalar(pattern(folder, files));
+const yamlPattern = (folder: string, files: string): string => scalar(pattern(folder, files));
 
 /** A run's folder is `results/<kind of run>/<time and seed>`. Neither pattern matches `latest`. */
 const folderOf = ({ name }: CiCommand): string =>
@@ -70,11 +73,12 @@ function installSteps({ manager, setUp, install, folder, lockFile }: Installatio
   const cache =
     lockFile === undefined || manager === 'bun'
       ? []
-      : [`cache: ${manager}`, `cache-dependency-path: ${below(lockFile, '')}`];
+      : [`cache: ${manager}`, `cache-dependency-path: ${yamlPattern(lockFile, '')}`];
   if (setUp.length === 0 && cache.length > 0)
     return [...node(version, ...cache), ...step(install, folder)];
   return [
-    // By default it caches for npm if the root's package.json names it, and needs its lock file.
+    // By default, setup-node caches for npm if the root's package.json names it, and then fails
+    // without a lock file.
     ...node(version, 'package-manager-cache: false'),
     ...setUp.flatMap((command) => step(command)),
     ...(cache.length === 0
@@ -92,7 +96,9 @@ const aptInstall = (servers: readonly string[], prefix: string): readonly string
         `${prefix}DEBIAN_FRONTEND=noninteractive apt-get install --yes ${servers.join(' ')}`,
       ];
 
-/** The runner comes with MySQL's profile. Installing loads it again, so this step comes after. */
+/**
+ * The runner has an AppArmor profile for MySQL. Installing reloads it, so this step comes later.
+ */
 const appArmorStep = [
   '- name: Let mysqld use a data folder outside /var/lib/mysql',
   '  run: sudo apparmor_parser -R /etc/apparmor.d/usr.sbin.mysqld || true',
@@ -103,15 +109,15 @@ const serverSteps = (servers: readonly string[]): readonly string[] => [
   ...(servers.some((name) => /mysql|mariadb/.test(name)) ? appArmorStep : []),
 ];
 
-/** A step is skipped if the installation failed, and then the next one is too. */
+/** Each step runs unless the previous one was skipped, which means that the installation failed. */
 const dspSteps = (job: Job): readonly string[] =>
-  job.commands.flatMap((command, at) => {
-    const before = job.commands[at - 1]?.name;
-    const condition = `\${{ !cancelled() && steps.${before}.outcome != 'skipped' }}`;
+  job.commands.flatMap((command, index) => {
+    const previous = job.commands[index - 1]?.name;
+    const condition = `\${{ !cancelled() && steps.${previous}.outcome != 'skipped' }}`;
     return [
       ...step(commandLine(command, job), job.folder),
-      ...(at < job.commands.length - 1 ? [`  id: ${command.name}`] : []),
-      ...(before === undefined ? [] : [`  if: ${condition}`]),
+      ...(index < job.commands.length - 1 ? [`  id: ${command.name}`] : []),
+      ...(previous === undefined ? [] : [`  if: ${condition}`]),
     ];
   });
 
@@ -148,8 +154,8 @@ ${indented(6, [...serverSteps(job.servers), ...installSteps(job.packages)])}
 ${indented(6, [...dspSteps(job), ...resultSteps(job)])}
 `;
 
-/** The lines of a script share one shell. */
-const move = (from: string, to: string): readonly string[] =>
+/** A relative `cd`, because the lines of a GitLab script share one shell. */
+const changeFolder = (from: string, to: string): readonly string[] =>
   from === to ? [] : [`cd ${quoted(relative(`/${from}`, `/${to}`))}`];
 
 const script = (commands: readonly string[]): string =>
@@ -165,7 +171,7 @@ function dspLines(job: Job): readonly string[] {
   return [...lines.map((line) => `${line} || dsp_status=$?`), 'exit "${dsp_status:-0}"'];
 }
 
-/** Without `--tls=false`, the daemon waits at its start to warn about the missing TLS. */
+/** Without `--tls=false`, the daemon delays its startup to warn about the missing TLS. */
 const dockerService = `  services:
     - name: docker:28-dind
       alias: docker
@@ -180,20 +186,20 @@ function gitlab(job: Job): string {
   const needs = usesDocker
     ? "Docker-in-Docker needs a privileged runner, as GitLab.com's are."
     : 'A runner that is not privileged limits what can be tested; npx dsp doctor says how.';
-  const reports = resultFolders(job).map((each) => below(folder, `${each}/junit.xml`));
+  const reports = resultFolders(job).map((each) => yamlPattern(folder, `${each}/junit.xml`));
   const list = reports.map((each) => `\n        - ${each}`).join('');
   return `# ${needs}
 ${jobName(folder)}:
   image: node:24-trixie
 ${usesDocker ? dockerService : ''}  timeout: ${timeoutMinutes(job)}m
   script:
-${script([...aptInstall(servers, ''), ...packages.setUp, ...move('', packages.folder), packages.install])}
+${script([...aptInstall(servers, ''), ...packages.setUp, ...changeFolder('', packages.folder), packages.install])}
     # Build or install your server here.
-${script([...move(packages.folder, folder), ...dspLines(job)])}
+${script([...changeFolder(packages.folder, folder), ...dspLines(job)])}
   artifacts:
     when: always
     paths:
-      - ${below(folder, 'results/')}
+      - ${yamlPattern(folder, 'results/')}
     reports:
       junit:${reports.length === 1 ? ` ${reports[0]}` : list}
 `;

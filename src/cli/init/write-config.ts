@@ -10,7 +10,7 @@ import { scaffold } from './scaffold.ts';
 import { isService, serviceScaffold } from './service-scaffold.ts';
 import type { Survey } from './survey.ts';
 
-/** Returns the new paths. Throws a usage error where a configuration exists already. */
+/** Returns the paths of the new files. Throws a usage error if a configuration already exists. */
 export function writeConfig(folder: string, surveyed: Survey): readonly string[] {
   const path = newConfigPath(folder, surveyed.isModule);
   const system = composeSystemOf(surveyed);
@@ -37,8 +37,8 @@ function writeNew(path: string, text: string): string {
 }
 
 /**
- * Where a new configuration belongs. In a package that is not an ES module it is a `.mts`, which
- * may import and export all the same.
+ * The path for a new configuration. In a CommonJS package it is a `.mts` file, so that it can still
+ * use `import` and `export`.
  */
 export function newConfigPath(folder: string, isModule: boolean): string {
   if (!existsSync(folder) || !statSync(folder).isDirectory())

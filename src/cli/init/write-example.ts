@@ -10,13 +10,13 @@ import { alreadyExists, newConfigPath } from './write-config.ts';
 
 export interface WrittenExample {
   readonly paths: readonly string[];
-  /** The first thing that the example shows. */
+  /** The first failure that the example demonstrates. */
   readonly finding: ExampleFinding;
-  /** What its configuration imports besides dsp, as `npm install` takes it. */
+  /** The packages that its configuration imports besides dsp, as `name@version`. */
   readonly packages: readonly string[];
 }
 
-/** The example that `--server` names: by a server's name, its image's, or the example's folder. */
+/** Resolves `--server`, the name of a server, image or example, to the example's folder name. */
 export function exampleNamed(name: string, examples: URL): string {
   const known = stockServers.find(({ images }) => images.includes(name.toLowerCase()))?.example;
   const folders = [...readExamples(examples).keys()];
@@ -29,7 +29,7 @@ export function exampleNamed(name: string, examples: URL): string {
   throw usageError(`--server: there is no example for "${name}"`, nearestHint(name, names));
 }
 
-/** What belongs to the example itself and not to a configuration. */
+/** Files of the example that are not part of its configuration, and are not copied. */
 const leftOut = /^(\..*|README\.md|package.*\.json|findings\.json|node_modules|results)$/;
 
 export function writeExample(folder: string, isModule: boolean, example: URL): WrittenExample {

@@ -13,7 +13,7 @@ import { alreadyExists } from './write-config.ts';
 
 export interface Workflow {
   readonly service: CiService;
-  /** The repository's, or the tested folder if that is in none. */
+  /** The root of the git repository, or the tested folder if it is not in one. */
   readonly root: string;
   /** The tested folder and the new file, relative to `root`. */
   readonly folder: string;
@@ -24,18 +24,21 @@ export interface Workflow {
 
 const gitlabFile = '.gitlab-ci.yml';
 
-/** Throws a usage error if the folder has a job. A GitLab pipeline gets a file to include. */
-export function newWorkflow(given: string, service: CiService): Workflow {
-  const real = existsSync(given) ? realpathSync(given) : resolve(given);
+/**
+ * Chooses the path of the new file. Throws a usage error if the folder already has a job. An
+ * existing GitLab pipeline gets a separate file to include.
+ */
+export function newWorkflow(testedFolder: string, service: CiService): Workflow {
+  const real = existsSync(testedFolder) ? realpathSync(testedFolder) : resolve(testedFolder);
   const root = foldersUp(real).find((each) => existsSync(join(each, '.git'))) ?? real;
   const folder = relative(root, real);
   const file = fileFor(service, root, folder);
-  const path = folder === '' ? join(given, file) : relative('.', join(root, file));
+  const path = folder === '' ? join(testedFolder, file) : relative('.', join(root, file));
   if (existsSync(path)) throw alreadyExists(path, 'it has a job for dsp');
   return { service, root, folder, file, path };
 }
 
-/** The file that has the folder's job, or else a new one. */
+/** Returns the file that already has the folder's job, or else an unused file name. */
 function fileFor(service: CiService, root: string, folder: string): string {
   const name = jobName(folder);
   const isFreeOrOwn = (file: string): boolean =>

@@ -1,4 +1,7 @@
-/** What else the first screen says about its finding: other kinds of violations, logs, options. */
+/**
+ * The extra lines below the leading finding at the top of the page: other types of violations,
+ * notable log lines, and the options of the run.
+ */
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
@@ -13,6 +16,7 @@ export function asides(context: Context, leading: ReportFinding): HTMLElement | 
   return lines.length === 0 ? undefined : el('ul', { class: 'aside hint' }, ...lines);
 }
 
+/** Links to the first finding of each other type, unless the story already mentions it. */
 function otherKinds({ findings }: Report, leading: ReportFinding): HTMLElement[] {
   return findings
     .filter((finding) => finding === findings.find(({ type }) => type === finding.type))
@@ -31,11 +35,11 @@ function otherKinds({ findings }: Report, leading: ReportFinding): HTMLElement[]
 
 function logs({ operations, report }: Context, finding: ReportFinding): HTMLElement[] {
   const { evidence, moments } = finding;
-  const places = [
-    ...finding.operations.map((place) => ({
-      node: operations.text(place, 'nodes'),
-      startUs: operations.callUs[place]!,
-      endUs: operations.endUs[place]!,
+  const spans = [
+    ...finding.operations.map((operation) => ({
+      node: operations.text(operation, 'nodes'),
+      startUs: operations.callUs[operation]!,
+      endUs: operations.endUs[operation]!,
     })),
     ...(evidence.shape === 'events' ? evidence.events : []).map(({ node, timeUs }) => ({
       node,
@@ -44,7 +48,7 @@ function logs({ operations, report }: Context, finding: ReportFinding): HTMLElem
     })),
     ...moments.map(({ name, startUs, endUs }) => ({ node: name, startUs, endUs })),
   ];
-  return notableLines(finding, places, report.faults)
+  return notableLines(finding, spans, report.faults)
     .slice(0, linesMax)
     .toSorted((a, b) => a.timeUs - b.timeUs)
     .map(({ node, timeUs, text }) => el('li', {}, `Log of ${node} at ${moment(timeUs)}: ${text}`));
@@ -52,8 +56,8 @@ function logs({ operations, report }: Context, finding: ReportFinding): HTMLElem
 
 function options({ plan }: Report): HTMLElement[] {
   const prefix = 'options.';
-  const set = plan
+  const settings = plan
     .filter(({ name }) => name.startsWith(prefix))
     .map(({ name, value }) => `${name.slice(prefix.length)}=${value}`);
-  return set.length === 0 ? [] : [el('li', {}, `Options: ${set.join(' · ')}`)];
+  return settings.length === 0 ? [] : [el('li', {}, `Options: ${settings.join(' · ')}`)];
 }

@@ -45,7 +45,7 @@ export function banner(context: Context): HTMLElement {
     ...(leading === undefined
       ? []
       : story(context, leading, leading.trial ? undefined : asides(context, leading))),
-    ...(report.exploration ? [explorationRemarks(report, leading)] : warnings(report)),
+    ...(report.exploration ? [explorationRemarks(report, leading)] : warningLinks(report)),
     sweepTable(report),
     el('p', { class: 'particulars' }, ...title.particulars.map((text) => el('span', {}, text))),
     el(
@@ -61,7 +61,7 @@ export function banner(context: Context): HTMLElement {
 
 const warningsMax = 3;
 
-const warnings = ({ findings }: Report): HTMLElement[] =>
+const warningLinks = ({ findings }: Report): HTMLElement[] =>
   findings
     .filter(({ warning }) => warning)
     .slice(0, warningsMax)
@@ -80,6 +80,7 @@ function failedChecks({ checks }: Report): HTMLElement | undefined {
   return el('span', { class: 'tally' }, `${failed} of ${checks.length} checks failed`);
 }
 
+/** The row of tiles with the run's totals: operations by outcome, latency and faults. */
 export function figures(report: Report): HTMLElement {
   const { counts, functions } = report;
   const slowest = functions.toSorted(

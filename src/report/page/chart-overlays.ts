@@ -1,6 +1,6 @@
 /**
- * Overlays of a chart: the faults in force below its lines, and a frame around the timeline's range
- * above them.
+ * Draws on top of the uPlot charts: a band for each fault behind the lines, and a frame around the
+ * time range that the timeline shows.
  */
 import type uPlot from 'uplot';
 import type { Report } from '../model.ts';
@@ -8,13 +8,13 @@ import type { TimeRange } from '../time-model.ts';
 import type { Theme } from './theme.ts';
 import { fitted } from './timeline-draw.ts';
 
-/** Fault bands, below everything else. */
+/** Draws a band for each fault that was not skipped. An unconfirmed or ineffective one is paler. */
 export function drawFaults(plot: uPlot, { faults }: Report, theme: Theme): void {
-  inside(plot, (pen) => {
+  clipToPlot(plot, (pen) => {
     const { top, height } = plot.bbox;
     for (const fault of faults) {
       if (fault.outcome === 'skipped') continue;
-      const [from, to] = ends(plot, fault);
+      const [from, to] = pixelRange(plot, fault);
       pen.globalAlpha = fault.outcome === 'installed' ? 1 : 0.5;
       pen.fillStyle = theme.fault;
       pen.fillRect(from, top, Math.max(1, to - from), height);
@@ -22,12 +22,10 @@ export function drawFaults(plot: uPlot, { faults }: Report, theme: Theme): void 
   });
 }
 
-/**
- * Their names, if they fit, above the grid; names of overlapping families are on separate lines.
- */
+/** Labels the fault bands where there is room. Each fault family has a separate line of text. */
 export function nameFaults(plot: uPlot, { faults }: Report, theme: Theme): void {
   const families = [...new Set(faults.map((fault) => fault.family))];
-  inside(plot, (pen) => {
+  clipToPlot(plot, (pen) => {
     const gap = 4 * devicePixelRatio;
     pen.font = `${10 * devicePixelRatio}px ${theme.font}`;
     pen.textBaseline = 'top';
@@ -35,7 +33,7 @@ export function nameFaults(plot: uPlot, { faults }: Report, theme: Theme): void 
     pen.fillStyle = theme.faultInk;
     for (const fault of faults) {
       if (fault.outcome === 'skipped') continue;
-      const [from, to] = ends(plot, fault);
+      const [from, to] = pixelRange(plot, fault);
       const name = families.length === 1 ? fault.label : `${fault.family}: ${fault.label}`;
       const line = families.indexOf(fault.family) * 12 * devicePixelRatio;
       const top = plot.bbox.top + gap + line;
@@ -45,7 +43,7 @@ export function nameFaults(plot: uPlot, { faults }: Report, theme: Theme): void 
 }
 
 /** Draws within the plotting area only. */
-function inside(plot: uPlot, draw: (pen: CanvasRenderingContext2D) => void): void {
+function clipToPlot(plot: uPlot, draw: (pen: CanvasRenderingContext2D) => void): void {
   const { left, top, width, height } = plot.bbox;
   plot.ctx.save();
   plot.ctx.beginPath();
@@ -60,7 +58,7 @@ export function drawWindow(plot: uPlot, range: TimeRange, window: TimeRange, the
   if (window.startUs <= range.startUs && window.endUs >= range.endUs) return;
   const { ctx: pen } = plot;
   const { left, top, width, height } = plot.bbox;
-  const [from, to] = ends(plot, window);
+  const [from, to] = pixelRange(plot, window);
   pen.save();
   pen.fillStyle = theme.surface;
   pen.globalAlpha = 0.6;
@@ -73,8 +71,8 @@ export function drawWindow(plot: uPlot, range: TimeRange, window: TimeRange, the
   pen.restore();
 }
 
-/** In canvas pixels. */
-const ends = (plot: uPlot, { startUs, endUs }: TimeRange): [from: number, to: number] => [
+/** The left and right edges of a time range, in canvas pixels. */
+const pixelRange = (plot: uPlot, { startUs, endUs }: TimeRange): [from: number, to: number] => [
   plot.valToPos(startUs / 1e6, 'x', true),
   plot.valToPos(endUs / 1e6, 'x', true),
 ];

@@ -43,7 +43,7 @@ export function charts(context: Context): HTMLElement {
   return box;
 }
 
-/** The library’s enum exists in its types only. */
+// uPlot declares this enum only in its types, so its value is spelled out here.
 // oxlint-disable-next-line typescript/no-unsafe-enum-assignment
 const logarithmic = 3 as uPlot.Scale.Distr;
 
@@ -74,12 +74,12 @@ function throughputChart(context: Context, theme: Theme, width: number): uPlot.O
   const stepped = uPlot.paths.stepped!({ align: 1 });
   const line = { paths: stepped, points: { show: false }, value: perSec };
   return {
-    ...common(context, theme, width),
+    ...commonOptions(context, theme, width),
     scales: {
       x: timeScale(context.report),
       y: { range: (_, __, max) => [0, Math.max(1, max * 1.1)] },
     },
-    axes: [timeAxis(theme), axis(theme, (_, marks) => marks.map((mark) => count(mark)))],
+    axes: [timeAxis(theme), axis(theme, (_, ticks) => ticks.map((tick) => count(tick)))],
     series: [
       timeSeries,
       { ...line, label: 'ok', stroke: theme.ok, fill: `${theme.ok}22`, width: 1.5 },
@@ -92,13 +92,13 @@ function throughputChart(context: Context, theme: Theme, width: number): uPlot.O
 function latencyChart(context: Context, theme: Theme, width: number): uPlot.Options {
   const line = { points: { show: true, size: 3 }, value: latencyText, spanGaps: false };
   return {
-    ...common(context, theme, width),
+    ...commonOptions(context, theme, width),
     scales: { x: timeScale(context.report), y: { distr: logarithmic, log: 10 } },
     axes: [
       timeAxis(theme),
       {
-        ...axis(theme, (_, marks) =>
-          marks.map((mark: number | null) => (mark === null ? '' : duration(mark))),
+        ...axis(theme, (_, ticks) =>
+          ticks.map((tick: number | null) => (tick === null ? '' : duration(tick))),
         ),
         splits: (_, __, min, max) => powersOfTen(min, max),
       },
@@ -141,14 +141,14 @@ function axis(theme: Theme, values: uPlot.Axis.DynamicValues): uPlot.Axis {
 }
 
 const timeAxis = (theme: Theme): uPlot.Axis => ({
-  ...axis(theme, (_, marks) => marks.map((mark) => `${mark} s`)),
+  ...axis(theme, (_, ticks) => ticks.map((tick) => `${tick} s`)),
   size: 28,
 });
 
-/** Matches the style of the lines themselves. */
+/** The legend's marker style for each series, matching its line. */
 const lineStyles = ['solid', 'solid', 'dashed', 'dotted'];
 
-function common({ report, store }: Context, theme: Theme, width: number) {
+function commonOptions({ report, store }: Context, theme: Theme, width: number) {
   return {
     width,
     height: 150,
@@ -164,11 +164,11 @@ function common({ report, store }: Context, theme: Theme, width: number) {
       draw: [(plot: uPlot) => drawWindow(plot, report.range, store.get().window, theme)],
       setSelect: [
         (plot: uPlot) => {
-          const { left, width: wide } = plot.select;
-          if (wide < 2) return;
+          const { left, width: selectionWidth } = plot.select;
+          if (selectionWidth < 2) return;
           const us = (x: number) => plot.posToVal(x, 'x') * 1e6;
           store.set({
-            window: within({ startUs: us(left), endUs: us(left + wide) }, report.range),
+            window: within({ startUs: us(left), endUs: us(left + selectionWidth) }, report.range),
           });
           plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
         },

@@ -1,4 +1,6 @@
-/** The list of checks: failed ones first, and those that have nothing to show folded. */
+/**
+ * Renders the list of checks. Failed checks come first, and checks without findings are collapsed.
+ */
 import type { Fact, Report, ReportCheck, ReportFinding } from '../model.ts';
 import { el } from './dom.ts';
 import { counted } from './format.ts';
@@ -12,35 +14,37 @@ export function checkLists(report: Report, buttons: readonly HTMLElement[]): HTM
   const { checks, findings, verdict } = report;
   const firstFinding = ({ checker }: ReportCheck) =>
     findings.findIndex((finding) => finding.checker === checker);
-  const list = (some: readonly ReportCheck[]) =>
-    el('ul', { class: 'checks' }, ...some.map((check) => checkItem(check, findings, buttons)));
-  const folded = (some: readonly ReportCheck[], name: string, words: string, open: boolean) => {
-    const summary = el('summary', {}, `${counted(some.length, 'check')} ${words}`);
-    return some.length === 0
+  const list = (group: readonly ReportCheck[]) =>
+    el('ul', { class: 'checks' }, ...group.map((check) => checkItem(check, findings, buttons)));
+  const collapsed = (group: readonly ReportCheck[], name: string, label: string, open: boolean) => {
+    const summary = el('summary', {}, `${counted(group.length, 'check')} ${label}`);
+    return group.length === 0
       ? []
-      : [el('details', { class: `folded ${name}`, open }, summary, list(some))];
+      : [el('details', { class: `folded ${name}`, open }, summary, list(group))];
   };
-  const quiet = checks.filter((check) => firstFinding(check) === -1);
-  const passed = quiet.filter((check) => check.verdict === 'valid' && !check.judgedNothing);
-  const idle = quiet.filter((check) => check.judgedNothing);
+  const withoutFindings = checks.filter((check) => firstFinding(check) === -1);
+  const passed = withoutFindings.filter(
+    (check) => check.verdict === 'valid' && !check.judgedNothing,
+  );
+  const idle = withoutFindings.filter((check) => check.judgedNothing);
   const shown = checks
     .filter((check) => !passed.includes(check) && !idle.includes(check))
     .toSorted((a, b) => ranks[a.verdict] - ranks[b.verdict] || firstFinding(a) - firstFinding(b));
   return [
     ...(shown.length === 0 ? [] : [list(shown)]),
-    ...folded(passed, 'passed', 'passed without findings', checks.length === 1),
-    // They may be why the verdict is unknown.
-    ...folded(idle, 'idle', 'had nothing to judge', verdict.word === 'unknown'),
+    ...collapsed(passed, 'passed', 'passed without findings', checks.length === 1),
+    // Checks that had nothing to judge may be the reason for an unknown verdict.
+    ...collapsed(idle, 'idle', 'had nothing to judge', verdict.word === 'unknown'),
   ];
 }
 
 function checkItem(
   check: ReportCheck,
-  all: readonly ReportFinding[],
+  findings: readonly ReportFinding[],
   buttons: readonly HTMLElement[],
 ): HTMLElement {
-  const own = buttons.filter((_, i) => all[i]!.checker === check.checker);
-  const summary = ownSummary(check, all);
+  const findingButtons = buttons.filter((_, i) => findings[i]!.checker === check.checker);
+  const summary = summaryWithoutFirstFinding(check, findings);
   return el(
     'li',
     { class: check.judgedNothing && 'idle' },
@@ -53,13 +57,16 @@ function checkItem(
     ),
     summary === '' ? undefined : el('p', {}, summary),
     figureList(check.figures),
-    ...own,
+    ...findingButtons,
   );
 }
 
 /** A checker's summary without the text of its first finding, which follows directly below. */
-function ownSummary({ checker, summary }: ReportCheck, all: readonly ReportFinding[]): string {
-  const first = all.find((finding) => finding.checker === checker);
+function summaryWithoutFirstFinding(
+  { checker, summary }: ReportCheck,
+  findings: readonly ReportFinding[],
+): string {
+  const first = findings.find((finding) => finding.checker === checker);
   return first !== undefined && summary.startsWith(first.summary)
     ? summary
         .slice(first.summary.length)

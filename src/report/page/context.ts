@@ -1,4 +1,8 @@
-/** The input of every part of the page: the report, its operations, and the reader's selection. */
+/**
+ * The context that every part of the page receives (the report, its operations and the reader's
+ * selection), and helpers that query it or change the selection. An operation is identified by its
+ * index in `operations`.
+ */
 import type { Report } from '../model.ts';
 import type { Mark } from '../time-model.ts';
 import { duration, moment } from './format.ts';
@@ -10,34 +14,36 @@ import { around, within } from './window.ts';
 export interface Context {
   readonly report: Report;
   readonly operations: Operations;
+  /** Maps an operation's index to the indexes of the findings that refer to it. */
   readonly findingsOf: ReadonlyMap<number, readonly number[]>;
   readonly store: Store;
   readonly tooltip: Tooltip;
 }
 
-export function describe({ operations }: Context, place: number): string[] {
+/** The lines of an operation's tooltip. */
+export function describe({ operations }: Context, index: number): string[] {
   const { outcome, callUs, endUs, text, isOpen } = operations;
-  const node = text(place, 'nodes');
-  const key = text(place, 'keys');
-  const lasted = isOpen(place)
+  const node = text(index, 'nodes');
+  const key = text(index, 'keys');
+  const latency = isOpen(index)
     ? 'no response until the end'
-    : duration(endUs[place]! - callUs[place]!);
+    : duration(endUs[index]! - callUs[index]!);
   return [
-    textOf(operations, place),
-    `${outcomeNames[outcome[place]!]} · ${lasted} · at ${moment(callUs[place]!, 100)}`,
-    [nameOf(operations, place), node && `node ${node}`, key && `key ${key}`]
+    textOf(operations, index),
+    `${outcomeNames[outcome[index]!]} · ${latency} · at ${moment(callUs[index]!, 100)}`,
+    [nameOf(operations, index), node && `node ${node}`, key && `key ${key}`]
       .filter((part) => part !== '')
       .join(' · '),
   ];
 }
 
-export function passes({ operations }: Context, filter: Filter, place: number): boolean {
+export function passes({ operations }: Context, filter: Filter, index: number): boolean {
   const { outcome, functionPlace, keyPlace } = operations;
-  if (!filter.outcomes[outcome[place] as 0 | 1 | 2]) return false;
-  if (filter.functionPlace !== undefined && functionPlace[place] !== filter.functionPlace)
+  if (!filter.outcomes[outcome[index] as 0 | 1 | 2]) return false;
+  if (filter.functionPlace !== undefined && functionPlace[index] !== filter.functionPlace)
     return false;
-  if (filter.keyPlace !== undefined && keyPlace[place] !== filter.keyPlace) return false;
-  const text = () => `${nameOf(operations, place)}: ${textOf(operations, place)}`;
+  if (filter.keyPlace !== undefined && keyPlace[index] !== filter.keyPlace) return false;
+  const text = () => `${nameOf(operations, index)}: ${textOf(operations, index)}`;
   return filter.text === '' || text().toLowerCase().includes(filter.text);
 }
 
@@ -55,13 +61,13 @@ export function chooseFinding(context: Context, finding: number): void {
 }
 
 export function zoomToFinding({ report, operations, store }: Context, finding: number): void {
-  const { operations: named, faults } = report.findings[finding]!;
+  const { operations: findingOperations, faults } = report.findings[finding]!;
   const spans = [
-    ...named.map((place) => ({
-      startUs: operations.callUs[place]!,
-      endUs: operations.endUs[place]!,
+    ...findingOperations.map((index) => ({
+      startUs: operations.callUs[index]!,
+      endUs: operations.endUs[index]!,
     })),
-    ...faults.map((place) => report.faults[place]!),
+    ...faults.map((index) => report.faults[index]!),
     ...eventsOf(report, finding).map(({ timeUs }) => ({ startUs: timeUs, endUs: timeUs })),
   ];
   const window = around(spans);
@@ -74,14 +80,14 @@ export function eventsOf(report: Report, finding: number | undefined): readonly 
 }
 
 /** Selects an operation, and moves the timeline to it if it is not in view. */
-export function chooseOperation({ operations, store }: Context, place: number): void {
+export function chooseOperation({ operations, store }: Context, index: number): void {
   const { window } = store.get();
-  const startUs = operations.callUs[place]!;
-  const endUs = operations.endUs[place]!;
+  const startUs = operations.callUs[index]!;
+  const endUs = operations.endUs[index]!;
   const visible = endUs >= window.startUs && startUs <= window.endUs;
   const half = (window.endUs - window.startUs) / 2;
   store.set({
-    operation: place,
+    operation: index,
     ...(visible ? {} : { window: { startUs: startUs - half, endUs: startUs + half } }),
   });
 }

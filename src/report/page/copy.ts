@@ -1,7 +1,10 @@
-/** A button that copies a text, with a status that says whether it did. */
+/** A button that copies a string to the clipboard, and a row that shows a command with one. */
 import { el } from './dom.ts';
 
-/** `shown` is selected instead where the clipboard is not allowed, as for some files on disk. */
+/**
+ * If the browser denies clipboard access, as it may for local files, the button selects the text in
+ * `shown` instead.
+ */
 export function copyButton(label: string, text: string, shown: HTMLElement): HTMLElement[] {
   const status = el('span', { class: 'copied hint', role: 'status' });
   const copy = async () => {

@@ -1,6 +1,6 @@
 /**
- * Creates elements. Text is only ever set as text: this module cannot turn a string into markup,
- * and the page's policy would refuse it.
+ * Helpers that create DOM elements. Strings always become text nodes: this module cannot turn a
+ * string into markup, and the page's Content Security Policy would refuse it.
  */
 
 export type Child = Node | string | undefined;
@@ -18,23 +18,27 @@ export function el<Tag extends keyof HTMLElementTagNameMap>(
   attributes: Attributes = {},
   ...children: readonly Child[]
 ): HTMLElementTagNameMap[Tag] {
-  return furnish(document.createElement(tag), attributes, children);
+  return populate(document.createElement(tag), attributes, children);
 }
 
-/** The same for SVG elements. */
+/** Like `el`, for SVG elements. */
 export function svg<Tag extends keyof SVGElementTagNameMap>(
   tag: Tag,
   attributes: Attributes = {},
   ...children: readonly Child[]
 ): SVGElementTagNameMap[Tag] {
-  return furnish(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+  return populate(
+    document.createElementNS('http://www.w3.org/2000/svg', tag),
+    attributes,
+    children,
+  );
 }
 
 export function fill(parent: Element, ...children: readonly Child[]): void {
   parent.replaceChildren(...children.filter((child) => child !== undefined));
 }
 
-function furnish<E extends Element>(
+function populate<E extends Element>(
   element: E,
   attributes: Attributes,
   children: readonly Child[],

@@ -1,4 +1,7 @@
-/** The parts of an exploration: a trial beside its references, further findings, and coverage. */
+/**
+ * Renders the parts of the page that only an exploration has: the table that compares a trial with
+ * its reference runs, the list of further findings, and the coverage table.
+ */
 import type { Report, ReportFinding } from '../model.ts';
 import { command } from './copy.ts';
 import { el } from './dom.ts';
@@ -54,10 +57,10 @@ export function explorationRemarks(
 
 export function coverageTable({ exploration, findings }: Report): HTMLElement {
   const rows = exploration!.subjects.map(({ id, tried, result }) => {
-    const at = findings.findIndex(({ trial }) => trial?.subjects.includes(id));
-    const hasLink = at >= 0 && (result === 'violation' || result === 'warning');
+    const findingIndex = findings.findIndex(({ trial }) => trial?.subjects.includes(id));
+    const hasLink = findingIndex >= 0 && (result === 'violation' || result === 'warning');
     const line = row([id, tried]);
-    const label = hasLink ? el('a', { href: `#finding-${at + 1}` }, result) : result;
+    const label = hasLink ? el('a', { href: `#finding-${findingIndex + 1}` }, result) : result;
     line.append(el('td', { 'data-result': result }, label));
     return line;
   });

@@ -40,7 +40,7 @@ export function faultTable(context: Context): HTMLElement {
 
 function faultRow({ store, report }: Context, fault: ReportFault): HTMLElement {
   const evidence = fault.evidence.map(({ name, value }) => ({ name: plainName(name), value }));
-  const look = () => {
+  const showInTimeline = () => {
     store.set({ window: within(around([fault])!, report.range) });
     document.querySelector('.timeline')?.scrollIntoView({ block: 'nearest' });
   };
@@ -55,7 +55,7 @@ function faultRow({ store, report }: Context, fault: ReportFault): HTMLElement {
         {
           type: 'button',
           'aria-label': `Show in the timeline: ${fault.family} at ${moment(fault.startUs)}`,
-          click: look,
+          click: showInTimeline,
         },
         moment(fault.startUs),
       ),

@@ -1,4 +1,4 @@
-/** Which operations the timeline and the table show. */
+/** The form that filters the operations in the timeline and the table. */
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { outcomeNames, outcomeSigns } from './operations.ts';
@@ -16,10 +16,10 @@ export function filters(context: Context): HTMLElement {
       submit: (event: Event) => event.preventDefault(),
     },
     ...outcomeNames.map((name, i) => outcomeBox(context, name, i)),
-    choice(context, 'function', operations.functionPlace, (functionPlace) =>
+    dropdown(context, 'function', operations.functionPlace, (functionPlace) =>
       change({ functionPlace }),
     ),
-    choice(context, 'key', operations.keyPlace, (keyPlace) => change({ keyPlace })),
+    dropdown(context, 'key', operations.keyPlace, (keyPlace) => change({ keyPlace })),
     el('input', {
       type: 'search',
       placeholder: 'value, error or number',
@@ -41,9 +41,9 @@ function outcomeBox(
   const change = (event: Event) => {
     const { filter } = store.get();
     const [ok, fail, info] = filter.outcomes;
-    const now = [ok, fail, info] as [boolean, boolean, boolean];
-    now[i] = (event.target as HTMLInputElement).checked;
-    store.set({ filter: { ...filter, outcomes: now } });
+    const outcomes = [ok, fail, info] as [boolean, boolean, boolean];
+    outcomes[i] = (event.target as HTMLInputElement).checked;
+    store.set({ filter: { ...filter, outcomes } });
   };
   return el(
     'label',
@@ -54,19 +54,19 @@ function outcomeBox(
   );
 }
 
-/** Longer lists are not usable; the text search finds the rest. */
+/** A longer dropdown would be unusable. The search box still finds the omitted values. */
 const choicesMax = 2000;
 
-function choice(
+function dropdown(
   { operations }: Context,
   name: string,
-  places: Float64Array,
-  change: (place: number | undefined) => void,
+  stringIds: Float64Array,
+  change: (stringId: number | undefined) => void,
 ): HTMLElement | undefined {
   const collator = new Intl.Collator('en', { numeric: true });
-  const choices = [...new Set(places)]
-    .filter((place) => place !== 0)
-    .map((place) => ({ place, text: operations.texts[place] ?? '' }))
+  const choices = [...new Set(stringIds)]
+    .filter((stringId) => stringId !== 0)
+    .map((stringId) => ({ stringId, text: operations.texts[stringId] ?? '' }))
     .toSorted((a, b) => collator.compare(a.text, b.text))
     .slice(0, choicesMax);
   if (choices.length < 2) return undefined;
@@ -80,6 +80,6 @@ function choice(
       },
     },
     el('option', { value: '' }, `every ${name}`),
-    ...choices.map(({ place, text }) => el('option', { value: place }, `${name} ${text}`)),
+    ...choices.map(({ stringId, text }) => el('option', { value: stringId }, `${name} ${text}`)),
   );
 }

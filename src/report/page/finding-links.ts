@@ -4,21 +4,21 @@ import { copyButton } from './copy.ts';
 import { el } from './dom.ts';
 import { leadingFinding } from './story.ts';
 
-export function findingLink(place: number): HTMLElement {
-  const href = `#finding-${place + 1}`;
+export function findingLink(index: number): HTMLElement {
+  const href = `#finding-${index + 1}`;
   const link = el('a', { href }, href);
-  const address = new URL(href, location.href).href;
-  return el('p', { class: 'finding-link' }, link, ...copyButton('Copy the link', address, link));
+  const url = new URL(href, location.href).href;
+  return el('p', { class: 'finding-link' }, link, ...copyButton('Copy the link', url, link));
 }
 
-/** Opens the finding that the address names, if there is one. */
+/** Opens the finding in the URL's fragment, if there is one. */
 export function openLinkedFinding(context: Context): void {
   const { report, store } = context;
-  const place = Number(/^#finding-(\d+)$/.exec(location.hash)?.[1]) - 1;
-  const finding = report.findings[place];
+  const index = Number(/^#finding-(\d+)$/.exec(location.hash)?.[1]) - 1;
+  const finding = report.findings[index];
   if (finding === undefined) return;
-  if (store.get().finding !== place) chooseFinding(context, place);
-  const button = document.querySelector<HTMLElement>(`[data-finding="${place}"]`);
+  if (store.get().finding !== index) chooseFinding(context, index);
+  const button = document.querySelector<HTMLElement>(`[data-finding="${index}"]`);
   button?.focus({ preventScroll: true });
   if (finding === leadingFinding(report)) scrollTo(0, 0);
   else button?.scrollIntoView();

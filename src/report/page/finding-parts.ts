@@ -1,7 +1,12 @@
-/** The part that operations and leaders play in a finding, for its picture. */
+/**
+ * Labels the role of each operation in a finding's overview picture, such as "lost" or "stale", and
+ * decides whether the picture shows leaders.
+ */
 import type { ReportFinding } from '../model.ts';
 
-/** `wrong` saw the failure, and `culprit` is the operation whose effect was lost or repeated. */
+/**
+ * A `wrong` operation observed the failure. A `culprit` is one whose effect was lost or repeated.
+ */
 export interface Part {
   readonly kind: 'wrong' | 'culprit';
   readonly words: string;
@@ -10,8 +15,8 @@ export interface Part {
 const wrong = (words: string): Part => ({ kind: 'wrong', words: ` ✕ ${words}` });
 const culprit = (words: string): Part => ({ kind: 'culprit', words: ` ← ${words}` });
 
-/** By the type of a finding, in the order of its evidence. */
-const partsByType = new Map<string, readonly Part[]>([
+/** The roles for each type of finding, in the order of the operations in its evidence. */
+const rolesByType = new Map<string, readonly Part[]>([
   ['lost-element', [wrong('missing'), culprit('lost')]],
   ['stale-read', [wrong('stale'), culprit('not seen')]],
   ['lost-value', [culprit('lost'), wrong('missing'), culprit('kept instead')]],
@@ -42,31 +47,32 @@ export function partIn(
     return [culprit('first time'), wrong('again')][rank];
   if (checker === 'total-queue' && type === 'lost-element')
     return rank === 0 ? wrong('empty') : culprit('never came out');
-  return partsByType.get(type)?.[rank];
+  return rolesByType.get(type)?.[rank];
 }
 
-/** The part of a transaction, such as `T6`, in a lost or a missed append. */
+/** The role of a transaction, such as `T6`, in a lost or missed append, parsed from the summary. */
 export function partOfTransaction(summary: string, name: string): Part | undefined {
-  const [, how, reader, writer] =
+  const [, anomaly, reader, writer] =
     /^(lost|missed) append: (T\d+) read .* which (T\d+) had appended/.exec(summary) ?? [];
   if (name === reader) return wrong('missing');
-  return name === writer ? culprit(how!) : undefined;
+  return name === writer ? culprit(anomaly!) : undefined;
 }
 
 /** Of two operations that contradict each other, the checker blames the later one. */
 export const contradiction = { blocked: wrong('impossible'), other: culprit('contradicted') };
 
 /**
- * A bar illustrates what the sentences say. That a leader answered matters only if leaders changed
- * meanwhile, and a system may have leaders that the failed operations never meet.
+ * Whether the picture should show leader bars, which it does only if the finding's text is about
+ * leadership. A routine mention that a node acted as the leader counts only if there were several
+ * leaders, because the failed operations may have nothing to do with them.
  */
 export function leadersMatter(
   { summary, story, kind }: Pick<ReportFinding, 'summary' | 'story' | 'kind'>,
-  leaderships: number,
+  leadershipCount: number,
 ): boolean {
   const text = [summary, ...story.filter((each) => !/^(Faults|No fault)/.test(each))].join(' ');
   const routine = /which (acted as the leader|followed)/;
   if (/\b(leaders?|led|elect\w+|generation|ballot|step down)\b/.test(text.replace(routine, '')))
     return true;
-  return leaderships > 1 && (kind === 'liveness' || routine.test(text));
+  return leadershipCount > 1 && (kind === 'liveness' || routine.test(text));
 }

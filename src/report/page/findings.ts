@@ -33,24 +33,30 @@ export function findings(context: Context): HTMLElement {
       button.setAttribute('aria-pressed', String(i === chosen));
     evidence.hidden = chosen === undefined;
     if (chosen === undefined) return fill(evidence);
-    // Directly below its finding, where a reader looks next.
+    // Move the evidence panel directly below the selected finding.
     buttons[chosen]!.after(evidence);
     fill(evidence, findingLink(chosen), ...evidenceOf(context, report.findings[chosen]!));
   };
   store.follow((now, before) => {
     if (now.finding !== before.finding) show();
   });
-  const others = buttons.filter(
+  const buttonsWithoutCheck = buttons.filter(
     (_, i) => !report.checks.some((check) => check.checker === report.findings[i]!.checker),
   );
   queueMicrotask(show);
   if (report.checks.length + report.findings.length === 0)
     return el('p', { class: 'empty' }, 'No checker ran.');
-  return el('div', { class: 'judged' }, ...checkLists(report, buttons), ...others, evidence);
+  return el(
+    'div',
+    { class: 'judged' },
+    ...checkLists(report, buttons),
+    ...buttonsWithoutCheck,
+    evidence,
+  );
 }
 
 function findingButton(context: Context, finding: ReportFinding, i: number): HTMLButtonElement {
-  const named = finding.operations.length + finding.operationsLeftOut;
+  const operationCount = finding.operations.length + finding.operationsLeftOut;
   const severity = finding.warning ? 'warning' : finding.kind;
   return el(
     'button',
@@ -64,7 +70,9 @@ function findingButton(context: Context, finding: ReportFinding, i: number): HTM
     },
     el('span', { class: 'type' }, `${finding.type} (${severity})`),
     el('span', { class: 'summary' }, finding.summary),
-    named === 0 ? undefined : el('span', { class: 'hint' }, counted(named, 'operation')),
+    operationCount === 0
+      ? undefined
+      : el('span', { class: 'hint' }, counted(operationCount, 'operation')),
   );
 }
 
@@ -72,7 +80,7 @@ const evidenceOf = (context: Context, finding: ReportFinding): (HTMLElement | un
   ...(finding === leadingFinding(context.report) ? [] : story(context, finding)),
   command('This step', stepCommand(context.report.sweep, finding)),
   drawingOf(context, finding),
-  drawsAll(finding) ? undefined : operationList(context, finding),
+  drawsAllOperations(finding) ? undefined : operationList(context, finding),
   logLines(finding),
   spaceTimeFigure(context, finding),
   finding.operations.length > 0 || finding.evidence.shape === 'events'
@@ -80,13 +88,13 @@ const evidenceOf = (context: Context, finding: ReportFinding): (HTMLElement | un
     : undefined,
 ];
 
-/** Whether each operation that it refers to can be selected in its drawing. */
-const drawsAll = ({ evidence, operations }: ReportFinding): boolean =>
+/** Whether the finding's drawing shows all of its operations, so that no list is needed. */
+const drawsAllOperations = ({ evidence, operations }: ReportFinding): boolean =>
   evidence.shape === 'counterexample' ||
   evidence.shape === 'periods' ||
   (evidence.shape === 'transactions' && evidence.transactions.length >= operations.length);
 
-/** The timeline may have been moved, or may be off screen. */
+/** A button that zooms the timeline to the finding and scrolls it into view. */
 const showButton = (context: Context): HTMLElement =>
   el(
     'button',
@@ -153,32 +161,32 @@ function drawingOf(context: Context, { evidence }: ReportFinding): HTMLElement |
 
 const listedMax = 12;
 
-/** The operations that it refers to, each selectable. */
+/** Lists the finding's operations as buttons that select them. */
 function operationList(
   context: Context,
-  { operations: named }: ReportFinding,
+  { operations: findingOperations }: ReportFinding,
 ): HTMLElement | undefined {
-  if (named.length === 0) return undefined;
+  if (findingOperations.length === 0) return undefined;
   const { operations } = context;
-  const items = named.slice(0, listedMax).map((place) => {
-    const outcome = operations.outcome[place] as 0 | 1 | 2;
+  const items = findingOperations.slice(0, listedMax).map((index) => {
+    const outcome = operations.outcome[index] as 0 | 1 | 2;
     return el(
       'li',
       {},
       el(
         'button',
-        { type: 'button', click: () => chooseOperation(context, place) },
+        { type: 'button', click: () => chooseOperation(context, index) },
         el('span', { class: `outcome ${outcomeNames[outcome]}` }, outcomeSigns[outcome]),
-        ` ${textOf(operations, place)} `,
+        ` ${textOf(operations, index)} `,
         el(
           'span',
           { class: 'hint' },
-          `${nameOf(operations, place)}, ${moment(operations.callUs[place]!)}`,
+          `${nameOf(operations, index)}, ${moment(operations.callUs[index]!)}`,
         ),
       ),
     );
   });
-  const more = named.length - items.length;
+  const more = findingOperations.length - items.length;
   return el(
     'ul',
     { class: 'named' },

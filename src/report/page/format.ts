@@ -1,24 +1,24 @@
-/** Formats numbers for people. */
+/** Formats durations, times, counts and sizes for display. */
 import type { Report } from '../model.ts';
 
-/** For a history without times, a thousand microseconds represent one entry. */
+/** A history without timestamps is measured in entries, each stored as 1000 µs. */
 let clock: Report['clock'] = 'time';
 
-/** Must be called before anything is drawn. */
-export const tellTimeBy = (now: Report['clock']): void => void (clock = now);
+/** Sets the unit of all times. It must be called before anything is drawn. */
+export const tellTimeBy = (unit: Report['clock']): void => void (clock = unit);
 
 /** `850 µs`, `12.3 ms`, `1.25 s`: three digits are enough for comparing. */
 export function duration(us: number): string {
-  if (clock === 'entries') return us === 1000 ? '1 entry' : `${digits(us / 1000)} entries`;
+  if (clock === 'entries') return us === 1000 ? '1 entry' : `${threeDigits(us / 1000)} entries`;
   // Values that would round up to 1000 use the next unit.
-  if (us < 999.5) return `${digits(us)} µs`;
-  if (us < 999_500) return `${digits(us / 1000)} ms`;
-  return `${digits(us / 1e6)} s`;
+  if (us < 999.5) return `${threeDigits(us)} µs`;
+  if (us < 999_500) return `${threeDigits(us / 1000)} ms`;
+  return `${threeDigits(us / 1e6)} s`;
 }
 
 /** A moment of the run, in seconds; `stepUs` is the precision. */
 export function moment(us: number, stepUs = 1000): string {
-  if (clock === 'entries') return `entry ${digits(us / 1000)}`;
+  if (clock === 'entries') return `entry ${threeDigits(us / 1000)}`;
   const decimals = Math.max(0, Math.min(6, Math.ceil(-Math.log10(stepUs / 1e6) - 1e-9)));
   return `${(us / 1e6).toFixed(decimals)} s`;
 }
@@ -32,16 +32,16 @@ export const counted = (n: number, noun: string): string =>
 /** `640 B`, `12 kB`, `3.4 MB`. */
 export function bytes(n: number): string {
   if (n < 1000) return `${n} B`;
-  return n < 1e6 ? `${digits(n / 1000)} kB` : `${digits(n / 1e6)} MB`;
+  return n < 1e6 ? `${threeDigits(n / 1000)} kB` : `${threeDigits(n / 1e6)} MB`;
 }
 
-function digits(value: number): string {
+function threeDigits(value: number): string {
   if (value === 0) return '0';
-  const places = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))));
-  return String(Number(value.toFixed(Math.min(places, 3))));
+  const decimals = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))));
+  return String(Number(value.toFixed(Math.min(decimals, 3))));
 }
 
-/** Marks on a time axis at steps of 1, 2 or 5, at most `max` of them. */
+/** Returns about `max` ticks for a time axis, at a step of 1, 2 or 5 times a power of ten. */
 export function ticks(
   startUs: number,
   endUs: number,

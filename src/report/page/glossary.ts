@@ -13,7 +13,7 @@ const anomalies = new Map([
   ['G2', `${cycle}, because several missed another’s write, as in write skew`],
 ]);
 
-/** For names such as `G-single-item-process`; undefined for other types of findings. */
+/** Explains an anomaly such as `G-single-item-process`; undefined for other types of findings. */
 export function anomalyMeaning(type: string): string | undefined {
   const meaning = anomalies.get(type.replace(/(-item)?(-process|-realtime)?$/, ''));
   if (meaning === undefined) return undefined;
@@ -40,7 +40,7 @@ const faultWords = new Map([
   ['indeterminate', 'the fault could not be confirmed'],
 ]);
 
-/** Explains only the words that occur. */
+/** Returns a `term: meaning` line for each term that occurs in these faults. */
 export function faultLegend(faults: readonly ReportFault[]): string[] {
   const used = new Set(
     faults.flatMap(({ family, label, outcome }) => label.split(/, |:/).concat(family, outcome)),

@@ -26,9 +26,9 @@ export function inspector(context: Context): HTMLElement {
   return panel;
 }
 
-function contentOf(context: Context, place: number): Element[] {
+function contentOf(context: Context, index: number): Element[] {
   const { operations, store } = context;
-  const outcome = operations.outcome[place] as 0 | 1 | 2;
+  const outcome = operations.outcome[index] as 0 | 1 | 2;
   const close = () => store.set({ operation: undefined });
   return [
     el(
@@ -39,53 +39,53 @@ function contentOf(context: Context, place: number): Element[] {
         { class: `outcome ${outcomeNames[outcome]}` },
         `${outcomeSigns[outcome]} ${outcomeNames[outcome]}`,
       ),
-      el('strong', {}, textOf(operations, place)),
+      el('strong', {}, textOf(operations, index)),
       el('button', { type: 'button', class: 'close', 'aria-label': 'Close', click: close }, '×'),
     ),
     el(
       'dl',
       { class: 'facts' },
-      ...factsOf(context, place).flatMap(([name, value]) =>
+      ...factsOf(context, index).flatMap(([name, value]) =>
         value === '' ? [] : [el('dt', {}, name), el('dd', {}, value)],
       ),
     ),
-    namedBy(context, place),
-    el('button', { type: 'button', click: () => look(context, place) }, 'Zoom to it'),
+    findingButtons(context, index),
+    el('button', { type: 'button', click: () => zoomToOperation(context, index) }, 'Zoom to it'),
   ];
 }
 
-function factsOf({ operations, report }: Context, place: number): [string, string][] {
+function factsOf({ operations, report }: Context, index: number): [string, string][] {
   const { text, callUs, endUs, process, invokeIndex, completeIndex, isOpen } = operations;
-  const startUs = callUs[place]!;
-  const untilUs = endUs[place]!;
-  const done = completeIndex[place]!;
-  const answer = done < 0 ? 'no response' : `its response is entry ${done}`;
-  const lasted = isOpen(place) ? 'without an end' : `for ${duration(untilUs - startUs)}`;
+  const startUs = callUs[index]!;
+  const untilUs = endUs[index]!;
+  const completion = completeIndex[index]!;
+  const response = completion < 0 ? 'no response' : `its response is entry ${completion}`;
+  const durationText = isOpen(index) ? 'without an end' : `for ${duration(untilUs - startUs)}`;
   const faults = report.faults.filter(
     (fault) => fault.outcome !== 'skipped' && fault.startUs <= untilUs && fault.endUs >= startUs,
   );
   return [
-    ['operation', `${invokeIndex[place]} (${answer})`],
-    ['client', `${process[place]}${text(place, 'nodes') && `, at node ${text(place, 'nodes')}`}`],
-    ['key', text(place, 'keys')],
-    ['at', `${moment(startUs, 1)}, ${lasted}`],
+    ['operation', `${invokeIndex[index]} (${response})`],
+    ['client', `${process[index]}${text(index, 'nodes') && `, at node ${text(index, 'nodes')}`}`],
+    ['key', text(index, 'keys')],
+    ['at', `${moment(startUs, 1)}, ${durationText}`],
     ['under', faults.map((fault) => `${fault.family}: ${fault.label}`).join('; ')],
   ];
 }
 
-function namedBy(context: Context, place: number): Element {
+function findingButtons(context: Context, index: number): Element {
   const { report, findingsOf, store } = context;
-  const named = findingsOf.get(place) ?? [];
-  if (named.length === 0) return el('p', { class: 'hint' }, 'No finding names it.');
+  const findingIndexes = findingsOf.get(index) ?? [];
+  if (findingIndexes.length === 0) return el('p', { class: 'hint' }, 'No finding names it.');
   return el(
     'div',
     { class: 'named-by' },
     el(
       'span',
       { class: 'hint' },
-      named.length === 1 ? 'Named by this finding:' : 'Named by these findings:',
+      findingIndexes.length === 1 ? 'Named by this finding:' : 'Named by these findings:',
     ),
-    ...named.map((i) =>
+    ...findingIndexes.map((i) =>
       el(
         'button',
         {
@@ -102,11 +102,14 @@ function namedBy(context: Context, place: number): Element {
   );
 }
 
-function look({ operations, report, store }: Context, place: number): void {
-  const window = around([{ startUs: operations.callUs[place]!, endUs: operations.endUs[place]! }])!;
-  const half = (window.endUs - window.startUs) * 3;
+function zoomToOperation({ operations, report, store }: Context, index: number): void {
+  const window = around([{ startUs: operations.callUs[index]!, endUs: operations.endUs[index]! }])!;
+  const marginUs = (window.endUs - window.startUs) * 3;
   store.set({
-    window: within({ startUs: window.startUs - half, endUs: window.endUs + half }, report.range),
+    window: within(
+      { startUs: window.startUs - marginUs, endUs: window.endUs + marginUs },
+      report.range,
+    ),
   });
   document.querySelector('.timeline')?.scrollIntoView({ block: 'nearest' });
 }

@@ -1,4 +1,7 @@
-/** The statements of a finding as a table: a column for each action, and time downwards. */
+/**
+ * Renders the database statements behind a finding as a table, with a column for each action and
+ * time running downwards. Less relevant rows are collapsed.
+ */
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
 import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
 import { el, fill } from './dom.ts';
@@ -9,9 +12,12 @@ import './styles/interleaving.css';
 const rowsMin = 4;
 const rowsMax = 24;
 const trialRowsMax = 14;
-const screenPx = 900;
+const firstScreenPx = 900;
 
-/** In a trial, times say only how long dsp waited, and each statement's request is known. */
+/**
+ * `source` says whether the statements come from a run's load or from a trial of an exploration. In
+ * a trial, times only show how long dsp waited, and each statement's request is known.
+ */
 export function interleavingTable(
   interleaving: Interleaving,
   source: 'load' | 'trial' = 'load',
@@ -39,10 +45,11 @@ export function interleavingTable(
     fill(body, ...withFolds(interleaving, withRequests(mainRows(rows, count), rows)));
   const isRanked = rows.some(({ relevance }) => relevance !== undefined);
   show(source === 'trial' ? trialRowsMax : isRanked ? rowsMax : Infinity);
-  // Heights are known only once the table is in the page. A narrow window scrolls anyway.
+  // Collapse rows until the table fits the first screen. Heights are known only once the table is
+  // in the page, and a narrow window scrolls anyway.
   if (source === 'load' && isRanked && innerWidth > 760)
     queueMicrotask(() => {
-      for (let count = rowsMax; count > rowsMin && leavesFirstScreen(table);) show(--count);
+      for (let count = rowsMax; count > rowsMin && overflowsFirstScreen(table);) show(--count);
     });
   return table;
 }
@@ -54,9 +61,9 @@ const sourceHint = (): HTMLElement =>
     'SQL comments can tie each statement to its request and its code: docs/reference/wire.md',
   );
 
-function leavesFirstScreen(element: HTMLElement): boolean {
+function overflowsFirstScreen(element: HTMLElement): boolean {
   const { top, bottom } = element.getBoundingClientRect();
-  return top + scrollY < screenPx && bottom + scrollY > Math.max(screenPx, innerHeight);
+  return top + scrollY < firstScreenPx && bottom + scrollY > Math.max(firstScreenPx, innerHeight);
 }
 
 /** Adds the start of the request that each row belongs to. */
@@ -82,22 +89,24 @@ function tableRows(
       : `${timeNs < originNs ? '−' : '+'}${duration(Math.abs(timeNs - originNs) / 1000)}`;
   const lastConnections: (string | undefined)[] = [];
   const cellsOf = (row: InterleavingRow): HTMLElement[] => {
-    const across = row.omitted === undefined ? 'interleaving-fault' : 'hint';
+    const fullWidthClass = row.omitted === undefined ? 'interleaving-fault' : 'hint';
     if (row.column === undefined)
-      return [el('td', { colspan: columns.length, class: across }, row.text)];
-    const isNew =
+      return [el('td', { colspan: columns.length, class: fullWidthClass }, row.text)];
+    const isNewConnection =
       row.kind === undefined &&
       row.connection !== undefined &&
       row.connection !== lastConnections[row.column];
-    if (isNew && shown.has(row)) lastConnections[row.column] = row.connection;
-    return columns.map((_, i) => (i === row.column ? statementCell(row, isNew) : el('td')));
+    if (isNewConnection && shown.has(row)) lastConnections[row.column] = row.connection;
+    return columns.map((_, i) =>
+      i === row.column ? statementCell(row, isNewConnection) : el('td'),
+    );
   };
   return rows.map((row) =>
     el('tr', {}, el('th', { scope: 'row', class: 'hint' }, timeOf(row.timeNs)), ...cellsOf(row)),
   );
 }
 
-/** Hides the lines of all other rows, with a button before each run of them. */
+/** Hides the rows that are not in `shown`, with a button to expand each consecutive group. */
 function withFolds(
   { columns, rows }: Interleaving,
   shown: ReadonlySet<InterleavingRow>,

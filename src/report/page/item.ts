@@ -8,15 +8,17 @@ import type { Tooltip } from './tooltip.ts';
 export interface Item {
   /** Must stay the same when the diagram is redrawn. */
   readonly key: string;
-  /** Its start position along the diagram. */
+  /** The start position along the diagram, which orders keyboard navigation. */
   readonly at: number;
   readonly element: SVGGElement;
 }
 
-interface Description {
+interface ItemOptions {
   readonly key: string;
   readonly at: number;
+  /** CSS classes; `false` entries are dropped. */
   readonly names: readonly (string | false)[];
+  /** The lines of the tooltip. */
   readonly lines: readonly string[];
   /** The action of a click and of Enter, if any. */
   readonly act?: () => void;
@@ -25,7 +27,7 @@ interface Description {
 
 export function item(
   tooltip: Tooltip,
-  { key, at, names, lines, act, pressed }: Description,
+  { key, at, names, lines, act, pressed }: ItemOptions,
   ...children: readonly SVGElement[]
 ): Item {
   const element = svg(

@@ -1,6 +1,8 @@
 /**
- * The operations of a report, unpacked: one typed array per column, and how to describe an
- * operation.
+ * Unpacks the report's operations into one typed array per column, and formats them as text.
+ *
+ * Throughout the page, an operation is identified by its index in these arrays. That is not its
+ * `invokeIndex`, the position of its invocation in the history, which is the number users see.
  */
 import { running, unpackColumn } from '../columns.ts';
 import type { OperationColumns, ReportFinding, ReportLane } from '../model.ts';
@@ -11,17 +13,18 @@ export interface Operations {
   /** -1 without a completion. */
   readonly completeIndex: Float64Array;
   readonly callUs: Float64Array;
-  /** When the client had its answer or gave up; the end of the run if neither is known. */
+  /** When the client got its response or gave up; the end of the run if neither is known. */
   readonly endUs: Float64Array;
-  readonly isOpen: (place: number) => boolean;
+  readonly isOpen: (index: number) => boolean;
   readonly process: Float64Array;
   readonly lane: Float64Array;
   /** 0 ok, 1 fail, 2 info. */
   readonly outcome: Float64Array;
-  /** Indexes of texts, for comparing. */
+  /** The function and the key of each operation, as indexes in `texts`, for cheap comparison. */
   readonly functionPlace: Float64Array;
   readonly keyPlace: Float64Array;
-  readonly text: (place: number, column: TextColumn) => string;
+  readonly text: (index: number, column: TextColumn) => string;
+  /** The table of distinct strings that the text columns refer to. */
   readonly texts: readonly string[];
   /** Each lane's operations in the order of their calls; none overlaps the next. */
   readonly byLane: readonly (readonly number[])[];
@@ -46,8 +49,8 @@ export function unpack(
   const durations = column(columns.durationsUs);
   const lane = column(columns.lanes);
   const byLane = lanes.map((): number[] => []);
-  lane.forEach((at, place) => byLane[at]!.push(place));
-  const places: Record<TextColumn, Float64Array> = {
+  lane.forEach((laneIndex, index) => byLane[laneIndex]!.push(index));
+  const stringIds: Record<TextColumn, Float64Array> = {
     functions: column(columns.functions),
     keys: column(columns.keys),
     nodes: column(columns.nodes),
@@ -61,42 +64,43 @@ export function unpack(
       offset === 0 ? -1 : invokeIndex[i]! + offset,
     ),
     callUs,
-    endUs: durations.map((lasts, i) =>
-      lasts < 0 ? Math.max(endUs, callUs[i]!) : callUs[i]! + lasts,
+    endUs: durations.map((durationUs, i) =>
+      durationUs < 0 ? Math.max(endUs, callUs[i]!) : callUs[i]! + durationUs,
     ),
-    isOpen: (place) => durations[place]! < 0,
+    isOpen: (index) => durations[index]! < 0,
     process: column(columns.processes),
     lane,
     outcome: column(columns.outcomes),
-    functionPlace: places.functions,
-    keyPlace: places.keys,
-    text: (place, name) => texts[places[name][place]!] ?? '',
+    functionPlace: stringIds.functions,
+    keyPlace: stringIds.keys,
+    text: (index, name) => texts[stringIds[name][index]!] ?? '',
     texts,
     byLane,
   };
 }
 
 /** `read → 4`, `write 4`, `write 4: timeout`. */
-export function textOf(operations: Operations, place: number): string {
+export function textOf(operations: Operations, index: number): string {
   const { text, outcome } = operations;
-  const f = text(place, 'functions');
-  const input = text(place, 'inputs');
-  const result = text(place, 'results');
-  const asked = input === '' ? f : `${f} ${input}`;
-  if (result === '' || (outcome[place] === 0 && result === input)) return asked;
-  return outcome[place] === 0 ? `${asked} → ${result}` : `${asked}: ${result}`;
+  const f = text(index, 'functions');
+  const input = text(index, 'inputs');
+  const result = text(index, 'results');
+  const call = input === '' ? f : `${f} ${input}`;
+  if (result === '' || (outcome[index] === 0 && result === input)) return call;
+  return outcome[index] === 0 ? `${call} → ${result}` : `${call}: ${result}`;
 }
 
 /** `operation 321 by client 5`: the `index` of its invocation and its `process`. */
-export const nameOf = ({ invokeIndex, process }: Operations, place: number): string =>
-  `operation ${invokeIndex[place]} by client ${process[place]}`;
+export const nameOf = ({ invokeIndex, process }: Operations, index: number): string =>
+  `operation ${invokeIndex[index]} by client ${process[index]}`;
 
 /** The findings that refer to each operation. */
 export function findingsByOperation(
   findings: readonly ReportFinding[],
 ): ReadonlyMap<number, readonly number[]> {
-  const named = new Map<number, number[]>();
+  const byOperation = new Map<number, number[]>();
   for (const [i, finding] of findings.entries())
-    for (const place of finding.operations) named.set(place, [...(named.get(place) ?? []), i]);
-  return named;
+    for (const index of finding.operations)
+      byOperation.set(index, [...(byOperation.get(index) ?? []), i]);
+  return byOperation;
 }

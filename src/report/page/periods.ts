@@ -1,6 +1,6 @@
 /**
- * Compares periods, such as those of two clients that held one lock, as bars on one axis of true
- * time.
+ * Draws time periods as bars on one axis and highlights their overlap, for example two clients that
+ * held the same lock. The axis is the controller's time, not that of a skewed clock.
  */
 import type { DrawnPeriod, DrawnPeriods } from '../evidence-model.ts';
 import { chooseOperation, type Context } from './context.ts';
@@ -11,22 +11,22 @@ export function periodsFigure(context: Context, found: DrawnPeriods): HTMLElemen
   const { periods, periodsLeftOut } = found;
   const endUs = context.report.range.endUs;
   const spans = periods.map(({ fromUs, untilUs = endUs }) => ({ fromUs, untilUs }));
-  const common = {
+  const overlap = {
     fromUs: Math.max(...spans.map(({ fromUs }) => fromUs)),
     untilUs: Math.min(...spans.map(({ untilUs }) => untilUs)),
   };
   const axis = axisOf(spans);
-  const commonBar = common.untilUs > common.fromUs ? [axis.bar(common, 'common')] : [];
+  const overlapBars = overlap.untilUs > overlap.fromUs ? [axis.bar(overlap, 'common')] : [];
   const caption =
-    commonBar.length > 0
-      ? `In true time. Overlap, in red: from ${moment(common.fromUs)} to ${moment(common.untilUs)}, ${duration(common.untilUs - common.fromUs)}`
+    overlapBars.length > 0
+      ? `In true time. Overlap, in red: from ${moment(overlap.fromUs)} to ${moment(overlap.untilUs)}, ${duration(overlap.untilUs - overlap.fromUs)}`
       : 'In true time';
   return el(
     'figure',
     { class: 'periods' },
     el('p', { class: 'hint' }, caption),
     ...periods.map((period, i) =>
-      row(context, period, [axis.bar(spans[i]!, 'lasted'), ...commonBar.map(cloned)]),
+      row(context, period, [axis.bar(spans[i]!, 'lasted'), ...overlapBars.map(cloned)]),
     ),
     axis.scale(),
     periodsLeftOut > 0
@@ -58,8 +58,8 @@ function axisOf(spans: readonly Span[]) {
       }),
     scale(): SVGElement {
       const { stepUs, at } = ticks(from, until, ticksMax);
-      const texts = at.map((us) => svg('text', { x: `${x(us)}%`, y: 12 }, moment(us, stepUs)));
-      return svg('svg', { class: 'scale', 'aria-hidden': 'true' }, ...texts);
+      const labels = at.map((us) => svg('text', { x: `${x(us)}%`, y: 12 }, moment(us, stepUs)));
+      return svg('svg', { class: 'scale', 'aria-hidden': 'true' }, ...labels);
     },
   };
 }

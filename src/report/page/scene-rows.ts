@@ -1,4 +1,7 @@
-/** Selects what the small picture of a finding shows: its evidence, and faults and leaders then. */
+/**
+ * Builds the rows of a finding's overview picture (`scene.ts`): its evidence, the faults and the
+ * leaders.
+ */
 import { withRunTimes } from '../../core/text/timestamps.ts';
 import type { Report, ReportFault, ReportFinding } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
@@ -16,39 +19,42 @@ export interface SceneRow extends TimeRange {
   readonly kind: 'fault' | 'leader' | 'clue' | 'ok' | 'fail' | 'info' | Part['kind'];
 }
 
-/** The most important first. Supporting operations may be much older, and are omitted. */
+/**
+ * The finding's events and operations, most important first. Supporting operations may be much
+ * older, so they are omitted.
+ */
 export function evidenceRows(context: Context, finding: ReportFinding): SceneRow[] {
   const { operations } = context;
-  const parts = new Map(callsOf(context, finding).map(({ operation, part }) => [operation, part]));
-  const places = finding.operations.filter((place) => parts.get(place) !== 'supporting');
-  const partOf = (place: number, rank: number): Part | undefined => {
-    if (parts.get(place) === 'blocked') return contradiction.blocked;
+  const roles = new Map(callsOf(context, finding).map(({ operation, part }) => [operation, part]));
+  const indexes = finding.operations.filter((index) => roles.get(index) !== 'supporting');
+  const roleOf = (index: number, rank: number): Part | undefined => {
+    if (roles.get(index) === 'blocked') return contradiction.blocked;
     if (finding.evidence.shape === 'counterexample')
-      return places.length === 2 ? contradiction.other : undefined;
+      return indexes.length === 2 ? contradiction.other : undefined;
     return finding.evidence.shape === 'transactions'
-      ? partOfTransaction(finding.summary, `T${operations.invokeIndex[place]}`)
-      : partIn(finding, rank, operations.text(place, 'functions'));
+      ? partOfTransaction(finding.summary, `T${operations.invokeIndex[index]}`)
+      : partIn(finding, rank, operations.text(index, 'functions'));
   };
-  const calls = places.map((place): SceneRow => {
-    const outcome = outcomeNames[operations.outcome[place] as 0 | 1 | 2];
-    const rank = finding.operations.indexOf(place);
-    const part = partOf(place, rank);
-    const lacks = rank === 0;
-    const whole = withRunTimes(
-      stepsOf(finding, place) ?? textOf(operations, place),
+  const calls = indexes.map((index): SceneRow => {
+    const outcome = outcomeNames[operations.outcome[index] as 0 | 1 | 2];
+    const rank = finding.operations.indexOf(index);
+    const part = roleOf(index, rank);
+    const lacksElement = rank === 0;
+    const fullText = withRunTimes(
+      transactionSteps(finding, index) ?? textOf(operations, index),
       finding.timestampOriginUs,
     );
-    const isSetRead = isLoss(finding) && whole.startsWith('read');
-    const text = isSetRead ? `read ${lacks ? 'without' : 'with'} the element` : whole;
-    const node = operations.text(place, 'nodes');
+    const isSetRead = isLoss(finding) && fullText.startsWith('read');
+    const text = isSetRead ? `read ${lacksElement ? 'without' : 'with'} the element` : fullText;
+    const node = operations.text(index, 'nodes');
     const number =
-      finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[place]}` : '';
+      finding.evidence.shape === 'transactions' ? `, T${operations.invokeIndex[index]}` : '';
     return {
-      name: `client ${operations.process[place]}${number}`,
-      text: `${text}${node && `, asked ${node}`}${endings[outcome]}${part?.words ?? ''}`,
+      name: `client ${operations.process[index]}${number}`,
+      text: `${text}${node && `, asked ${node}`}${outcomeLabels[outcome]}${part?.words ?? ''}`,
       kind: part?.kind ?? outcome,
-      startUs: operations.callUs[place]!,
-      endUs: operations.endUs[place]!,
+      startUs: operations.callUs[index]!,
+      endUs: operations.endUs[index]!,
     };
   });
   const events = (finding.evidence.shape === 'events' ? finding.evidence.events : []).map(
@@ -60,34 +66,35 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
       endUs: timeUs,
     }),
   );
-  return [...events, ...calls].toSorted((a, b) => Number(hasPart(b)) - Number(hasPart(a)));
+  return [...events, ...calls].toSorted((a, b) => Number(hasRole(b)) - Number(hasRole(a)));
 }
 
-const hasPart = ({ kind }: SceneRow): boolean => kind === 'wrong' || kind === 'culprit';
+const hasRole = ({ kind }: SceneRow): boolean => kind === 'wrong' || kind === 'culprit';
 
 /** For a lost element, the first operation is the read that lacks it; other reads have it. */
 const isLoss = ({ checker, type }: ReportFinding): boolean =>
   checker === 'set-full' && type === 'lost-element';
 
 /**
- * A transaction in the checker's words, which keep the ends of long lists. Only its steps on the
- * keys of the anomaly are shown.
+ * A transaction's steps as the checker formatted them, which keeps the ends of long lists. Steps on
+ * keys outside the anomaly are only counted.
  */
-function stepsOf({ evidence }: ReportFinding, place: number): string | undefined {
+function transactionSteps({ evidence }: ReportFinding, index: number): string | undefined {
   if (evidence.shape !== 'transactions') return undefined;
-  const all = evidence.transactions.find(({ operation }) => operation === place)?.micros;
+  const all = evidence.transactions.find(({ operation }) => operation === index)?.micros;
   const keys = evidence.dependencies.flatMap(({ key }) => key ?? []);
-  const own = all?.filter((micro) => keys.some((key) => isOf(micro, key))) ?? [];
-  if (own.length === 0 || own.length === all!.length) return all?.join(' · ');
-  return `${own.join(' · ')} (and ${counted(all!.length - own.length, 'other step')})`;
+  const relevant = all?.filter((micro) => keys.some((key) => isOf(micro, key))) ?? [];
+  if (relevant.length === 0 || relevant.length === all!.length) return all?.join(' · ');
+  return `${relevant.join(' · ')} (and ${counted(all!.length - relevant.length, 'other step')})`;
 }
 
-const endings = { ok: '', fail: ' (failed)', info: ' (outcome unknown)' };
+const outcomeLabels = { ok: '', fail: ' (failed)', info: ' (outcome unknown)' };
 
+/** The rows for the moments that the finding's story points out. */
 export const clueRows = ({ moments }: ReportFinding): SceneRow[] =>
   moments.map((moment) => ({ ...moment, kind: 'clue' }));
 
-const doubts: Partial<Record<ReportFault['outcome'], string>> = {
+const outcomeSuffixes: Partial<Record<ReportFault['outcome'], string>> = {
   ineffective: ' (hit nothing)',
   indeterminate: ' (not confirmed)',
 };
@@ -97,7 +104,7 @@ export const faultRows = ({ faults, leaders }: Report): SceneRow[] =>
     .filter(({ outcome }) => outcome !== 'skipped')
     .map((fault) => ({
       name: fault.family,
-      text: `${faultText(fault, leaders.length > 0)}${doubts[fault.outcome] ?? ''}`,
+      text: `${faultText(fault, leaders.length > 0)}${outcomeSuffixes[fault.outcome] ?? ''}`,
       kind: 'fault',
       startUs: fault.startUs,
       endUs: fault.endUs,
@@ -105,7 +112,7 @@ export const faultRows = ({ faults, leaders }: Report): SceneRow[] =>
 
 function faultText(fault: ReportFault, hasLeaders: boolean): string {
   const { cut, effects = [], label } = fault;
-  const texts = [...new Set(effects.map(({ text }) => text))].map((text) => {
+  const effectTexts = [...new Set(effects.map(({ text }) => text))].map((text) => {
     const nodes = effects.filter((effect) => effect.text === text).map(({ node }) => node);
     return `${nodes.toSorted().join(' ')}: ${text}`;
   });
@@ -113,7 +120,7 @@ function faultText(fault: ReportFault, hasLeaders: boolean): string {
     .slice(0, 1)
     .filter((meaning) => hasLeaders || cut === undefined || !meaning.includes('leader'));
   if (cut !== undefined) return cut.includes('|') ? cut : [...meanings, cut].join('; ');
-  return texts.join('; ') || (meanings[0] ?? label);
+  return effectTexts.join('; ') || (meanings[0] ?? label);
 }
 
 export const leaderRows = ({ leaders }: Report): SceneRow[] =>

@@ -1,6 +1,7 @@
 /**
- * The small picture of a finding: faults, leaders and evidence on one axis of true time. Positions
- * are percentages and labels are ordinary text, so it fits any width and can be read aloud.
+ * Draws the overview picture of a finding: a bar for each fault, leader and piece of evidence on
+ * one time axis. Positions are percentages and labels are plain text, so the picture fits any width
+ * and works with screen readers.
  */
 import type { ReportFinding } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
@@ -13,7 +14,7 @@ import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './
 const evidenceMax = 6;
 const marginUsMin = 50_000;
 
-/** Undefined for a finding without times. */
+/** Returns undefined if the finding has no evidence with times. */
 export function scene(context: Context, finding: ReportFinding): HTMLElement | undefined {
   const { report } = context;
   const clues = clueRows(finding);
@@ -25,12 +26,12 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
   const range = rangeOf(evidence);
   const isInRange = (row: SceneRow) => row.startUs <= range.endUs && row.endUs >= range.startUs;
   const leaders = leaderRows(report).filter(isInRange);
-  const around = [
+  const background = [
     faultRows(report).filter(isInRange),
     leadersMatter(finding, leaders.length) ? leaders : [],
   ];
-  const rows = [...around.flatMap(firstAndLast), ...evidence];
-  const leftOut = all.length + around.flat().length - rows.length;
+  const rows = [...background.flatMap(firstAndLast), ...evidence];
+  const leftOut = all.length + background.flat().length - rows.length;
   const x = (us: number) =>
     100 * Math.min(1, Math.max(0, (us - range.startUs) / (range.endUs - range.startUs)));
   const { at, stepUs } = ticks(range.startUs, range.endUs, 5);
@@ -50,7 +51,7 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
   );
 }
 
-/** With a larger margin before the evidence, where its cause is. */
+/** The time range to draw. The margin is larger before the evidence, where the cause is. */
 function rangeOf(rows: readonly SceneRow[]): TimeRange {
   const startUs = Math.min(...rows.map((row) => row.startUs));
   const endUs = Math.max(...rows.map((row) => row.endUs));
@@ -58,7 +59,9 @@ function rangeOf(rows: readonly SceneRow[]): TimeRange {
   return { startUs: Math.max(0, startUs - marginUs), endUs: endUs + marginUs / 3 };
 }
 
-/** Those right after a write and right before its read matter most. */
+/**
+ * Keeps the first two and last two rows: what follows a write or precedes its read matters most.
+ */
 const firstAndLast = (rows: readonly SceneRow[]): SceneRow[] =>
   rows.filter((_, i) => i < 2 || i >= rows.length - 2);
 

@@ -1,6 +1,7 @@
 /**
- * The sequence diagram of actions: a lane for each host and a row for each step. Positions are
- * percentages and labels are ordinary text, so it fits any width and can be read aloud.
+ * Draws the sequence diagram of a finding's actions, with a lane for each host and a row for each
+ * step. Positions are percentages and labels are plain text, so the diagram fits any width and
+ * works with screen readers.
  */
 import type { DrawnSequence, DrawnStep } from '../sequence-model.ts';
 import { el } from './dom.ts';
@@ -10,30 +11,30 @@ import './styles/sequence.css';
 export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLElement {
   const actions = [...new Set(steps.map(({ action }) => action))].filter(Boolean);
   const originUs = (steps.find(({ action }) => action !== '') ?? steps[0]!).timeUs;
-  const since = (us: number): string =>
+  const offsetText = (us: number): string =>
     `${us < originUs ? '−' : '+'}${duration(Math.abs(us - originUs))}`;
   // The margins leave room for the names of the outer lanes.
   const x = (lane: number): number => 5 + (88 * lane) / Math.max(1, lanes.length - 1);
   const atLanes = (make: (name: string) => HTMLElement): HTMLElement[] =>
-    lanes.map((name, lane) => placed(make(name), x(lane)));
+    lanes.map((name, lane) => positionAt(make(name), x(lane)));
   const rows = steps.flatMap((step) => [
     el(
       'span',
       { class: 'sequence-time hint' },
-      step.untimed ? '' : step.timeUs === originUs ? moment(originUs) : since(step.timeUs),
+      step.untimed ? '' : step.timeUs === originUs ? moment(originUs) : offsetText(step.timeUs),
     ),
     el(
       'div',
       { class: `sequence-track action-${actions.indexOf(step.action)}` },
       ...atLanes(() => el('i')),
       ...(step.from === -1 || step.to === -1
-        ? [across(step)]
+        ? [fullWidthNote(step)]
         : arrow(step, lanes, x, actions.length > 1)),
     ),
     el('code', { class: step.stressed && 'sequence-stressed' }, step.place),
   ]);
   const lines = logs.map(({ timeUs, node, text }) =>
-    el('li', { title: text }, `${since(timeUs)}  ${node}  ${text}`),
+    el('li', { title: text }, `${offsetText(timeUs)}  ${node}  ${text}`),
   );
   return el(
     'figure',
@@ -53,12 +54,12 @@ export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLEleme
   );
 }
 
-function placed(element: HTMLElement, percent: number): HTMLElement {
+function positionAt(element: HTMLElement, percent: number): HTMLElement {
   element.style.left = `${percent}%`;
   return element;
 }
 
-const across = ({ kind, text }: DrawnStep): HTMLElement =>
+const fullWidthNote = ({ kind, text }: DrawnStep): HTMLElement =>
   el('p', { class: `sequence-${kind}` }, text);
 
 function arrow(
@@ -78,11 +79,11 @@ function arrow(
   line.style.width = `${from === to ? 3 : right - left}%`;
   const indent = el('span');
   indent.style.flex = `0 10000 ${left + 1.5}%`;
-  const words = namesAction && action !== '' ? `${action}: ${text}` : text;
+  const labelText = namesAction && action !== '' ? `${action}: ${text}` : text;
   const label = el(
     'span',
     { class: `sequence-${kind}${stressed ? ' sequence-stressed' : ''}` },
-    words,
+    labelText,
   );
   return [el('p', { class: 'sequence-label' }, indent, label), line];
 }

@@ -1,6 +1,6 @@
 /**
- * The smaller run with the same failure. Its clients, values and times are its own, so it has a
- * frame in the original's report, and a page of its own at `?small-run`.
+ * Shows the shrunk run that reproduces the failure. Its clients, values and times differ from the
+ * original's, so it gets a separate frame in the original's report and a full page at `?small-run`.
  */
 import type { Report } from '../model.ts';
 import type { Context } from './context.ts';
@@ -10,14 +10,15 @@ import { findingsByOperation, unpack } from './operations.ts';
 import { leadingFinding, story } from './story.ts';
 import './styles/small-run.css';
 
-const address = '?small-run';
+const smallRunQuery = '?small-run';
 
-/** Shows the run that the address names. */
-export function showChosenRun(whole: Report, showPage: (report: Report) => void): void {
-  if (whole.smallRun === undefined || location.search !== address) return showPage(whole);
-  showPage(whole.smallRun.report);
+/** Shows the small run if the URL asks for it, and otherwise the original. */
+export function showChosenRun(original: Report, showPage: (report: Report) => void): void {
+  if (original.smallRun === undefined || location.search !== smallRunQuery)
+    return showPage(original);
+  showPage(original.smallRun.report);
   document.title = `smaller run, ${document.title}`;
-  // Commands need a folder, which this run does not have.
+  // The commands need a run folder, which the small run does not have.
   document.querySelector('.commands')?.remove();
   const note = el(
     'p',
@@ -33,21 +34,25 @@ export function withSmallPicture(context: Context, banner: HTMLElement): HTMLEle
   const frame = frameOf(context);
   const label = el('h2', { class: 'whole-run' }, `The original run: ${sizeOf(context.report)}`);
   // Two stories above the statements would push them off the first screen.
-  const first = frame?.querySelector('.interleaving') ? '.story, .scene' : '.scene';
+  const anchorSelector = frame?.querySelector('.interleaving') ? '.story, .scene' : '.scene';
   if (frame !== undefined)
     banner
-      .querySelector(`:scope > :is(${first}, .interleaving, .sequence, .sweep, .particulars)`)
+      .querySelector(
+        `:scope > :is(${anchorSelector}, .interleaving, .sequence, .sweep, .particulars)`,
+      )
       ?.before(frame, ...banner.querySelectorAll('.commands'), label);
   return banner;
 }
 
-function frameOf(whole: Context): HTMLElement | undefined {
-  if (whole.report.smallRun === undefined) return undefined;
-  const { report, cluster, isSmallest } = whole.report.smallRun;
-  const finding = report.findings.find(({ type }) => type === leadingFinding(whole.report)?.type);
+function frameOf(original: Context): HTMLElement | undefined {
+  if (original.report.smallRun === undefined) return undefined;
+  const { report, cluster, isSmallest } = original.report.smallRun;
+  const finding = report.findings.find(
+    ({ type }) => type === leadingFinding(original.report)?.type,
+  );
   if (finding === undefined) return undefined;
   const context: Context = {
-    ...whole,
+    ...original,
     report,
     operations: unpack(report.operations, report.lanes, report.range.endUs),
     findingsOf: findingsByOperation(report.findings),
@@ -61,7 +66,7 @@ function frameOf(whole: Context): HTMLElement | undefined {
       { class: 'hint' },
       'Clients, nodes, values and times in this frame are those of the smaller run. ',
       isSmallest ? 'No smaller one was found. ' : 'dsp shrink searches further. ',
-      el('a', { href: address }, 'Its full report'),
+      el('a', { href: smallRunQuery }, 'Its full report'),
     ),
     el('p', {}, el('b', {}, finding.summary)),
     ...story(context, finding),

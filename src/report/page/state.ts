@@ -1,6 +1,6 @@
 /**
- * The reader's selection: one value that every part of the page follows, so that a finding, a bar,
- * a row and a chart always show the same thing.
+ * The page's UI state and its store. Every part of the page subscribes to the same state, so the
+ * findings, timeline, table and charts always show the same selection.
  */
 import type { TimeRange } from '../time-model.ts';
 
@@ -21,7 +21,7 @@ export interface State {
 export interface Filter {
   /** By outcome: ok, fail, info. */
   readonly outcomes: readonly [boolean, boolean, boolean];
-  /** Index of a text; undefined for all. */
+  /** The function and key to show, as indexes in the string table; undefined shows all. */
   readonly functionPlace: number | undefined;
   readonly keyPlace: number | undefined;
   /** In lower case; matches anywhere in the operation's description. */
@@ -39,19 +39,19 @@ export interface Store {
   get(): State;
   /** Calls all subscribers, in the order in which they were added. */
   set(change: Partial<State>): void;
-  follow(follower: (now: State, before: State) => void): void;
+  follow(listener: (now: State, before: State) => void): void;
 }
 
 export function stateStore(initial: State): Store {
   let state = initial;
-  const followers: ((now: State, before: State) => void)[] = [];
+  const listeners: ((now: State, before: State) => void)[] = [];
   return {
     get: () => state,
     set(change) {
       const before = state;
       state = { ...state, ...change };
-      for (const follower of followers) follower(state, before);
+      for (const listener of listeners) listener(state, before);
     },
-    follow: (follower) => void followers.push(follower),
+    follow: (listener) => void listeners.push(listener),
   };
 }

@@ -1,4 +1,7 @@
-/** One cell of an interleaving: a statement with its outcome and its origin, or a request. */
+/**
+ * Renders one cell of the interleaving table: a statement with its result and the code that sent
+ * it, or an HTTP request or reply.
+ */
 import { shortened } from '../../core/text/visible-text.ts';
 import type { InterleavingRow } from '../../core/findings/statements.ts';
 import { isConflict } from '../../core/findings/main-rows.ts';
@@ -30,7 +33,10 @@ const withShortBody = (row: InterleavingRow): InterleavingRow =>
 const part = (name: string, text: string | undefined): HTMLElement | undefined =>
   text ? el('span', { class: `statement-${name}` }, text) : undefined;
 
-/** A folded text has its parameters in place. */
+/**
+ * Renders the statement. The short form has its parameters inlined; a button expands it to the text
+ * as sent, followed by the parameters.
+ */
 function textOf({ text, fullText = text, ...row }: InterleavingRow): Child[] {
   const code = el('code', {}, ...withTables(text));
   const parameters = part('parameters', row.parameters);
@@ -43,7 +49,7 @@ function textOf({ text, fullText = text, ...row }: InterleavingRow): Child[] {
   const title = 'Show it as it was sent';
   const attributes = { title, 'aria-label': title, 'aria-expanded': 'false', click };
   const button = el('button', { type: 'button', ...attributes });
-  // Selecting text ends with a click too.
+  // Selecting text also ends with a click, which must not toggle the cell.
   code.addEventListener('click', () => getSelection()?.isCollapsed !== false && click());
   return [button, code];
 }

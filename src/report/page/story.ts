@@ -1,4 +1,4 @@
-/** A finding at a glance: its sentences, its picture, and what the nodes printed meanwhile. */
+/** Renders a finding's story: the sentences that explain it, its picture, and the nodes' logs. */
 import { linesOf } from '../../core/text/sentences.ts';
 import { lineBreak } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
@@ -20,7 +20,7 @@ export function story(
   finding: ReportFinding,
   aside?: HTMLElement,
 ): (HTMLElement | undefined)[] {
-  const sentences = finding.story.map((sentence) => el('li', {}, ...quoting(sentence)));
+  const sentences = finding.story.map((sentence) => el('li', {}, ...renderSentence(sentence)));
   const pictures = picturesOf(context, finding);
   const meaning = anomalyMeaning(finding.type);
   return [
@@ -31,7 +31,7 @@ export function story(
   ];
 }
 
-/** The statements say more than the messages that carry them, so those are folded away. */
+/** If there is a table of statements, it is the main picture and the overview is collapsed. */
 function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | undefined)[] {
   const { sequence, interleaving } = finding;
   const overview = sequence === undefined ? scene(context, finding) : sequenceFigure(sequence);
@@ -41,8 +41,8 @@ function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | un
   return [interleavingTable(interleaving), overview && el('details', {}, summary, overview)];
 }
 
-/** The lines of a log that a sentence quotes stand below it. */
-function quoting(sentence: string): (HTMLElement | string)[] {
+/** Renders a sentence of the story. Log lines that it quotes go into a block below it. */
+function renderSentence(sentence: string): (HTMLElement | string)[] {
   const [, opening, lines] = /^(Last lines of \S+:) (.*)$/.exec(sentence) ?? [];
   return lines === undefined
     ? linesOf(sentence).map((line) => el('div', {}, line))

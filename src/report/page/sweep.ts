@@ -19,14 +19,14 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
   if (steps === undefined) return undefined;
   const detail = el('div', { class: 'step-detail', 'aria-live': 'polite' });
   const select = (step: StepResult): void => {
-    const at = findings.findIndex(
+    const findingIndex = findings.findIndex(
       (each) => each.step === step.id && (each.kind !== 'note' || each.warning),
     );
     fill(
       detail,
-      at < 0
+      findingIndex < 0
         ? el('p', {}, `Step ${step.id}: ${step.why ?? outcomeText(step)}`)
-        : el('a', { href: `#finding-${at + 1}` }, findings[at]!.summary),
+        : el('a', { href: `#finding-${findingIndex + 1}` }, findings[findingIndex]!.summary),
       command('This step', step.replay),
     );
   };

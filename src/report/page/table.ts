@@ -1,6 +1,7 @@
 /**
- * The operations as a table: those in view, those of the selected finding, or all. Only the visible
- * rows exist, so that 100,000 operations cost nothing. Arrow keys move the selection.
+ * The table of operations: those in the timeline's window, those of the selected finding, or all.
+ * Only the visible rows are in the DOM, so 100,000 operations stay fast. Arrow keys move the
+ * selection.
  */
 import { chooseOperation, type Context, passes } from './context.ts';
 import { el, fill } from './dom.ts';
@@ -25,7 +26,7 @@ export function table(context: Context): HTMLElement {
   );
   scroller.style.maxHeight = `${viewHeight + rowHeight}px`;
   const draw = () => drawRows(context, scroller, body, rows);
-  const renew = () => {
+  const refresh = () => {
     rows = rowsOf(context, store.get());
     fill(title, counted(rows.length, 'operation'));
     body.style.height = `${rows.length * rowHeight}px`;
@@ -35,15 +36,15 @@ export function table(context: Context): HTMLElement {
   store.follow((now, before) => {
     const same =
       now.scope === before.scope && now.filter === before.filter && now.finding === before.finding;
-    if (!same || (now.scope === 'view' && now.window !== before.window)) later(renew);
-    if (now.pointed !== before.pointed) later(draw);
+    if (!same || (now.scope === 'view' && now.window !== before.window)) onNextFrame(refresh);
+    if (now.pointed !== before.pointed) onNextFrame(draw);
     if (now.operation !== before.operation)
-      later(() => bringIntoView(scroller, rows, now.operation, draw));
+      onNextFrame(() => bringIntoView(scroller, rows, now.operation, draw));
   });
   scroller.addEventListener('scroll', draw, { passive: true });
   scroller.addEventListener('keydown', (event) => onKey(context, rows, event));
   new ResizeObserver(draw).observe(scroller);
-  queueMicrotask(renew);
+  queueMicrotask(refresh);
   return el(
     'div',
     { class: 'table' },
@@ -52,16 +53,16 @@ export function table(context: Context): HTMLElement {
   );
 }
 
-/** Runs updates once per frame, in order: dragging the timeline requests far more. */
-const waiting = new Set<() => void>();
-function later(act: () => void): void {
-  if (waiting.size === 0)
+/** Updates run once per frame, in order, because dragging the timeline requests far more. */
+const pendingUpdates = new Set<() => void>();
+function onNextFrame(update: () => void): void {
+  if (pendingUpdates.size === 0)
     requestAnimationFrame(() => {
-      const acts = [...waiting];
-      waiting.clear();
-      for (const each of acts) each();
+      const updates = [...pendingUpdates];
+      pendingUpdates.clear();
+      for (const each of updates) each();
     });
-  waiting.add(act);
+  pendingUpdates.add(update);
 }
 
 /** Indexes of the operations to list, in the order of their invocations. */
@@ -70,11 +71,11 @@ function rowsOf(context: Context, { scope, finding, window, filter }: State): re
   if (scope === 'finding' && finding !== undefined)
     return report.findings[finding]!.operations.toSorted((a, b) => a - b);
   const rows: number[] = [];
-  for (let place = 0; place < operations.count; place++) {
+  for (let index = 0; index < operations.count; index++) {
     const inView =
       scope === 'all' ||
-      (operations.callUs[place]! <= window.endUs && operations.endUs[place]! >= window.startUs);
-    if (inView && passes(context, filter, place)) rows.push(place);
+      (operations.callUs[index]! <= window.endUs && operations.endUs[index]! >= window.startUs);
+    if (inView && passes(context, filter, index)) rows.push(index);
   }
   return rows;
 }
@@ -94,52 +95,54 @@ function drawRows(
 ): void {
   const first = Math.max(0, Math.floor(scroller.scrollTop / rowHeight) - 4);
   const last = Math.min(rows.length, first + Math.ceil(viewHeight / rowHeight) + 10);
-  const named = namedSet(context);
-  const drawn = rows.slice(first, last).map((place, i) => rowOf(context, place, first + i, named));
+  const inFinding = findingOperations(context);
+  const drawn = rows
+    .slice(first, last)
+    .map((index, i) => rowOf(context, index, first + i, inFinding));
   fill(body, ...drawn);
 }
 
-function namedSet({ report, store }: Context): ReadonlySet<number> {
+function findingOperations({ report, store }: Context): ReadonlySet<number> {
   const { finding } = store.get();
   return new Set(finding === undefined ? [] : report.findings[finding]!.operations);
 }
 
 function rowOf(
   context: Context,
-  place: number,
+  index: number,
   row: number,
-  named: ReadonlySet<number>,
+  inFinding: ReadonlySet<number>,
 ): HTMLElement {
   const { operations, store } = context;
   const { text, callUs, endUs, process, invokeIndex, isOpen } = operations;
-  const outcome = operations.outcome[place] as 0 | 1 | 2;
+  const outcome = operations.outcome[index] as 0 | 1 | 2;
   const { operation, pointed } = store.get();
-  const selected = operation === place;
-  const names = [
+  const selected = operation === index;
+  const classes = [
     'tr',
     selected && 'selected',
-    named.has(place) && 'named',
-    pointed.includes(place) && 'pointed',
+    inFinding.has(index) && 'named',
+    pointed.includes(index) && 'pointed',
   ];
   const cells = [
-    String(invokeIndex[place]),
-    moment(callUs[place]!, 100),
-    String(process[place]),
-    text(place, 'nodes'),
-    text(place, 'keys'),
-    `${text(place, 'functions')} ${text(place, 'inputs')}`,
-    resultOf(context, place),
-    isOpen(place) ? '–' : duration(endUs[place]! - callUs[place]!),
+    String(invokeIndex[index]),
+    moment(callUs[index]!, 100),
+    String(process[index]),
+    text(index, 'nodes'),
+    text(index, 'keys'),
+    `${text(index, 'functions')} ${text(index, 'inputs')}`,
+    resultOf(context, index),
+    isOpen(index) ? '–' : duration(endUs[index]! - callUs[index]!),
   ];
   const element = el(
     'div',
     {
-      class: names.filter(Boolean).join(' '),
+      class: classes.filter(Boolean).join(' '),
       role: 'row',
       'aria-rowindex': row + 1,
       'aria-selected': String(selected),
-      'data-operation': place,
-      click: () => chooseOperation(context, place),
+      'data-operation': index,
+      click: () => chooseOperation(context, index),
     },
     ...cells.map((cell, i) =>
       i === 6
@@ -161,18 +164,18 @@ function rowOf(
 }
 
 /** An acknowledged write has no result to show besides the acknowledgement. */
-function resultOf({ operations: { text, outcome } }: Context, place: number): string {
-  const result = text(place, 'results');
-  return outcome[place] === 0 && result === text(place, 'inputs') ? '' : result;
+function resultOf({ operations: { text, outcome } }: Context, index: number): string {
+  const result = text(index, 'results');
+  return outcome[index] === 0 && result === text(index, 'inputs') ? '' : result;
 }
 
 function bringIntoView(
   scroller: Element,
   rows: readonly number[],
-  place: number | undefined,
+  index: number | undefined,
   draw: () => void,
 ): void {
-  const row = place === undefined ? -1 : rows.indexOf(place);
+  const row = index === undefined ? -1 : rows.indexOf(index);
   const top = row * rowHeight;
   const visible = top >= scroller.scrollTop && top + rowHeight <= scroller.scrollTop + viewHeight;
   if (row !== -1 && !visible) scroller.scrollTop = top - viewHeight / 2;
@@ -191,8 +194,8 @@ function onKey(context: Context, rows: readonly number[], event: KeyboardEvent):
   if (step === undefined || rows.length === 0) return;
   event.preventDefault();
   const { operation } = context.store.get();
-  const at = operation === undefined ? -1 : rows.indexOf(operation);
-  const next = at === -1 ? 0 : Math.max(0, Math.min(rows.length - 1, at + step));
+  const currentRow = operation === undefined ? -1 : rows.indexOf(operation);
+  const next = currentRow === -1 ? 0 : Math.max(0, Math.min(rows.length - 1, currentRow + step));
   chooseOperation(context, rows[next]!);
 }
 

@@ -17,24 +17,24 @@ export interface Emphasis {
   readonly selected: number | undefined;
   /** Operations under the pointer in another drawing of the page. */
   readonly pointed: readonly number[];
-  readonly isShown: (place: number) => boolean;
+  readonly isShown: (index: number) => boolean;
 }
 
 const barWidthMin = 2.5;
 
 export function drawBars(ground: Ground, operations: Operations, emphasis: Emphasis): void {
-  const { pen, geometry: at } = ground;
+  const { pen, geometry } = ground;
   const style = barStyle(ground);
   pen.globalAlpha = emphasis.named.size > 0 ? 0.35 : 1;
-  for (const [lane, places] of operations.byLane.entries()) {
-    const top = at.lanesTop + lane * at.laneHeight + 1;
-    drawLane(ground, operations, { places, top, style, isShown: emphasis.isShown });
+  for (const [lane, indexes] of operations.byLane.entries()) {
+    const top = geometry.lanesTop + lane * geometry.laneHeight + 1;
+    drawLane(ground, operations, { places: indexes, top, style, isShown: emphasis.isShown });
   }
   pen.globalAlpha = 1;
-  for (const place of emphasis.named) emphasise(ground, operations, style, place);
-  for (const place of emphasis.pointed) frame(ground, operations, style, place);
-  if (emphasis.selected !== undefined) frame(ground, operations, style, emphasis.selected);
-  for (const place of emphasis.named) pointAt(ground, operations, place);
+  for (const index of emphasis.named) emphasise(ground, operations, style, index);
+  for (const index of emphasis.pointed) drawFrame(ground, operations, style, index);
+  if (emphasis.selected !== undefined) drawFrame(ground, operations, style, emphasis.selected);
+  for (const index of emphasis.named) drawMarker(ground, operations, index);
 }
 
 interface BarStyle {
@@ -42,7 +42,7 @@ interface BarStyle {
   readonly hatch: CanvasPattern | string;
 }
 
-function barStyle({ pen, theme, geometry: at }: Ground): BarStyle {
+function barStyle({ pen, theme, geometry }: Ground): BarStyle {
   const tile = document.createElement('canvas');
   tile.width = 5;
   tile.height = 5;
@@ -55,33 +55,36 @@ function barStyle({ pen, theme, geometry: at }: Ground): BarStyle {
     tilePen.lineTo(shift + 5, 0);
   }
   tilePen.stroke();
-  return { height: at.laneHeight - 3, hatch: pen.createPattern(tile, 'repeat') ?? theme.info };
+  return {
+    height: geometry.laneHeight - 3,
+    hatch: pen.createPattern(tile, 'repeat') ?? theme.info,
+  };
 }
 
 interface Lane {
   readonly places: readonly number[];
   readonly top: number;
   readonly style: BarStyle;
-  readonly isShown: (place: number) => boolean;
+  readonly isShown: (index: number) => boolean;
 }
 
 function drawLane(ground: Ground, operations: Operations, lane: Lane): void {
-  const { geometry: at } = ground;
-  const busy = new Float32Array(Math.ceil(at.width) + 1);
-  const rare: number[] = [];
-  const first = firstEndingAfter(lane.places, operations.endUs, at.window.startUs);
+  const { geometry } = ground;
+  const busy = new Float32Array(Math.ceil(geometry.width) + 1);
+  const notOk: number[] = [];
+  const first = firstEndingAfter(lane.places, operations.endUs, geometry.window.startUs);
   for (let i = first; i < lane.places.length; i++) {
-    const place = lane.places[i]!;
-    if (operations.callUs[place]! > at.window.endUs) break;
-    if (!lane.isShown(place)) continue;
-    const from = at.x(operations.callUs[place]!);
-    const to = at.x(operations.endUs[place]!);
-    if (operations.outcome[place] !== 0) rare.push(place);
-    else if (to - from >= barWidthMin) drawBar(ground, operations, lane, place);
+    const index = lane.places[i]!;
+    if (operations.callUs[index]! > geometry.window.endUs) break;
+    if (!lane.isShown(index)) continue;
+    const from = geometry.x(operations.callUs[index]!);
+    const to = geometry.x(operations.endUs[index]!);
+    if (operations.outcome[index] !== 0) notOk.push(index);
+    else if (to - from >= barWidthMin) drawBar(ground, operations, lane, index);
     else busy[Math.max(0, Math.floor(from))]! += Math.max(0.25, to - from);
   }
   drawBusy(ground, busy, lane);
-  for (const place of rare) drawBar(ground, operations, lane, place);
+  for (const index of notOk) drawBar(ground, operations, lane, index);
 }
 
 /** Adjacent pixels with about the same load are drawn as one rectangle. */
@@ -101,15 +104,15 @@ function drawBusy({ pen, theme }: Ground, busy: Float32Array, { top, style }: La
 }
 
 function drawBar(
-  { pen, theme, geometry: at }: Ground,
+  { pen, theme, geometry }: Ground,
   operations: Operations,
   { top, style }: Pick<Lane, 'top' | 'style'>,
-  place: number,
+  index: number,
 ): void {
-  const from = Math.max(gutter - 4, at.x(operations.callUs[place]!));
-  const to = Math.min(at.width + 4, at.x(operations.endUs[place]!));
+  const from = Math.max(gutter - 4, geometry.x(operations.callUs[index]!));
+  const to = Math.min(geometry.width + 4, geometry.x(operations.endUs[index]!));
   const width = Math.max(barWidthMin, to - from);
-  switch (operations.outcome[place]!) {
+  switch (operations.outcome[index]!) {
     case 0:
       pen.fillStyle = theme.ok;
       pen.fillRect(from, top, Math.max(1, width - 0.5), style.height);
@@ -122,9 +125,9 @@ function drawBar(
       pen.strokeRect(from + 0.6, top + 0.6, width - 1.2, style.height - 1.2);
       break;
     default:
-      drawUnknown({ pen, theme, geometry: at }, { from, top, width, style });
+      drawUnknown({ pen, theme, geometry }, { from, top, width, style });
   }
-  drawWords({ pen, theme, geometry: at }, operations, { from, top, width, style }, place);
+  drawLabel({ pen, theme, geometry }, operations, { from, top, width, style }, index);
 }
 
 interface Box {
@@ -145,49 +148,45 @@ function drawUnknown({ pen, theme }: Ground, { from, top, width, style }: Box): 
 }
 
 /** The operation's description, if the bar is large enough. */
-function drawWords(
+function drawLabel(
   { pen, theme }: Ground,
   operations: Operations,
   { from, top, width, style }: Box,
-  place: number,
+  index: number,
 ): void {
   if (width < 46 || style.height < 11) return;
   const { text, outcome } = operations;
-  const value = text(place, outcome[place] === 0 ? 'results' : 'inputs') || text(place, 'inputs');
-  const words = `${text(place, 'functions')} ${value}`;
+  const value = text(index, outcome[index] === 0 ? 'results' : 'inputs') || text(index, 'inputs');
+  const label = `${text(index, 'functions')} ${value}`;
   const left = Math.max(from, gutter) + 4;
   const room = from + width - left - 4;
-  if (pen.measureText(words).width > room) return;
-  if (outcome[place] === 2) {
+  if (pen.measureText(label).width > room) return;
+  if (outcome[index] === 2) {
     pen.fillStyle = theme.surface;
-    pen.fillRect(left - 2, top + 1, pen.measureText(words).width + 4, style.height - 2);
+    pen.fillRect(left - 2, top + 1, pen.measureText(label).width + 4, style.height - 2);
   }
-  pen.fillStyle = outcome[place] === 0 ? theme.surface : theme.ink;
+  pen.fillStyle = outcome[index] === 0 ? theme.surface : theme.ink;
   pen.textAlign = 'left';
-  pen.fillText(words, left, top + style.height / 2 + 0.5);
+  pen.fillText(label, left, top + style.height / 2 + 0.5);
 }
 
-/** Redrawn at full strength, with a frame. */
-function emphasise(ground: Ground, operations: Operations, style: BarStyle, place: number): void {
-  const { pen, theme, geometry: at } = ground;
-  const top = at.lanesTop + operations.lane[place]! * at.laneHeight + 1;
-  const from = at.x(operations.callUs[place]!);
-  const to = at.x(operations.endUs[place]!);
-  if (to < gutter || from > at.width) return;
-  drawBar(ground, operations, { top, style }, place);
+/** Redraws an operation of the selected finding at full opacity, with an outline. */
+function emphasise(ground: Ground, operations: Operations, style: BarStyle, index: number): void {
+  const { pen, theme, geometry } = ground;
+  const top = geometry.lanesTop + operations.lane[index]! * geometry.laneHeight + 1;
+  const from = geometry.x(operations.callUs[index]!);
+  const to = geometry.x(operations.endUs[index]!);
+  if (to < gutter || from > geometry.width) return;
+  drawBar(ground, operations, { top, style }, index);
   pen.strokeStyle = theme.invalid;
   pen.lineWidth = 1.5;
   pen.strokeRect(from - 1, top - 1, Math.max(barWidthMin, to - from) + 2, style.height + 2);
 }
 
 /** A marker above the bar that is visible at any zoom. */
-function pointAt(
-  { pen, theme, geometry: at }: Ground,
-  operations: Operations,
-  place: number,
-): void {
-  const x = at.x(operations.callUs[place]!);
-  const top = at.lanesTop + operations.lane[place]! * at.laneHeight;
+function drawMarker({ pen, theme, geometry }: Ground, operations: Operations, index: number): void {
+  const x = geometry.x(operations.callUs[index]!);
+  const top = geometry.lanesTop + operations.lane[index]! * geometry.laneHeight;
   pen.fillStyle = theme.invalid;
   pen.beginPath();
   pen.moveTo(x + 1, top);
@@ -196,12 +195,12 @@ function pointAt(
   pen.fill();
 }
 
-function frame(ground: Ground, operations: Operations, style: BarStyle, place: number): void {
-  const { pen, theme, geometry: at } = ground;
-  const top = at.lanesTop + operations.lane[place]! * at.laneHeight + 1;
-  const from = at.x(operations.callUs[place]!);
-  const to = at.x(operations.endUs[place]!);
-  drawBar(ground, operations, { top, style }, place);
+function drawFrame(ground: Ground, operations: Operations, style: BarStyle, index: number): void {
+  const { pen, theme, geometry } = ground;
+  const top = geometry.lanesTop + operations.lane[index]! * geometry.laneHeight + 1;
+  const from = geometry.x(operations.callUs[index]!);
+  const to = geometry.x(operations.endUs[index]!);
+  drawBar(ground, operations, { top, style }, index);
   pen.strokeStyle = theme.surface;
   pen.lineWidth = 5;
   const box = [from - 2, top - 2, Math.max(barWidthMin, to - from) + 4, style.height + 4] as const;

@@ -16,8 +16,8 @@ export interface Ground {
 }
 
 export function drawGround(ground: Ground, report: Report, operations: Operations): void {
-  const { pen, theme, geometry: at } = ground;
-  pen.clearRect(0, 0, at.width, at.height);
+  const { pen, theme, geometry } = ground;
+  pen.clearRect(0, 0, geometry.width, geometry.height);
   pen.font = `11px ${theme.font}`;
   pen.textBaseline = 'middle';
   drawLanes(ground, operations);
@@ -32,120 +32,130 @@ export function drawGround(ground: Ground, report: Report, operations: Operation
 }
 
 /** Draws with clipping, so that the area to the left of the lanes stays unchanged. */
-export function clipped({ pen, geometry: at }: Ground, draw: () => void): void {
+export function clipped({ pen, geometry }: Ground, draw: () => void): void {
   pen.save();
   pen.beginPath();
-  pen.rect(gutter, 0, at.width - gutter, at.height);
+  pen.rect(gutter, 0, geometry.width - gutter, geometry.height);
   pen.clip();
   draw();
   pen.restore();
 }
 
-function drawLanes({ pen, theme, geometry: at }: Ground, operations: Operations): void {
+function drawLanes({ pen, theme, geometry }: Ground, operations: Operations): void {
   pen.textAlign = 'right';
-  const labelled = Math.ceil(12 / at.laneHeight);
-  for (const [lane, places] of operations.byLane.entries()) {
-    const top = at.lanesTop + lane * at.laneHeight;
+  const labelEvery = Math.ceil(12 / geometry.laneHeight);
+  for (const [lane, indexes] of operations.byLane.entries()) {
+    const top = geometry.lanesTop + lane * geometry.laneHeight;
     pen.fillStyle = theme.line;
-    pen.fillRect(gutter, top + at.laneHeight - 0.5, at.width - gutter, 0.5);
-    if (lane % labelled !== 0) continue;
+    pen.fillRect(gutter, top + geometry.laneHeight - 0.5, geometry.width - gutter, 0.5);
+    if (lane % labelEvery !== 0) continue;
     pen.fillStyle = theme.muted;
-    const name = clientsOf(operations, places, at.window);
+    const name = clientsOf(operations, indexes, geometry.window);
     // A number that is cut short would name another client.
     const fits = pen.measureText(name).width <= gutter - 12;
     const label = fits ? name : name.replace('client ', '');
-    pen.fillText(label, gutter - 8, top + at.laneHeight / 2, gutter - 12);
+    pen.fillText(label, gutter - 8, top + geometry.laneHeight / 2, gutter - 12);
   }
 }
 
-function drawRowNames({ pen, theme, geometry: at }: Ground): void {
+function drawRowNames({ pen, theme, geometry }: Ground): void {
   pen.textAlign = 'right';
   pen.fillStyle = theme.muted;
   const name = (text: string, top: number) =>
-    pen.fillText(fitted(pen, text, gutter - 12), gutter - 8, top + at.rowHeight / 2);
-  name('phase', at.phasesTop);
-  for (const [i, family] of at.families.entries()) name(family, at.faultsTop + i * at.rowHeight);
-  if (at.marksTop !== undefined) name(at.nodes.length > 0 ? 'events' : 'nodes', at.marksTop);
+    pen.fillText(fitted(pen, text, gutter - 12), gutter - 8, top + geometry.rowHeight / 2);
+  name('phase', geometry.phasesTop);
+  for (const [i, family] of geometry.families.entries())
+    name(family, geometry.faultsTop + i * geometry.rowHeight);
+  if (geometry.marksTop !== undefined)
+    name(geometry.nodes.length > 0 ? 'events' : 'nodes', geometry.marksTop);
 }
 
-function drawAxis({ pen, theme, geometry: at }: Ground): void {
-  const { stepUs, at: marks } = ticks(at.window.startUs, at.window.endUs, (at.width - gutter) / 90);
+function drawAxis({ pen, theme, geometry }: Ground): void {
+  const { stepUs, at: marks } = ticks(
+    geometry.window.startUs,
+    geometry.window.endUs,
+    (geometry.width - gutter) / 90,
+  );
   pen.textAlign = 'center';
   for (const us of marks) {
-    const x = Math.round(at.x(us));
+    const x = Math.round(geometry.x(us));
     pen.fillStyle = theme.line;
-    pen.fillRect(x, 18, 1, at.height - 18);
+    pen.fillRect(x, 18, 1, geometry.height - 18);
     pen.fillStyle = theme.muted;
     const text = moment(us, stepUs);
     const half = pen.measureText(text).width / 2;
-    pen.fillText(text, Math.min(Math.max(x, gutter + half), at.width - half - 2), 9);
+    pen.fillText(text, Math.min(Math.max(x, gutter + half), geometry.width - half - 2), 9);
   }
 }
 
-function drawPhases({ pen, theme, geometry: at }: Ground, report: Report): void {
+function drawPhases({ pen, theme, geometry }: Ground, report: Report): void {
   pen.textAlign = 'left';
   for (const phase of report.phases) {
-    const from = at.x(phase.startUs);
-    const to = at.x(phase.endUs);
-    if (to < gutter || from > at.width) continue;
+    const from = geometry.x(phase.startUs);
+    const to = geometry.x(phase.endUs);
+    if (to < gutter || from > geometry.width) continue;
     pen.fillStyle = theme.line;
-    pen.fillRect(from, at.phasesTop, 1, at.height - at.phasesTop);
+    pen.fillRect(from, geometry.phasesTop, 1, geometry.height - geometry.phasesTop);
     pen.fillStyle = theme.muted;
     const left = Math.max(from, gutter);
-    pen.fillText(fitted(pen, phase.name, to - left - 8), left + 5, at.phasesTop + at.rowHeight / 2);
+    pen.fillText(
+      fitted(pen, phase.name, to - left - 8),
+      left + 5,
+      geometry.phasesTop + geometry.rowHeight / 2,
+    );
   }
 }
 
 /**
- * Full height and faint, so that operations stay readable; a fault that is not proved to be in
- * force is hatched.
+ * Draws a faint, full-height band for each fault, so that operations stay readable. A fault that
+ * was unconfirmed or ineffective is paler.
  */
-function drawFaultBands({ pen, theme, geometry: at }: Ground, report: Report): void {
+function drawFaultBands({ pen, theme, geometry }: Ground, report: Report): void {
   for (const fault of report.faults) {
-    const from = at.x(fault.startUs);
-    const to = at.x(fault.endUs);
-    if (fault.outcome === 'skipped' || to < gutter || from > at.width) continue;
-    const top = at.faultsTop + at.families.indexOf(fault.family) * at.rowHeight;
+    const from = geometry.x(fault.startUs);
+    const to = geometry.x(fault.endUs);
+    if (fault.outcome === 'skipped' || to < gutter || from > geometry.width) continue;
+    const top = geometry.faultsTop + geometry.families.indexOf(fault.family) * geometry.rowHeight;
     pen.globalAlpha = fault.outcome === 'installed' ? 1 : 0.5;
     pen.fillStyle = theme.fault;
-    pen.fillRect(from, top, Math.max(1, to - from), at.height - top);
+    pen.fillRect(from, top, Math.max(1, to - from), geometry.height - top);
     pen.globalAlpha = 1;
   }
 }
 
-function drawFaultLabels({ pen, theme, geometry: at }: Ground, report: Report): void {
+function drawFaultLabels({ pen, theme, geometry }: Ground, report: Report): void {
   pen.textAlign = 'left';
   for (const fault of report.faults) {
-    const from = at.x(fault.startUs);
-    const to = at.x(fault.endUs);
-    if (to < gutter || from > at.width) continue;
-    const top = at.faultsTop + at.families.indexOf(fault.family) * at.rowHeight;
+    const from = geometry.x(fault.startUs);
+    const to = geometry.x(fault.endUs);
+    if (to < gutter || from > geometry.width) continue;
+    const top = geometry.faultsTop + geometry.families.indexOf(fault.family) * geometry.rowHeight;
     const left = Math.max(from, gutter);
     pen.strokeStyle = theme.faultInk;
     pen.fillStyle = theme.faultInk;
     pen.setLineDash(fault.outcome === 'installed' ? [] : [3, 3]);
-    pen.strokeRect(from + 0.5, top + 3.5, Math.max(2, to - from - 1), at.rowHeight - 7);
+    pen.strokeRect(from + 0.5, top + 3.5, Math.max(2, to - from - 1), geometry.rowHeight - 7);
     pen.setLineDash([]);
-    const doubt = fault.outcome === 'installed' ? '' : ` (${fault.outcome})`;
+    const outcomeSuffix = fault.outcome === 'installed' ? '' : ` (${fault.outcome})`;
     pen.fillText(
-      fitted(pen, `${fault.label}${doubt}`, to - left - 10),
+      fitted(pen, `${fault.label}${outcomeSuffix}`, to - left - 10),
       left + 5,
-      top + at.rowHeight / 2,
+      top + geometry.rowHeight / 2,
     );
   }
 }
 
 /** A filled diamond if a node took a role, a hollow one if it lost it, a dot for all others. */
-function drawMarks({ pen, theme, geometry: at }: Ground, report: Report): void {
-  if (at.marksTop === undefined) return;
-  const middle = at.marksTop + at.rowHeight / 2;
+function drawMarks({ pen, theme, geometry }: Ground, report: Report): void {
+  if (geometry.marksTop === undefined) return;
+  const middle = geometry.marksTop + geometry.rowHeight / 2;
   pen.textAlign = 'left';
   pen.fillStyle = theme.ink;
   pen.strokeStyle = theme.ink;
-  const xs = report.marks.map((mark) => at.x(mark.timeUs));
+  const xs = report.marks.map((mark) => geometry.x(mark.timeUs));
   for (const [i, mark] of report.marks.entries()) {
     const x = xs[i]!;
-    if (x < gutter - 6 || x > at.width + 6) continue;
+    if (x < gutter - 6 || x > geometry.width + 6) continue;
     pen.beginPath();
     if (mark.role !== undefined) diamond(pen, x, middle);
     else pen.arc(x, middle, 1.5, 0, 2 * Math.PI);
@@ -161,27 +171,27 @@ function drawMarks({ pen, theme, geometry: at }: Ground, report: Report): void {
  * The events that are evidence of the selected finding: a line through all lanes, labelled at the
  * bottom.
  */
-export function drawEvidence({ pen, theme, geometry: at }: Ground, events: readonly Mark[]): void {
+export function drawEvidence({ pen, theme, geometry }: Ground, events: readonly Mark[]): void {
   pen.strokeStyle = theme.invalid;
   pen.fillStyle = theme.invalid;
   pen.lineWidth = 1.5;
   pen.setLineDash([4, 3]);
   for (const [i, { timeUs, node, event }] of events.entries()) {
-    const x = at.x(timeUs);
-    if (x < gutter || x > at.width) continue;
+    const x = geometry.x(timeUs);
+    if (x < gutter || x > geometry.width) continue;
     pen.beginPath();
-    pen.moveTo(x, at.phasesTop);
-    pen.lineTo(x, at.height);
+    pen.moveTo(x, geometry.phasesTop);
+    pen.lineTo(x, geometry.height);
     pen.stroke();
-    const words = `${node} ${event}`;
-    const y = at.lanesTop + 8 + (i % 4) * 14;
-    const width = pen.measureText(words).width;
-    const left = x + width + 12 > at.width ? x - width - 9 : x + 5;
+    const label = `${node} ${event}`;
+    const y = geometry.lanesTop + 8 + (i % 4) * 14;
+    const width = pen.measureText(label).width;
+    const left = x + width + 12 > geometry.width ? x - width - 9 : x + 5;
     pen.fillStyle = theme.surface;
     pen.fillRect(left - 2, y - 7, width + 4, 14);
     pen.fillStyle = theme.invalid;
     pen.textAlign = 'left';
-    pen.fillText(words, left, y);
+    pen.fillText(label, left, y);
   }
   pen.setLineDash([]);
 }

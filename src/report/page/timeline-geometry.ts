@@ -7,6 +7,7 @@ import type { Report } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
 import type { Operations } from './operations.ts';
 
+/** The width of the column of row names on the left. */
 export const gutter = 104;
 const rightMargin = 12;
 const axisHeight = 24;
@@ -68,10 +69,11 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
   };
 }
 
+/** What is under the pointer, as an index in the report's operations, faults or marks. */
 export type Hit =
-  | { readonly kind: 'operation'; readonly place: number }
-  | { readonly kind: 'fault'; readonly place: number }
-  | { readonly kind: 'mark'; readonly place: number };
+  | { readonly kind: 'operation'; readonly index: number }
+  | { readonly kind: 'fault'; readonly index: number }
+  | { readonly kind: 'mark'; readonly index: number };
 
 /** Maximum distance in pixels at which the pointer still hits an element. */
 const tolerance = 4;
@@ -81,37 +83,37 @@ const tolerance = 4;
  * which is harder to hit.
  */
 export function hitAt(
-  { report, operations, geometry: at, isShown }: Pointable,
+  { report, operations, geometry: layout, isShown }: Pointable,
   x: number,
   y: number,
 ): Hit | undefined {
   if (x < gutter) return undefined;
-  if (y >= at.lanesTop) {
-    const lane = Math.floor((y - at.lanesTop) / at.laneHeight);
-    const place = operationAt(operations, operations.byLane[lane] ?? [], at, x, isShown);
-    return place === undefined ? undefined : { kind: 'operation', place };
+  if (y >= layout.lanesTop) {
+    const lane = Math.floor((y - layout.lanesTop) / layout.laneHeight);
+    const index = operationAt(operations, operations.byLane[lane] ?? [], layout, x, isShown);
+    return index === undefined ? undefined : { kind: 'operation', index };
   }
-  if (at.marksTop !== undefined && y >= at.marksTop) {
-    const place = nearestIndex(report.marks.map((mark) => Math.abs(at.x(mark.timeUs) - x)));
-    return place === undefined ? undefined : { kind: 'mark', place };
+  if (layout.marksTop !== undefined && y >= layout.marksTop) {
+    const index = nearestIndex(report.marks.map((mark) => Math.abs(layout.x(mark.timeUs) - x)));
+    return index === undefined ? undefined : { kind: 'mark', index };
   }
-  if (y < at.faultsTop) return undefined;
-  const family = at.families[Math.floor((y - at.faultsTop) / at.rowHeight)];
-  const node = at.nodes[Math.floor((y - at.nodesTop) / at.nodeHeight)];
-  const place = report.faults.findIndex(
+  if (y < layout.faultsTop) return undefined;
+  const family = layout.families[Math.floor((y - layout.faultsTop) / layout.rowHeight)];
+  const node = layout.nodes[Math.floor((y - layout.nodesTop) / layout.nodeHeight)];
+  const index = report.faults.findIndex(
     (fault) =>
       (node === undefined ? fault.family === family : fault.nodes?.includes(node)) &&
-      at.x(fault.startUs) - tolerance <= x &&
-      at.x(fault.endUs) + tolerance >= x,
+      layout.x(fault.startUs) - tolerance <= x &&
+      layout.x(fault.endUs) + tolerance >= x,
   );
-  return place === -1 ? undefined : { kind: 'fault', place };
+  return index === -1 ? undefined : { kind: 'fault', index };
 }
 
 export interface Pointable {
   readonly report: Report;
   readonly operations: Operations;
   readonly geometry: Geometry;
-  readonly isShown: (place: number) => boolean;
+  readonly isShown: (index: number) => boolean;
 }
 
 function operationAt(
@@ -119,15 +121,15 @@ function operationAt(
   lane: readonly number[],
   { x: toX, us }: Geometry,
   x: number,
-  isShown: (place: number) => boolean,
+  isShown: (index: number) => boolean,
 ): number | undefined {
-  let best: { place: number; distance: number; length: number } | undefined;
+  let best: { index: number; distance: number; length: number } | undefined;
   for (let i = firstEndingAfter(lane, endUs, us(x - tolerance)); i < lane.length; i++) {
-    const place = lane[i]!;
-    const from = toX(callUs[place]!);
-    const to = toX(endUs[place]!);
+    const index = lane[i]!;
+    const from = toX(callUs[index]!);
+    const to = toX(endUs[index]!);
     if (from > x + tolerance) break;
-    if (!isShown(place)) continue;
+    if (!isShown(index)) continue;
     const distance = Math.max(0, from - x, x - to);
     const length = to - from;
     if (
@@ -135,9 +137,9 @@ function operationAt(
       distance < best.distance ||
       (distance === best.distance && length < best.length)
     )
-      best = { place, distance, length };
+      best = { index, distance, length };
   }
-  return best?.place;
+  return best?.index;
 }
 
 /**
@@ -148,7 +150,7 @@ export const firstEndingAfter = (
   lane: readonly number[],
   endUs: Float64Array,
   us: number,
-): number => firstWhere(0, lane.length, (at) => endUs[lane[at]!]! >= us);
+): number => firstWhere(0, lane.length, (position) => endUs[lane[position]!]! >= us);
 
 /**
  * The clients of a lane within the window: `client 3`, or the first and the last of several,
@@ -161,7 +163,8 @@ export function clientsOf(
 ): string {
   const first = firstEndingAfter(lane, endUs, startUs);
   const next = firstEndingAfter(lane, callUs, untilUs);
-  const clientAt = (at: number) => process[lane[Math.max(0, Math.min(at, lane.length - 1))]!];
+  const clientAt = (position: number) =>
+    process[lane[Math.max(0, Math.min(position, lane.length - 1))]!];
   const from = clientAt(Math.min(first, next - 1));
   const to = clientAt(next - 1);
   return from === to ? `client ${from}` : `client ${from}…${to}`;

@@ -44,9 +44,9 @@ function listenToDrags(canvas: HTMLCanvasElement, input: TimelineInput): void {
     if (Math.abs(moved) < dragMin && !press.moved) return;
     press.moved = true;
     canvas.dataset['dragging'] = '';
-    const at = input.geometry();
+    const geometry = input.geometry();
     input.leave();
-    input.show(panned(press.window, at.us(0) - at.us(moved)));
+    input.show(panned(press.window, geometry.us(0) - geometry.us(moved)));
   });
   const end = (event: PointerEvent) => {
     if (press !== undefined && !press.moved && event.type === 'pointerup')
@@ -59,11 +59,11 @@ function listenToDrags(canvas: HTMLCanvasElement, input: TimelineInput): void {
 }
 
 function onWheel(canvas: HTMLCanvasElement, input: TimelineInput, event: WheelEvent): void {
-  const at = input.geometry();
+  const geometry = input.geometry();
   const sideways = event.shiftKey ? event.deltaY || event.deltaX : event.deltaX;
   if (Math.abs(sideways) > Math.abs(event.deltaY) || event.shiftKey) {
     event.preventDefault();
-    input.show(panned(at.window, at.us(sideways) - at.us(0)));
+    input.show(panned(geometry.window, geometry.us(sideways) - geometry.us(0)));
   } else if (event.ctrlKey || event.metaKey || document.activeElement === canvas) {
     event.preventDefault();
     zoomAt(input, Math.exp(Math.max(-120, Math.min(120, event.deltaY)) * 0.004), event.offsetX);
@@ -71,8 +71,8 @@ function onWheel(canvas: HTMLCanvasElement, input: TimelineInput, event: WheelEv
 }
 
 function zoomAt(input: TimelineInput, factor: number, x: number): void {
-  const at = input.geometry();
-  input.show(zoomed(at.window, factor, at.us(x)));
+  const geometry = input.geometry();
+  input.show(zoomed(geometry.window, factor, geometry.us(x)));
 }
 
 function onKey(input: TimelineInput, event: KeyboardEvent): void {

@@ -4,38 +4,43 @@ import { gutter } from './timeline-geometry.ts';
 import { fitted, type Ground } from './timeline-draw.ts';
 
 /** The names, a thin line below each node, and a strong one around each role. */
-export function drawNodeLanes({ pen, theme, geometry: at }: Ground, { roles = [] }: Report): void {
+export function drawNodeLanes({ pen, theme, geometry }: Ground, { roles = [] }: Report): void {
   pen.textAlign = 'right';
   pen.fillStyle = theme.muted;
-  for (const [lane, node] of at.nodes.entries()) {
-    const middle = at.nodesTop + (lane + 0.5) * at.nodeHeight;
+  for (const [lane, node] of geometry.nodes.entries()) {
+    const middle = geometry.nodesTop + (lane + 0.5) * geometry.nodeHeight;
     pen.fillText(fitted(pen, node, gutter - 12), gutter - 8, middle);
   }
-  const firsts = new Set(roles.map(({ nodes }) => at.nodes.indexOf(nodes[0]!)));
-  for (let lane = 0; lane <= at.nodes.length && roles.length > 0; lane++) {
-    const isBorder = firsts.has(lane) || lane === at.nodes.length;
+  const firstLanes = new Set(roles.map(({ nodes }) => geometry.nodes.indexOf(nodes[0]!)));
+  for (let lane = 0; lane <= geometry.nodes.length && roles.length > 0; lane++) {
+    const isBorder = firstLanes.has(lane) || lane === geometry.nodes.length;
     pen.fillStyle = isBorder ? theme.muted : theme.line;
-    pen.fillRect(isBorder ? 4 : gutter, at.nodesTop + lane * at.nodeHeight - 0.5, at.width, 0.5);
+    pen.fillRect(
+      isBorder ? 4 : gutter,
+      geometry.nodesTop + lane * geometry.nodeHeight - 0.5,
+      geometry.width,
+      0.5,
+    );
   }
 }
 
-export function drawNodeFaults({ pen, theme, geometry: at }: Ground, { faults }: Report): void {
+export function drawNodeFaults({ pen, theme, geometry }: Ground, { faults }: Report): void {
   pen.textAlign = 'left';
   pen.fillStyle = theme.faultInk;
-  for (const [lane, node] of at.nodes.entries()) {
-    const top = at.nodesTop + lane * at.nodeHeight;
-    const own = faults.filter(({ nodes }) => nodes?.includes(node));
-    for (const [i, { family, startUs, endUs, outcome }] of own.entries()) {
-      const from = at.x(startUs);
-      const to = at.x(endUs);
-      if (to < gutter || from > at.width) continue;
+  for (const [lane, node] of geometry.nodes.entries()) {
+    const top = geometry.nodesTop + lane * geometry.nodeHeight;
+    const nodeFaults = faults.filter(({ nodes }) => nodes?.includes(node));
+    for (const [i, { family, startUs, endUs, outcome }] of nodeFaults.entries()) {
+      const from = geometry.x(startUs);
+      const to = geometry.x(endUs);
+      if (to < gutter || from > geometry.width) continue;
       pen.globalAlpha = outcome === 'installed' ? 0.25 : 0.1;
-      pen.fillRect(from, top + 2, Math.max(2, to - from), at.nodeHeight - 4);
+      pen.fillRect(from, top + 2, Math.max(2, to - from), geometry.nodeHeight - 4);
       pen.globalAlpha = 1;
       // Faults of several families overlap; a name ends where the next fault begins.
       const left = Math.max(from, gutter);
-      const right = Math.min(to, at.x(own[i + 1]?.startUs ?? endUs));
-      pen.fillText(fitted(pen, family, right - left - 8), left + 5, top + at.nodeHeight / 2);
+      const right = Math.min(to, geometry.x(nodeFaults[i + 1]?.startUs ?? endUs));
+      pen.fillText(fitted(pen, family, right - left - 8), left + 5, top + geometry.nodeHeight / 2);
     }
   }
 }

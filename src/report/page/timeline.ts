@@ -1,6 +1,6 @@
 /**
- * The timeline: the operations of every client over time, and the faults in force; zoomed and
- * panned by pointer, wheel and keys.
+ * The timeline: a canvas with every client's operations over time and the active faults. It is
+ * zoomed and panned by pointer, wheel and keys.
  */
 import type { Report } from '../model.ts';
 import { chooseOperation, type Context, describe, eventsOf, passes } from './context.ts';
@@ -30,7 +30,7 @@ export function timeline(context: Context): HTMLElement {
     const { window } = store.get();
     show(zoomed(window, factor, (window.startUs + window.endUs) / 2));
   };
-  const draw = drawer(context, canvas);
+  const draw = createDraw(context, canvas);
   let pending = false;
   const redraw = () => {
     if (pending) return;
@@ -67,22 +67,22 @@ export function timeline(context: Context): HTMLElement {
 const geometryOf = ({ report, store }: Context, canvas: HTMLCanvasElement): Geometry =>
   geometry(report, store.get().window, canvas.clientWidth);
 
-function drawer(context: Context, canvas: HTMLCanvasElement): () => void {
+function createDraw(context: Context, canvas: HTMLCanvasElement): () => void {
   const { report, operations, store } = context;
   return () => {
-    const at = geometryOf(context, canvas);
+    const layout = geometryOf(context, canvas);
     const scale = devicePixelRatio;
-    canvas.style.height = `${at.height}px`;
-    canvas.width = Math.round(at.width * scale);
-    canvas.height = Math.round(at.height * scale);
+    canvas.style.height = `${layout.height}px`;
+    canvas.width = Math.round(layout.width * scale);
+    canvas.height = Math.round(layout.height * scale);
     const pen = canvas.getContext('2d')!;
     pen.scale(scale, scale);
-    const ground = { pen, theme: currentTheme(), geometry: at };
+    const ground = { pen, theme: currentTheme(), geometry: layout };
     drawGround(ground, report, operations);
     drawNodeLanes(ground, report);
     const { finding, operation, pointed, filter } = store.get();
     const named = new Set(finding === undefined ? [] : report.findings[finding]!.operations);
-    const isShown = (place: number) => passes(context, filter, place);
+    const isShown = (index: number) => passes(context, filter, index);
     clipped(ground, () => {
       drawNodeFaults(ground, report);
       drawBars(ground, operations, { named, selected: operation, pointed, isShown });
@@ -91,17 +91,17 @@ function drawer(context: Context, canvas: HTMLCanvasElement): () => void {
   };
 }
 
-interface Moves {
+interface Navigation {
   readonly show: (window: Geometry['window']) => void;
   readonly reset: () => void;
 }
 
-function listenTo(context: Context, canvas: HTMLCanvasElement, { show, reset }: Moves): void {
+function listenTo(context: Context, canvas: HTMLCanvasElement, { show, reset }: Navigation): void {
   const { report, operations, store, tooltip } = context;
   const hit = (x: number, y: number): Hit | undefined => {
-    const isShown = (place: number) => passes(context, store.get().filter, place);
-    const at = geometryOf(context, canvas);
-    return hitAt({ report, operations, geometry: at, isShown }, x, y);
+    const isShown = (index: number) => passes(context, store.get().filter, index);
+    const layout = geometryOf(context, canvas);
+    return hitAt({ report, operations, geometry: layout, isShown }, x, y);
   };
   listen(canvas, {
     geometry: () => geometryOf(context, canvas),
@@ -109,15 +109,15 @@ function listenTo(context: Context, canvas: HTMLCanvasElement, { show, reset }: 
     reset,
     leave: tooltip.hide,
     point(x, y, event) {
-      const at = hit(x, y);
-      canvas.toggleAttribute('data-hit', at?.kind === 'operation');
-      if (at === undefined) tooltip.hide();
-      else tooltip.show(tell(context, at), event.clientX, event.clientY);
+      const target = hit(x, y);
+      canvas.toggleAttribute('data-hit', target?.kind === 'operation');
+      if (target === undefined) tooltip.hide();
+      else tooltip.show(tooltipLines(context, target), event.clientX, event.clientY);
     },
     click(x, y) {
-      const at = hit(x, y);
-      if (at?.kind === 'operation') chooseOperation(context, at.place);
-      else if (at === undefined) store.set({ operation: undefined });
+      const target = hit(x, y);
+      if (target?.kind === 'operation') chooseOperation(context, target.index);
+      else if (target === undefined) store.set({ operation: undefined });
     },
     step(by) {
       const { operation } = store.get();
@@ -129,15 +129,15 @@ function listenTo(context: Context, canvas: HTMLCanvasElement, { show, reset }: 
   });
 }
 
-function tell(context: Context, hit: Hit): string[] {
+function tooltipLines(context: Context, hit: Hit): string[] {
   const { report } = context;
-  if (hit.kind === 'operation') return describe(context, hit.place);
-  if (hit.kind === 'fault') return tellFault(report.faults[hit.place]!);
-  const mark = report.marks[hit.place]!;
+  if (hit.kind === 'operation') return describe(context, hit.index);
+  if (hit.kind === 'fault') return faultLines(report.faults[hit.index]!);
+  const mark = report.marks[hit.index]!;
   return [`${mark.node}: ${mark.event}`, mark.description, `at ${moment(mark.timeUs)}`];
 }
 
-const tellFault = (fault: Report['faults'][number]): string[] => [
+const faultLines = (fault: Report['faults'][number]): string[] => [
   `${fault.family}: ${fault.label}`,
   fault.outcome,
   `${moment(fault.startUs)} to ${moment(fault.endUs)} · ${duration(fault.endUs - fault.startUs)}`,

@@ -5,15 +5,15 @@
 import type { Item } from './item.ts';
 
 /**
- * Call `follow` after each drawing, with its items, the one to begin with, and whether the diagram
- * had the focus. `more` adds keys, or replaces the default ones.
+ * Adds keyboard navigation to `scroller`. After each redraw, call `follow` with the new items, the
+ * item to start at, and whether the diagram had the focus. `extraKeys` adds or overrides keys.
  */
-export function walk(scroller: HTMLElement, more: Readonly<Record<string, () => void>>) {
+export function walk(scroller: HTMLElement, extraKeys: Readonly<Record<string, () => void>>) {
   let items: readonly Item[] = [];
   let current: string | undefined;
-  const place = () => items.findIndex(({ key }) => key === current);
-  const enter = (item: Item | undefined, focus: boolean) => {
-    items[place()]?.element.setAttribute('tabindex', '-1');
+  const currentIndex = () => items.findIndex(({ key }) => key === current);
+  const makeCurrent = (item: Item | undefined, focus: boolean) => {
+    items[currentIndex()]?.element.setAttribute('tabindex', '-1');
     if (item === undefined) return;
     current = item.key;
     item.element.setAttribute('tabindex', '0');
@@ -22,7 +22,7 @@ export function walk(scroller: HTMLElement, more: Readonly<Record<string, () => 
     item.element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   };
   const step = (by: number) =>
-    enter(items[Math.min(items.length - 1, Math.max(0, place() + by))], true);
+    makeCurrent(items[Math.min(items.length - 1, Math.max(0, currentIndex() + by))], true);
   const actions: Readonly<Record<string, () => void>> = {
     ArrowDown: () => step(1),
     ArrowRight: () => step(1),
@@ -30,7 +30,7 @@ export function walk(scroller: HTMLElement, more: Readonly<Record<string, () => 
     ArrowLeft: () => step(-1),
     Home: () => step(-items.length),
     End: () => step(items.length),
-    ...more,
+    ...extraKeys,
   };
   scroller.addEventListener('keydown', (event) => {
     const action = actions[event.key];
@@ -41,19 +41,19 @@ export function walk(scroller: HTMLElement, more: Readonly<Record<string, () => 
   scroller.addEventListener('focusin', (event) => {
     const key = (event.target as Element).getAttribute('data-key');
     if (key !== null && key !== current)
-      enter(
+      makeCurrent(
         items.find((item) => item.key === key),
         false,
       );
   });
   return {
     hasFocus: () => scroller.contains(document.activeElement),
-    follow(now: readonly Item[], first: Item | undefined, focus: boolean): void {
-      items = now;
-      enter(items[place()] ?? first, focus);
+    follow(newItems: readonly Item[], first: Item | undefined, focus: boolean): void {
+      items = newItems;
+      makeCurrent(items[currentIndex()] ?? first, focus);
     },
     goTo: (key: string) =>
-      enter(
+      makeCurrent(
         items.find((item) => item.key === key),
         true,
       ),

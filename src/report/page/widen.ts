@@ -5,7 +5,7 @@
  * evenly.
  */
 export function widen(sizes: number[], from: number, to: number, needed: number): void {
-  const have = sizes.slice(from, to).reduce((sum, size) => sum + size, 0);
-  const each = Math.max(0, needed - have) / Math.max(1, to - from);
-  for (let place = from; place < to; place++) sizes[place]! += each;
+  const total = sizes.slice(from, to).reduce((sum, size) => sum + size, 0);
+  const extra = Math.max(0, needed - total) / Math.max(1, to - from);
+  for (let i = from; i < to; i++) sizes[i]! += extra;
 }

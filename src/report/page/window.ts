@@ -6,8 +6,8 @@ const lengthUsMin = 50;
 
 /** The window moved and shortened so that it lies within `range`. */
 export function within(window: TimeRange, range: TimeRange): TimeRange {
-  const whole = range.endUs - range.startUs;
-  const length = Math.min(whole, Math.max(lengthUsMin, window.endUs - window.startUs));
+  const rangeLength = range.endUs - range.startUs;
+  const length = Math.min(rangeLength, Math.max(lengthUsMin, window.endUs - window.startUs));
   const startUs = Math.min(range.endUs - length, Math.max(range.startUs, window.startUs));
   return { startUs, endUs: startUs + length };
 }
@@ -31,6 +31,6 @@ export function around(spans: readonly TimeRange[]): TimeRange | undefined {
   if (spans.length === 0) return undefined;
   const startUs = Math.min(...spans.map((span) => span.startUs));
   const endUs = Math.max(...spans.map((span) => span.endUs));
-  const air = Math.max(1000, (endUs - startUs) * 0.15);
-  return { startUs: startUs - air, endUs: endUs + air };
+  const marginUs = Math.max(1000, (endUs - startUs) * 0.15);
+  return { startUs: startUs - marginUs, endUs: endUs + marginUs };
 }

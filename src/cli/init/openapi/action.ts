@@ -1,4 +1,7 @@
-/** The code of the action for one operation. Whatever the file says ends up in a literal. */
+/**
+ * Generates the source code of a workload action from one OpenAPI operation. Strings from the
+ * OpenAPI file only ever end up inside literals, so the file cannot inject code.
+ */
 import { Code, type Literal, printed } from '../typescript.ts';
 import { type SampleBody, sampleBody } from './body.ts';
 import type { ApiDocument } from './document.ts';
@@ -10,15 +13,15 @@ import { headerName } from './security.ts';
 import { carriesKey, wordsOf } from './selection.ts';
 import { ContestedCode, fromVariable, VariableCode } from './variables.ts';
 
-/** Text, or an expression. */
+/** A plain string, or an expression to emit as code. */
 type Scalar = string | Code;
 
 export interface Action extends Pick<SampleBody, 'marked'> {
   readonly name: string;
   readonly operation: Operation;
-  /** `({ http, key }) => …`, indented for its place in `actions`. */
+  /** The action's function, `({ http, key }) => …`, indented for the `actions` object. */
   readonly code: string;
-  /** The expression of its path. */
+  /** The expression for the request's path and query. */
   readonly target: string;
   /** `http.post(…)`, indented for a statement of `login` or `prepare`. */
   readonly call: string;
@@ -33,40 +36,44 @@ export interface Action extends Pick<SampleBody, 'marked'> {
   readonly isIdempotent: boolean;
 }
 
-/** `taken` are the names of other actions; `credentials` are query parameters with an API key. */
+/**
+ * `takenNames` are the names of other actions, `credentials` are query parameters with an API key,
+ * and `linked` supplies values from prepared objects. With `collides`, clients of the same key send
+ * the same unique values, so that they compete.
+ */
 export function actionOf(
   document: ApiDocument,
   operation: Operation,
-  taken: readonly string[],
+  takenNames: readonly string[],
   credentials: ReadonlyMap<string, string>,
   linked: Linked,
   collides = false,
 ): Action {
   const { method, parameters, body, mayConflict } = operation;
-  const valuesAt = (place: string): [string, Scalar][] =>
+  const parametersIn = (location: string): [string, Scalar][] =>
     parameters
-      .filter((each) => each.place === place && (each.isRequired || carriesKey(each)))
+      .filter((each) => each.place === location && (each.isRequired || carriesKey(each)))
       .map((each) => [each.name, valueOf(document, each, linked)]);
-  const sample = body && sampleBody(document, body, linked, { collides, mayConflict });
+  const sampled = body && sampleBody(document, body, linked, { collides, mayConflict });
   const parts = [
     ...pathParts(document, operation, linked),
-    ...[...valuesAt('query'), ...credentials].flatMap(([name, value], at) => [
-      `${at === 0 ? '?' : '&'}${encoded(name)}=`,
-      inUrl(value),
+    ...[...parametersIn('query'), ...credentials].flatMap(([name, value], index) => [
+      `${index === 0 ? '?' : '&'}${encoded(name)}=`,
+      urlEncoded(value),
     ]),
   ];
-  const headers = headersOf(operation, valuesAt('header'), valuesAt('cookie'));
-  const used = variablesIn([parts, headers, sample?.value ?? null]);
+  const headers = headersOf(operation, parametersIn('header'), parametersIn('cookie'));
+  const used = variablesIn([parts, headers, sampled?.value ?? null]);
   const variables = ['key', 'id', 'prepared'].filter((name) =>
     used.some(({ variable }) => variable === name),
   );
   const target = templateOf(parts);
-  const takesBody = method !== 'get' && (sample !== undefined || headers.size > 0);
+  const takesBody = method !== 'get' && (sampled !== undefined || headers.size > 0);
   const values = [
-    ...(takesBody ? [sample ? bodyValue(sample.value, body) : new Code('undefined')] : []),
+    ...(takesBody ? [sampled ? bodyValue(sampled.value, body) : new Code('undefined')] : []),
     ...(headers.size > 0 ? [new Map([['headers', headers]])] : []),
   ];
-  const name = nameOf(operation, taken);
+  const name = nameOf(operation, takenNames);
   const head = `({ ${['http', ...variables].join(', ')} }) =>`;
   const call = callCode(method, target, values, '      ');
   const fitsLine = name.length + head.length + call.length <= 92 && !call.includes('\n');
@@ -81,22 +88,24 @@ export function actionOf(
     needsSeed: used.some((each) => each.variable === 'key' && !(each instanceof ContestedCode)),
     usesUuid: used.some(({ form }) => form === 'uuid'),
     isIdempotent:
-      method !== 'get' && (sample?.hasIdempotencyKey === true || parameters.some(carriesKey)),
-    ...(sample?.marked && { marked: sample.marked }),
+      method !== 'get' && (sampled?.hasIdempotencyKey === true || parameters.some(carriesKey)),
+    ...(sampled?.marked && { marked: sampled.marked }),
   };
 }
 
+/** Prints an `http` call: inline if it is short, and otherwise with one argument on each line. */
 function callCode(method: string, target: string, values: Literal[], indent: string): string {
   const start = `http.${method}(${target}`;
   const width = 96 - indent.length - start.length;
-  const hugged = [start, ...values.map((value) => printed(value, indent, width))].join(', ');
+  const inline = [start, ...values.map((value) => printed(value, indent, width))].join(', ');
   const isPlain =
-    values.length < 2 || (hugged.length <= 96 - indent.length && !hugged.includes('\n'));
+    values.length < 2 || (inline.length <= 96 - indent.length && !inline.includes('\n'));
   return isPlain
-    ? `${hugged})`
+    ? `${inline})`
     : `http.${method}(\n${[new Code(target), ...values].map((value) => `${indent}  ${printed(value, `${indent}  `)},\n`).join('')}${indent})`;
 }
 
+/** Chooses a parameter's value: a unique id, a prepared value, the key, or a sample. */
 function valueOf(document: ApiDocument, parameter: Parameter, linked: Linked): Scalar {
   const { name, place } = parameter;
   const schema = flattened(document, parameter.schema);
@@ -108,36 +117,38 @@ function valueOf(document: ApiDocument, parameter: Parameter, linked: Linked): S
     linked(name) ??
     (isKey ? fromVariable('key', schema, name) : undefined) ??
     new Sampler(document, linked).value(schema, name);
-  // Nothing is known about it, so any value is a guess.
+  // Nothing is known about this path parameter, so `key` is as good a guess as any.
   const isGuess = place === 'path' && value === plainestText;
   return isGuess ? new VariableCode('key', 'number', 'key') : scalarIn(value);
 }
 
-/** A URL, a header and a form hold text: of a list, its first item stands for all. */
+/**
+ * Reduces a value to a scalar for a URL, header or form. A list is represented by its first item.
+ */
 function scalarIn(value: Literal): Scalar {
   if (Array.isArray(value)) return scalarIn((value as readonly Literal[])[0] ?? '');
   if (value instanceof Code) return value;
   return typeof value === 'object' ? '' : String(value);
 }
 
-/** Text and expressions in turn. */
+/** Splits the path into alternating literal parts and parameter values. */
 function pathParts(
   document: ApiDocument,
   { prefix, path, parameters }: Operation,
   linked: Linked,
 ): Scalar[] {
   // Files that are generated from Express routes keep `:id`.
-  const steps = path
+  const segments = path
     .replace(/[?#][^]*/, '')
     .split(/\{([^{}]*)\}|(?<=\/):(\w+)/)
     .filter((each) => each !== undefined);
-  const parts = steps.map((step, at) => {
-    if (at % 2 === 0) return encodedPath(step);
-    const declared = parameters.find(({ name, place }) => place === 'path' && name === step);
-    return inUrl(
+  const parts = segments.map((segment, index) => {
+    if (index % 2 === 0) return encodedPath(segment);
+    const declared = parameters.find(({ name, place }) => place === 'path' && name === segment);
+    return urlEncoded(
       valueOf(
         document,
-        declared ?? { name: step, place: 'path', isRequired: true, schema: {} },
+        declared ?? { name: segment, place: 'path', isRequired: true, schema: {} },
         linked,
       ),
     );
@@ -147,11 +158,11 @@ function pathParts(
 
 const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
 
-/** No backtick, brace, backslash or line break is left. */
+/** Percent-encodes a path, which also makes it safe in a template literal. */
 const encodedPath = (text: string): string =>
   encodeURI(text.toWellFormed()).replaceAll(/%25([\da-f]{2})/gi, '%$1');
 
-const inUrl = (value: Scalar): Scalar => (value instanceof Code ? value : encoded(value));
+const urlEncoded = (value: Scalar): Scalar => (value instanceof Code ? value : encoded(value));
 
 function templateOf(parts: readonly Scalar[]): string {
   if (parts.every((part) => typeof part === 'string')) return printed(parts.join(''));
@@ -184,12 +195,12 @@ function headersOf(
 function bodyValue(value: Literal, body: Operation['body']): Literal {
   if (body?.kind !== 'form') return value;
   const fields = value instanceof Map ? [...(value as ReadonlyMap<string, Literal>)] : [];
-  const texts = fields.map(([name, field]): [string, Literal] => {
+  const formFields = fields.map(([name, field]): [string, Literal] => {
     const scalar = scalarIn(field);
     if (!(scalar instanceof VariableCode)) return [name, scalar];
     return [name, scalar.form === 'number' ? new Code(`String(${scalar.text})`) : scalar];
   });
-  return new Code(`new URLSearchParams(${printed(new Map(texts), '      ', 50)})`);
+  return new Code(`new URLSearchParams(${printed(new Map(formFields), '      ', 50)})`);
 }
 
 function variablesIn(value: Literal): VariableCode[] {
@@ -199,18 +210,21 @@ function variablesIn(value: Literal): VariableCode[] {
 }
 
 /** `createOrder` for the id `OrdersController_createOrder`; without an id, `postOrders`. */
-function nameOf({ id, method, path }: Operation, taken: readonly string[]): string {
-  const own = wordsOf((id ?? '').replace(/^(\w+?)Controller[_.]/, '$1 '));
-  const ofPath = wordsOf(path.replaceAll(/\{/g, ' by ')).filter(
+function nameOf({ id, method, path }: Operation, takenNames: readonly string[]): string {
+  const idWords = wordsOf((id ?? '').replace(/^(\w+?)Controller[_.]/, '$1 '));
+  const pathWords = wordsOf(path.replaceAll(/\{/g, ' by ')).filter(
     (word) => !/^(api|v\d+)$/.test(word),
   );
   const words =
-    /^[a-z]/.test(own[0] ?? '') && own.join('').length <= 40 ? own : [method, ...ofPath];
+    /^[a-z]/.test(idWords[0] ?? '') && idWords.join('').length <= 40
+      ? idWords
+      : [method, ...pathWords];
   const name = words
-    .map((word, at) => (at === 0 ? word : word[0]!.toUpperCase() + word.slice(1)))
+    .map((word, index) => (index === 0 ? word : word[0]!.toUpperCase() + word.slice(1)))
     .join('')
     .slice(0, 50);
-  const isFree = (each: string): boolean => !taken.includes(each) && !(each in Object.prototype);
+  const isFree = (each: string): boolean =>
+    !takenNames.includes(each) && !(each in Object.prototype);
   let number = 1;
   while (!isFree(number === 1 ? name : name + number)) number += 1;
   return number === 1 ? name : name + number;

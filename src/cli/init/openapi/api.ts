@@ -1,4 +1,7 @@
-/** The actions that a project's OpenAPI file suggests. */
+/**
+ * Finds and reads a project's OpenAPI file, and generates a workload from it: actions, the requests
+ * that prepare their objects, a login and credentials.
+ */
 import { relative, resolve } from 'node:path';
 import { at } from '../../../compose/project/values.ts';
 import { DspError, usageError } from '../../../core/errors.ts';
@@ -15,12 +18,12 @@ import { select, type Selection } from './selection.ts';
 export interface Api extends Pick<Selection, 'leftOut'> {
   /** Relative to the project's folder. */
   readonly file: string;
-  /** May be empty. */
+  /** Empty if no operation is suitable. */
   readonly actions: readonly Action[];
-  /** The requests of `prepare` in their order, by their field in `prepared`. */
+  /** The requests that `prepare` sends, in order, keyed by their field in `prepared`. */
   readonly prepared: ReadonlyMap<string, Action & Use>;
   readonly login: Login | undefined;
-  /** Those that its actions need. */
+  /** The credentials that the actions need. */
   readonly credentials: readonly Credential[];
   /** The `$ref`s that could not be followed. */
   readonly unresolved: readonly string[];
@@ -30,8 +33,8 @@ export interface Api extends Pick<Selection, 'leftOut'> {
 const triedMax = 30;
 
 /**
- * The file that is `named`, which must be readable, or else the first in the folder that has
- * operations. Of several, one with `preferred` in its path comes first.
+ * Reads the file `named`, and throws if that fails. Without `named`, reads the first file in the
+ * folder that has operations, starting with those that have `preferred` as a path segment.
  */
 export function surveyApi(
   folder: string,
@@ -47,11 +50,11 @@ export function surveyApi(
       return { api: readApi(resolve(folder, file), folder), ...(problem && { problem }) };
     } catch (thrown) {
       if (!(thrown instanceof DspError)) throw thrown;
-      // `openapitools.json` and the like are not descriptions, and are not broken.
-      const isMeant =
+      // Files such as `openapitools.json` are not API descriptions, so they are not reported.
+      const isApiDescription =
         hasApiName(file) &&
         (thrown.cause !== undefined || /(^|\/)(openapi|swagger)\.\w+$/i.test(file));
-      if (isMeant) problem ??= { from: file, value: thrown.message };
+      if (isApiDescription) problem ??= { from: file, value: thrown.message };
     }
   }
   return problem ? { problem } : {};
@@ -65,18 +68,18 @@ export function readApi(path: string, folder: string): Api {
   const { chosen, suitable, leftOut } = select(operations);
   const schemes = new Set<string>();
   const actions: Action[] = [];
-  const written = (operation: Operation, linked: Linked, collides = false): Action => {
+  const generateAction = (operation: Operation, linked: Linked, collides = false): Action => {
     for (const scheme of operation.security) schemes.add(scheme);
     const inQuery = operation.security
       .map((scheme) => credentialOf(document, scheme))
       .filter(({ place }) => place === 'query')
       .map(({ name, value }) => [name, value] as const);
-    const taken = actions.map(({ name }) => name);
-    return actionOf(document, operation, taken, new Map(inQuery), linked, collides);
+    const takenNames = actions.map(({ name }) => name);
+    return actionOf(document, operation, takenNames, new Map(inQuery), linked, collides);
   };
-  const { of, prepared } = linksOf(document, suitable, written);
+  const { of, prepared } = linksOf(document, suitable, generateAction);
   for (const operation of chosen)
-    actions.push(written(operation, of(operation), operation.method === 'post'));
+    actions.push(generateAction(operation, of(operation), operation.method === 'post'));
   const credentials = [...schemes].map((scheme) => credentialOf(document, scheme));
   const login = loginOf(document, operations, credentials);
   const unresolved = [...document.unresolved];

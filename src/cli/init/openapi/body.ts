@@ -1,4 +1,7 @@
-/** The body of an action's request, with the action's `id` in a field where `once` can find it. */
+/**
+ * Generates the request body of an action. One field is "marked" with the action's unique `id`, so
+ * that a `once` check can later find the action's effect in the stored data.
+ */
 import type { Literal } from '../typescript.ts';
 import { type ApiDocument, textOf } from './document.ts';
 import type { Linked } from './links.ts';
@@ -15,11 +18,11 @@ export interface SampleBody {
   readonly hasIdempotencyKey: boolean;
 }
 
-/** A second request with the same value would be refused. */
+/** Fields for which a server would refuse a second request with the same value. */
 const mustBeUnique = /^(e-?mail|user_?name|login|slug|sku)$/i;
 const mayBeUnique = /^(name|title|code|key|handle)$/i;
 
-/** Fields that are stored as they come, the likeliest first. */
+/** Names of fields that are probably stored unchanged and can carry the `id`, best first. */
 const markers = [
   /^(id|uuid|(external|request|client|merchant|order)?_?(ref|reference)|(external|request)_?id)$/i,
   mustBeUnique,
@@ -28,7 +31,9 @@ const markers = [
   /name$/i,
 ];
 
-/** If it `collides`, its unique fields depend only on the key. */
+/**
+ * With `collides`, unique fields depend only on the key, so clients of one key compete for them.
+ */
 export function sampleBody(
   document: ApiDocument,
   body: Body,
@@ -42,13 +47,15 @@ export function sampleBody(
     : new Sampler(document, linked).value(schema, '', body.example);
   if (!(sample instanceof Map)) return { value: sample, hasIdempotencyKey: false };
   const value = new Map<string, Literal>(sample as ReadonlyMap<string, Literal>);
-  const fillable = [...schema.properties].flatMap(([name, written]) => {
+  // The fields whose schema accepts a value derived from the `id`.
+  const fillable = [...schema.properties].flatMap(([name, fieldSchema]) => {
     if (value.has(name) && linked(name) !== undefined) return [];
-    const field = flattened(document, written);
+    const field = flattened(document, fieldSchema);
     const code = field.fields['readOnly'] === true ? undefined : fromVariable('id', field, name);
-    const isDeclared = mayConflict || /\bunique\b/i.test(textOf(field.fields['description']) ?? '');
-    const isUnique = mustBeUnique.test(name) || (isDeclared && mayBeUnique.test(name));
-    // The server assigns an `id` that is optional.
+    const isDeclaredUnique =
+      mayConflict || /\bunique\b/i.test(textOf(field.fields['description']) ?? '');
+    const isUnique = mustBeUnique.test(name) || (isDeclaredUnique && mayBeUnique.test(name));
+    // An optional `id` is assigned by the server.
     return code === undefined || (name === 'id' && !value.has(name))
       ? []
       : [{ name, code, isUnique }];
@@ -56,22 +63,22 @@ export function sampleBody(
   const unique = fillable.filter(({ name, isUnique }) => isUnique && value.has(name));
   const candidates = fillable.filter((each) => !collides || !unique.includes(each));
   const sent = candidates.filter(({ name }) => value.has(name));
-  const firstOf = (fields: typeof candidates, patterns: readonly RegExp[]) =>
+  const firstMatch = (fields: typeof candidates, patterns: readonly RegExp[]) =>
     patterns.map((pattern) => fields.find(({ name }) => pattern.test(name))).find(Boolean);
-  const key = candidates.find(({ name }) => isIdempotencyKey(name));
+  const idempotencyKey = candidates.find(({ name }) => isIdempotencyKey(name));
   const marked =
-    firstOf(sent, markers) ??
-    firstOf(
+    firstMatch(sent, markers) ??
+    firstMatch(
       candidates,
       markers.filter((pattern) => pattern !== mustBeUnique),
     ) ??
-    key ??
+    idempotencyKey ??
     sent.find(({ name, code }) => code.form !== 'number' && !isReference(name) && isFreeText(name));
   for (const { name, code } of unique) value.set(name, collides ? new ContestedCode(code) : code);
-  for (const field of [key, marked]) if (field) value.set(field.name, field.code);
-  return { value, ...(marked && { marked }), hasIdempotencyKey: key !== undefined };
+  for (const field of [idempotencyKey, marked]) if (field) value.set(field.name, field.code);
+  return { value, ...(marked && { marked }), hasIdempotencyKey: idempotencyKey !== undefined };
 }
 
-/** Servers check such fields, also where the file does not say so. */
+/** False for fields that servers validate, even if the OpenAPI file does not say so. */
 const isFreeText = (name: string): boolean =>
   !/currency|country|status|state|type|kind|date|time|password|url|phone|role/i.test(name);

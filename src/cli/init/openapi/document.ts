@@ -11,13 +11,16 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 export interface ApiDocument {
   readonly root: Fields;
-  /** The fields of a mapping, or of what it refers to. Empty for anything else. */
+  /** Returns the fields of a mapping, following `$ref`s. Anything else gives an empty object. */
   readonly resolved: (value: unknown) => Fields;
-  /** The references that led nowhere so far. */
+  /** The references that could not be resolved so far. */
   readonly unresolved: ReadonlySet<string>;
 }
 
-/** Throws a usage error. References may lead to files below `folder` or beside the file. */
+/**
+ * Throws a usage error for an invalid file. References are followed only to JSON and YAML files
+ * below `folder` or below the file's own folder.
+ */
 export function readDocument(path: string, folder: string): ApiDocument {
   const files = new Map<string, unknown>();
   const fileOf = new WeakMap<object, string>();
@@ -35,19 +38,19 @@ export function readDocument(path: string, folder: string): ApiDocument {
     if (!files.has(file) && !(isDataFile.test(file) && [folder, dirname(path)].some(isInside)))
       return undefined;
     try {
-      return pointedAt(files.has(file) ? files.get(file) : load(file), pointer);
+      return resolvePointer(files.has(file) ? files.get(file) : load(file), pointer);
     } catch (thrown) {
       if (thrown instanceof DspError) return undefined;
       throw thrown;
     }
   };
   const resolved = (value: unknown, hops = 0): Fields => {
-    const { $ref: reference, ...beside } = fieldsOf(value);
+    const { $ref: reference, ...siblings } = fieldsOf(value);
     if (typeof reference !== 'string') return fieldsOf(value);
     const from = fileOf.get(value as object) ?? resolve(path);
     const found = hops < hopsMax ? target(reference, from) : undefined;
     if (found === undefined) unresolved.add(reference);
-    return { ...resolved(found, hops + 1), ...beside };
+    return { ...resolved(found, hops + 1), ...siblings };
   };
   const root = lowerCaseFields(load(resolve(path)));
   if (!/^[23]\b/.test(textOf(root['openapi'] ?? root['swagger']) ?? ''))
@@ -79,7 +82,7 @@ function parseFile(path: string): unknown {
   throw usageError(messageOf(errors[0]).replace(/:?\n[^]*/, ''), undefined, errors[0]);
 }
 
-/** Each once: with aliases, a YAML value may contain itself. */
+/** All objects nested in a value, each once, because YAML aliases can form cycles. */
 function objectsIn(value: unknown): ReadonlySet<object> {
   const found = new Set<object>([[value]]);
   for (const each of found)
@@ -88,8 +91,8 @@ function objectsIn(value: unknown): ReadonlySet<object> {
   return found;
 }
 
-/** RFC 6901. */
-const pointedAt = (root: unknown, pointer: string): unknown =>
+/** Evaluates a JSON Pointer (RFC 6901). */
+const resolvePointer = (root: unknown, pointer: string): unknown =>
   pointer
     .split('/')
     .filter((step) => step !== '')
@@ -110,7 +113,7 @@ export function decoded(text: string): string {
   }
 }
 
-/** YAML reads `3.1` and `8080` as numbers. */
+/** A string or number as a string, because YAML reads `3.1` and `8080` as numbers. */
 export const textOf = (value: unknown): string | undefined =>
   typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
 

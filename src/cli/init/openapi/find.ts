@@ -5,17 +5,20 @@ import { basename, dirname, join } from 'node:path';
 /** `openapi.yaml`, `bank.swagger.json`, `openapi-v2.yml`. */
 export const hasApiName = (file: string): boolean => /open-?api|swagger/i.test(basename(file));
 
-const plainName = /^(api|api[-_.]?(docs?|spec)|spec|oas)\.\w+$/i;
+const genericName = /^(api|api[-_.]?(docs?|spec)|spec|oas)\.\w+$/i;
 const apiFolder = /^(open-?api|swagger|api[-_]?(docs?|specs?)|specs?|contracts?)$/i;
-/** What is installed or built, and the APIs of others. */
-const passedOver =
+/** Folders with installed or built files, tests, or third-party APIs. */
+const skippedFolders =
   /^(\..*|node_modules|vendor|third[-_]party|venv|dist|build|target|coverage|results|tests?|testdata|fixtures|examples?|mocks?)$/i;
 
-/** As deep as `src/main/resources/static`. */
+/** Deep enough to reach `src/main/resources/static`. */
 const depthMax = 4;
 const foldersMax = 2000;
 
-/** Paths relative to the folder: the nearest first, and of those the ones with a telling name. */
+/**
+ * Searches breadth first and returns relative paths, shallowest first. At each depth, files with
+ * "openapi" or "swagger" in their name come first.
+ */
 export function apiFilesIn(folder: string): string[] {
   const found: string[] = [];
   let level = ['.'];
@@ -23,18 +26,22 @@ export function apiFilesIn(folder: string): string[] {
     const entries = level
       .slice(0, foldersMax)
       .flatMap((each) =>
-        entriesOf(join(folder, each)).map((e) => [join(each, e.name), e] as const),
+        entriesOf(join(folder, each)).map((entry) => [join(each, entry.name), entry] as const),
       );
-    const files = entries.filter(([path, e]) => !e.isDirectory() && mayBeApi(path)).map(([p]) => p);
+    const files = entries
+      .filter(([path, entry]) => !entry.isDirectory() && mayBeApi(path))
+      .map(([path]) => path);
     found.push(...files.filter(hasApiName), ...files.filter((file) => !hasApiName(file)));
-    level = entries.filter(([, e]) => e.isDirectory() && !passedOver.test(e.name)).map(([p]) => p);
+    level = entries
+      .filter(([, entry]) => entry.isDirectory() && !skippedFolders.test(entry.name))
+      .map(([path]) => path);
   }
   return found;
 }
 
 const mayBeApi = (path: string): boolean =>
   /\.(json|ya?ml)$/i.test(path) &&
-  (hasApiName(path) || plainName.test(basename(path)) || apiFolder.test(basename(dirname(path))));
+  (hasApiName(path) || genericName.test(basename(path)) || apiFolder.test(basename(dirname(path))));
 
 function entriesOf(folder: string): Dirent[] {
   try {

@@ -1,6 +1,10 @@
 /**
- * Finds the operations that create what others use, so that `prepare` can call them: by the `links`
- * of a response, or because `POST /orders` returns the `id` for `/orders/{id}` and `orderId`.
+ * Finds the operations that create the objects which other operations use, so that the generated
+ * `prepare` can call them first.
+ *
+ * A "creator" is a POST operation. It is matched to a parameter by three strategies, in order: an
+ * explicit OpenAPI `links` entry; an id in its documented response, as when `POST /orders` returns
+ * the `id` for `/orders/{id}` or `orderId`; and a guess if the response is not documented.
  */
 import { fieldsOf } from '../project-files.ts';
 import { accessor, type Code } from '../typescript.ts';
@@ -10,17 +14,18 @@ import { flattened } from './schema.ts';
 import { wordsOf } from './selection.ts';
 import { isReceiver, VariableCode } from './variables.ts';
 
-/** The value for a parameter or a field of the body, if it comes from a prepared object. */
+/** Returns the code for a parameter or body field, if its value comes from a prepared object. */
 export type Linked = (name: string) => Code | undefined;
 
 export interface Use {
-  /** A value is needed that the file does not promise in the body of the response. */
+  /** True if a value is needed that the OpenAPI file does not document in the response body. */
   isUndescribed: boolean;
 }
 
 export interface Links<Request> {
+  /** Links an operation's values, adding the creators that it needs to `prepared`. */
   readonly of: (operation: Operation) => Linked;
-  /** The requests whose results were used so far, each after those that it needs. */
+  /** The creators whose results are used so far, each after the ones that it depends on. */
   readonly prepared: ReadonlyMap<string, Request & Use>;
 }
 
@@ -34,10 +39,12 @@ export function linksOf<Request>(
   const posts = operations.filter(({ method }) => method === 'post');
   const prepared = new Map<string, Request & Use>();
   const fields = new Map<string, string | undefined>();
+  // Returns the field of `prepared` that holds a creator's result. `isSecond` asks for a second
+  // object of that kind, such as the receiver of a transfer.
   const fieldFor = (creator: Operation, isSecond: boolean): string | undefined => {
     const id = `${isSecond} ${creator.path}`;
     if (fields.has(id) || fields.size >= creatorsMax) return fields.get(id);
-    // This ends a cycle of creators.
+    // Set first, so that creators which depend on each other do not recurse forever.
     fields.set(id, undefined);
     const request = requestOf(creator, of(creator));
     const noun = nounOf(creator);
@@ -48,22 +55,23 @@ export function linksOf<Request>(
   };
   const of =
     (operation: Operation): Linked =>
-    (given) => {
+    (fieldName) => {
       // The `id` in the body of an update is that of the object in its path.
       const path = withBraces(operation.path);
-      const isOwnId = given === 'id' && operation.method !== 'post' && !path.includes('{id}');
-      const name = (isOwnId ? /\{([^{}]*)\}\/?$/.exec(path)?.[1] : undefined) ?? given;
+      const isOwnId = fieldName === 'id' && operation.method !== 'post' && !path.includes('{id}');
+      const name = (isOwnId ? /\{([^{}]*)\}\/?$/.exec(path)?.[1] : undefined) ?? fieldName;
       const others = posts.filter((each) => each !== operation);
       const likely = [
         ...others.filter((each) => isParent(each, operation, name)),
-        ...others.filter((each) => isIdOf(wordsOf(name), each) || hasRole(name, each)),
+        ...others.filter((each) => isIdOf(wordsOf(name), each) || isTransferParty(name, each)),
       ];
-      for (const find of [declared, described, undescribed])
-        for (const creator of find === declared ? others : likely) {
+      for (const find of [findByLink, findInResponse, findByGuess])
+        for (const creator of find === findByLink ? others : likely) {
           const steps = find(document, creator, operation, name);
-          const field = steps && fieldFor(creator, hasRole(name, creator) && isReceiver.test(name));
+          const field =
+            steps && fieldFor(creator, isTransferParty(name, creator) && isReceiver.test(name));
           if (!steps || field === undefined) continue;
-          prepared.get(field)!.isUndescribed ||= find === undescribed;
+          prepared.get(field)!.isUndescribed ||= find === findByGuess;
           return new VariableCode('prepared', 'string', accessor('prepared', [field, ...steps]));
         }
       return undefined;
@@ -71,18 +79,18 @@ export function linksOf<Request>(
   return { of, prepared };
 }
 
-/** The path to the value in the creator's response. */
+/** A strategy that returns the path to the value `name` in the creator's response. */
 type Find = (
   document: ApiDocument,
   creator: Operation,
-  user: Operation,
+  consumer: Operation,
   name: string,
 ) => readonly string[] | undefined;
 
-const declared: Find = ({ resolved }, creator, user, name) => {
+const findByLink: Find = ({ resolved }, creator, consumer, name) => {
   const pointers = Object.values(resolved(creator.response.links))
     .map(resolved)
-    .filter((link) => leadsTo(link, user))
+    .filter((link) => leadsTo(link, consumer))
     .flatMap((link) =>
       Object.entries({ ...fieldsOf(link['requestBody']), ...fieldsOf(link['parameters']) }),
     )
@@ -106,33 +114,35 @@ const shapeOf = (path: string): string =>
     .replaceAll(/\{[^{}]*\}/g, '{}')
     .replace(/\/$/, '');
 
-function isParent(creator: Operation, user: Operation, name: string): boolean {
-  const [before, after] = withBraces(user.path).split(`/{${name}}`);
+function isParent(creator: Operation, consumer: Operation, name: string): boolean {
+  const [before, after] = withBraces(consumer.path).split(`/{${name}}`);
   return after !== undefined && shapeOf(before!) === shapeOf(creator.path);
 }
 
 const isIdOf = (words: readonly string[], creator: Operation): boolean =>
   words.join('') === `${nounOf(creator)}id`;
 
-/** `fromWalletId`, `to_wallet_id`. */
-const hasRole = (name: string, creator: Operation): boolean =>
+/** Whether the name is one end of a transfer, such as `fromWalletId` or `to_wallet_id`. */
+const isTransferParty = (name: string, creator: Operation): boolean =>
   (isReceiver.test(name) || /^(from|source|sender|payer)/.test(name)) &&
   isIdOf(wordsOf(name).slice(1), creator);
 
 const spellingsOf = (name: string): string[] => [name, wordsOf(name).at(-1) ?? '', 'id', '_id'];
 
-const described: Find = (document, creator, _, name) =>
+const findInResponse: Find = (document, creator, _, name) =>
   fieldIn(document, creator, spellingsOf(name));
 
-/** The client has chosen the value, or the file does not describe the response. */
-const undescribed: Find = (document, { body, response }, _, name) => {
+/** Guesses the value if the client chose it in the request, or if the response is undocumented. */
+const findByGuess: Find = (document, { body, response }, _, name) => {
   const { required } = flattened(document, body?.kind === 'json' ? body.schema : undefined);
   const chosen = spellingsOf(name).find((each) => required.has(each));
   if (chosen !== undefined) return [chosen];
   return flattened(document, response.schema).properties.size === 0 ? ['id'] : undefined;
 };
 
-/** The first of `names` in the response, also in an envelope such as `{ data: { id } }`. */
+/**
+ * The path to the first of `names` in the response, also in an envelope like `{ data: { id } }`.
+ */
 export function fieldIn(
   document: ApiDocument,
   { response }: Operation,

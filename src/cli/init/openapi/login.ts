@@ -1,4 +1,4 @@
-/** The `login` of a workload, from the operation that exchanges a password for a session. */
+/** Generates a workload's `login` from the operation that exchanges a password for a session. */
 import { accessor, Code, quoted } from '../typescript.ts';
 import { actionOf } from './action.ts';
 import type { ApiDocument } from './document.ts';
@@ -10,7 +10,7 @@ import { type Credential, placeholder } from './security.ts';
 export interface Login {
   /** The body of the function. */
   readonly lines: readonly string[];
-  /** What it obtains, if the file declares that. */
+  /** The credential that the login obtains, if the OpenAPI file declares one. */
   readonly credential: Credential | undefined;
   readonly usesUuid: boolean;
 }
@@ -47,6 +47,7 @@ export function loginOf(
   );
   const token = fieldIn(document, operation, tokenNames);
   const constants = variables.map((name) => `const ${name} = 1;`);
+  // The HTTP client keeps cookies by itself, so a cookie session needs no further code.
   if (credential ? credential.name === 'cookie' : token === undefined)
     return { lines: [...constants, `await ${call};`], credential, usesUuid };
   const name = credential?.name ?? 'authorization';

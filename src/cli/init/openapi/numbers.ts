@@ -1,4 +1,4 @@
-/** Numbers that the bounds and `multipleOf` of a schema allow. */
+/** Checks and generates numbers within the bounds and `multipleOf` of a JSON Schema. */
 import { numberIn, type Schema } from './schema.ts';
 
 export function allowsNumber(schema: Schema, value: number): boolean {
@@ -13,7 +13,10 @@ export function allowsNumber(schema: Schema, value: number): boolean {
   );
 }
 
-/** Near 1, and positive if possible: servers refuse an amount of 0 without saying so. */
+/**
+ * An allowed number near 1. It is positive if possible, because servers often refuse an amount of 0
+ * without documenting that.
+ */
 export function plainNumber(schema: Schema): number {
   const { minimum, maximum, above, below, step = 1 } = limitsOf(schema);
   const low = Math.max(minimum, above);
@@ -26,7 +29,7 @@ export function plainNumber(schema: Schema): number {
   return allowed.find((value) => value > 0) ?? allowed[0] ?? 1;
 }
 
-/** 3 * 0.1 is 0.30000000000000004. */
+/** Removes floating-point noise: 3 * 0.1 is 0.30000000000000004. */
 const rounded = (value: number): number =>
   Number.isInteger(value) ? value + 0 : Number(value.toPrecision(14));
 

@@ -1,4 +1,4 @@
-/** The operations of an API, in one form for OpenAPI 3 and Swagger 2. */
+/** Parses the operations of an OpenAPI 3 or Swagger 2 document into one common form. */
 import { fieldsOf, lowerCaseFields } from '../project-files.ts';
 import { type ApiDocument, type Fields, listOf, textOf } from './document.ts';
 
@@ -16,12 +16,12 @@ export interface Operation {
   readonly body: Body | undefined;
   /** The operation's first 2xx response. */
   readonly response: { readonly schema: unknown; readonly links: unknown };
-  /** The names of the security schemes that it needs. */
+  /** The names of the security schemes that the operation requires. */
   readonly security: readonly string[];
-  /** It may respond that something exists already. */
+  /** True if it may respond that the object already exists. */
   readonly mayConflict: boolean;
   readonly isDeprecated: boolean;
-  /** Its response does not end. */
+  /** True if it responds with an event stream. */
   readonly isStream: boolean;
 }
 
@@ -40,13 +40,13 @@ export interface Body {
   readonly example: unknown;
 }
 
-/** In the order of the file. */
+/** Returns the operations in the order of the file. */
 export function operationsOf(document: ApiDocument): Operation[] {
   const { root, resolved } = document;
   return Object.entries(resolved(root['paths']))
     .filter(([path]) => !path.startsWith('x-'))
-    .flatMap(([path, written]) => {
-      const item = lowerCaseFields(resolved(written));
+    .flatMap(([path, raw]) => {
+      const item = lowerCaseFields(resolved(raw));
       return Object.keys(item)
         .flatMap((key) => methods.filter((method) => method === key))
         .map((method) => operationOf(document, path, method, item));
@@ -60,56 +60,59 @@ function operationOf(
   item: Fields,
 ): Operation {
   const { root, resolved } = document;
-  const own = lowerCaseFields(resolved(item[method]));
-  const written = [...listOf(item['parameters']), ...listOf(own['parameters'])].map(resolved);
-  // One of the operation replaces the same one of its path.
+  const definition = lowerCaseFields(resolved(item[method]));
+  const raw = [...listOf(item['parameters']), ...listOf(definition['parameters'])].map(resolved);
+  // A parameter of the operation overrides the same parameter of its path.
   const byName = new Map(
-    written.map((each) => [`${textOf(each['in'])} ${textOf(each['name'])}`, each]),
+    raw.map((each) => [`${textOf(each['in'])} ${textOf(each['name'])}`, each]),
   );
   const all = [...byName.values()];
   const parameters = all.map((each) => parameterOf(document, each));
-  const requirements = listOf(own['security'] ?? root['security']).map((each) =>
+  const requirements = listOf(definition['security'] ?? root['security']).map((each) =>
     Object.keys(fieldsOf(each)),
   );
-  const responseTypes = Object.values(resolved(own['responses']))
+  const responseTypes = Object.values(resolved(definition['responses']))
     .flatMap((response) => Object.keys(fieldsOf(resolved(response)['content'])))
-    .concat(listOf(own['produces']).map((type) => textOf(type) ?? ''));
-  const consumes = listOf(own['consumes'] ?? root['consumes']).map((type) => textOf(type) ?? '');
-  const body = bodyOf(document, own['requestbody']) ?? swaggerBodyOf(all, parameters, consumes);
-  const success = Object.entries(resolved(own['responses'])).find(([code]) =>
+    .concat(listOf(definition['produces']).map((type) => textOf(type) ?? ''));
+  const consumes = listOf(definition['consumes'] ?? root['consumes']).map(
+    (type) => textOf(type) ?? '',
+  );
+  const body =
+    bodyOf(document, definition['requestbody']) ?? swaggerBodyOf(all, parameters, consumes);
+  const success = Object.entries(resolved(definition['responses'])).find(([code]) =>
     code.startsWith('2'),
   )?.[1];
   const { schema, links, 'x-links': swaggerLinks } = resolved(success);
   return {
     method,
     path: path.startsWith('/') ? path : `/${path}`,
-    prefix: prefixOf(own['servers'] ?? item['servers'] ?? root['servers'], root['basepath']),
-    id: textOf(own['operationid']),
-    summary: textOf(own['summary']) ?? '',
+    prefix: prefixOf(definition['servers'] ?? item['servers'] ?? root['servers'], root['basepath']),
+    id: textOf(definition['operationid']),
+    summary: textOf(definition['summary']) ?? '',
     parameters,
     body: method === 'get' || method === 'delete' ? undefined : body,
     response: { schema: bodyOf(document, success)?.schema ?? schema, links: links ?? swaggerLinks },
     // The requirements are alternatives, and an empty one allows every client.
     security: requirements.some(({ length }) => length === 0) ? [] : (requirements[0] ?? []),
-    mayConflict: Object.entries(resolved(own['responses'])).some(
+    mayConflict: Object.entries(resolved(definition['responses'])).some(
       ([code, response]) =>
         code === '409' ||
         /already|duplicate/i.test(textOf(resolved(response)['description']) ?? ''),
     ),
-    isDeprecated: own['deprecated'] === true,
+    isDeprecated: definition['deprecated'] === true,
     isStream: responseTypes.includes('text/event-stream'),
   };
 }
 
-/** In Swagger 2, a parameter is its own schema. */
-function parameterOf(document: ApiDocument, written: Fields): Parameter {
-  const { name, in: place, required, schema, examples: _, ...rest } = written;
-  const example = exampleOf(document, written);
+/** In Swagger 2, the schema's keywords are on the parameter itself, so both forms are merged. */
+function parameterOf(document: ApiDocument, raw: Fields): Parameter {
+  const { name, in: location, required, schema, examples: _, ...keywords } = raw;
+  const example = exampleOf(document, raw);
   return {
     name: textOf(name) ?? '',
-    place: textOf(place)?.toLowerCase() ?? '',
+    place: textOf(location)?.toLowerCase() ?? '',
     isRequired: required === true,
-    schema: { ...rest, ...(schema !== undefined && { allOf: [schema] }), example },
+    schema: { ...keywords, ...(schema !== undefined && { allOf: [schema] }), example },
   };
 }
 
@@ -121,35 +124,35 @@ const kindOf = (type: string): Body['kind'] => {
   return /x-www-form-urlencoded/i.test(type) ? 'form' : 'other';
 };
 
-const bestOf = (types: readonly string[]): string | undefined =>
+const preferredType = (types: readonly string[]): string | undefined =>
   types.find((type) => /^application\/json\b/i.test(type)) ??
   types.find((type) => kindOf(type) === 'json') ??
   types.find((type) => kindOf(type) === 'form') ??
   types[0];
 
-function bodyOf(document: ApiDocument, written: unknown): Body | undefined {
-  const content = document.resolved(document.resolved(written)['content']);
-  const type = bestOf(Object.keys(content));
+function bodyOf(document: ApiDocument, raw: unknown): Body | undefined {
+  const content = document.resolved(document.resolved(raw)['content']);
+  const type = preferredType(Object.keys(content));
   if (type === undefined) return undefined;
   const media = document.resolved(content[type]);
   return { type, kind: kindOf(type), schema: media['schema'], example: exampleOf(document, media) };
 }
 
 function swaggerBodyOf(
-  written: readonly Fields[],
+  raw: readonly Fields[],
   parameters: readonly Parameter[],
   consumes: readonly string[],
 ): Body | undefined {
-  const body = written.find((each) => each['in'] === 'body');
+  const body = raw.find((each) => each['in'] === 'body');
   if (body !== undefined) {
-    const type = bestOf(consumes) ?? 'application/json';
+    const type = preferredType(consumes) ?? 'application/json';
     return { type, kind: kindOf(type), schema: body['schema'], example: undefined };
   }
   const fields = parameters.filter(({ place }) => place === 'formdata');
   if (fields.length === 0) return undefined;
   const isMultipart =
     fields.some(({ schema }) => schema['type'] === 'file') ||
-    /multipart/.test(bestOf(consumes) ?? '');
+    /multipart/.test(preferredType(consumes) ?? '');
   const type = isMultipart ? 'multipart/form-data' : 'application/x-www-form-urlencoded';
   const schema = {
     properties: Object.fromEntries(fields.map((field) => [field.name, field.schema])),

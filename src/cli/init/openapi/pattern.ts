@@ -1,4 +1,6 @@
-/** Strings for the `pattern` of a schema, and the check of a string against it. */
+/**
+ * Generates strings that match the `pattern` of a JSON Schema, and validates strings against it.
+ */
 import { createContext, Script } from 'node:vm';
 import { textOf } from './document.ts';
 import { numberIn, type Schema } from './schema.ts';
@@ -19,7 +21,9 @@ const context = createContext();
 const match = new Script('regExp.test(text)');
 const unusable = new Set<string>();
 
-/** A pattern may backtrack without end, so it has a time limit and is then not tried again. */
+/**
+ * A pattern may backtrack forever, so it runs with a timeout, and is not tried again if it fails.
+ */
 function matches(pattern: string, text: string): boolean {
   if (unusable.has(pattern)) return false;
   try {
@@ -35,16 +39,16 @@ function matches(pattern: string, text: string): boolean {
 const regExpOf = (pattern: string): RegExp =>
   new RegExp(pattern, /\\p\{/i.test(pattern) ? 'u' : '');
 
-/** Undefined if none is found. */
+/** Returns a string that the schema allows, or undefined if none is found. */
 export function textMatching(schema: Schema): string | undefined {
   const pattern = textOf(schema.fields['pattern']) ?? '';
   if (pattern.length > 1000) return undefined;
-  const least = Math.min(numberIn(schema, 'minLength') ?? 0, lengthMax);
+  const minLength = Math.min(numberIn(schema, 'minLength') ?? 0, lengthMax);
   try {
     const shortest = generate(pattern, 0);
-    const missing = Math.max(least - shortest.length, shortest === '' ? 1 : 0);
-    const texts = [generate(pattern, missing), shortest.padEnd(least, 'a'), shortest];
-    return texts.find((text) => allowsText(schema, text));
+    const missing = Math.max(minLength - shortest.length, shortest === '' ? 1 : 0);
+    const candidates = [generate(pattern, missing), shortest.padEnd(minLength, 'a'), shortest];
+    return candidates.find((text) => allowsText(schema, text));
   } catch (thrown) {
     if (thrown instanceof SyntaxError) return undefined;
     throw thrown;
@@ -59,11 +63,14 @@ const ascii = String.fromCodePoint(...Array.from({ length: 95 }, (_, index) => 1
 const bounds: Readonly<Record<string, string>> = { '*': '{0,}', '+': '{1,}', '?': '{0,1}' };
 
 /**
- * Takes the first alternative and the fewest repeats, and adds `extra` characters where a repeat
- * allows it. Lookarounds are skipped, so the result must be checked.
+ * Generates a string for a regular expression. It takes the first alternative and the fewest
+ * repeats, and adds `extra` characters where a quantifier allows it. Lookarounds are skipped, so
+ * the result must be checked.
  */
 function generate(pattern: string, extra: number): string {
-  let left = extra;
+  let extraLeft = extra;
+  // The stack of open groups. `isDone` skips the rest of a group: later alternatives, or a
+  // lookaround.
   const groups = [{ text: '', isDone: false }];
   for (const [, atom = '', quantifier = '{1}'] of pattern.matchAll(token)) {
     if (atom.startsWith('('))
@@ -75,8 +82,8 @@ function generate(pattern: string, extra: number): string {
       if (group.isDone || unit === '') continue;
       const [min, max = min] = (bounds[quantifier] ?? quantifier).slice(1, -1).split(',');
       const room = Number(max || Infinity) - Number(min);
-      const more = Math.max(0, Math.min(room, Math.ceil(left / unit.length)));
-      left -= more * unit.length;
+      const more = Math.max(0, Math.min(room, Math.ceil(extraLeft / unit.length)));
+      extraLeft -= more * unit.length;
       group.text = (group.text + unit.repeat(Math.min(Number(min) + more, lengthMax))).slice(
         0,
         lengthMax,

@@ -1,4 +1,4 @@
-/** A value that a schema probably accepts: its example, or else the plainest of its type. */
+/** Generates a value that a JSON Schema probably accepts: its example, or else a simple default. */
 import { fieldsOf } from '../project-files.ts';
 import type { Literal } from '../typescript.ts';
 import { type ApiDocument, listOf, textOf } from './document.ts';
@@ -9,34 +9,34 @@ import { choicesOf, flattened, isNumeric, numberIn, type Schema } from './schema
 import { placeholder } from './security.ts';
 import { fromVariable } from './variables.ts';
 
-/** Schemas and YAML examples may contain themselves. */
+/** Limits the recursion, because schemas and YAML examples may contain themselves. */
 const depthMax = 6;
 const valuesMax = 100;
 const exampleLengthMax = 200;
-/** For an object that requires nothing, as in many generated files. */
+/** The number of optional fields to send if none is required, as in many generated files. */
 const optionalMax = 8;
 
-/** `walletId`, `from_account_id`: another object, which clients should share. */
+/** Whether a name like `walletId` refers to another object, which clients should share. */
 export const isReference = (name: string): boolean => /[a-z\d](Id|ID)$|[_-]id$/.test(name);
 
-/** Makes the values of one request, up to a limited size. */
+/** Generates the values of one request, at most `valuesMax` in total. */
 export class Sampler {
   readonly #document: ApiDocument;
   readonly #linked: Linked;
-  #left = valuesMax;
+  #valuesLeft = valuesMax;
 
   constructor(document: ApiDocument, linked: Linked) {
     this.#linked = linked;
     this.#document = document;
   }
 
-  /** `given` is the part of an outer example that stands here. */
-  value(schema: Schema, name = '', given?: unknown, depth = 0): Literal {
-    if (depth > depthMax || (this.#left -= 1) < 0) return null;
+  /** `outerExample` is the part of an enclosing object's example that belongs to this value. */
+  value(schema: Schema, name = '', outerExample?: unknown, depth = 0): Literal {
+    if (depth > depthMax || (this.#valuesLeft -= 1) < 0) return null;
     const { type, fields } = schema;
     const example =
-      given ?? fields['example'] ?? listOf(fields['examples'])[0] ?? fields['default'];
-    // A nested `id` is that of another object than the one in the path.
+      outerExample ?? fields['example'] ?? listOf(fields['examples'])[0] ?? fields['default'];
+    // A nested `id` belongs to a different object than the one in the path.
     const linked = name === '' || (depth > 1 && name === 'id') ? undefined : this.#linked(name);
     if (linked !== undefined && type !== 'object' && type !== 'array') return linked;
     const key = isReference(name) ? fromVariable('key', schema, name) : undefined;
@@ -57,21 +57,23 @@ export class Sampler {
     const { properties, required } = schema;
     const schemaOf = (name: string) => flattened(this.#document, properties.get(name));
     const isWritable = (name: string) => schemaOf(name).fields['readOnly'] !== true;
-    const shown = Object.keys(example);
+    const exampleNames = Object.keys(example);
     const isPlain = (name: string) => depth < 2 || schemaOf(name).properties.size === 0;
     // The server usually assigns `id` and the dates.
     const optional = (
-      shown.length > 0 ? shown : [...properties.keys()].slice(0, valuesMax).filter(isPlain)
+      exampleNames.length > 0
+        ? exampleNames
+        : [...properties.keys()].slice(0, valuesMax).filter(isPlain)
     )
       .filter((name) => !/^_?id$|^(created|updated|deleted)_?at$/i.test(name) && isWritable(name))
       .slice(0, optionalMax);
     const names =
       required.size > 0 ? [...required].slice(0, valuesMax).filter(isWritable) : optional;
-    const given = (name: string) => (Object.hasOwn(example, name) ? example[name] : undefined);
+    const exampleOf = (name: string) => (Object.hasOwn(example, name) ? example[name] : undefined);
     return new Map(
       names
-        .slice(0, Math.max(this.#left, 0))
-        .map((name) => [name, this.value(schemaOf(name), name, given(name), depth + 1)]),
+        .slice(0, Math.max(this.#valuesLeft, 0))
+        .map((name) => [name, this.value(schemaOf(name), name, exampleOf(name), depth + 1)]),
     );
   }
 }
@@ -121,7 +123,8 @@ function plainText(schema: Schema, name: string, example: string | undefined): s
   const length = Math.min(numberIn(schema, 'minLength') ?? 0, exampleLengthMax);
   const plain = (known ?? plainestText).padEnd(length, 't').slice(0, numberIn(schema, 'maxLength'));
   if (schema.fields['pattern'] === undefined || allowsText(schema, plain)) return plain;
-  // Lookaheads usually demand kinds of characters. An example may fit a pattern of another dialect.
+  // Lookaheads usually demand several character classes, which `mixed` has. The example is a later
+  // fallback: it may match a pattern that is written in another regex dialect.
   const mixed = ['Test1234!', 'Test1234', 'Test@12345678901'].find((text) =>
     allowsText(schema, text),
   );

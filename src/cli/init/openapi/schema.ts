@@ -1,4 +1,7 @@
-/** A JSON Schema without references and combinations, as far as a sample value needs it. */
+/**
+ * Flattens a JSON Schema by resolving its references and combinators, as far as generating a sample
+ * value requires.
+ */
 import { fieldsOf } from '../project-files.ts';
 import { type ApiDocument, type Fields, listOf, textOf } from './document.ts';
 
@@ -10,20 +13,20 @@ export interface Schema {
   readonly fields: Fields;
 }
 
-/** Schemas may refer to themselves, also many times over. */
+/** Limits the merged parts, because schemas may refer to themselves many times. */
 const partsMax = 50;
 
 /** Merges the parts of `allOf`, and the first of `oneOf` or `anyOf` that is not null. */
-export function flattened({ resolved }: ApiDocument, written: unknown): Schema {
-  const parts = [resolved(written)];
+export function flattened({ resolved }: ApiDocument, rawSchema: unknown): Schema {
+  const parts = [resolved(rawSchema)];
   const seen = new Set<unknown>();
   for (const part of parts) {
     if (parts.length > partsMax) break;
     const alternatives = listOf(part['oneOf'] ?? part['anyOf']);
     const first = alternatives.find((each) => resolved(each)['type'] !== 'null');
     const inner = [...listOf(part['allOf']).slice(0, partsMax), ...(first ? [first] : [])];
-    const fresh = inner.filter((each) => !seen.has(each) && seen.add(each));
-    parts.push(...fresh.map(resolved), ...discriminated(part, first));
+    const unseen = inner.filter((each) => !seen.has(each) && seen.add(each));
+    parts.push(...unseen.map(resolved), ...discriminated(part, first));
   }
   const entries = parts.toReversed().flatMap((part) => Object.entries(part));
   const fields = Object.fromEntries(entries.filter(([, value]) => value !== undefined));
@@ -48,7 +51,7 @@ export function flattened({ resolved }: ApiDocument, written: unknown): Schema {
   return { type: declared ?? implied, properties, required: new Set(required), fields };
 }
 
-/** The property that tells the server which alternative it gets. */
+/** An extra schema part that sets the discriminator property to the chosen alternative. */
 function discriminated(part: Fields, alternative: unknown): Fields[] {
   const { propertyName, mapping } = fieldsOf(part['discriminator']);
   const reference = fieldsOf(alternative)['$ref'];

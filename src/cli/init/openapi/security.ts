@@ -1,4 +1,7 @@
-/** Where the requests of an API carry credentials. The user fills them in. */
+/**
+ * Derives from an API's security schemes where requests carry credentials. The values are
+ * placeholders for the user to fill in.
+ */
 import { fieldsOf } from '../project-files.ts';
 import { type ApiDocument, textOf } from './document.ts';
 
@@ -18,9 +21,9 @@ export const headerName = (name: string): string =>
 /** Anything but an API key and basic authentication is taken to be a bearer token. */
 export function credentialOf({ root, resolved }: ApiDocument, scheme: string): Credential {
   const schemes = root['securitydefinitions'] ?? resolved(root['components'])['securitySchemes'];
-  const written = resolved(fieldsOf(resolved(schemes))[scheme]);
+  const definition = resolved(fieldsOf(resolved(schemes))[scheme]);
   const [type, place, name = '', kind] = ['type', 'in', 'name', 'scheme'].map((key) =>
-    textOf(written[key]),
+    textOf(definition[key]),
   );
   const header = (field: string, value: string): Credential => ({
     scheme,

@@ -15,14 +15,14 @@ const actionsMax = 12;
 const writesMax = 8;
 
 export function select(operations: readonly Operation[]): Selection {
-  const suitable = operations.filter((operation) => whyNot(operation) === undefined);
+  const suitable = operations.filter((operation) => exclusionReason(operation) === undefined);
   const reads = suitable.filter(({ method }) => method === 'get');
   const writes = suitable
     .filter(({ method }) => method !== 'get')
     .toSorted((a, b) => rankOf(b) - rankOf(a))
     .slice(0, Math.max(writesMax, actionsMax - reads.length));
-  const written = new Set(writes.map(resourceOf));
-  const isRelated = (read: Operation): number => Number(written.has(resourceOf(read)));
+  const writtenResources = new Set(writes.map(resourceOf));
+  const isRelated = (read: Operation): number => Number(writtenResources.has(resourceOf(read)));
   const ranked = [...writes, ...reads.toSorted((a, b) => isRelated(b) - isRelated(a))];
   const chosen = new Set(ranked.slice(0, actionsMax));
   return {
@@ -30,7 +30,8 @@ export function select(operations: readonly Operation[]): Selection {
     suitable,
     leftOut: Map.groupBy(
       operations.filter((operation) => !chosen.has(operation)),
-      (operation) => whyNot(operation) ?? `more than ${actionsMax} actions; writes come first`,
+      (operation) =>
+        exclusionReason(operation) ?? `more than ${actionsMax} actions; writes come first`,
     ),
   };
 }
@@ -42,15 +43,15 @@ export const isIdempotencyKey = (name: string): boolean =>
 export const carriesKey = ({ name, place }: Parameter): boolean =>
   (place === 'header' || place === 'query') && isIdempotencyKey(name);
 
-/** Writes to one object are those that race. */
+/** Ranks writes by how likely they race: with an idempotency key, as a POST, or on one object. */
 const rankOf = ({ method, path, parameters }: Operation): number =>
   Number(method === 'post') + Number(/\/[{:]/.test(path)) + 3 * Number(parameters.some(carriesKey));
 
-/** The steps of the path, without parameters and without `/api/v1`. */
-const stepsOf = ({ path }: Operation): string[] =>
-  path.split('/').filter((step) => !/^(|api|rest|v[\d.]+|\{.*\})$/i.test(step));
+/** The segments of the path, without parameters and without `/api/v1`. */
+const segmentsOf = ({ path }: Operation): string[] =>
+  path.split('/').filter((segment) => !/^(|api|rest|v[\d.]+|\{.*\})$/i.test(segment));
 
-const resourceOf = (operation: Operation): string => stepsOf(operation)[0] ?? '';
+const resourceOf = (operation: Operation): string => segmentsOf(operation)[0] ?? '';
 
 const operational =
   /^[_.]*(health\w*|health-check|ready|readyz|readiness|live|livez|liveness|ping|status|metrics|version|info|actuator|debug|docs|api-docs|swagger|openapi|well-known|shutdown|reset)(\.\w+|-ui)?$/i;
@@ -64,19 +65,19 @@ export const wordsOf = (text: string): string[] =>
     .split(/[^a-z\d]+/)
     .filter((word) => word !== '');
 
-function whyNot(operation: Operation): string | undefined {
+function exclusionReason(operation: Operation): string | undefined {
   const { method, path, body, isDeprecated, isStream } = operation;
-  const steps = stepsOf(operation);
+  const segments = segmentsOf(operation);
   const isRoot = method === 'get' && path === '/';
   if (
     isRoot ||
-    /^(reload|restart|shutdown)$/i.test(steps.at(-1) ?? '') ||
-    operational.test(steps[0] ?? '') ||
-    steps.some((step) => /^health/i.test(step) && operational.test(step))
+    /^(reload|restart|shutdown)$/i.test(segments.at(-1) ?? '') ||
+    operational.test(segments[0] ?? '') ||
+    segments.some((segment) => /^health/i.test(segment) && operational.test(segment))
   )
     return 'health checks and the like';
-  if (aboutLogin.test(wordsOf(steps.join(' ')).join(' '))) return 'logins and the like';
-  if (method === 'delete' || /^(delete|purge)$/i.test(steps.at(-1) ?? ''))
+  if (aboutLogin.test(wordsOf(segments.join(' ')).join(' '))) return 'logins and the like';
+  if (method === 'delete' || /^(delete|purge)$/i.test(segments.at(-1) ?? ''))
     return 'they would delete what the other actions use';
   if (isDeprecated) return 'deprecated';
   return isStream || body?.kind === 'other' ? 'uploads, streams and other formats' : undefined;

@@ -1,4 +1,8 @@
-/** Expressions that make a value of a schema from an action's `key` or `id`. */
+/**
+ * Generates expressions that turn an action's `key` or `id` into a value that a schema accepts,
+ * such as `uuid(id)`. `key` is shared between clients so that they collide; `id` is unique in the
+ * run.
+ */
 import { Code } from '../typescript.ts';
 import { textOf } from './document.ts';
 import { allowsNumber } from './numbers.ts';
@@ -7,6 +11,7 @@ import { choicesOf, isNumeric, numberIn, type Schema } from './schema.ts';
 
 type Variable = 'key' | 'id' | 'prepared';
 
+/** An expression that depends on one of an action's variables. */
 export class VariableCode extends Code {
   readonly variable: Variable;
   readonly form: 'number' | 'string' | 'uuid' | 'email';
@@ -18,7 +23,9 @@ export class VariableCode extends Code {
   }
 }
 
-/** A unique value that all clients of a key try to take. */
+/**
+ * A value for a unique field that depends on `key`, so that all clients of a key compete for it.
+ */
 export class ContestedCode extends VariableCode {
   constructor({ form, text }: VariableCode) {
     super('key', form, text.replace(/\bid\b/, 'key'));
@@ -32,10 +39,13 @@ export const uuidLine =
 /** `prepare` fills unique fields with numbers above this one. */
 export const preparedIdBase = 90_000_000;
 
-/** The greatest values that a field must allow. */
+/** The largest value of each variable, which the field's schema must allow. */
 const greatest = { key: 5, id: 99_999_999 };
 
-/** Undefined if the schema allows too few values, or only some that dsp cannot make. */
+/**
+ * Returns undefined if the schema allows too few values, or requires a format that dsp cannot
+ * generate.
+ */
 export function fromVariable(
   variable: keyof typeof greatest,
   schema: Schema,
@@ -43,26 +53,27 @@ export function fromVariable(
 ): VariableCode | undefined {
   const { type = 'string', fields } = schema;
   const source = variable === 'key' && isReceiver.test(name) ? '(key % 5) + 1' : variable;
-  const as = (form: VariableCode['form'], text: string) => new VariableCode(variable, form, text);
+  const codeOf = (form: VariableCode['form'], text: string) =>
+    new VariableCode(variable, form, text);
   if (choicesOf(schema).length > 0) return undefined;
   if (isNumeric(schema))
     return [1, greatest[variable]].every((value) => allowsNumber(schema, value))
-      ? as('number', source)
+      ? codeOf('number', source)
       : undefined;
   if (type !== 'string') return undefined;
   const format = textOf(fields['format']) ?? formatByName(name, fields['example']) ?? 'string';
   if (format === 'uuid' && allowsText(schema, '00000000-0000-4000-8000-000000000001'))
-    return as('uuid', `uuid(${source})`);
+    return codeOf('uuid', `uuid(${source})`);
   if (format === 'email' && allowsText(schema, 'user1@example.com'))
-    return as('email', `\`user\${${source}}@example.com\``);
+    return codeOf('email', `\`user\${${source}}@example.com\``);
   const length = Math.min(Math.ceil(numberIn(schema, 'minLength') ?? 0), 255);
   const extremes = ['1', String(greatest[variable])].map((text) => text.padStart(length, '0'));
   const isPlain = /^(string|text|decimal|u?int\d+)$/.test(format);
   if (!isPlain || !extremes.every((text) => allowsText(schema, text))) return undefined;
-  return as('string', `String(${source})${length > 1 ? `.padStart(${length}, '0')` : ''}`);
+  return codeOf('string', `String(${source})${length > 1 ? `.padStart(${length}, '0')` : ''}`);
 }
 
-/** The other end of a transfer, which must differ from the first. */
+/** Matches the name of a transfer's receiver, which must differ from the sender. */
 export const isReceiver = /^(to(?![a-z])|dest|target|receiver|recipient|payee)/;
 
 function formatByName(name: string, example: unknown): string | undefined {
@@ -72,7 +83,7 @@ function formatByName(name: string, example: unknown): string | undefined {
   return isUuid || /uuid$/i.test(name) ? 'uuid' : undefined;
 }
 
-/** The `id` again, from the stored value that `read` evaluates to. */
+/** The inverse of `fromVariable`: code that recovers the `id` from the expression `read`. */
 export function idFrom({ form }: VariableCode, read: string): string {
   if (form === 'uuid') return `Number(${read}.slice(-12))`;
   return form === 'email' ? `parseInt(${read}.slice(4))` : `Number(${read})`;

@@ -15,22 +15,25 @@ import { orderChoice, remarks, stepLists } from './words.ts';
 /**
  * The drawing with its keyboard control, its steps in words, and its links to the rest of the page.
  */
-export function counterexampleFigure(context: Context, found: DrawnCounterexample): HTMLElement {
+export function counterexampleFigure(
+  context: Context,
+  counterexample: DrawnCounterexample,
+): HTMLElement {
   const drawing = el('div', { class: 'drawing', role: 'group', 'aria-label': label });
   const steps = el('div', { class: 'steps' });
-  const view = viewOf(context, found, { drawing, steps });
-  const choice = orderChoice(found, view.choose);
-  view.follow((at, chosen) => {
+  const view = createView(context, counterexample, { drawing, steps });
+  const choice = orderChoice(counterexample, view.choose);
+  view.follow((shownOrder, chosen) => {
     for (const [i, option] of (choice?.querySelectorAll('label') ?? []).entries()) {
-      option.classList.toggle('previewed', i === at && i !== chosen);
+      option.classList.toggle('previewed', i === shownOrder && i !== chosen);
       option.querySelector('input')!.checked = i === chosen;
     }
   });
-  const key = found.key === undefined ? '' : `key ${found.key}, `;
+  const key = counterexample.key === undefined ? '' : `key ${counterexample.key}, `;
   return el(
     'div',
     { class: 'counterexample' },
-    el('p', { class: 'hint' }, `${key}model ${found.model}. ${caption}`),
+    el('p', { class: 'hint' }, `${key}model ${counterexample.model}. ${caption}`),
     el(
       'div',
       { class: 'order-tools' },
@@ -39,7 +42,7 @@ export function counterexampleFigure(context: Context, found: DrawnCounterexampl
     ),
     drawing,
     steps,
-    ...remarks(found).map((remark) => el('p', { class: 'hint' }, remark)),
+    ...remarks(counterexample).map((remark) => el('p', { class: 'hint' }, remark)),
   );
 }
 
@@ -49,74 +52,83 @@ const label =
 const caption =
   'Calls and returns are in order from left to right, not to scale. The numbers are a possible order of the operations, with the state after each below; no operation can follow the last one. Point at an operation to see the longest order that includes it · keys: ← → along the order, ↑ ↓ other orders, End its end';
 
-interface Parts {
+interface Containers {
   readonly drawing: HTMLElement;
   readonly steps: HTMLElement;
 }
 
-/** The drawing, the selected order, and the one shown while the pointer is on an operation. */
-function viewOf(context: Context, found: DrawnCounterexample, { drawing, steps }: Parts) {
+/**
+ * Creates the drawing and its behaviour. `state.chosen` is the order that the reader selected, and
+ * `state.shown` the one on screen; they differ while hovering over an operation previews another.
+ */
+function createView(
+  context: Context,
+  counterexample: DrawnCounterexample,
+  { drawing, steps }: Containers,
+) {
   const state = { chosen: 0, shown: 0, pointed: undefined as number | undefined };
   const drawn: { layout?: Layout; picture?: Picture } = {};
-  const followers: ((shown: number, chosen: number) => void)[] = [];
-  const at = (place: number) => drawn.picture!.items[place]!;
+  const listeners: ((shown: number, chosen: number) => void)[] = [];
+  const itemAt = (index: number) => drawn.picture!.items[index]!;
   const keys = walk(drawing, {
     ArrowUp: () => choose(Math.max(0, state.chosen - 1)),
-    ArrowDown: () => choose(Math.min(found.partials.length - 1, state.chosen + 1)),
+    ArrowDown: () => choose(Math.min(counterexample.partials.length - 1, state.chosen + 1)),
     End: () => toEnd(),
   });
 
   function show(order: number): void {
     state.shown = order;
-    drawn.picture?.show(order, partsIn(found, order));
-    fill(steps, ...stepLists(found, order, { point, act: select }));
-    for (const follower of followers) follower(order, state.chosen);
-    mark();
+    drawn.picture?.show(order, partsIn(counterexample, order));
+    fill(steps, ...stepLists(counterexample, order, { point, act: select }));
+    for (const listener of listeners) listener(order, state.chosen);
+    highlight();
   }
   /** Highlights the operations that are pointed at and selected, in all drawings. */
-  function mark(): void {
+  function highlight(): void {
     const { operation } = context.store.get();
-    for (const [place, { element }] of drawn.picture?.items.entries() ?? []) {
-      const selected = operation !== undefined && found.operations[place]!.operation === operation;
+    for (const [index, { element }] of drawn.picture?.items.entries() ?? []) {
+      const selected =
+        operation !== undefined && counterexample.operations[index]!.operation === operation;
       element.classList.toggle('selected', selected);
       element.setAttribute('aria-pressed', String(selected));
-      element.classList.toggle('lit', place === state.pointed);
+      element.classList.toggle('lit', index === state.pointed);
     }
     for (const item of steps.querySelectorAll('[data-place]'))
       item.classList.toggle('lit', item.getAttribute('data-place') === String(state.pointed));
   }
-  function point(place: number | undefined): void {
-    state.pointed = place;
-    const operation = found.operations[place ?? -1]?.operation ?? -1;
+  function point(index: number | undefined): void {
+    state.pointed = index;
+    const operation = counterexample.operations[index ?? -1]?.operation ?? -1;
     context.store.set({ pointed: operation === -1 ? [] : [operation] });
-    mark();
+    highlight();
   }
-  function preview(place: number | undefined): void {
-    const order = place === undefined ? state.chosen : longestWith(found, place, state.chosen);
+  function preview(index: number | undefined): void {
+    const order =
+      index === undefined ? state.chosen : longestWith(counterexample, index, state.chosen);
     if ((order ?? state.chosen) !== state.shown) show(order ?? state.chosen);
-    point(place);
+    point(index);
   }
   function choose(order: number): void {
     state.chosen = order;
     show(order);
-    const walked = walkOf(found, order).map(at);
-    keys.follow(walked, walked[0], false);
+    const itemsInOrder = walkOf(counterexample, order).map(itemAt);
+    keys.follow(itemsInOrder, itemsInOrder[0], false);
   }
-  function act(place: number): void {
-    choose(longestWith(found, place, state.chosen) ?? state.chosen);
-    select(place);
+  function activate(index: number): void {
+    choose(longestWith(counterexample, index, state.chosen) ?? state.chosen);
+    select(index);
   }
-  function select(place: number): void {
-    const { operation } = found.operations[place]!;
+  function select(index: number): void {
+    const { operation } = counterexample.operations[index]!;
     if (operation !== -1) chooseOperation(context, operation);
   }
   function toEnd(): void {
     show(state.chosen);
-    keys.goTo(at(blockedIn(found, state.chosen)).key);
+    keys.goTo(itemAt(blockedIn(counterexample, state.chosen)).key);
     scrollToEnd();
   }
   function scrollToEnd(): void {
-    const bar = drawn.layout?.bars[blockedIn(found, state.chosen)];
+    const bar = drawn.layout?.bars[blockedIn(counterexample, state.chosen)];
     if (bar === undefined) return;
     // Shows some empty space after the bar, so that the end of the order is recognisable.
     drawing.scrollLeft = bar.x + bar.width + namesWidth + 40 - drawing.clientWidth;
@@ -124,39 +136,39 @@ function viewOf(context: Context, found: DrawnCounterexample, { drawing, steps }
   function draw(): void {
     const first = drawn.layout === undefined && drawing.clientWidth > 0;
     const hadFocus = keys.hasFocus();
-    const layout = layOut(found, Math.max(0, drawing.clientWidth - namesWidth - 30));
-    drawn.picture = picture(context, found, layout, act);
+    const layout = layOut(counterexample, Math.max(0, drawing.clientWidth - namesWidth - 30));
+    drawn.picture = picture(context, counterexample, layout, activate);
     if (drawing.clientWidth > 0) drawn.layout = layout;
-    for (const [place, { element }] of drawn.picture.items.entries())
-      listen(element, place, preview);
+    for (const [index, { element }] of drawn.picture.items.entries())
+      previewOnHover(element, index, preview);
     fill(drawing, names(layout, namesWidth), drawn.picture.drawing);
     show(state.chosen);
-    const walked = walkOf(found, state.chosen).map(at);
-    keys.follow(walked, at(blockedIn(found, state.chosen)), hadFocus);
+    const itemsInOrder = walkOf(counterexample, state.chosen).map(itemAt);
+    keys.follow(itemsInOrder, itemAt(blockedIn(counterexample, state.chosen)), hadFocus);
     if (first) scrollToEnd();
   }
 
   new ResizeObserver(draw).observe(drawing);
   context.store.follow((now, before) => {
-    if (now.operation !== before.operation && drawing.isConnected) mark();
+    if (now.operation !== before.operation && drawing.isConnected) highlight();
   });
   drawing.style.minHeight = `${axisHeight + stateHeight}px`;
   return {
     choose,
     toEnd,
-    follow: (follower: (shown: number, chosen: number) => void) => void followers.push(follower),
+    follow: (listener: (shown: number, chosen: number) => void) => void listeners.push(listener),
   };
 }
 
 const namesWidth = 84;
 
-function listen(
+function previewOnHover(
   element: SVGElement,
-  place: number,
-  preview: (place: number | undefined) => void,
+  index: number,
+  preview: (index: number | undefined) => void,
 ): void {
-  element.addEventListener('pointerenter', () => preview(place));
+  element.addEventListener('pointerenter', () => preview(index));
   element.addEventListener('pointerleave', () => preview(undefined));
-  element.addEventListener('focus', () => element.matches(':focus-visible') && preview(place));
+  element.addEventListener('focus', () => element.matches(':focus-visible') && preview(index));
   element.addEventListener('blur', () => preview(undefined));
 }

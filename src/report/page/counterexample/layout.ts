@@ -1,8 +1,8 @@
 /**
- * The positions of a counterexample's operations.
+ * Computes the pixel positions of a counterexample's operations.
  *
  * Only the order of calls and returns decides linearizability, so time is not to scale: each call
- * and each return has its own column, in order, and columns are as wide as their words and marks
+ * and each return has its own column, in order, and columns are as wide as their labels and marks
  * need. Operation A is entirely left of operation B exactly if A returned before B was called.
  */
 import type { DrawnCounterexample, DrawnOperation, DrawnPartial } from '../../evidence-model.ts';
@@ -11,7 +11,7 @@ import { widen } from '../widen.ts';
 
 export const rowHeight = 44;
 export const barHeight = 28;
-/** Above the rows, for moments, and below them, for states. */
+/** The heights of the time axis above the rows and of the state line below them. */
 export const axisHeight = 24;
 export const stateHeight = 34;
 const letterWidth = 7.3;
@@ -19,7 +19,7 @@ const padding = 38;
 const columnWidthMin = 16;
 const markWidth = 30;
 const statePadding = 14;
-/** The maximum length of a state that widens the drawing. */
+/** A state's column grows with its text up to this many characters. */
 const stateLettersMax = 12;
 
 export interface Layout {
@@ -39,7 +39,7 @@ export interface Bar {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  /** Its return is unknown. */
+  /** True if the operation never returned. */
   readonly open: boolean;
 }
 
@@ -56,7 +56,7 @@ export interface Moment {
   readonly timeNs: number;
 }
 
-/** At least `widthMin` wide. */
+/** Lays out the counterexample, stretching it to at least `widthMin` pixels. */
 export function layOut(
   {
     operations,
@@ -66,49 +66,60 @@ export function layOut(
   widthMin: number,
 ): Layout {
   const { events, spans } = spansOf(operations);
-  const gaps = partials.map(({ steps }) => effectGaps(steps, spans));
-  const lead = initial === undefined ? 0 : stateWidth(initial);
-  const widths = columnWidths(operations, spans, marksIn(partials, gaps), widthMin - lead);
-  const edges = [lead];
+  const gaps = partials.map(({ steps }) => effectColumns(steps, spans));
+  const initialStateWidth = initial === undefined ? 0 : stateWidth(initial);
+  const widths = columnWidths(
+    operations,
+    spans,
+    marksIn(partials, gaps),
+    widthMin - initialStateWidth,
+  );
+  const edges = [initialStateWidth];
   for (const width of widths) edges.push(edges.at(-1)! + width);
   const rows = [...new Set(operations.map((operation) => operation.process))];
-  const rowTop = (place: number) => rows.indexOf(operations[place]!.process) * rowHeight;
-  const middle = (place: number) => rowTop(place) + rowHeight / 2;
+  const rowTop = (index: number) => rows.indexOf(operations[index]!.process) * rowHeight;
+  const middle = (index: number) => rowTop(index) + rowHeight / 2;
   return {
     width: edges.at(-1)!,
     height: rows.length * rowHeight,
     rows,
-    bars: spans.map(({ from, to, open }, place) => ({
+    bars: spans.map(({ from, to, open }, index) => ({
       x: edges[from]!,
-      y: rowTop(place) + (rowHeight - barHeight) / 2,
+      y: rowTop(index) + (rowHeight - barHeight) / 2,
       width: edges[to]! - edges[from]!,
       open,
     })),
     paths: partials.map(({ steps, stuck }, i) => ({
-      marks: spread(gaps[i]!, edges).map((x, step) => ({ x, y: middle(steps[step]!.place) })),
+      marks: markPositions(gaps[i]!, edges).map((x, step) => ({
+        x,
+        y: middle(steps[step]!.place),
+      })),
       end: { x: edges[spans[stuck[0]!.place]!.to]!, y: middle(stuck[0]!.place) },
     })),
     moments: events.map(({ timeNs }, column) => ({ x: edges[column]!, timeNs })),
   };
 }
 
-/** From the column of its call to that of its return. */
+/** The columns of an operation's call and return. */
 interface Span {
   readonly from: number;
   readonly to: number;
   readonly open: boolean;
 }
 
-/** At equal times calls come first: adjacent operations are treated as concurrent. */
+/**
+ * Sorts all calls and returns into columns. At equal times calls come first, so operations that
+ * touch are treated as concurrent.
+ */
 function spansOf(operations: readonly DrawnOperation[]) {
-  const events = operations.flatMap(({ callNs, returnNs }, place) => [
-    { timeNs: callNs, place, isReturn: 0 },
-    ...(returnNs === undefined ? [] : [{ timeNs: returnNs, place, isReturn: 1 }]),
+  const events = operations.flatMap(({ callNs, returnNs }, index) => [
+    { timeNs: callNs, index, isReturn: 0 },
+    ...(returnNs === undefined ? [] : [{ timeNs: returnNs, index, isReturn: 1 }]),
   ]);
-  events.sort((a, b) => a.timeNs - b.timeNs || a.isReturn - b.isReturn || a.place - b.place);
-  const spans = operations.map(({ returnNs }, place): Span => {
+  events.sort((a, b) => a.timeNs - b.timeNs || a.isReturn - b.isReturn || a.index - b.index);
+  const spans = operations.map(({ returnNs }, index): Span => {
     const column = (isReturn: number) =>
-      events.findIndex((event) => event.place === place && event.isReturn === isReturn);
+      events.findIndex((event) => event.index === index && event.isReturn === isReturn);
     const open = returnNs === undefined;
     return { from: column(0), to: open ? events.length : column(1), open };
   });
@@ -119,7 +130,7 @@ function spansOf(operations: readonly DrawnOperation[]) {
  * The column in which each operation of a linearization takes effect: after its call, and not
  * before its predecessor.
  */
-function effectGaps(steps: DrawnPartial['steps'], spans: readonly Span[]): number[] {
+function effectColumns(steps: DrawnPartial['steps'], spans: readonly Span[]): number[] {
   let gap = 0;
   return steps.map(({ place }) => (gap = Math.max(gap, spans[place]!.from)));
 }
@@ -159,11 +170,12 @@ function columnWidths(
   const widths = Array.from({ length: columns }, () => columnWidthMin);
   for (const { gap, count, widthEach } of marks)
     widths[gap] = Math.max(widths[gap]!, (count + 1) * widthEach);
+  // Widening for short operations first often leaves enough room for the long ones.
   const length = ({ from, to }: Span) => to - from;
   const shortFirst = [...spans.keys()].toSorted((a, b) => length(spans[a]!) - length(spans[b]!));
-  for (const place of shortFirst) {
-    const { from, to } = spans[place]!;
-    const needed = operations[place]!.description.length * letterWidth + padding;
+  for (const index of shortFirst) {
+    const { from, to } = spans[index]!;
+    const needed = operations[index]!.description.length * letterWidth + padding;
     widen(widths, from, to, needed);
   }
   widen(widths, 0, columns, widthMin);
@@ -171,12 +183,12 @@ function columnWidths(
 }
 
 /** Marks in the same column are placed next to each other, in order. */
-function spread(gaps: readonly number[], edges: readonly number[]): number[] {
+function markPositions(gaps: readonly number[], edges: readonly number[]): number[] {
   return gaps.map((gap, step) => {
-    const together = gaps.filter((each) => each === gap).length;
+    const marksInColumn = gaps.filter((each) => each === gap).length;
     const before = gaps.slice(0, step).filter((each) => each === gap).length;
     const left = edges[gap]!;
     const right = edges[gap + 1]!;
-    return left + ((right - left) * (before + 1)) / (together + 1);
+    return left + ((right - left) * (before + 1)) / (marksInColumn + 1);
   });
 }

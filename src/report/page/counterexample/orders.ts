@@ -1,30 +1,31 @@
 /**
- * Selects the order of a counterexample to show for an operation, and determines each operation's
- * role in an order.
+ * Queries on the orders of a counterexample. An order is a partial linearization: a legal sequence
+ * of operations that cannot be extended. `order` is an index in `partials`.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 
 /**
- * `ordered`: in the order; `blocked`: the order cannot continue past its return; `stuck`: it had
- * started too but is not in the order; `outside`: it had not started, or is not involved.
+ * An operation's role in an order. `ordered`: it is in the order. `blocked`: the order cannot
+ * continue past its return. `stuck`: it had started too but is not in the order. `outside`: it had
+ * not started, or is not involved.
  */
 export type Part = 'ordered' | 'blocked' | 'stuck' | 'outside';
 
 /**
- * The operation that blocks the order at that index, or the whole counterexample if there are no
- * orders.
+ * The index of the operation that blocks the order. Without orders, it is the operation that blocks
+ * the whole counterexample.
  */
-export const blockedIn = ({ partials, blocked }: DrawnCounterexample, at: number): number =>
-  partials[at]?.stuck[0]?.place ?? blocked;
+export const blockedIn = ({ partials, blocked }: DrawnCounterexample, order: number): number =>
+  partials[order]?.stuck[0]?.place ?? blocked;
 
-/** The role of each operation in the order at that index. */
-export function partsIn(found: DrawnCounterexample, at: number): Part[] {
-  const { operations, partials } = found;
-  const parts = operations.map((): Part => 'outside');
-  for (const { place } of partials[at]?.steps ?? []) parts[place] = 'ordered';
-  for (const { place } of partials[at]?.stuck ?? []) parts[place] = 'stuck';
-  parts[blockedIn(found, at)] = 'blocked';
-  return parts;
+/** The role of each operation in the order. */
+export function partsIn(counterexample: DrawnCounterexample, order: number): Part[] {
+  const { operations, partials } = counterexample;
+  const roles = operations.map((): Part => 'outside');
+  for (const { place } of partials[order]?.steps ?? []) roles[place] = 'ordered';
+  for (const { place } of partials[order]?.stuck ?? []) roles[place] = 'stuck';
+  roles[blockedIn(counterexample, order)] = 'blocked';
+  return roles;
 }
 
 /**
@@ -33,21 +34,22 @@ export function partsIn(found: DrawnCounterexample, at: number): Part[] {
  */
 export function longestWith(
   { partials }: DrawnCounterexample,
-  place: number,
+  index: number,
   chosen: number,
 ): number | undefined {
-  const has = (at: number) => partials[at]?.steps.some((step) => step.place === place) ?? false;
-  if (has(chosen)) return chosen;
-  const length = (at: number) => partials[at]!.steps.at(-1)!.number;
-  return [...partials.keys()].filter(has).toSorted((a, b) => length(b) - length(a))[0];
+  const contains = (order: number) =>
+    partials[order]?.steps.some((step) => step.place === index) ?? false;
+  if (contains(chosen)) return chosen;
+  const length = (order: number) => partials[order]!.steps.at(-1)!.number;
+  return [...partials.keys()].filter(contains).toSorted((a, b) => length(b) - length(a))[0];
 }
 
 /**
- * All operations in the order of keyboard navigation: along the order, then those that cannot
- * follow it, then the others.
+ * All operations in keyboard navigation order: the steps of the order, then the operations that
+ * cannot follow it, then the others.
  */
-export function walkOf(found: DrawnCounterexample, at: number): number[] {
-  const { steps = [], stuck = [] } = found.partials[at] ?? {};
+export function walkOf(counterexample: DrawnCounterexample, order: number): number[] {
+  const { steps = [], stuck = [] } = counterexample.partials[order] ?? {};
   const first = [...steps, ...stuck].map(({ place }) => place);
-  return [...new Set([...first, ...found.operations.keys()])];
+  return [...new Set([...first, ...counterexample.operations.keys()])];
 }

@@ -9,19 +9,20 @@ import type { Point } from '../point.ts';
 import { axisHeight, barHeight, type Path, stateHeight } from './layout.ts';
 
 interface DrawnPath {
-  /** Its line, behind the bars, so that their text stays readable. */
+  /** The line is drawn behind the bars, so that their text stays readable. */
   readonly behind: SVGGElement;
+  /** The numbers, states and wall, drawn in front of the bars. */
   readonly before: SVGGElement;
 }
 
-/** `height`: the height of the rows. */
+/** Draws the order with the index `order`. `height` is the total height of the rows. */
 export function pathOf(
   { partials, initial }: DrawnCounterexample,
   { marks, end }: Path,
-  at: number,
+  order: number,
   height: number,
 ): DrawnPath {
-  const { steps } = partials[at]!;
+  const { steps } = partials[order]!;
   const effects = marks.map(({ x, y }) => ({ x, y: axisHeight + y - barHeight / 2 - 2 }));
   const wall = { x: end.x, y: axisHeight + end.y };
   const states = [

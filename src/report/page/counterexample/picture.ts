@@ -1,6 +1,6 @@
 /**
- * The drawing of a counterexample: bars by client. The orders are drawn over them without redrawing
- * the bars, so that the pointer stays on the same element.
+ * Draws a counterexample as SVG, with a row of bars for each client. All orders are drawn once and
+ * then shown or hidden, so that the element under the pointer is never replaced.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { type Context, describe } from '../context.ts';
@@ -12,27 +12,31 @@ import { axisHeight, barHeight, type Layout, rowHeight, stateHeight } from './la
 import type { Part } from './orders.ts';
 import { pathOf } from './path.ts';
 
-const right = 26;
+const rightMargin = 26;
 
 export interface Picture {
   readonly drawing: SVGSVGElement;
   /** In the order of the operations. */
   readonly items: readonly Item[];
   /** Shows the order at that index, with the roles of the operations in it. */
-  readonly show: (at: number, parts: readonly Part[]) => void;
+  readonly show: (order: number, roles: readonly Part[]) => void;
 }
 
 export function picture(
   context: Context,
-  found: DrawnCounterexample,
+  counterexample: DrawnCounterexample,
   layout: Layout,
-  act: (place: number) => void,
+  onActivate: (index: number) => void,
 ): Picture {
-  const width = layout.width + right;
+  const width = layout.width + rightMargin;
   const height = axisHeight + layout.height + stateHeight;
-  const items = layout.bars.map((_, place) => barOf(context, found, layout, place, act));
+  const items = layout.bars.map((_, index) =>
+    barOf(context, counterexample, layout, index, onActivate),
+  );
   const labels = items.map(({ element }) => element.getAttribute('aria-label'));
-  const paths = layout.paths.map((path, at) => pathOf(found, path, at, layout.height));
+  const paths = layout.paths.map((path, order) =>
+    pathOf(counterexample, path, order, layout.height),
+  );
   const drawing = svg(
     'svg',
     { width, height, viewBox: `0 0 ${width} ${height}` },
@@ -46,15 +50,18 @@ export function picture(
   return {
     drawing,
     items,
-    show(at, parts) {
+    show(order, roles) {
       for (const [i, { behind, before }] of paths.entries()) {
-        behind.toggleAttribute('hidden', i !== at);
-        before.toggleAttribute('hidden', i !== at);
+        behind.toggleAttribute('hidden', i !== order);
+        before.toggleAttribute('hidden', i !== order);
       }
-      for (const [place, { element }] of items.entries()) {
+      for (const [index, { element }] of items.entries()) {
         for (const part of ['ordered', 'blocked', 'stuck', 'outside'])
-          element.classList.toggle(part, parts[place] === part);
-        element.setAttribute('aria-label', `${labels[place]}, ${roleOf(found, at, place, parts)}`);
+          element.classList.toggle(part, roles[index] === part);
+        element.setAttribute(
+          'aria-label',
+          `${labels[index]}, ${roleOf(counterexample, order, index, roles)}`,
+        );
       }
     },
   };
@@ -63,24 +70,24 @@ export function picture(
 /** An operation's role in the order, for screen readers. */
 function roleOf(
   { partials }: DrawnCounterexample,
-  at: number,
-  place: number,
-  parts: readonly Part[],
+  order: number,
+  index: number,
+  roles: readonly Part[],
 ): string {
-  const step = partials[at]?.steps.find((each) => each.place === place);
+  const step = partials[order]?.steps.find((each) => each.place === index);
   if (step !== undefined) return `number ${step.number} of this order, then state ${step.state}`;
-  const why = partials[at]?.stuck.find((each) => each.place === place)?.why;
-  return why ?? (parts[place] === 'blocked' ? 'cannot take effect' : 'not in this order');
+  const why = partials[order]?.stuck.find((each) => each.place === index)?.why;
+  return why ?? (roles[index] === 'blocked' ? 'cannot take effect' : 'not in this order');
 }
 
 /** The clients' names, which stay visible when the drawing is scrolled. */
 export function names({ rows, height }: Layout, width: number): SVGSVGElement {
-  const whole = axisHeight + height + stateHeight;
+  const totalHeight = axisHeight + height + stateHeight;
   const name = (y: number, text: string) =>
     svg('text', { x: width - 12, y, 'text-anchor': 'end', 'dominant-baseline': 'central' }, text);
   return svg(
     'svg',
-    { class: 'names', width, height: whole, viewBox: `0 0 ${width} ${whole}` },
+    { class: 'names', width, height: totalHeight, viewBox: `0 0 ${width} ${totalHeight}` },
     ...rows.map((process, row) =>
       name(axisHeight + row * rowHeight + rowHeight / 2, `client ${process}`),
     ),
@@ -98,7 +105,7 @@ const labelWidth = 78;
 /** The time of the first call, and the offsets of other moments that have room for a label. */
 function axis({ moments, height, width }: Layout): SVGElement[] {
   const firstNs = moments[0]?.timeNs ?? 0;
-  let freeX = 0;
+  let nextFreeX = 0;
   return moments.flatMap(({ x, timeNs }, i) => {
     const tick = svg('line', {
       x1: x,
@@ -107,12 +114,12 @@ function axis({ moments, height, width }: Layout): SVGElement[] {
       y2: axisHeight + height,
       class: 'tick',
     });
-    const leftward = x + labelWidth > width + right;
-    if (x - (leftward ? labelWidth : 0) < freeX) return [tick];
-    freeX = x + labelWidth;
-    const at = leftward ? { x: x - 3, 'text-anchor': 'end' } : { x: x + 3 };
+    const leftward = x + labelWidth > width + rightMargin;
+    if (x - (leftward ? labelWidth : 0) < nextFreeX) return [tick];
+    nextFreeX = x + labelWidth;
+    const anchor = leftward ? { x: x - 3, 'text-anchor': 'end' } : { x: x + 3 };
     const text = i === 0 ? moment(firstNs / 1000) : `+${duration((timeNs - firstNs) / 1000)}`;
-    return [tick, svg('text', { ...at, y: axisHeight - 10, class: 'time' }, text)];
+    return [tick, svg('text', { ...anchor, y: axisHeight - 10, class: 'time' }, text)];
   });
 }
 
@@ -120,21 +127,21 @@ function barOf(
   context: Context,
   { operations }: DrawnCounterexample,
   { bars }: Layout,
-  place: number,
-  act: (place: number) => void,
+  index: number,
+  onActivate: (index: number) => void,
 ): Item {
-  const { operation, process, description, outcome, supporting } = operations[place]!;
-  const bar = bars[place]!;
+  const { operation, process, description, outcome, supporting } = operations[index]!;
+  const bar = bars[index]!;
   const y = axisHeight + bar.y;
   return item(
     context.tooltip,
     {
-      key: `operation-${place}`,
+      key: `operation-${index}`,
       at: bar.x,
       names: ['bar', outcome, supporting && 'supporting'],
       lines:
         operation === -1 ? [`client ${process}: ${description}`] : describe(context, operation),
-      act: () => act(place),
+      act: () => onActivate(index),
       pressed: false,
     },
     svg('path', { d: outline(bar.x, y, bar.width, bar.open), class: 'box' }),

@@ -7,24 +7,24 @@ import { el } from '../dom.ts';
 import { counted } from '../format.ts';
 
 export interface Pointing {
-  /** `place` is the operation's index in the counterexample; undefined when the pointer leaves. */
-  readonly point: (place: number | undefined) => void;
-  readonly act: (place: number) => void;
+  /** `index` is the operation's index in the counterexample; undefined when the pointer leaves. */
+  readonly point: (index: number | undefined) => void;
+  readonly act: (index: number) => void;
 }
 
 /** One item per step of the order, then one per operation that cannot be next. */
 export function stepLists(
-  found: DrawnCounterexample,
-  at: number,
+  counterexample: DrawnCounterexample,
+  order: number,
   pointing: Pointing,
 ): HTMLElement[] {
-  const { steps = [], stuck = [] } = found.partials[at] ?? {};
-  const textOf = (place: number) => found.operations[place]!.description;
+  const { steps = [], stuck = [] } = counterexample.partials[order] ?? {};
+  const textOf = (index: number) => counterexample.operations[index]!.description;
   return [
     el(
       'ol',
       {},
-      ...before(found, steps[0]?.number),
+      ...initialItem(counterexample, steps[0]?.number),
       ...steps.map(({ number, place, state }) =>
         stepItem(place, pointing, {}, `${number}. ${textOf(place)} `, `state ${state}`),
       ),
@@ -46,49 +46,49 @@ export function stepLists(
 }
 
 /** The initial state, or the number of steps before the first one shown. */
-function before({ initial }: DrawnCounterexample, first = 1): HTMLElement[] {
+function initialItem({ initial }: DrawnCounterexample, first = 1): HTMLElement[] {
   if (first > 1) return [el('li', { class: 'initial' }, `… ${counted(first - 1, 'step')} before`)];
   return initial === undefined ? [] : [el('li', { class: 'initial' }, `at first: ${initial}`)];
 }
 
 const stepItem = (
-  place: number,
+  index: number,
   { point, act }: Pointing,
   attributes: { readonly class?: string },
   description: string,
-  then: string,
+  detail: string,
 ): HTMLElement =>
   el(
     'li',
-    { ...attributes, 'data-place': place },
+    { ...attributes, 'data-place': index },
     el(
       'button',
       {
         type: 'button',
-        click: () => act(place),
-        pointerenter: () => point(place),
+        click: () => act(index),
+        pointerenter: () => point(index),
         pointerleave: () => point(undefined),
-        focus: () => point(place),
+        focus: () => point(index),
         blur: () => point(undefined),
       },
       description,
-      el('span', { class: 'then' }, then),
+      el('span', { class: 'then' }, detail),
     ),
   );
 
-/** A control for selecting one of the orders; empty if there is only one. */
+/** Radio buttons for selecting one of the orders; undefined if there is only one. */
 export function orderChoice(
   { operations, partials, blocked }: DrawnCounterexample,
-  choose: (at: number) => void,
+  choose: (order: number) => void,
 ): HTMLElement | undefined {
   if (partials.length <= 1) return undefined;
-  const options = partials.map(({ steps, stuck }, at) => {
+  const options = partials.map(({ steps, stuck }, order) => {
     const waitsFor = stuck[0]!.place;
-    const name = `Order ${at + 1} (${steps.length})`;
+    const name = `Order ${order + 1} (${steps.length})`;
     return el(
       'label',
       waitsFor === blocked ? {} : { title: `ends before ${operations[waitsFor]!.description}` },
-      el('input', { type: 'radio', name: 'partial', value: at, change: () => choose(at) }),
+      el('input', { type: 'radio', name: 'partial', value: order, change: () => choose(order) }),
       el('span', {}, waitsFor === blocked ? name : `${name}, ends earlier`),
     );
   });

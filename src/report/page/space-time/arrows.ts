@@ -10,14 +10,14 @@ import { type Spot, spotsAlong } from './labels.ts';
 import type { Arrow, Layout } from './layout.ts';
 import { tellMessage } from './tell.ts';
 
-/** Kinds beyond these share a colour. */
+/** The number of distinct colours. Further kinds of messages share one. */
 const colours = 6;
 
 /** Routine messages have no colour. */
 export const colourOf = ({ kinds }: SpaceTime, kind: number): string =>
   `kind-${kinds[kind]!.routine ? colours : Math.min(kind, colours)}`;
 
-/** One per visible message. */
+/** Draws an arrow for each visible message. */
 export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): Item[] {
   return layout.arrows.flatMap((arrow, i) => {
     if (arrow === undefined) return [];
@@ -46,11 +46,11 @@ export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): It
  */
 export function arrowSpots(diagram: SpaceTime, layout: Layout): (readonly Spot[])[] {
   return layout.arrows.map((arrow, i) =>
-    arrow === undefined ? [] : spotsAlong(arrow, wordsOf(diagram, diagram.messages[i]!)),
+    arrow === undefined ? [] : spotsAlong(arrow, labelCandidates(diagram, diagram.messages[i]!)),
   );
 }
 
-function wordsOf({ kinds }: SpaceTime, { kind, text }: DrawnMessage): string[] {
+function labelCandidates({ kinds }: SpaceTime, { kind, text }: DrawnMessage): string[] {
   const name = kinds[kind]!.name;
   return text === '' ? [name] : [`${name} ${text}`, name];
 }

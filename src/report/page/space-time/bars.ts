@@ -23,43 +23,43 @@ const laneWidthMax = 136;
 const laneWidthMin = 16;
 const gap = 6;
 
-/** For all operations that overlap the drawn range. */
+/** Lays out a bar for each operation that overlaps the drawn range. */
 export function laneBars(
   calls: readonly Call[],
-  whole: TimeRange,
+  range: TimeRange,
   y: (us: number) => number,
   left: number,
 ): { bars: CallBar[]; width: number } {
   const inView = calls.filter(
-    ({ callUs, endUs, open }) => callUs <= whole.endUs && (open || endUs >= whole.startUs),
+    ({ callUs, endUs, open }) => callUs <= range.endUs && (open || endUs >= range.startUs),
   );
   const lanes = lanesOf(inView);
   const count = Math.max(0, ...lanes) + 1;
   const laneWidth = Math.max(laneWidthMin, Math.min(laneWidthMax, lanesWidthMax / count));
   const bars = inView.map((call, i): CallBar => {
-    const openBelow = call.open || call.endUs > whole.endUs;
-    const top = y(Math.max(call.callUs, whole.startUs));
+    const openBelow = call.open || call.endUs > range.endUs;
+    const top = y(Math.max(call.callUs, range.startUs));
     return {
       call,
       x: left + lanes[i]! * laneWidth,
       y: top,
       width: laneWidth - gap,
-      height: Math.max(3, y(openBelow ? whole.endUs : call.endUs) - top),
-      openAbove: call.callUs < whole.startUs,
+      height: Math.max(3, y(openBelow ? range.endUs : call.endUs) - top),
+      openAbove: call.callUs < range.startUs,
       openBelow,
     };
   });
   return { bars, width: inView.length === 0 ? 0 : count * laneWidth };
 }
 
-/** The lane of each; `calls` are in order. */
+/** Assigns each call a free lane, preferably its client's. `calls` must be sorted by call time. */
 function lanesOf(calls: readonly Call[]): number[] {
   const lanes: { client: number; freeUs: number }[] = [];
   return calls.map(({ client, callUs, endUs, open }) => {
     const isFree = (lane: number) => (lanes[lane]?.freeUs ?? -Infinity) <= callUs;
-    const own = lanes.findIndex((lane, i) => lane.client === client && isFree(i));
-    const any = own === -1 ? lanes.findIndex((_, i) => isFree(i)) : own;
-    const lane = any === -1 ? lanes.length : any;
+    const clientLane = lanes.findIndex((lane, i) => lane.client === client && isFree(i));
+    const freeLane = clientLane === -1 ? lanes.findIndex((_, i) => isFree(i)) : clientLane;
+    const lane = freeLane === -1 ? lanes.length : freeLane;
     lanes[lane] = { client, freeUs: open ? Infinity : endUs };
     return lane;
   });

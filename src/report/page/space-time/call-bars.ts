@@ -19,7 +19,7 @@ export function callBars(context: Context, layout: Layout): Item[] {
       call.part === 'blocked' ? `✕ ${call.description}` : call.description,
       width - 14,
     );
-    const who = cut(`client ${call.client}`, width - 14);
+    const clientLabel = cut(`client ${call.client}`, width - 14);
     return item(
       context.tooltip,
       {
@@ -32,7 +32,9 @@ export function callBars(context: Context, layout: Layout): Item[] {
       },
       svg('path', { d: outline(bar), class: 'box' }),
       svg('text', { x: x + 7, y: y + 14 }, description),
-      ...(bar.height >= 34 ? [svg('text', { x: x + 7, y: y + 27, class: 'who' }, who)] : []),
+      ...(bar.height >= 34
+        ? [svg('text', { x: x + 7, y: y + 27, class: 'who' }, clientLabel)]
+        : []),
     );
   });
 }
@@ -45,10 +47,12 @@ export const callLinks = ({ bars, xs }: Layout): SVGElement[] =>
   bars.flatMap(({ x, y, width, height, openAbove, openBelow }) =>
     [openAbove ? [] : [y], openBelow ? [] : [y + height]]
       .flat()
-      .map((at) => svg('line', { x1: x + width, x2: xs[0]!, y1: at, y2: at, class: 'call-link' })),
+      .map((edgeY) =>
+        svg('line', { x1: x + width, x2: xs[0]!, y1: edgeY, y2: edgeY, class: 'call-link' }),
+      ),
   );
 
-/** An edge beyond which it continues is jagged. */
+/** The SVG path of a bar. An edge is jagged if the operation continues beyond it. */
 function outline({ x, y, width, height, openAbove, openBelow }: CallBar): string {
   const right = x + width;
   const bottom = y + height;

@@ -11,7 +11,7 @@ export interface Call {
   /** `operation 321 by client 5`. */
   readonly name: string;
   readonly callUs: number;
-  /** When the client had its answer or gave up. */
+  /** When the client got its response or gave up. */
   readonly endUs: number;
   /** Its outcome is unknown, so it may take effect at any later time. */
   readonly open: boolean;
@@ -20,27 +20,30 @@ export interface Call {
   readonly part: 'evidence' | 'supporting' | 'blocked';
 }
 
-/** In the order of their calls. */
-export function callsOf({ operations }: Context, { operations: named, evidence }: ReportFinding) {
+/** Returns the finding's operations, sorted by call time. */
+export function callsOf(
+  { operations }: Context,
+  { operations: findingOperations, evidence }: ReportFinding,
+) {
   const drawn = evidence.shape === 'counterexample' ? evidence.operations : [];
   const blocked = evidence.shape === 'counterexample' ? evidence.blocked : -1;
-  return named
-    .map((place): Call => {
-      const at = drawn.findIndex(({ operation }) => operation === place);
-      const outcome = outcomeNames[operations.outcome[place] as 0 | 1 | 2];
+  return findingOperations
+    .map((index): Call => {
+      const drawnIndex = drawn.findIndex(({ operation }) => operation === index);
+      const outcome = outcomeNames[operations.outcome[index] as 0 | 1 | 2];
       return {
-        operation: place,
-        description: drawn[at]?.description ?? textOf(operations, place),
-        client: operations.process[place]!,
-        name: nameOf(operations, place),
-        callUs: operations.callUs[place]!,
-        endUs: operations.endUs[place]!,
+        operation: index,
+        description: drawn[drawnIndex]?.description ?? textOf(operations, index),
+        client: operations.process[index]!,
+        name: nameOf(operations, index),
+        callUs: operations.callUs[index]!,
+        endUs: operations.endUs[index]!,
         open: outcome === 'info',
         outcome,
         part:
-          at !== -1 && at === blocked
+          drawnIndex !== -1 && drawnIndex === blocked
             ? 'blocked'
-            : drawn[at]?.supporting === true
+            : drawn[drawnIndex]?.supporting === true
               ? 'supporting'
               : 'evidence',
       };

@@ -13,7 +13,7 @@ import { tellEvent } from './tell.ts';
 
 export function events(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): Item[] {
   return diagram.events.map((event, i) => {
-    const [x, y] = placeOf(event, layout);
+    const [x, y] = positionOf(event, layout);
     return item(
       tooltip,
       {
@@ -29,20 +29,21 @@ export function events(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): It
   });
 }
 
-const wordsWidthMax = 230;
+const labelWidthMax = 230;
 
 /** For each event, the possible positions of its label, to the right of its line. */
 export function eventSpots(diagram: SpaceTime, layout: Layout): (readonly Spot[])[] {
   const { width } = layout;
   return diagram.events.map((event) => {
-    const [x, y] = placeOf(event, layout);
-    const room = Math.min(wordsWidthMax, width - x - 20);
-    const whole = event.description === '' ? event.event : `${event.event} ${event.description}`;
-    return spotsBeside(x + (event.evidence ? 13 : 9), y, [whole, event.event], room);
+    const [x, y] = positionOf(event, layout);
+    const room = Math.min(labelWidthMax, width - x - 20);
+    const fullLabel =
+      event.description === '' ? event.event : `${event.event} ${event.description}`;
+    return spotsBeside(x + (event.evidence ? 13 : 9), y, [fullLabel, event.event], room);
   });
 }
 
-const placeOf = ({ lifeline, timeUs }: DrawnEvent, { xs, y }: Layout): [number, number] => [
+const positionOf = ({ lifeline, timeUs }: DrawnEvent, { xs, y }: Layout): [number, number] => [
   xs[lifeline]!,
   y(timeUs),
 ];

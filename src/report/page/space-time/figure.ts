@@ -17,7 +17,7 @@ import { picture } from './picture.ts';
 import { kindChoice, legend } from './tools.ts';
 import { walk } from '../walk.ts';
 
-/** Undefined for a finding without messages. */
+/** Returns undefined if the finding has no recorded messages. */
 export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLElement | undefined {
   const { spaceTime: diagram } = finding;
   if (diagram === undefined) return undefined;
@@ -30,26 +30,26 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
     names,
     canvas,
   );
-  const shown = new Set(shownAtFirst(diagram));
-  let last: Layout | undefined;
+  const shown = new Set(initialKinds(diagram));
+  let currentLayout: Layout | undefined;
   const keys = walk(scroller, {});
   const draw = () => {
     const isShown = (kind: number) => shown.has(kind);
     const width = scroller.clientWidth - 2;
     const layout = layOut(diagram, calls, { widthMin: width, isShown });
     const middle = scroller.scrollTop + scroller.clientHeight / 2;
-    const middleUs = last?.scale.us(middle - last.top);
+    const middleUs = currentLayout?.scale.us(middle - currentLayout.top);
     const hadFocus = keys.hasFocus();
     const { drawing, items } = picture(context, diagram, layout);
     fill(names, header(diagram, layout, context.report.roles));
     fill(canvas, drawing);
-    keys.follow(items, firstOf(items, calls, diagram), hadFocus);
+    keys.follow(items, initialFocusItem(items, calls, diagram), hadFocus);
     if (width <= 0) return;
-    last = layout;
-    lookAt(middleUs ?? evidenceUs(calls, diagram));
+    currentLayout = layout;
+    scrollToTime(middleUs ?? evidenceUs(calls, diagram));
   };
-  const lookAt = (us: number) => {
-    scroller.scrollTop = (last?.y(us) ?? 0) - scroller.clientHeight / 2;
+  const scrollToTime = (us: number) => {
+    scroller.scrollTop = (currentLayout?.y(us) ?? 0) - scroller.clientHeight / 2;
   };
   const choose = (kind: number, isShown: boolean) => {
     if (isShown) shown.add(kind);
@@ -69,7 +69,7 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
       el('h3', {}, 'Messages around it'),
       el(
         'button',
-        { type: 'button', click: () => lookAt(evidenceUs(calls, diagram)) },
+        { type: 'button', click: () => scrollToTime(evidenceUs(calls, diagram)) },
         'To the evidence',
       ),
       el('p', { class: 'hint' }, caption),
@@ -88,9 +88,9 @@ const labelOf = ({ messages, lifelines }: SpaceTime): string =>
   `Space-time diagram: ${counted(messages.length, 'message')} between clients and ${counted(lifelines.length - 1, 'node')}, in the order of time. Arrow keys go from one to the next.`;
 
 /** Routine messages are initially hidden, unless there are no others. */
-function shownAtFirst({ kinds }: SpaceTime): number[] {
-  const telling = kinds.flatMap(({ routine }, kind) => (routine ? [] : [kind]));
-  return telling.length > 0 ? telling : [...kinds.keys()];
+function initialKinds({ kinds }: SpaceTime): number[] {
+  const nonRoutine = kinds.flatMap(({ routine }, kind) => (routine ? [] : [kind]));
+  return nonRoutine.length > 0 ? nonRoutine : [...kinds.keys()];
 }
 
 /**
@@ -99,11 +99,11 @@ function shownAtFirst({ kinds }: SpaceTime): number[] {
  */
 function evidenceUs(calls: readonly Call[], { events, range }: SpaceTime): number {
   const blocked = calls.find(({ part }) => part === 'blocked');
-  const last = events.findLast(({ evidence }) => evidence);
-  return blocked?.callUs ?? last?.timeUs ?? calls[0]?.callUs ?? range.startUs;
+  const currentLayout = events.findLast(({ evidence }) => evidence);
+  return blocked?.callUs ?? currentLayout?.timeUs ?? calls[0]?.callUs ?? range.startUs;
 }
 
-function firstOf(items: readonly Item[], calls: readonly Call[], diagram: SpaceTime) {
+function initialFocusItem(items: readonly Item[], calls: readonly Call[], diagram: SpaceTime) {
   const blocked = calls.find(({ part }) => part === 'blocked');
   const event = diagram.events.findLastIndex(({ evidence }) => evidence);
   const wanted = blocked === undefined ? `event-${event}` : `operation-${blocked.operation}`;

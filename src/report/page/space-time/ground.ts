@@ -1,6 +1,6 @@
 /**
- * The background of a diagram: its axis, its lines, the breaks where time is shortened, the faults
- * in force and the nodes that were down.
+ * Draws the background of a space-time diagram: the time axis, the lifelines, the breaks where time
+ * is compressed, the active faults and the periods in which nodes were down.
  */
 import type { Report } from '../../model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
@@ -13,10 +13,10 @@ import { axisWidth, type Layout, stripWidth } from './layout.ts';
 import { type Break, ticksOf } from './scale.ts';
 import { tellFault, tellOutage } from './tell.ts';
 
-const tickApart = 46;
+const tickSpacing = 46;
 
 export function axis({ scale, top, width }: Layout): SVGElement[] {
-  const ticks = ticksOf(scale, tickApart);
+  const ticks = ticksOf(scale, tickSpacing);
   const stepUs = ticks.every(({ us }) => us % 100 === 0) ? 100 : 1;
   return ticks.flatMap(({ us, y }) => [
     svg('line', { x1: axisWidth - 4, x2: width, y1: top + y, y2: top + y, class: 'tick' }),
@@ -24,7 +24,7 @@ export function axis({ scale, top, width }: Layout): SVGElement[] {
   ]);
 }
 
-/** Solid where time is to scale; the parts in between are dotted. */
+/** Draws the vertical lines, solid where time is to scale. `breaks` fills the gaps with dots. */
 export function lifelines({ xs, top, bottom, scale }: Layout): SVGElement[] {
   const gaps = scale.breaks.map((each) => dottedPart(top, each));
   const starts = [top - 8, ...gaps.map(({ y2 }) => y2)];
@@ -39,27 +39,27 @@ export function lifelines({ xs, top, bottom, scale }: Layout): SVGElement[] {
 
 /** Dots on the lines where time is shortened, with the duration. */
 export const breaks = (layout: Layout): SVGElement[] =>
-  layout.scale.breaks.map((each) => shortening(layout, each));
+  layout.scale.breaks.map((each) => drawBreak(layout, each));
 
-function shortening({ top, xs }: Layout, each: Break): SVGElement {
+function drawBreak({ top, xs }: Layout, each: Break): SVGElement {
   const part = dottedPart(top, each);
-  const words = `⋮ ${duration(each.lengthUs)}`;
+  const label = `⋮ ${duration(each.lengthUs)}`;
   return svg(
     'g',
     { class: 'break' },
     ...xs.map((x) => svg('line', { x1: x, x2: x, ...part, class: 'dots' })),
-    svg('text', { x: axisWidth - 10, y: (part.y1 + part.y2) / 2, class: 'time' }, words),
+    svg('text', { x: axisWidth - 10, y: (part.y1 + part.y2) / 2, class: 'time' }, label),
   );
 }
 
-/** The middle of a break. */
+/** The vertical extent of the dots, in the middle of a break. */
 function dottedPart(top: number, each: Break): { y1: number; y2: number } {
   const middle = top + (each.top + each.bottom) / 2;
   const half = Math.min(11, (each.bottom - each.top) / 2 - 2);
   return { y1: middle - half, y2: middle + half };
 }
 
-/** A strip for each fault while it was in force, and a line across at its start and end. */
+/** A strip for each fault while it was active, and a line across at its start and end. */
 export function faultStrips(
   tooltip: Tooltip,
   report: Report,
@@ -68,8 +68,8 @@ export function faultStrips(
 ): Item[] {
   const { y, stripsLeft, width } = layout;
   const { startUs, endUs } = diagram.range;
-  return diagram.faults.map((place, i) => {
-    const fault = report.faults[place]!;
+  return diagram.faults.map((faultIndex, i) => {
+    const fault = report.faults[faultIndex]!;
     const top = y(Math.max(fault.startUs, startUs));
     const bottom = y(Math.min(fault.endUs, endUs));
     const x = stripsLeft + i * stripWidth;
@@ -83,7 +83,9 @@ export function faultStrips(
       tooltip,
       { key: `fault-${i}`, at: top, names: ['fault', fault.outcome], lines: tellFault(fault) },
       svg('rect', { x, y: top, width: width - x, height, class: 'tint' }),
-      ...edges.map((at) => svg('line', { x1: x, x2: width, y1: at, y2: at, class: 'edge' })),
+      ...edges.map((edgeY) =>
+        svg('line', { x1: x, x2: width, y1: edgeY, y2: edgeY, class: 'edge' }),
+      ),
       svg('rect', { x: x + 0.5, y: top, width: stripWidth - 5, height, rx: 3, class: 'strip' }),
       svg('text', { transform: `translate(${x + 7.5} ${top + 8}) rotate(90)` }, text),
     );

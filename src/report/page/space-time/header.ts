@@ -16,9 +16,9 @@ export function header(
   const middle = headerHeight / 2;
   const bands = roles
     .map(({ nodes }) => xs.filter((_, i) => nodes.includes(lifelines[i]!)))
-    .filter((own) => own.length > 1)
-    .map((own) =>
-      svg('line', { x1: own[0]!, x2: own.at(-1)!, y1: middle, y2: middle, class: 'role' }),
+    .filter((roleXs) => roleXs.length > 1)
+    .map((roleXs) =>
+      svg('line', { x1: roleXs[0]!, x2: roleXs.at(-1)!, y1: middle, y2: middle, class: 'role' }),
     );
   return svg(
     'svg',

@@ -29,17 +29,17 @@ export interface Line {
 }
 
 /**
- * For each label in order, the free position that the fewest lines cross, and the first of equally
- * good ones; undefined if none is free.
+ * Places labels greedily, in order. Each gets the free candidate position that the fewest lines
+ * cross, or the first of equally good ones; undefined if none is free.
  */
 export function placeLabels(
-  all: readonly (readonly Spot[])[],
+  candidates: readonly (readonly Spot[])[],
   lines: readonly Line[],
 ): (Spot | undefined)[] {
   const taken: Box[] = [];
-  return all.map((spots) => {
-    const free = spots.filter(({ box }) => !taken.some((each) => collide(each, box)));
-    const crossings = free.map(({ box }) => lines.filter((line) => runs(line, box)).length);
+  return candidates.map((spots) => {
+    const free = spots.filter(({ box }) => !taken.some((each) => overlaps(each, box)));
+    const crossings = free.map(({ box }) => lines.filter((line) => crosses(line, box)).length);
     const spot = free[crossings.indexOf(Math.min(...crossings))];
     if (spot !== undefined) taken.push(spot.box);
     return spot;
@@ -48,34 +48,44 @@ export function placeLabels(
 
 const lineHeight = 11;
 /** The distance from an arrow to the middle of its label. */
-const apart = 7;
-const places = [0.5, 0.3, 0.7].flatMap((share) => [
+const labelOffset = 7;
+const anchors = [0.5, 0.3, 0.7].flatMap((share) => [
   { share, side: 1 },
   { share, side: -1 },
 ]);
 
 /** Positions along an arrow: above and below its middle, then closer to its start and its end. */
-export function spotsAlong({ x1, y1, x2, y2 }: Line, texts: readonly string[]): Spot[] {
+export function spotsAlong({ x1, y1, x2, y2 }: Line, variants: readonly string[]): Spot[] {
   const length = Math.hypot(x2 - x1, y2 - y1);
   const forward = x2 >= x1;
   const angle = Math.atan2((forward ? 1 : -1) * (y2 - y1), Math.abs(x2 - x1));
-  return fitting(texts, length - 26).flatMap((text) =>
-    places.flatMap(({ share, side }) => {
+  return fittingVariants(variants, length - 26).flatMap((text) =>
+    anchors.flatMap(({ share, side }) => {
       const half = (text.length * letterWidth) / 2;
       if (Math.min(share, 1 - share) * length < half + 10) return [];
-      const x = x1 + share * (x2 - x1) + side * apart * Math.sin(angle);
-      const y = y1 + share * (y2 - y1) - side * apart * Math.cos(angle);
-      const high = half * Math.abs(Math.sin(angle)) + lineHeight / 2;
-      const wide = half * Math.cos(angle) + 4;
-      const box = { left: x - wide, right: x + wide, top: y - high, bottom: y + high };
+      const x = x1 + share * (x2 - x1) + side * labelOffset * Math.sin(angle);
+      const y = y1 + share * (y2 - y1) - side * labelOffset * Math.cos(angle);
+      const halfHeight = half * Math.abs(Math.sin(angle)) + lineHeight / 2;
+      const halfWidth = half * Math.cos(angle) + 4;
+      const box = {
+        left: x - halfWidth,
+        right: x + halfWidth,
+        top: y - halfHeight,
+        bottom: y + halfHeight,
+      };
       return [{ text, x, y, turn: (angle * 180) / Math.PI, box }];
     }),
   );
 }
 
 /** Horizontal positions next to a mark: to its right, then a line higher and a line lower. */
-export function spotsBeside(x: number, y: number, texts: readonly string[], room: number): Spot[] {
-  return fitting(texts, room).flatMap((text) =>
+export function spotsBeside(
+  x: number,
+  y: number,
+  variants: readonly string[],
+  room: number,
+): Spot[] {
+  return fittingVariants(variants, room).flatMap((text) =>
     [0, -lineHeight, lineHeight].map((shift) => ({
       text,
       x,
@@ -92,26 +102,26 @@ export function spotsBeside(x: number, y: number, texts: readonly string[], room
 }
 
 /**
- * Of progressively shorter texts, those that fit, and truncated ones that still contain more than
- * the next one.
+ * Given variants of a label from longest to shortest, returns those that fit. A truncated variant
+ * is kept only if it is still clearly longer than the next one.
  */
-function fitting(texts: readonly string[], room: number): string[] {
-  return texts
+function fittingVariants(variants: readonly string[], room: number): string[] {
+  return variants
     .map((text, i) => {
       const short = cut(text, room);
-      const next = texts[i + 1] ?? '';
+      const next = variants[i + 1] ?? '';
       return short === text || short.length > next.length + lettersMin || next === '' ? short : '';
     })
     .filter((text) => text !== '');
 }
 
-const collide = (a: Box, b: Box): boolean =>
+const overlaps = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 /**
  * Whether a line crosses a box: the part of the line within the box's width overlaps its height.
  */
-function runs({ x1, y1, x2, y2 }: Line, box: Box): boolean {
+function crosses({ x1, y1, x2, y2 }: Line, box: Box): boolean {
   const from = Math.max(box.left, Math.min(x1, x2));
   const to = Math.min(box.right, Math.max(x1, x2));
   if (from > to) return false;

@@ -1,7 +1,7 @@
 /**
- * The positions of everything in a space-time diagram, in pixels: pure arithmetic. Time runs
- * downwards; from left to right are the axis, the faults in force, the clients' operations, the
- * clients' line and a line for each node.
+ * Computes the pixel positions of everything in a space-time diagram. Time runs downwards. From
+ * left to right are the axis, the active faults, the clients' operations, the clients' line and a
+ * line for each node.
  */
 import type { SpaceTime } from '../../space-time/model.ts';
 import type { TimeRange } from '../../time-model.ts';
@@ -39,9 +39,7 @@ export interface Arrow {
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /**
-   * What is at its end: the receiver, the place where it was lost, or the edge of the drawn range.
-   */
+  /** Whether the message arrives, is lost, or leaves the drawn time range. */
   readonly end: 'arrives' | 'lost' | 'leaves';
 }
 
@@ -50,7 +48,7 @@ export interface Choices {
   readonly isShown: (kind: number) => boolean;
 }
 
-/** At least `widthMin` wide. */
+/** Lays out the diagram, stretching it to at least `choices.widthMin` pixels. */
 export function layOut(diagram: SpaceTime, calls: readonly Call[], choices: Choices): Layout {
   const { range, messages, events, lifelines, faults } = diagram;
   const shown = messages.filter(({ kind }) => choices.isShown(kind));
@@ -59,8 +57,11 @@ export function layOut(diagram: SpaceTime, calls: readonly Call[], choices: Choi
     ...events.map(({ timeUs }) => timeUs),
     ...calls.flatMap(({ callUs, endUs }) => [callUs, endUs]),
   ];
-  const words = calls.map(({ callUs, endUs }) => ({ ...within(callUs, endUs, range), height: 20 }));
-  const scale = elasticScale(range, moments, elasticity(diagram), words);
+  const labelHeights = calls.map(({ callUs, endUs }) => ({
+    ...clampToRange(callUs, endUs, range),
+    height: 20,
+  }));
+  const scale = elasticScale(range, moments, elasticity(diagram), labelHeights);
   const y = (us: number) => marginTop + scale.y(us);
   const stripsLeft = axisWidth;
   const lanesLeft = stripsLeft + faults.length * stripWidth + (faults.length > 0 ? 6 : 0);
@@ -74,7 +75,7 @@ export function layOut(diagram: SpaceTime, calls: readonly Call[], choices: Choi
     (choices.widthMin - clientsX - marginRight[right]) / Math.max(1, last),
   );
   const xs = lifelines.map((_, i) => clientsX + i * columnWidth);
-  const place = { y, xs, range };
+  const axes = { y, xs, range };
   return {
     width: xs.at(-1)! + marginRight[right],
     height: bottom + 12,
@@ -87,7 +88,7 @@ export function layOut(diagram: SpaceTime, calls: readonly Call[], choices: Choi
     lanesLeft,
     bars,
     arrows: messages.map((message) =>
-      choices.isShown(message.kind) ? arrowOf(message, place) : undefined,
+      choices.isShown(message.kind) ? arrowOf(message, axes) : undefined,
     ),
   };
 }
@@ -99,39 +100,40 @@ const flightHeight = 30;
 
 /** The scale of time, based on the median duration of messages. */
 function elasticity({ messages }: SpaceTime) {
-  const flights = messages
+  const latencies = messages
     .flatMap(({ sentUs, arrivedUs }) => (arrivedUs === null ? [] : [arrivedUs - sentUs]))
     .toSorted((a, b) => a - b);
-  const usual = Math.max(1, flights[flights.length >> 1] ?? 1000);
-  return { pixelsPerUs: flightHeight / usual, gapMin: 6, gapMax: 46 };
+  const medianUs = Math.max(1, latencies[latencies.length >> 1] ?? 1000);
+  return { pixelsPerUs: flightHeight / medianUs, gapMin: 6, gapMax: 46 };
 }
 
-const within = (startUs: number, endUs: number, range: TimeRange): TimeRange => ({
+const clampToRange = (startUs: number, endUs: number, range: TimeRange): TimeRange => ({
   startUs: Math.min(range.endUs, Math.max(range.startUs, startUs)),
   endUs: Math.min(range.endUs, Math.max(range.startUs, endUs)),
 });
 
-interface Ground {
+interface Axes {
   readonly y: (us: number) => number;
   readonly xs: readonly number[];
   readonly range: TimeRange;
 }
 
 /** How much of the distance to the receiver is drawn for a message that does not arrive. */
-const partOfTheWay = 0.6;
+const undeliveredShare = 0.6;
 
 function arrowOf(
   { sentUs, arrivedUs, from, to }: SpaceTime['messages'][number],
-  { y, xs, range }: Ground,
+  { y, xs, range }: Axes,
 ): Arrow {
   const fromX = xs[from]!;
   const toX = xs[to]!;
-  const part = (share: number) => fromX + share * (toX - fromX);
+  const xAtShare = (share: number) => fromX + share * (toX - fromX);
   // Sent before the range: it enters at the upper edge.
-  const x1 = sentUs < range.startUs ? part(1 - partOfTheWay) : fromX;
+  const x1 = sentUs < range.startUs ? xAtShare(1 - undeliveredShare) : fromX;
   const y1 = y(sentUs);
-  if (arrivedUs === null) return { x1, y1, x2: part(partOfTheWay), y2: y1 + lostDrop, end: 'lost' };
+  if (arrivedUs === null)
+    return { x1, y1, x2: xAtShare(undeliveredShare), y2: y1 + lostDrop, end: 'lost' };
   if (arrivedUs > range.endUs)
-    return { x1, y1, x2: part(partOfTheWay), y2: y(range.endUs) + 8, end: 'leaves' };
+    return { x1, y1, x2: xAtShare(undeliveredShare), y2: y(range.endUs) + 8, end: 'leaves' };
   return { x1, y1, x2: toX, y2: y(arrivedUs), end: 'arrives' };
 }

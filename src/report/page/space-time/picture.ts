@@ -29,7 +29,7 @@ export function picture(context: Context, diagram: SpaceTime, layout: Layout): P
   const marks = events(tooltip, diagram, layout);
   const bars = callBars(context, layout);
   const items = [...strips, ...down, ...sent, ...marks, ...bars];
-  const elements = (some: readonly Item[]) => some.map(({ element }) => element);
+  const elements = (group: readonly Item[]) => group.map(({ element }) => element);
   const { width, height } = layout;
   const drawing = svg(
     'svg',
@@ -43,7 +43,7 @@ export function picture(context: Context, diagram: SpaceTime, layout: Layout): P
     ...elements(down),
     ...callLinks(layout),
     ...elements(sent),
-    ...words(diagram, layout),
+    ...labels(diagram, layout),
     ...elements(marks),
     ...elements(bars),
   );
@@ -51,7 +51,7 @@ export function picture(context: Context, diagram: SpaceTime, layout: Layout): P
 }
 
 /** Labels of the evidence are placed first, then those of lost messages, then the others. */
-function words(diagram: SpaceTime, layout: Layout): SVGElement[] {
+function labels(diagram: SpaceTime, layout: Layout): SVGElement[] {
   const all = [
     ...eventSpots(diagram, layout).map((spots, i) => ({
       spots,
@@ -68,14 +68,14 @@ function words(diagram: SpaceTime, layout: Layout): SVGElement[] {
   return placeLabels(
     all.map(({ spots }) => spots),
     lines,
-  ).flatMap((spot, i) => (spot === undefined ? [] : [wordsAt(spot, all[i]!.names)]));
+  ).flatMap((spot, i) => (spot === undefined ? [] : [drawLabel(spot, all[i]!.names)]));
 }
 
-const wordsAt = ({ text, x, y, turn }: Spot, names: string): SVGElement =>
+const drawLabel = ({ text, x, y, turn }: Spot, classes: string): SVGElement =>
   svg(
     'text',
     {
-      class: `words ${names}`,
+      class: `words ${classes}`,
       'aria-hidden': 'true',
       transform: `translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${turn.toFixed(2)})`,
     },

@@ -1,9 +1,10 @@
 /**
- * Elastic time: maps moments to pixels, in order but not to scale.
+ * An elastic time scale: maps times to pixels, in order but not to scale.
  *
- * A message takes half a millisecond, and then nothing happens for fifty; to scale, only the
- * message or only what follows would be visible. So the distance between two neighbouring moments
- * is to scale only between a minimum and a maximum height. Shortened parts are marked.
+ * A message may take half a millisecond, followed by fifty idle ones. On a linear scale, either the
+ * message or what follows would be invisible. So the distance between two neighbouring times
+ * (knots) is proportional only between a minimum and a maximum height. Strongly compressed gaps are
+ * reported as breaks, which the diagram marks.
  */
 import { firstWhere } from '../../../core/data/sorted.ts';
 import type { TimeRange } from '../../time-model.ts';
@@ -45,13 +46,13 @@ export function elasticScale(
   minimums: readonly Minimum[] = [],
 ): Scale {
   const { pixelsPerUs, gapMin, gapMax } = elasticity;
-  const within = momentsUs.filter((us) => us >= firstUs && us <= lastUs);
-  const knots = [...new Set([firstUs, ...within, lastUs])].toSorted((a, b) => a - b);
+  const inRange = momentsUs.filter((us) => us >= firstUs && us <= lastUs);
+  const knots = [...new Set([firstUs, ...inRange, lastUs])].toSorted((a, b) => a - b);
   const heights = knots
     .slice(1)
     .map((us, i) => Math.min(gapMax, Math.max(gapMin, (us - knots[i]!) * pixelsPerUs)));
   for (const { startUs, endUs, height } of minimums)
-    widen(heights, placeOf(knots, startUs), placeOf(knots, endUs), height);
+    widen(heights, knotIndex(knots, startUs), knotIndex(knots, endUs), height);
   const ys = [0];
   for (const height of heights) ys.push(ys.at(-1)! + height);
   return {
@@ -67,31 +68,31 @@ export function elasticScale(
   };
 }
 
-/** The last knot that is not after `us`, or the first. */
-const placeOf = (knots: readonly number[], us: number): number =>
+/** The index of the last knot that is not after `us`, or 0. */
+const knotIndex = (knots: readonly number[], us: number): number =>
   Math.max(0, firstWhere(0, knots.length, (at) => knots[at]! > us) - 1);
 
 /** Linear between knots, and constant before the first and after the last. */
 function interpolated(from: readonly number[], to: readonly number[], at: number): number {
-  const place = Math.min(placeOf(from, at), from.length - 2);
-  const before = from[place]!;
-  const after = from[place + 1] ?? from[place]!;
+  const index = Math.min(knotIndex(from, at), from.length - 2);
+  const before = from[index]!;
+  const after = from[index + 1] ?? from[index]!;
   const share = after > before ? (at - before) / (after - before) : 0;
-  const low = to[place]!;
-  const high = to[place + 1] ?? to[place]!;
+  const low = to[index]!;
+  const high = to[index + 1] ?? to[index]!;
   return low + Math.min(1, Math.max(0, share)) * (high - low);
 }
 
-/** Round moments for the labels of the axis, about `apart` pixels from each other. */
-export function ticksOf(scale: Scale, apart: number): { us: number; y: number }[] {
-  const found: { us: number; y: number }[] = [];
-  for (let y = apart / 2; y < scale.height; y += apart) {
-    const us = roundest(scale.us(y - apart * 0.3), scale.us(y + apart * 0.3));
+/** Round times for the labels of the axis, about `spacing` pixels from each other. */
+export function ticksOf(scale: Scale, spacing: number): { us: number; y: number }[] {
+  const ticks: { us: number; y: number }[] = [];
+  for (let y = spacing / 2; y < scale.height; y += spacing) {
+    const us = roundest(scale.us(y - spacing * 0.3), scale.us(y + spacing * 0.3));
     const at = scale.y(us);
     const inBreak = scale.breaks.some(({ top, bottom }) => at > top - 7 && at < bottom + 7);
-    if (!inBreak && us !== found.at(-1)?.us) found.push({ us, y: at });
+    if (!inBreak && us !== ticks.at(-1)?.us) ticks.push({ us, y: at });
   }
-  return found;
+  return ticks;
 }
 
 /** The number between the two with the fewest digits. */

@@ -7,7 +7,7 @@ import type { DrawnEvent, DrawnMessage, Outage, SpaceTime } from '../../space-ti
 import { duration, moment } from '../format.ts';
 import type { Call } from './calls.ts';
 
-const at = (us: number) => moment(us, 1);
+const preciseTime = (us: number) => moment(us, 1);
 
 /** A message: kind, ends, text and times. */
 export function tellMessage(
@@ -17,10 +17,10 @@ export function tellMessage(
   return [
     `${kinds[kind]!.name}: ${lifelines[from]} → ${lifelines[to]}`,
     ...(text === '' ? [] : [text]),
-    `sent ${at(sentUs)}`,
+    `sent ${preciseTime(sentUs)}`,
     arrivedUs === null
       ? 'never arrived'
-      : `arrived ${at(arrivedUs)}, after ${duration(arrivedUs - sentUs)}`,
+      : `arrived ${preciseTime(arrivedUs)}, after ${duration(arrivedUs - sentUs)}`,
   ];
 }
 
@@ -28,11 +28,11 @@ export function tellMessage(
 export const tellEvent = ({ node, event, description, timeUs, evidence }: DrawnEvent): string[] => [
   `${node}: ${event}`,
   ...(description === '' ? [] : [description]),
-  `at ${at(timeUs)}`,
+  `at ${preciseTime(timeUs)}`,
   ...(evidence ? ['evidence of the finding'] : []),
 ];
 
-const parts = {
+const roleLabels = {
   evidence: 'part of the evidence',
   supporting: 'only shows where a value may have come from',
   blocked: 'cannot take effect',
@@ -41,19 +41,19 @@ const parts = {
 /** An operation, with its outcome and its part in the finding. */
 export const tellCall = ({ name, description, callUs, endUs, outcome, part }: Call): string[] => [
   `${name}: ${description}`,
-  `${outcome}, ${parts[part]}`,
-  `from ${at(callUs)} to ${at(endUs)}, ${duration(endUs - callUs)}`,
+  `${outcome}, ${roleLabels[part]}`,
+  `from ${preciseTime(callUs)} to ${preciseTime(endUs)}, ${duration(endUs - callUs)}`,
 ];
 
 /** A fault, with its outcome and times. */
 export const tellFault = ({ family, label, outcome, startUs, endUs }: ReportFault): string[] => [
   `${family}: ${label}`,
   outcome,
-  `from ${at(startUs)} to ${at(endUs)}`,
+  `from ${preciseTime(startUs)} to ${preciseTime(endUs)}`,
 ];
 
 /** The time during which a node was down. */
 export const tellOutage = ({ node, how, startUs, endUs }: Outage): string[] => [
   `${node} is ${how}`,
-  `from ${at(startUs)} to ${at(endUs)}`,
+  `from ${preciseTime(startUs)} to ${preciseTime(endUs)}`,
 ];

@@ -1,4 +1,4 @@
-/** The choice of the kinds of messages in a diagram, and its legend. */
+/** The controls of a space-time diagram: check boxes for the kinds of messages, and the legend. */
 import type { SpaceTime } from '../../space-time/model.ts';
 import { el, svg } from '../dom.ts';
 import { count } from '../format.ts';
@@ -28,7 +28,7 @@ export function kindChoice(
   return el('fieldset', { class: 'kinds' }, el('legend', {}, 'Messages'), ...boxes);
 }
 
-/** Explains only the signs that occur. */
+/** The legend, with only the symbols that occur in the diagram. */
 export function legend(diagram: SpaceTime, hasLeaders: boolean): HTMLElement {
   const { messages, events, outages, faults, range } = diagram;
   const dots = new Set(events.filter(({ role }) => role === undefined).map(({ event }) => event));

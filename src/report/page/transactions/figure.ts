@@ -13,10 +13,10 @@ import { around } from '../window.ts';
 import { isOf, layOut } from './layout.ts';
 import { picture, type Picture } from './picture.ts';
 
-export function transactionsFigure(context: Context, found: DrawnTransactions): HTMLElement {
-  const { transactions, dependencies, transactionsLeftOut } = found;
+export function transactionsFigure(context: Context, anomaly: DrawnTransactions): HTMLElement {
+  const { transactions, dependencies, transactionsLeftOut } = anomaly;
   const drawing = el('div', { class: 'transactions-view', role: 'group', 'aria-label': label });
-  const pointing = pointingAt(context, found, drawing);
+  const view = createView(context, anomaly, drawing);
   return el(
     'figure',
     { class: 'transactions' },
@@ -28,8 +28,8 @@ export function transactionsFigure(context: Context, found: DrawnTransactions): 
         : 'The transactions involved. Select one to see it in the timeline',
     ),
     drawing,
-    pointing.sentences,
-    legend(found),
+    view.sentences,
+    legend(anomaly),
     transactionsLeftOut > 0
       ? el(
           'p',
@@ -44,31 +44,31 @@ const label =
   'Transactions, and arrows from each to one that must come after it. The reasons are listed below. Arrow keys go from one transaction to the next.';
 
 /** The elements that the pointer and the focus highlight together. */
-interface Lit {
+interface Highlight {
   readonly transactions: readonly number[];
   readonly dependencies: readonly number[];
 }
 
-const nothing: Lit = { transactions: [], dependencies: [] };
+const nothing: Highlight = { transactions: [], dependencies: [] };
 
-function pointingAt(context: Context, found: DrawnTransactions, drawing: HTMLElement) {
-  const { transactions, dependencies } = found;
+function createView(context: Context, anomaly: DrawnTransactions, drawing: HTMLElement) {
+  const { transactions, dependencies } = anomaly;
   const keys = walk(drawing, {});
   let drawn: Picture | undefined;
-  let lit = nothing;
+  let highlighted = nothing;
 
-  const byTransaction = (place: number): Lit => ({
-    transactions: [place],
+  const byTransaction = (index: number): Highlight => ({
+    transactions: [index],
     dependencies: [...dependencies.keys()].filter((i) =>
-      [dependencies[i]!.from, dependencies[i]!.to].includes(place),
+      [dependencies[i]!.from, dependencies[i]!.to].includes(index),
     ),
   });
-  const byDependency = (i: number): Lit => ({
+  const byDependency = (i: number): Highlight => ({
     transactions: [dependencies[i]!.from, dependencies[i]!.to],
     dependencies: [i],
   });
-  const operationsOf = ({ transactions: places }: Lit) =>
-    places.map((place) => transactions[place]!.operation).filter((place) => place !== -1);
+  const operationsOf = ({ transactions: indexes }: Highlight) =>
+    indexes.map((index) => transactions[index]!.operation).filter((index) => index !== -1);
 
   const sentences = el(
     'ol',
@@ -82,9 +82,9 @@ function pointingAt(context: Context, found: DrawnTransactions, drawing: HTMLEle
           {
             type: 'button',
             click: () => showTogether(context, operationsOf(byDependency(i))),
-            ...pointed(
-              () => light(byDependency(i)),
-              () => light(nothing),
+            ...hoverListeners(
+              () => setHighlight(byDependency(i)),
+              () => setHighlight(nothing),
             ),
           },
           el('span', { class: 'ends' }, `${transactions[from]!.name} → ${transactions[to]!.name}`),
@@ -95,85 +95,85 @@ function pointingAt(context: Context, found: DrawnTransactions, drawing: HTMLEle
     ),
   );
 
-  function light(now: Lit): void {
-    lit = now;
-    context.store.set({ pointed: operationsOf(now) });
-    mark();
+  function setHighlight(next: Highlight): void {
+    highlighted = next;
+    context.store.set({ pointed: operationsOf(next) });
+    applyHighlight();
   }
-  function mark(): void {
+  function applyHighlight(): void {
     const { operation } = context.store.get();
     for (const [i, each] of [...sentences.children].entries())
-      each.classList.toggle('lit', lit.dependencies.includes(i));
+      each.classList.toggle('lit', highlighted.dependencies.includes(i));
     for (const [i, each] of (drawn?.arrows ?? []).entries())
-      each.classList.toggle('lit', lit.dependencies.includes(i));
-    for (const [place, { element }] of (drawn?.items ?? []).entries()) {
-      const selected = operation !== undefined && transactions[place]!.operation === operation;
+      each.classList.toggle('lit', highlighted.dependencies.includes(i));
+    for (const [index, { element }] of (drawn?.items ?? []).entries()) {
+      const selected = operation !== undefined && transactions[index]!.operation === operation;
       element.classList.toggle('selected', selected);
       element.setAttribute('aria-pressed', String(selected));
-      element.classList.toggle('lit', lit.transactions.includes(place));
-      markMicros(found, element, place, lit);
+      element.classList.toggle('lit', highlighted.transactions.includes(index));
+      markMicros(anomaly, element, index, highlighted);
     }
   }
   function draw(): void {
     const hadFocus = keys.hasFocus();
-    const layout = layOut(found, drawing.clientWidth);
-    drawn = picture(context, found, layout, (place) => {
-      const { operation } = transactions[place]!;
+    const layout = layOut(anomaly, drawing.clientWidth);
+    drawn = picture(context, anomaly, layout, (index) => {
+      const { operation } = transactions[index]!;
       if (operation !== -1) chooseOperation(context, operation);
     });
-    for (const [place, { element }] of drawn.items.entries())
+    for (const [index, { element }] of drawn.items.entries())
       listen(
         element,
-        pointed(
-          () => light(byTransaction(place)),
-          () => light(nothing),
+        hoverListeners(
+          () => setHighlight(byTransaction(index)),
+          () => setHighlight(nothing),
         ),
       );
     for (const [i, arrow] of drawn.arrows.entries())
       listen(
         arrow,
-        pointed(
-          () => light(byDependency(i)),
-          () => light(nothing),
+        hoverListeners(
+          () => setHighlight(byDependency(i)),
+          () => setHighlight(nothing),
         ),
       );
     fill(drawing, drawn.drawing);
     keys.follow(drawn.items, drawn.items[0], hadFocus);
-    mark();
+    applyHighlight();
   }
 
   new ResizeObserver(draw).observe(drawing);
-  context.store.follow((now, before) => {
-    if (now.operation !== before.operation && drawing.isConnected) mark();
+  context.store.follow((next, before) => {
+    if (next.operation !== before.operation && drawing.isConnected) applyHighlight();
   });
   return { sentences };
 }
 
-const pointed = (enter: () => void, leave: () => void) => ({
+const hoverListeners = (enter: () => void, leave: () => void) => ({
   pointerenter: enter,
   pointerleave: leave,
   focus: enter,
   blur: leave,
 });
 
-function listen(element: SVGElement, listeners: ReturnType<typeof pointed>): void {
+function listen(element: SVGElement, listeners: ReturnType<typeof hoverListeners>): void {
   for (const [name, listener] of Object.entries(listeners))
     element.addEventListener(name, listener);
 }
 
-/** The micro-operations of the highlighted dependencies. */
+/** Highlights a transaction's micro-operations on the keys of the highlighted dependencies. */
 function markMicros(
   { transactions, dependencies }: DrawnTransactions,
   box: SVGElement,
-  place: number,
-  lit: Lit,
+  index: number,
+  highlighted: Highlight,
 ): void {
-  const keys = lit.dependencies.flatMap((i) => {
+  const keys = highlighted.dependencies.flatMap((i) => {
     const { from, to, key } = dependencies[i]!;
-    return key !== undefined && [from, to].includes(place) ? [key] : [];
+    return key !== undefined && [from, to].includes(index) ? [key] : [];
   });
   for (const line of box.querySelectorAll('[data-micro]')) {
-    const micro = transactions[place]!.micros[Number(line.getAttribute('data-micro'))]!;
+    const micro = transactions[index]!.micros[Number(line.getAttribute('data-micro'))]!;
     line.classList.toggle(
       'lit',
       keys.some((key) => isOf(micro, key)),
@@ -181,18 +181,18 @@ function markMicros(
   }
 }
 
-/** Moves the timeline so that all of them are visible. */
-function showTogether({ store, operations }: Context, places: readonly number[]): void {
+/** Moves the timeline so that all of these operations are visible. */
+function showTogether({ store, operations }: Context, indexes: readonly number[]): void {
   const window = around(
-    places.map((place) => ({
-      startUs: operations.callUs[place]!,
-      endUs: operations.endUs[place]!,
+    indexes.map((index) => ({
+      startUs: operations.callUs[index]!,
+      endUs: operations.endUs[index]!,
     })),
   );
   if (window !== undefined) store.set({ window });
 }
 
-/** As in `core/isolation.ts`. */
+/** What each kind of dependency means, seen from the transaction where its arrow starts. */
 const meanings: Readonly<Record<DependencyName, string>> = {
   ww: 'the other overwrote its write',
   wr: 'the other read its write',

@@ -21,7 +21,7 @@ const margin = 10;
 const shaft = 26;
 const labelLettersMax = 32;
 /** The distance between two arrows in opposite directions. */
-const apart = 30;
+const oppositeArrowGap = 30;
 
 export interface Layout {
   readonly width: number;
@@ -56,7 +56,7 @@ export interface Arrow {
 
 /** `widthMax` is exceeded only if a single transaction is wider. */
 export function layOut(drawn: DrawnTransactions, widthMax: number): Layout {
-  const lines = drawn.transactions.map((_, place) => linesOf(drawn, place));
+  const lines = drawn.transactions.map((_, index) => linesOf(drawn, index));
   const width = boxWidth(drawn, lines);
   const sizes = lines.map((each) => ({
     width,
@@ -66,13 +66,13 @@ export function layOut(drawn: DrawnTransactions, widthMax: number): Layout {
   const columns = drawn.transactions.length === 2 ? 2 : Math.ceil(drawn.transactions.length / 2);
   const ringWidth = columns * width + (columns - 1) * gap + 2 * margin;
   const isRing = columns > 1 && ringWidth <= widthMax;
-  const corners = isRing ? ring(sizes, columns, gap) : stack(sizes);
-  const boxes = corners.map(({ x, y }, place): Box => {
-    const { height } = sizes[place]!;
-    return { x, y, width, height, lines: lines[place]! };
+  const corners = isRing ? ringPositions(sizes, columns, gap) : stackPositions(sizes);
+  const boxes = corners.map(({ x, y }, index): Box => {
+    const { height } = sizes[index]!;
+    return { x, y, width, height, lines: lines[index]! };
   });
   const arrows = isRing
-    ? drawn.dependencies.map((each) => straight(boxes, drawn.dependencies, each))
+    ? drawn.dependencies.map((each) => straightArrow(boxes, drawn.dependencies, each))
     : stackArrows(boxes, drawn.dependencies);
   return { ...extentOf(boxes, arrows), boxes, arrows };
 }
@@ -84,15 +84,15 @@ export function isOf(micro: string, key: string): boolean {
 }
 
 /** If there are many micro-operations, those that a dependency refers to, in their order. */
-function linesOf({ transactions, dependencies }: DrawnTransactions, place: number): Line[] {
-  const { micros } = transactions[place]!;
+function linesOf({ transactions, dependencies }: DrawnTransactions, index: number): Line[] {
+  const { micros } = transactions[index]!;
   const all = micros.map((text, micro) => ({ text, micro }));
   if (all.length <= linesMax) return all;
   const keys = dependencies.flatMap(({ from, to, key }) =>
-    key !== undefined && (from === place || to === place) ? [key] : [],
+    key !== undefined && (from === index || to === index) ? [key] : [],
   );
-  const matters = ({ text }: { text: string }) => keys.some((key) => isOf(text, key));
-  const rank = (line: { text: string }) => (matters(line) ? 0 : 1);
+  const isRelevant = ({ text }: { text: string }) => keys.some((key) => isOf(text, key));
+  const rank = (line: { text: string }) => (isRelevant(line) ? 0 : 1);
   const shown = all
     .toSorted((a, b) => rank(a) - rank(b))
     .slice(0, linesMax - 1)
@@ -126,26 +126,26 @@ const labelWidthOf = (dependency: DrawnDependency): number =>
 type Size = Pick<Box, 'width' | 'height'>;
 
 /** The boxes of a row are centred on one line; a lower row with fewer boxes is centred. */
-function ring(sizes: readonly Size[], columns: number, gap: number): Point[] {
+function ringPositions(sizes: readonly Size[], columns: number, gap: number): Point[] {
   const width = sizes[0]!.width;
   const heights = [sizes.slice(0, columns), sizes.slice(columns)].map((row) =>
     Math.max(0, ...row.map(({ height }) => height)),
   );
   const below = sizes.length - columns;
-  return sizes.map(({ height }, place) => {
-    const row = place < columns ? 0 : 1;
-    const column = row === 0 ? place : sizes.length - 1 - place + (columns - below) / 2;
+  return sizes.map(({ height }, index) => {
+    const row = index < columns ? 0 : 1;
+    const column = row === 0 ? index : sizes.length - 1 - index + (columns - below) / 2;
     const top = margin + row * (heights[0]! + rowGap);
     return { x: margin + column * (width + gap), y: top + (heights[row]! - height) / 2 };
   });
 }
 
-function stack(sizes: readonly Size[]): Point[] {
+function stackPositions(sizes: readonly Size[]): Point[] {
   let y = margin;
   return sizes.map(({ height }) => {
-    const at = { x: margin, y };
+    const corner = { x: margin, y };
     y += height + rowGap;
-    return at;
+    return corner;
   });
 }
 
@@ -153,25 +153,26 @@ function stack(sizes: readonly Size[]): Point[] {
  * From border to border along the line between the centres; shifted if there is another arrow in
  * the opposite direction.
  */
-function straight(
+function straightArrow(
   boxes: readonly Box[],
   all: readonly DrawnDependency[],
   dependency: DrawnDependency,
 ): Arrow {
   const from = boxes[dependency.from]!;
   const to = boxes[dependency.to]!;
-  const toAndFro = all.some(
+  const hasOpposite = all.some(
     (other) => other.from === dependency.to && other.to === dependency.from,
   );
   const a = middleOf(from);
+  // (ux, uy) is the unit vector from the first centre to the second.
   const b = middleOf(to);
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const ux = (b.x - a.x) / length;
   const uy = (b.y - a.y) / length;
-  const side = toAndFro ? apart / 2 : 0;
-  const aside = ({ x, y }: Point): Point => ({ x: x + uy * side, y: y - ux * side });
-  const begin = aside(border(from, a, ux, uy));
-  const end = aside(border(to, b, -ux, -uy));
+  const side = hasOpposite ? oppositeArrowGap / 2 : 0;
+  const shift = ({ x, y }: Point): Point => ({ x: x + uy * side, y: y - ux * side });
+  const begin = shift(borderPoint(from, a, ux, uy));
+  const end = shift(borderPoint(to, b, -ux, -uy));
   return {
     points: [begin, end],
     label: { x: (begin.x + end.x) / 2, y: (begin.y + end.y) / 2 },
@@ -185,12 +186,12 @@ const middleOf = ({ x, y, width, height }: Box): Point => ({
 });
 
 /** Where a ray from the centre leaves the box. */
-function border({ width, height }: Box, { x, y }: Point, ux: number, uy: number): Point {
-  const far = Math.min(
+function borderPoint({ width, height }: Box, { x, y }: Point, ux: number, uy: number): Point {
+  const distance = Math.min(
     ux === 0 ? Infinity : width / 2 / Math.abs(ux),
     uy === 0 ? Infinity : height / 2 / Math.abs(uy),
   );
-  return { x: x + ux * far, y: y + uy * far };
+  return { x: x + ux * distance, y: y + uy * distance };
 }
 
 /**
@@ -202,22 +203,22 @@ function stackArrows(boxes: readonly Box[], all: readonly DrawnDependency[]): Ar
   return all.map((dependency) => {
     const from = boxes[dependency.from]!;
     const to = boxes[dependency.to]!;
-    if (dependency.to === dependency.from + 1) return straight(boxes, [], dependency);
+    if (dependency.to === dependency.from + 1) return straightArrow(boxes, [], dependency);
     const labelWidth = labelWidthOf(dependency);
     const right = from.x + from.width;
     outX = Math.max(outX, right) + labelWidth / 2 + shaft / 2;
     const y1 = from.y + from.height / 2;
     const y2 = to.y + to.height / 2;
-    const around = outX;
+    const detourX = outX;
     outX += labelWidth / 2;
     return {
       points: [
         { x: right, y: y1 },
-        { x: around, y: y1 },
-        { x: around, y: y2 },
+        { x: detourX, y: y1 },
+        { x: detourX, y: y2 },
         { x: right, y: y2 },
       ],
-      label: { x: around, y: (y1 + y2) / 2 },
+      label: { x: detourX, y: (y1 + y2) / 2 },
       labelWidth,
     };
   });

@@ -30,11 +30,11 @@ export function picture(
   context: Context,
   { transactions, dependencies }: DrawnTransactions,
   layout: Layout,
-  act: (transaction: number) => void,
+  onActivate: (transaction: number) => void,
 ): Picture {
   const { width, height } = layout;
-  const items = transactions.map((transaction, place) =>
-    boxOf(context, transaction, layout.boxes[place]!, { place, act: () => act(place) }),
+  const items = transactions.map((transaction, index) =>
+    boxOf(context, transaction, layout.boxes[index]!, { index, act: () => onActivate(index) }),
   );
   const arrows = dependencies.map((dependency, i) => arrowOf(dependency, layout.arrows[i]!));
   const drawing = svg(
@@ -50,7 +50,7 @@ function boxOf(
   context: Context,
   { operation, name, process, outcome, micros }: DrawnTransaction,
   { x, y, width, height, lines }: Box,
-  { place, act }: { readonly place: number; readonly act: () => void },
+  { index, act }: { readonly index: number; readonly act: () => void },
 ): Item {
   const details = operation === -1 ? micros : describe(context, operation).slice(1);
   const sign = outcomeSigns[outcomeNames.indexOf(outcome)];
@@ -58,8 +58,8 @@ function boxOf(
   return item(
     context.tooltip,
     {
-      key: `transaction-${place}`,
-      at: place,
+      key: `transaction-${index}`,
+      at: index,
       names: ['transaction', outcome],
       lines: [`${name}: ${micros.join(' · ')}`, ...details],
       act,
@@ -90,12 +90,12 @@ const arrowOf = (
   dependency: DrawnDependency,
   { points, label, labelWidth }: Arrow,
 ): SVGGElement => {
-  const way = points.map(({ x, y }) => `${x},${y}`).join(' ');
+  const polyline = points.map(({ x, y }) => `${x},${y}`).join(' ');
   return svg(
     'g',
     { class: `dependency ${dependency.because}`, 'aria-hidden': 'true' },
-    svg('polyline', { points: way, class: 'reach' }),
-    svg('polyline', { points: way, class: 'way' }),
+    svg('polyline', { points: polyline, class: 'reach' }),
+    svg('polyline', { points: polyline, class: 'way' }),
     svg('path', { d: arrowHead(points.at(-2)!, points.at(-1)!, 10, 4.5), class: 'tip' }),
     svg('rect', {
       x: label.x - labelWidth / 2,
