@@ -9,26 +9,26 @@ import { type FailureGroup, groupLine } from './groups.ts';
 import type { CampaignSummary } from './summary.ts';
 
 /**
- * GitHub shows at most ten of a kind for one step; the last one has the number of remaining
- * failures.
+ * GitHub shows at most ten annotations of a kind for one step. The tenth is reserved for the number
+ * of remaining failures.
  */
 const failuresMax = 9;
 
 export const campaignAnnotations = (summary: CampaignSummary): string[] => [
-  ...ofFailures(summary),
+  ...failureAnnotations(summary),
   ...(summary.warnings ?? []).map((group) =>
-    ofGroup(summary.gate?.failing.includes(group.fingerprint) ? 'error' : 'warning', group),
+    groupAnnotation(summary.gate?.failing.includes(group.fingerprint) ? 'error' : 'warning', group),
   ),
 ];
 
-const ofGroup = (level: 'error' | 'warning', group: FailureGroup): string =>
+const groupAnnotation = (level: 'error' | 'warning', group: FailureGroup): string =>
   command(
     level,
     `dsp: ${groupLine(group)}`,
     `${group.smallest.summary} (repeat: ${group.smallest.replay})`,
   );
 
-function ofFailures(summary: CampaignSummary): string[] {
+function failureAnnotations(summary: CampaignSummary): string[] {
   const { failures, failuresBeyond, gate } = summary;
   const title = `dsp: ${summary.verdict}: campaign from seed ${summary.seed}`;
   const unreached = gate?.failing.filter((each) => verdictIn(each) === 'unreached') ?? [];
@@ -39,8 +39,8 @@ function ofFailures(summary: CampaignSummary): string[] {
   if (gate !== undefined)
     return summary.groups
       .filter(({ fingerprint }) => gate.failing.includes(fingerprint))
-      .map((group) => ofGroup('error', group));
-  const beyond = failures.length + failuresBeyond - failuresMax;
+      .map((group) => groupAnnotation('error', group));
+  const omitted = failures.length + failuresBeyond - failuresMax;
   return [
     ...failures
       .slice(0, failuresMax)
@@ -51,6 +51,6 @@ function ofFailures(summary: CampaignSummary): string[] {
           `${row.summary} (repeat: ${row.replay})`,
         ),
       ),
-    ...(beyond > 0 ? [command('error', title, `${beyond} more: ${summary.summary}`)] : []),
+    ...(omitted > 0 ? [command('error', title, `${omitted} more: ${summary.summary}`)] : []),
   ];
 }

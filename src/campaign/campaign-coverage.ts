@@ -1,4 +1,6 @@
-/** The coverage of a campaign, in its folder `coverage`. Loaded only with `--coverage`. */
+/**
+ * Accumulates a campaign's code coverage in its `coverage` folder. Loaded only with `--coverage`.
+ */
 import { join } from 'node:path';
 import { writeReports } from '../runtimes/coverage/reports.ts';
 import type { FileCoverage } from '../runtimes/coverage/run-coverage.ts';
@@ -18,7 +20,7 @@ export interface CampaignCoverage {
   finish(): CoverageSummary;
 }
 
-/** A controller that is killed loses the counts since then. */
+/** How often the totals are saved. A killed process loses the counts since the last save. */
 const saveEveryMs = 5000;
 
 export function openCoverage(campaignFolder: string): CampaignCoverage {

@@ -48,7 +48,8 @@ export const readCampaign = (folder: string): Campaign =>
 export function findCampaign(wanted: string, outFolder: string): string {
   if (existsSync(join(wanted, campaignFiles.campaign))) return wanted;
   const all = allCampaigns(outFolder);
-  const found = wanted === 'latest' ? all.at(-1) : all.findLast((each) => fits(each, wanted));
+  const found =
+    wanted === 'latest' ? all.at(-1) : all.findLast((each) => matchesName(each, wanted));
   if (found !== undefined) return found;
   throw usageError(
     `--resume: no campaign ${wanted} in ${campaignsIn(outFolder)}`,
@@ -56,7 +57,7 @@ export function findCampaign(wanted: string, outFolder: string): string {
   );
 }
 
-const fits = (folder: string, wanted: string): boolean =>
+const matchesName = (folder: string, wanted: string): boolean =>
   basename(folder) === wanted || basename(folder).endsWith(`-${wanted}`);
 
 /** The oldest first, because names begin with the time. */

@@ -16,13 +16,15 @@ export interface Campaign {
   readonly dsp: string;
   readonly cells: readonly Cell[];
   readonly seeds: Seeds;
-  /** Absent if one machine makes all runs. */
+  /** Absent if one machine runs the whole campaign. */
   readonly shard?: Shard;
   readonly keep: Keep;
-  /** Measured in the host's time. A run that takes longer is ended, and counts as an error. */
+  /** The wall-clock limit of a run. A run that exceeds it is stopped, and counts as an error. */
   readonly runSecondsMax: number;
   readonly coverage?: boolean;
-  /** The calls of `sometimes` and `reachable` in the project's sources; absent for none. */
+  /**
+   * The `sometimes` and `reachable` assertions in the project's sources; absent if there are none.
+   */
   readonly goals?: readonly Assertion[];
 }
 
@@ -61,18 +63,18 @@ export interface PlannedRun {
 
 type Matrix = Pick<Campaign, 'cells' | 'seeds' | 'shard'>;
 
-/** The runs of all shards together. Their numbers count from 0. */
+/** The number of runs in all shards together. Runs are numbered from 0. */
 export const runsInMatrix = ({ cells, seeds }: Matrix): number => cells.length * seeds.count;
 
 /**
- * The runs of this shard: every cell with the first seed, then with the second, so that an
- * interrupted campaign has results for every cell. They are dealt out to the shards cell by cell,
- * so that each shard gets its part of the slow cells.
+ * The run numbers of this shard: every cell with the first seed, then with the second, so that an
+ * interrupted campaign has results for every cell. Each cell's runs are distributed round-robin
+ * over the shards, so that the slow cells are shared evenly.
  */
 export function* runNumbers({ cells, seeds, shard }: Matrix): Generator<number, void> {
   for (let seed = 0; seed < seeds.count; seed++)
-    for (let place = 0; place < cells.length; place++)
-      if (isOurs(place * seeds.count + seed, shard)) yield seed * cells.length + place;
+    for (let cellIndex = 0; cellIndex < cells.length; cellIndex++)
+      if (isInShard(cellIndex * seeds.count + seed, shard)) yield seed * cells.length + cellIndex;
 }
 
 export function plannedRun({ cells, seeds }: Matrix, run: number): PlannedRun {
@@ -82,14 +84,15 @@ export function plannedRun({ cells, seeds }: Matrix, run: number): PlannedRun {
 }
 
 /**
- * The run with the cell's time limit and length of faults, without an added family, and with a pair
- * in place of the mix of all. Undefined if that changes nothing.
+ * A milder version of a run, for retrying one that proved nothing. It has the cell's time limit and
+ * fault durations, no added nemesis, and a pair of nemeses instead of the mix of all. Returns
+ * undefined if that changes nothing.
  */
 export function easedRun({ cell, plan }: PlannedRun): PlannedRun | undefined {
-  const { timeLimitSeconds, stability, nemeses: own } = cell.plan;
+  const { timeLimitSeconds, stability, nemeses: cellNemeses } = cell.plan;
   const { place, nemeses: pairs } = cell.variation ?? {};
   const isMix = plan.nemeses.length > 2 && pairs !== undefined;
-  const fewest = plan.nemeses.length > own.length ? own : plan.nemeses;
+  const fewest = plan.nemeses.length > cellNemeses.length ? cellNemeses : plan.nemeses;
   const nemeses = isMix ? seededRandom(plan.seed).fork('eased').pick(pairs) : fewest;
   const isSame = plan.timeLimitSeconds === timeLimitSeconds && plan.stability === stability;
   if (place === undefined || (isSame && nemeses === plan.nemeses)) return undefined;
@@ -106,25 +109,26 @@ export function runNumberOf(
   { cell, seed }: { readonly cell: string; readonly seed: string },
 ): number | undefined {
   const { first, count } = seeds;
-  const place = cells.findIndex(({ name }) => name === cell);
+  const cellIndex = cells.findIndex(({ name }) => name === cell);
   const ordinal = [1, Number(seed) - Number(first) + 1, Number(seed.slice(first.length + 1))].find(
     (each) => Number.isInteger(each) && each >= 1 && seedOfRun(first, each) === seed,
   );
-  if (place < 0 || ordinal === undefined || ordinal > count) return undefined;
-  if (!isOurs(place * count + ordinal - 1, shard)) return undefined;
-  return (ordinal - 1) * cells.length + place;
+  if (cellIndex < 0 || ordinal === undefined || ordinal > count) return undefined;
+  if (!isInShard(cellIndex * count + ordinal - 1, shard)) return undefined;
+  return (ordinal - 1) * cells.length + cellIndex;
 }
 
-/** Run k belongs to shard k mod n, both counted from 0. */
-const isOurs = (row: number, shard: Shard | undefined): boolean =>
-  shard === undefined || row % shard.of === shard.index - 1;
+/** Round-robin: position k in the cell-by-cell order belongs to shard k mod n, counted from 0. */
+const isInShard = (position: number, shard: Shard | undefined): boolean =>
+  shard === undefined || position % shard.of === shard.index - 1;
 
+/** The number of runs that this shard has in each cell, by the cell's name. */
 export function runsPlanned({ cells, seeds, shard }: Matrix): ReadonlyMap<string, number> {
   return new Map(
-    cells.map(({ name }, place) => {
+    cells.map(({ name }, cellIndex) => {
       let runs = 0;
       for (let seed = 0; seed < seeds.count; seed++)
-        if (isOurs(place * seeds.count + seed, shard)) runs += 1;
+        if (isInShard(cellIndex * seeds.count + seed, shard)) runs += 1;
       return [name, runs];
     }),
   );

@@ -23,15 +23,17 @@ export interface MatrixEntries {
   /** Each system with its workloads. */
   readonly systems: ReadonlyMap<string, readonly string[]>;
   /**
-   * Each entry is a list of families that act at the same time. `all` means each family alone, and
-   * the mix of them all.
+   * Each entry is a list of nemesis families that are active together. `all` expands to each family
+   * alone, plus the mix of all of them.
    */
   readonly nemeses: readonly (readonly string[])[];
   /** Families that `all` and the variations leave out, because this host cannot inject them. */
   readonly without?: readonly string[];
   /** Default options, for the runs that read them. */
   readonly usualOptions?: Plan['options'];
-  /** Absent in the selftest, which has fewer cells and varies less. */
+  /**
+   * How the workload was selected. Absent in the selftest, which has fewer cells and varies less.
+   */
   readonly workloadIs?: Widening['workloadIs'];
 }
 
@@ -52,22 +54,22 @@ export function cellsOf(
   isFree?: IsFree,
 ): Cell[] {
   const { workloadIs, usualOptions = {}, without = [] } = entries;
-  const made = [...entries.systems].flatMap(([system, workloads]) => {
+  const entryPlans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
     const known = definitions.systems[system];
     const kind = known ? kindOf(known) : 'server';
-    // A user's commands are not written for dsp's own systems.
-    const isOwn = Object.hasOwn(builtIn.systems, system);
-    const custom = isOwn ? [] : Object.values(definitions.nemeses ?? {});
+    // Custom nemeses run the user's commands, which are not written for the built-in systems.
+    const isBuiltIn = Object.hasOwn(builtIn.systems, system);
+    const custom = isBuiltIn ? [] : Object.values(definitions.nemeses ?? {});
     return workloads.flatMap((workload) => {
-      const its = definitions.workloads[workload];
-      const families = familiesOf(settings.runtime, kind, known, its, custom).filter(
+      const workloadDefinition = definitions.workloads[workload];
+      const families = familiesOf(settings.runtime, kind, known, workloadDefinition, custom).filter(
         (family) => !without.includes(family),
       );
-      const planOf = (nemeses: readonly string[], usual = usualOptions): Plan => {
-        const own = { ...settings, system, workload, nemeses };
+      const planOf = (nemeses: readonly string[], defaults = usualOptions): Plan => {
+        const cellSettings = { ...settings, system, workload, nemeses };
         return makePlan(
-          { ...own, options: withDefaultOptions(own, usual, definitions) },
+          { ...cellSettings, options: withDefaultOptions(cellSettings, defaults, definitions) },
           definitions,
         );
       };
@@ -81,12 +83,12 @@ export function cellsOf(
       return plans.map((plan) => ({ plan, families }));
     });
   });
-  const given = new Set(entries.nemeses.map((mix) => mix.join()));
-  const cells = made.map(({ plan, families }, place): Cell => {
+  const explicitMixes = new Set(entries.nemeses.map((mix) => mix.join()));
+  const cells = entryPlans.map(({ plan, families }, place): Cell => {
     const name = runName(plan);
     if (isFree === undefined || !modeTraitsOf(plan).hasPlannedLoad) return { name, plan };
     const base = variationOf(plan, isFree, definitions);
-    const pairs = given.has(plan.nemeses.join()) ? [] : pairsFor(plan.nemeses, families);
+    const pairs = explicitMixes.has(plan.nemeses.join()) ? [] : pairsFor(plan.nemeses, families);
     const mayBeBrief = isFree('timeLimit') && base.stability !== undefined;
     if (workloadIs !== undefined)
       return {
@@ -105,13 +107,23 @@ export function cellsOf(
   return [...new Map(cells.map((cell) => [cell.name, cell])).values()];
 }
 
-/** One family gets a second. The mix of all is so severe that pairs of it expose other bugs. */
-function pairsFor(own: readonly string[], all: readonly string[]): readonly (readonly string[])[] {
-  if (own.length === 1) return pairsOf(all).filter((pair) => pair.includes(own[0]!));
-  return own.length > 2 ? pairsOf(own) : [];
+/**
+ * The pairs of nemeses that a seed may draw instead of a cell's. A single family gains a second
+ * one. A larger mix is split into pairs, because it is so severe that pairs expose other bugs.
+ */
+function pairsFor(
+  cellNemeses: readonly string[],
+  all: readonly string[],
+): readonly (readonly string[])[] {
+  if (cellNemeses.length === 1)
+    return pairsOf(all).filter((pair) => pair.includes(cellNemeses[0]!));
+  return cellNemeses.length > 2 ? pairsOf(cellNemeses) : [];
 }
 
-/** The short time before the first fault says little about these bounds. */
+/**
+ * Whether the system has latency or failure bounds for calm periods. They need a cell without
+ * faults, because the time before the first fault is too short to test them.
+ */
 function hasCalmBounds(plan: Plan | undefined, system: System | undefined): boolean {
   if (plan === undefined || system === undefined) return false;
   const { isVirtual } = traitsOf(plan.runtime);
@@ -119,7 +131,7 @@ function hasCalmBounds(plan: Plan | undefined, system: System | undefined): bool
   return (responseMsMax ?? failureShareMax) !== undefined;
 }
 
-/** No planted bug needs these, so the selftest has them only together with others. */
+/** No planted bug needs these families, so the selftest runs them only in mixes. */
 const onlyInMixes = new Set(['vanish', 'late-message', 'failpoint']);
 
 function mixesOf(

@@ -1,7 +1,9 @@
 /**
- * A fingerprint names a kind of failure without the values of one run: the verdict, the checker,
- * the type of the finding and its title: `invalid linearizable not-linearizable stale read`.
- * Users keep fingerprints in files, so a form that was once printed must keep matching.
+ * Computes fingerprints. A fingerprint identifies a kind of failure independently of any one run.
+ * It consists of the verdict, the checker, the finding's type and its title, for example `invalid
+ * linearizable not-linearizable stale read`.
+ *
+ * Users keep fingerprints in `--known` files, so a form that was once printed must keep matching.
  */
 import { titleFromSummary, titleOf } from '../core/findings/finding-title.ts';
 import { messageTitle } from '../core/text/log-message.ts';
@@ -18,7 +20,7 @@ export interface FailureKind {
 }
 
 type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'warning' | 'summary'>;
-type Words = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
+type VerdictFields = Pick<VerdictFile, 'verdict' | 'kind' | 'reason' | 'errorCode' | 'summary'>;
 
 interface BriefCheck extends Pick<
   CheckResult,
@@ -27,11 +29,13 @@ interface BriefCheck extends Pick<
   readonly findings?: readonly BriefFinding[];
 }
 
-interface Judged extends Words, Pick<VerdictFile, 'error'> {
+interface Judged extends VerdictFields, Pick<VerdictFile, 'error'> {
   readonly checks: readonly BriefCheck[];
 }
 
-/** Every kind in a run, not only the gravest: a known failure must not hide a new one. */
+/**
+ * Every kind of failure in a run, not only the most severe, so a known one cannot hide a new one.
+ */
 export function failureKindsOf(run: Judged): FailureKind[] {
   if (run.verdict === 'valid') return [];
   if (run.verdict === 'error') return [kindFromWords(run)];
@@ -45,13 +49,13 @@ export function failureKindsOf(run: Judged): FailureKind[] {
   return distinct(kinds);
 }
 
-/** A run of any verdict may have warnings. */
+/** The warnings of a run, which it may have with any verdict. */
 export const warningsOf = ({ checks }: Pick<Judged, 'checks'>): FailureKind[] =>
   distinct(
     checks.flatMap(({ checker, findings = [] }) =>
       findings
         .filter(isWarning)
-        .map((each) => named(each.summary, 'warning', checker, each.type, titleOf(each))),
+        .map((each) => failureKind(each.summary, 'warning', checker, each.type, titleOf(each))),
     ),
   );
 
@@ -63,24 +67,35 @@ function distinct(kinds: readonly FailureKind[]): FailureKind[] {
   return Array.from(same.values(), ([first]) => first!);
 }
 
-/** For a run whose checks are not known: it was lost, or an earlier version wrote its row. */
+/**
+ * Derives a kind from the verdict's fields alone, for a run whose checks are unavailable: it
+ * crashed, or an earlier version wrote its row.
+ */
 export function kindFromWords(
-  run: Words & { readonly checker?: string; readonly finding?: string },
+  run: VerdictFields & { readonly checker?: string; readonly finding?: string },
 ): FailureKind {
   const { verdict, summary, checker = 'run' } = run;
   if (verdict === 'error')
-    return named(summary, verdict, run.errorCode ?? 'harness', messageTitle(summary));
+    return failureKind(summary, verdict, run.errorCode ?? 'harness', messageTitle(summary));
   const type = verdict === 'unknown' ? run.reason : (run.finding ?? run.kind);
-  return named(summary, verdict, checker, type ?? verdict, titleFromSummary(type ?? '', summary));
+  return failureKind(
+    summary,
+    verdict,
+    checker,
+    type ?? verdict,
+    titleFromSummary(type ?? '', summary),
+  );
 }
 
 export const verdictIn = (fingerprint: string): string => fingerprint.split(' ', 1)[0]!;
 
-/** A check that crashed has tested nothing, like a run that did. */
+/** Whether a fingerprint is an error. A crashed check counts as one, because it tested nothing. */
 export const isError = (fingerprint: string): boolean =>
   /^error |^unknown .* check-failed$/.test(fingerprint);
 
-/** The wider fingerprints that earlier versions gave this failure, which still excuse it. */
+/**
+ * The broader fingerprints that earlier versions gave this failure. `--known` still accepts them.
+ */
 export function aliasesOf({ fingerprint, summary }: FailureKind): string[] {
   const [untitled, type = ''] = typesWithTitles.exec(fingerprint) ?? [];
   if (untitled === undefined)
@@ -91,13 +106,20 @@ export function aliasesOf({ fingerprint, summary }: FailureKind): string[] {
 
 const typesWithTitles = /^invalid .+? (not-linearizable|log-pattern|unexpected-exit|leak)(?= )/;
 
-/** A crash leaves clients without a server. Excusing that must not excuse a server that hangs. */
+/**
+ * Marks unavailability that follows a crash, so that excusing it does not excuse a server that
+ * hangs.
+ */
 const afterCrash = ' after a crash';
 
-/** Completes a kind from a row that was written without titles. */
+/** Adds the title to a kind from an older row, which was written without one. */
 export const titled = (kind: FailureKind): FailureKind =>
   kind.fingerprint.endsWith(' not-linearizable')
-    ? named(kind.summary, kind.fingerprint, titleFromSummary('not-linearizable', kind.summary))
+    ? failureKind(
+        kind.summary,
+        kind.fingerprint,
+        titleFromSummary('not-linearizable', kind.summary),
+      )
     : kind;
 
 export const normalFingerprint = (text: string): string =>
@@ -112,11 +134,11 @@ export function kindsOfCheck(check: BriefCheck, run: Pick<Judged, 'checks'>): Fa
   const unfinished = findings.filter(({ type }) => type === unfinishedCheck);
   return [
     ...violations.map((finding) => kindOfFinding(checker, finding, run)),
-    ...unfinished.map((note) => named(note.summary, 'unknown', checker, titleOf(note))),
+    ...unfinished.map((note) => failureKind(note.summary, 'unknown', checker, titleOf(note))),
   ];
 }
 
-/** `run` is absent while the load lasts. */
+/** `run` is undefined for a finding that is reported while the load is still running. */
 export function kindOfFinding(
   checker: string,
   finding: Omit<BriefFinding, 'kind'>,
@@ -125,10 +147,10 @@ export function kindOfFinding(
   const hasCrash = ({ findings = [] }: BriefCheck) =>
     findings.some(({ type }) => type === 'unexpected-exit' || type === 'restarted-exit');
   const cause = checker === 'availability' && run?.checks.some(hasCrash) ? afterCrash : '';
-  return named(finding.summary, 'invalid', checker, finding.type, titleOf(finding), cause);
+  return failureKind(finding.summary, 'invalid', checker, finding.type, titleOf(finding), cause);
 }
 
-const named = (summary: string, ...words: readonly string[]): FailureKind => ({
+const failureKind = (summary: string, ...words: readonly string[]): FailureKind => ({
   fingerprint: normalFingerprint(words.join(' ')),
   summary,
 });

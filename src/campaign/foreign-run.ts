@@ -1,6 +1,7 @@
 /**
- * Takes the folder of a run that was made elsewhere into a campaign. Only its data files are taken;
- * the report, which has a script, and the commands to repeat the run are written here.
+ * Imports the folder of a run from another machine (a shard or a queue worker) into a campaign. The
+ * folder is untrusted, so only its data files are copied. The report, which contains a script, and
+ * the commands that repeat the run are regenerated here.
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +18,7 @@ import type { Row } from './row.ts';
 export const isDataFile = (path: string): boolean =>
   /^([\w-]+\/){0,4}([\w-][\w.-]*\.(json|jsonl|log|times)|hosts)$/.test(path);
 
-/** Relative paths, without links, which a recursive `readdirSync` would follow. */
+/** Lists the data files as relative paths. Unlike a recursive `readdirSync`, it skips symlinks. */
 export const dataFilesIn = (folder: string, below = ''): string[] =>
   readdirSync(join(folder, below), { withFileTypes: true }).flatMap((entry) => {
     const path = join(below, entry.name);
@@ -26,19 +27,20 @@ export const dataFilesIn = (folder: string, below = ''): string[] =>
   });
 
 /**
- * Resolves with the row as it is to be recorded. `fill` writes the data files into the folder that
- * it is given. After a rejection nothing of the folder is left.
+ * Creates the run's folder, and resolves with the row to record. `fill` writes the data files into
+ * the path that it receives. On failure the folder is removed.
  */
 export async function adoptRun(
   campaignFolder: string,
   row: Row,
   fill: (path: string) => Promise<void> | void,
 ): Promise<Row> {
-  const named = row.folder ?? '';
-  if (!/^runs\/[^./\\][^/\\]*\/\w[\w.-]*$/.test(named))
-    throw dataError(`${shown(named)} is not the name of a run's folder`);
-  let folder = named;
-  for (let copy = 2; existsSync(join(campaignFolder, folder)); copy++) folder = `${named}.${copy}`;
+  const requested = row.folder ?? '';
+  if (!/^runs\/[^./\\][^/\\]*\/\w[\w.-]*$/.test(requested))
+    throw dataError(`${shown(requested)} is not the name of a run's folder`);
+  let folder = requested;
+  for (let copy = 2; existsSync(join(campaignFolder, folder)); copy++)
+    folder = `${requested}.${copy}`;
   const path = join(campaignFolder, folder);
   try {
     await fill(path);

@@ -1,4 +1,7 @@
-/** Applies a policy to all runs of a command, and lists what is new, known and gone. */
+/**
+ * The gate decides whether a command passes under `--known` and `--fail-on`. It applies the policy
+ * to all runs, and lists which failures are new, known, or no longer occur.
+ */
 import type { Assertion } from '../core/model/assertions.ts';
 import { type FailureKind, isError } from './fingerprint.ts';
 import { goalFingerprint } from './goals.ts';
@@ -6,16 +9,16 @@ import { hasUnfinishedSteps, kindsOfRun, type FailureGroup, type GroupedRun } fr
 import type { KnownLine } from './known-file.ts';
 import { fails, linesFor, type Policy } from './policy.ts';
 
-/** The fingerprints that occurred or were expected, by what the policy makes of them. */
+/** The gate's result. The lists hold fingerprints. */
 export interface Gate {
   readonly passed: boolean;
   readonly failing: readonly string[];
   readonly known: readonly string[];
-  /** Not known, but `--fail-on` leaves out their verdict. */
+  /** Not in `--known`, but `--fail-on` does not include their verdict. */
   readonly allowed: readonly string[];
-  /** Known, but in none of the runs. */
+  /** In `--known`, but not seen in any run. */
   readonly gone: readonly string[];
-  /** Lines that excused a failure without being its fingerprint; absent if there are none. */
+  /** Lines of `--known` that matched only through an older, broader alias; absent if none did. */
   readonly inexact?: readonly string[];
   /** A sweep stopped at a violation, so its other steps are untested. */
   readonly stoppedEarly?: true;
@@ -23,17 +26,17 @@ export interface Gate {
 
 export interface OpenGate {
   add(run: GroupedRun): void;
-  /** Runs that were not made are never excused, so only a complete command passes. */
+  /** Missing runs are never excused, so the gate passes only if `isComplete`. */
   result(groups: readonly FailureGroup[], isComplete: boolean, unmet?: readonly Assertion[]): Gate;
 }
 
-/** Judges each run, because an older line may match some runs of a group and not others. */
+/** Evaluates each run and not each group, because an alias may match only some runs of a group. */
 export function openGate(policy: Policy): OpenGate {
   const failing = new Set<string>();
   const unlisted = new Set<string>();
   const used = new Set<KnownLine>();
   const inexact = new Set<KnownLine>();
-  const textsOf = (lines: readonly KnownLine[]) => [...new Set(lines.map(textOf))];
+  const displayLines = (lines: readonly KnownLine[]) => [...new Set(lines.map(displayLine))];
   const judge = (kind: FailureKind): void => {
     const lines = linesFor(kind, policy);
     if (fails(kind, policy)) failing.add(kind.fingerprint);
@@ -60,20 +63,24 @@ export function openGate(policy: Policy): OpenGate {
         failing: seen.filter((each) => failing.has(each)),
         known: seen.filter((each) => !unlisted.has(each)),
         allowed: seen.filter((each) => unlisted.has(each) && !failing.has(each)),
-        gone: textsOf(policy.known.filter((line) => !used.has(line))),
+        gone: displayLines(policy.known.filter((line) => !used.has(line))),
         ...(inexact.size > 0 && {
-          inexact: textsOf(policy.known.filter((line) => inexact.has(line))),
+          inexact: displayLines(policy.known.filter((line) => inexact.has(line))),
         }),
       };
     },
   };
 }
 
-/** In a log line, what looks like a comment may be part of the message. */
-const textOf = ({ fingerprint, readings }: KnownLine): string =>
+/**
+ * Keeps the whole line for a log pattern, where what looks like a comment may be in the message.
+ */
+const displayLine = ({ fingerprint, readings }: KnownLine): string =>
   fingerprint.includes(' log-pattern') ? readings.at(-1)! : fingerprint;
 
-/** Each fingerprint has a line of its own, ready to be copied into the list of known ones. */
+/**
+ * Formats the result with one fingerprint on each line, ready to be copied into a `--known` file.
+ */
 export function gateLines(gate: Gate): string[] {
   const part = (title: string, all: readonly string[] = []): string[] =>
     all.length === 0 ? [] : [`  ${title}:`, ...all.map((each) => `    ${each}`)];

@@ -1,4 +1,7 @@
-/** The assertions that a campaign should satisfy at least once, and those that no run did. */
+/**
+ * Tracks a campaign's goals: the `sometimes` and `reachable` assertions, which at least one run
+ * should satisfy.
+ */
 import { type Assertion, assertionKey, type Goal } from '../core/model/assertions.ts';
 import { messageTitle } from '../core/text/log-message.ts';
 import { present } from '../core/data/present.ts';
@@ -9,20 +12,20 @@ export interface GoalsSummary {
   readonly unmet: readonly Assertion[];
 }
 
-/** Messages that contain values would fill the memory. */
+/** Bounds the memory in case messages contain values, which makes each one distinct. */
 const goalsMax = 10_000;
 
-/** `written` are those that exist, whether or not a run reports them. */
-export function openGoals(written: readonly Assertion[] = []) {
+/** `declared` are the assertions in the source code. They count even if no run reports them. */
+export function openGoals(declared: readonly Assertion[] = []) {
   const goals = new Map<string, Goal>();
   const add = (reported: readonly Goal[] = []): void => {
     for (const goal of reported) {
-      const before = goals.get(assertionKey(goal));
-      if (before === undefined ? goals.size < goalsMax : goal.isMet)
+      const existing = goals.get(assertionKey(goal));
+      if (existing === undefined ? goals.size < goalsMax : goal.isMet)
         goals.set(assertionKey(goal), goal);
     }
   };
-  add(written.map((goal) => Object.assign({ isMet: false }, goal)));
+  add(declared.map((goal) => Object.assign({ isMet: false }, goal)));
   return {
     add,
     summary(): GoalsSummary | undefined {

@@ -19,11 +19,11 @@ export interface FailureGroup {
 
 export interface Groups {
   add(run: GroupedRun): void;
-  /** Violations first, and among equals the most frequent. */
+  /** Sorted by verdict, violations first, and then by frequency. */
   all(): FailureGroup[];
 }
 
-/** Its failures, and then its warnings. */
+/** The run's failures, followed by its warnings. */
 export const kindsOfRun = (run: GroupedRun): readonly FailureKind[] => [
   ...failuresOf(run),
   ...(run.warnings ?? []),
@@ -35,7 +35,10 @@ function failuresOf(run: GroupedRun): readonly FailureKind[] {
   return kinds.length > 0 ? kinds.map(titled) : [kindFromWords(run)];
 }
 
-/** A sweep that stopped at a violation. It is not a second failure, but fails any gate. */
+/**
+ * Whether a kind only says that a sweep stopped at a violation. That is not a separate failure, but
+ * it fails any gate, because steps remain untested.
+ */
 export const isSweepStop = (
   { fingerprint }: FailureKind,
   { verdict }: Pick<Row, 'verdict'>,
@@ -51,10 +54,10 @@ export function openGroups(): Groups {
       const { cell, seed, replay, folder } = run;
       const optional = present({ folder, operations: run.counts?.operations });
       for (const { fingerprint, summary } of kindsOfRun(run)) {
-        const own: Example = { cell, seed, summary, replay, ...optional };
-        const { runs = 0, first = own, smallest = own } = groups.get(fingerprint) ?? {};
-        const least = sizeOf(own) < sizeOf(smallest) ? own : smallest;
-        groups.set(fingerprint, { fingerprint, runs: runs + 1, first, smallest: least });
+        const example: Example = { cell, seed, summary, replay, ...optional };
+        const { runs = 0, first = example, smallest = example } = groups.get(fingerprint) ?? {};
+        const newSmallest = sizeOf(example) < sizeOf(smallest) ? example : smallest;
+        groups.set(fingerprint, { fingerprint, runs: runs + 1, first, smallest: newSmallest });
       }
     },
     all: () => [...groups.values()].toSorted((a, b) => rank(a) - rank(b) || b.runs - a.runs),

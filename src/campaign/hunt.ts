@@ -17,7 +17,7 @@ export interface HuntResult {
   readonly as: readonly string[];
   /** The number of runs, including the one that found it. */
   readonly runs: number;
-  /** The total of the workers' processes, without nodes that are separate processes. */
+  /** The CPU time of the worker processes, excluding nodes that run as separate processes. */
   readonly cpuSeconds: number;
   readonly errors: number;
   /** Findings of invalid runs that do not identify the bug. */
@@ -27,14 +27,14 @@ export interface HuntResult {
   readonly replay?: string;
 }
 
-/** Undefined if the signal aborted the search. */
+/** Returns undefined if the signal aborted the search. */
 export async function hunt(
-  quarry: Hunt,
+  search: Hunt,
   worker: Worker,
   signal: AbortSignal,
   onRun: () => void,
 ): Promise<HuntResult | undefined> {
-  const { system, bug, nemesis, runSecondsMax: secondsMax } = quarry;
+  const { system, bug, nemesis, runSecondsMax: secondsMax } = search;
   const result = {
     system,
     bug: bug.id,
@@ -45,36 +45,37 @@ export async function hunt(
     cpuSeconds: 0,
     errors: 0,
   };
-  const otherwise = new Set<string>();
-  const found = { ...result };
-  for (const plan of plansOfHunt(quarry)) {
+  const otherFindings = new Set<string>();
+  const progress = { ...result };
+  for (const plan of plansOfHunt(search)) {
     const mode: Task['mode'] = traitsOf(plan.runtime).isVirtual ? 'simulate' : 'run';
     const outcome = await worker.run({ mode, plan, secondsMax }, signal);
     if (wasStopped(outcome)) return undefined;
     onRun();
-    found.runs += 1;
-    if (outcome.how !== 'judged' || outcome.verdict.verdict === 'error') found.errors += 1;
+    progress.runs += 1;
+    if (outcome.how !== 'judged' || outcome.verdict.verdict === 'error') progress.errors += 1;
     if (outcome.how !== 'judged') continue;
-    found.cpuSeconds += outcome.cpuSeconds;
+    progress.cpuSeconds += outcome.cpuSeconds;
     const names = namesIn(outcome.verdict);
     const as = names.filter((name) => bug.shows.as.includes(name));
     if (as.length > 0)
       return {
-        ...found,
+        ...progress,
         found: true,
         as,
-        foundOtherwise: [...otherwise],
+        foundOtherwise: [...otherFindings],
         seed: plan.seed,
         replay: replayCommand(plan),
       };
-    for (const name of names) otherwise.add(name);
+    for (const name of names) otherFindings.add(name);
   }
-  return { ...found, foundOtherwise: [...otherwise] };
+  return { ...progress, foundOtherwise: [...otherFindings] };
 }
 
 const wasStopped = (outcome: TaskOutcome): boolean =>
   outcome.how === 'stopped' || (outcome.how === 'judged' && outcome.verdict.interrupted);
 
+/** The finding types and checker names that make a run invalid. */
 function namesIn({ verdict, checks, findings }: BriefVerdict): string[] {
   if (verdict !== 'invalid') return [];
   const types = findings.filter(({ kind }) => kind !== 'note').map(({ type }) => type);

@@ -33,7 +33,7 @@ const failingWarnings = ({ gate, seed, warnings = [] }: CampaignSummary): Suite[
 const optionalSuite = (name: string, seed: string, cases: readonly Case[]): Suite[] =>
   cases.length === 0 ? [] : [{ name, className: name, seconds: 0, properties: { seed }, cases }];
 
-/** Only those that fail the gate. */
+/** A suite for the assertions that no run satisfied, if they fail the gate. */
 function unreached({ gate, seed }: CampaignSummary): Suite[] {
   const failing = gate?.failing.filter((each) => verdictIn(each) === 'unreached') ?? [];
   const message = 'no run satisfied this assertion';

@@ -9,11 +9,11 @@ import { shown } from '../core/text/shown.ts';
 import { isError, normalFingerprint } from './fingerprint.ts';
 
 export interface KnownLine {
-  /** Without its comment. */
+  /** The line without its comment. */
   readonly fingerprint: string;
   /**
-   * What the line may mean. A current fingerprint never contains ` #`, but that of a log line from
-   * an earlier version may, so each ` #` may be text or begin the comment.
+   * The fingerprints that the line may stand for. A current fingerprint never contains ` #`, but an
+   * older one for a log line may, so each ` #` is read both as text and as the start of a comment.
    */
   readonly readings: readonly string[];
   readonly warning?: string;
@@ -36,17 +36,17 @@ export function readKnownFile(path: string): KnownLine[] {
         `${where}: ${shown(line)} is not a fingerprint`,
         'one on each line, such as: invalid linearizable not-linearizable stale read',
       );
-    // A line that was recorded with a secret must match the fingerprint without it.
+    // A line that contains a secret must also match the redacted fingerprint.
     const readings = [...cuts, text].flatMap((each) => [each, redactTitle(each, secrets)]);
     const known = { fingerprint, readings: [...new Set(readings)] };
-    const covered = tooWide.find(([pattern]) => pattern.test(fingerprint))?.[1];
+    const covered = tooBroad.find(([pattern]) => pattern.test(fingerprint))?.[1];
     if (covered === undefined) return [known];
     const hint = 'replace it with the fingerprints that the gate lists as known';
     return [{ ...known, warning: `${where}: "${fingerprint}" excuses ${covered}; ${hint}` }];
   });
 }
 
-const tooWide: readonly (readonly [RegExp, string])[] = [
+const tooBroad: readonly (readonly [RegExp, string])[] = [
   [/^invalid \S+ unexpected-exit exit code _$/, 'all crashes with an exit code, also new ones'],
   [/^invalid \S+ unexpected-exit SIG\w+$/, 'all crashes with this signal, also new ones'],
   [/^invalid .+ not-linearizable$/, 'all violations of linearizability, also new kinds'],

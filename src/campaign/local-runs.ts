@@ -1,6 +1,6 @@
 /**
- * Makes the runs of a campaign on this machine. If a worker crashes or hangs, the row has the
- * verdict `error`, and a new worker makes the next run.
+ * Executes a campaign's runs on this machine. If a worker process crashes or hangs, the run's row
+ * gets the verdict `error`, and a new worker takes the next run.
  */
 import { openWorker, type Worker } from './workers/worker.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
@@ -16,7 +16,7 @@ export const localRuns =
     const { stopNow } = options;
     const perform = async (run: number, worker: Worker): Promise<void> => {
       const row = await makeRun(plannedRun(campaign, run), worker, { ...campaign, ...options });
-      // The outcome of a worker that was ended on purpose looks like a crash.
+      // A worker that was stopped on purpose looks like a crash, so its row is dropped.
       if (row !== undefined && !stopNow.aborted) record(row);
     };
     const open = (): Worker => openWorkerFor(campaign);

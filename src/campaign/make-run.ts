@@ -1,9 +1,9 @@
 /**
- * Makes one run of a campaign with a worker, and summarizes the result in a row.
+ * Executes one run of a campaign on a worker, and summarizes the result in a row.
  *
- * With virtual time, a run is made in memory. If it is not valid, it is repeated in a folder: the
- * same plan gives the same run. Otherwise the run is made in a folder from the beginning, and the
- * folder is removed if it is not needed.
+ * A simulated run executes in memory. If it is not valid, it is repeated with a folder, which works
+ * because the same plan gives the same run. Other runs have a folder from the start, which is
+ * removed if it is not needed.
  */
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -20,38 +20,38 @@ import { rounded, rowOf, type Row } from './row.ts';
 
 export interface MakeRunOptions extends Pick<Campaign, 'keep' | 'runSecondsMax' | 'coverage'> {
   readonly folder: string;
-  /** Aborts to heal, end the run, and judge the recorded history. */
+  /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
   readonly signal: AbortSignal;
   /** Called with problems that do not affect the run itself. */
   readonly onNote: (line: string) => void;
 }
 
 /**
- * Undefined if the run was stopped without a result. A run that proves nothing because it was drawn
- * short, or with too many faults, is made again: see `easedRun`.
+ * Returns undefined if the run was stopped without a result. A run that proves nothing, because its
+ * seed drew a short time limit or too many faults, is retried with milder settings (`easedRun`).
  */
 export async function makeRun(
   run: PlannedRun,
   worker: Worker,
   options: MakeRunOptions,
 ): Promise<Row | undefined> {
-  const row = await makeOnce(run, worker, options);
+  const row = await runOnce(run, worker, options);
   const eased = row?.reason === 'vacuous' ? easedRun(run) : undefined;
   if (row === undefined || eased === undefined) return row;
   if (row.folder !== undefined)
     rmSync(join(options.folder, row.folder), { recursive: true, force: true });
-  const again = await makeOnce(eased, worker, options);
+  const rerun = await runOnce(eased, worker, options);
   return (
-    again && {
-      ...again,
+    rerun && {
+      ...rerun,
       isEased: true,
-      cpuSeconds: rounded(row.cpuSeconds + again.cpuSeconds),
-      ...(row.coverage && { coverage: [...row.coverage, ...(again.coverage ?? [])] }),
+      cpuSeconds: rounded(row.cpuSeconds + rerun.cpuSeconds),
+      ...(row.coverage && { coverage: [...row.coverage, ...(rerun.coverage ?? [])] }),
     }
   );
 }
 
-async function makeOnce(
+async function runOnce(
   run: PlannedRun,
   worker: Worker,
   options: MakeRunOptions,
@@ -66,20 +66,20 @@ async function makeOnce(
   };
   if (!traitsOf(plan.runtime).isVirtual || keep === 'all') {
     const outcome = await worker.run({ ...inFolder, coverage }, signal, options.onNote);
-    return await kept(rowOf(run, outcome), outcome, options);
+    return await applyKeep(rowOf(run, outcome), outcome, options);
   }
   const outcome = await worker.run({ mode: 'simulate', plan, secondsMax, coverage }, signal);
   const row = rowOf(run, outcome);
   if (row === undefined || row.verdict === 'valid' || outcome.how !== 'judged') return row;
   if (keep === 'none') return row;
-  const again = await worker.run(inFolder, signal);
-  if (again.how === 'judged' && !again.verdict.interrupted && differs(outcome, again))
-    return repeatedOtherwise(row, outcome, again, folder);
-  return await kept(row, again, options);
+  const rerun = await worker.run(inFolder, signal);
+  if (rerun.how === 'judged' && !rerun.verdict.interrupted && differs(outcome, rerun))
+    return nondeterministicRow(row, outcome, rerun, folder);
+  return await applyKeep(row, rerun, options);
 }
 
-/** Writes the report and keeps the run's folder, or removes the folder, as `--keep` says. */
-async function kept(
+/** Keeps the run's folder and writes its report, or removes the folder, depending on `--keep`. */
+async function applyKeep(
   row: Row | undefined,
   outcome: TaskOutcome,
   { folder, keep, onNote }: MakeRunOptions,
@@ -110,13 +110,13 @@ const differs = (a: Judged, b: Judged): boolean =>
  * The row of a run that was not deterministic. This is an error, because the results of other seeds
  * cannot be trusted either.
  */
-function repeatedOtherwise(row: Row, first: Judged, again: Judged, folder: string): Row {
+function nondeterministicRow(row: Row, first: Judged, rerun: Judged, folder: string): Row {
   const { kind: _, reason: __, failureKinds: ___, ...rest } = row;
   return {
     ...rest,
     verdict: 'error',
     errorCode: 'harness',
-    summary: `the same plan came to ${verdictWords(first.verdict)} and then to ${verdictWords(again.verdict)}: ${first.verdict.summary}`,
-    ...(again.folder === undefined ? {} : { folder: relative(folder, again.folder) }),
+    summary: `the same plan came to ${verdictWords(first.verdict)} and then to ${verdictWords(rerun.verdict)}: ${first.verdict.summary}`,
+    ...(rerun.folder === undefined ? {} : { folder: relative(folder, rerun.folder) }),
   };
 }

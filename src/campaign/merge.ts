@@ -1,4 +1,7 @@
-/** Makes one campaign of its shards. Their folders are only read, and nothing in them is run. */
+/**
+ * Merges the shards of a campaign into one. Their folders are only read; nothing in them is
+ * executed.
+ */
 import { cpSync, existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -12,13 +15,13 @@ import type { RowSource, Work } from './run-campaign.ts';
 import { openRunSet } from './run-set.ts';
 
 export interface Merge {
-  /** The whole of which the folders are parts. */
+  /** The whole campaign that the shards belong to. */
   readonly campaign: Campaign;
   readonly folders: readonly string[];
   readonly source: RowSource;
 }
 
-/** Throws a usage error for parts of different campaigns, and a data error for a damaged one. */
+/** Throws a usage error for shards of different campaigns, and a data error for a damaged shard. */
 export function openMerge(paths: readonly string[]): Merge {
   const folders = [...new Set(paths.flatMap(campaignsAt))];
   const { shard: _, ...campaign } = readCampaign(folders[0]!);
@@ -39,7 +42,7 @@ export function openMerge(paths: readonly string[]): Merge {
     for (const folder of folders)
       for (const { run, row } of storedRows(folder, campaign)) {
         if (work.noMore.aborted) return;
-        // A shard that was made twice may have passed once: that must not hide its violation.
+        // A shard that ran twice may have passed once, which must not hide its violation.
         if (invalid.has(run) && row.verdict !== 'invalid') continue;
         if (!taken.add(run)) continue;
         work.record(await withCopiedFolder(withOwnReplay(row, campaign, run), folder, work));
@@ -48,7 +51,7 @@ export function openMerge(paths: readonly string[]): Merge {
   return { campaign, folders, source };
 }
 
-/** As deep as `artifacts/shard-1/results/campaigns/NAME`. */
+/** Deep enough to reach `artifacts/shard-1/results/campaigns/NAME`. */
 const depthMax = 4;
 
 function campaignsAt(path: string): string[] {
@@ -76,7 +79,10 @@ function differenceOf(one: Campaign, other: Campaign): string | undefined {
   return Object.keys({ ...a, ...b }).find((name) => !isDeepStrictEqual(a[name], b[name]));
 }
 
-/** `given` says where settings came from, which may differ from machine to machine. */
+/**
+ * What all shards must agree on. A plan's `given` is excluded: it records where settings came from,
+ * which may differ between machines.
+ */
 const aspectsOf = ({ dsp, seeds, cells, coverage }: Campaign): Record<string, unknown> => ({
   'the version of dsp': dsp,
   '--seed': seeds.first,

@@ -20,11 +20,11 @@ import { readKnownFile, type KnownLine } from './known-file.ts';
 export interface Policy {
   readonly known: readonly KnownLine[];
   readonly failOn: readonly string[];
-  /** What the policy lets pass that its author may not expect. */
+  /** Warnings about failures that the policy lets pass, perhaps unintentionally. */
   readonly warnings: readonly string[];
 }
 
-/** Undefined without both flags. Throws a usage error for an invalid value or file. */
+/** Returns undefined if neither flag is set. Throws a usage error for an invalid value or file. */
 export function readPolicy(path?: string, verdicts?: string): Policy | undefined {
   if (path === undefined && verdicts === undefined) return undefined;
   const failOn = (verdicts ?? 'invalid,unknown').split(',').map((word) => word.trim());
@@ -50,6 +50,7 @@ export function linesFor(kind: FailureKind, { known }: Policy): KnownLine[] {
   return known.filter(({ readings }) => readings.some((reading) => names.has(reading)));
 }
 
+/** Whether a failure fails the command. Without a policy, everything except a warning does. */
 export const fails = (kind: FailureKind, policy: Policy | undefined): boolean =>
   policy === undefined
     ? !isWarningKind(kind)

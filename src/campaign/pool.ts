@@ -22,16 +22,16 @@ export async function workThrough<Work>(
   options: PoolOptions,
 ): Promise<void> {
   // The workers share one iterator, so that each piece of work is done once.
-  const rest = work[Symbol.iterator]();
+  const iterator = work[Symbol.iterator]();
   const failed = new AbortController();
   const ended = AbortSignal.any([options.signal, options.stopNow, failed.signal]);
-  const hand = async (): Promise<void> => {
+  const workerLoop = async (): Promise<void> => {
     await using worker = options.open();
     const stop = (): void => void worker[Symbol.asyncDispose]();
     options.stopNow.addEventListener('abort', stop);
     try {
       while (!ended.aborted) {
-        const next = rest.next();
+        const next = iterator.next();
         if (next.done === true) break;
         await perform(next.value, worker);
       }
@@ -42,6 +42,6 @@ export async function workThrough<Work>(
       options.stopNow.removeEventListener('abort', stop);
     }
   };
-  const hands = await Promise.allSettled(Array.from({ length: options.workers }, hand));
-  for (const each of hands) if (each.status === 'rejected') throw each.reason;
+  const loops = await Promise.allSettled(Array.from({ length: options.workers }, workerLoop));
+  for (const each of loops) if (each.status === 'rejected') throw each.reason;
 }

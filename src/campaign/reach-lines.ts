@@ -1,4 +1,7 @@
-/** What the runs of a campaign have not reached, as lines for the terminal and the summary. */
+/**
+ * Formats a campaign's assertion and code coverage, and what no run reached, for the terminal and
+ * `summary.md`.
+ */
 import { join } from 'node:path';
 import { grouped } from '../core/text/numbers.ts';
 import type { CoverageSummary, Share } from '../runtimes/coverage/summary.ts';
@@ -43,12 +46,12 @@ function coverageLines(coverage: CoverageSummary, folder: string, listedMax: num
   ];
 }
 
-const shareText = ([what, { entered, of }]: readonly [string, Share]): string =>
-  `${grouped(entered)} of ${grouped(of)} ${what}`;
+const shareText = ([label, { entered, of }]: readonly [string, Share]): string =>
+  `${grouped(entered)} of ${grouped(of)} ${label}`;
 
 function list(title: string, items: readonly string[], listedMax: number): string[] {
   if (items.length === 0) return [];
-  const beyond = items.length - listedMax;
-  const more = beyond > 0 ? [`and ${grouped(beyond)} more in ${campaignFiles.summaryData}`] : [];
+  const omitted = items.length - listedMax;
+  const more = omitted > 0 ? [`and ${grouped(omitted)} more in ${campaignFiles.summaryData}`] : [];
   return [`  ${title}:`, ...[...items.slice(0, listedMax), ...more].map((item) => `    ${item}`)];
 }

@@ -14,11 +14,13 @@ export function withRecordedSeeds(selftest: Selftest, path: string): Selftest {
   }));
   const sorted = [
     ...Map.groupBy(hunts, ({ system, bug }) => `${system} ${bug.id}`).values(),
-  ].flatMap((own) => own.toSorted((a, b) => Number(!a.recordedSeed) - Number(!b.recordedSeed)));
+  ].flatMap((bugHunts) =>
+    bugHunts.toSorted((a, b) => Number(!a.recordedSeed) - Number(!b.recordedSeed)),
+  );
   return { ...selftest, hunts: sorted };
 }
 
-/** Keeps the lines of searches that were not made. */
+/** Updates the file with these results, keeping the lines of searches that did not run. */
 export function recordSeeds(path: string, results: readonly HuntResult[]): void {
   const seeds = readSeeds(path);
   for (const { system, bug, nemesis, seed } of results) {
@@ -27,11 +29,11 @@ export function recordSeeds(path: string, results: readonly HuntResult[]): void 
     else seeds.set(key, seed);
   }
   const lines = Array.from(seeds, ([key, seed]) => `${key} ${seed}\n`);
-  accessing(() => writeFileSync(path, lines.toSorted().join('')));
+  withUsageError(() => writeFileSync(path, lines.toSorted().join('')));
 }
 
 function readSeeds(path: string): Map<string, string> {
-  const text = existsSync(path) ? accessing(() => decodeText(readFileSync(path))) : '';
+  const text = existsSync(path) ? withUsageError(() => decodeText(readFileSync(path))) : '';
   const seeds = new Map<string, string>();
   for (const [index, line] of text.split('\n').entries()) {
     if (line.trim() === '') continue;
@@ -43,7 +45,7 @@ function readSeeds(path: string): Map<string, string> {
   return seeds;
 }
 
-function accessing<T>(access: () => T): T {
+function withUsageError<T>(access: () => T): T {
   try {
     return access();
   } catch (cause) {

@@ -46,7 +46,7 @@ export function* readRows(folder: string, campaign = readCampaign(folder)): Gene
 export interface StoredRow {
   readonly row: Row;
   readonly run: number;
-  /** The line's place in the file, with its line end. */
+  /** The line's position and length in the file, including its newline. */
   readonly offset: number;
   readonly bytes: number;
 }
@@ -63,8 +63,11 @@ export function* storedRows(folder: string, campaign: Campaign): Generator<Store
   let offset = 0;
   for (const piece of piecesOfFile(path)) {
     for (let start = 0, end; (end = piece.indexOf('\n', start)) >= 0; start = end + 1) {
-      const place = `${path}:${(line += 1)}`;
-      const row = checkedRow(parseJson(piece.toString('utf8', start, end), anything, place), place);
+      const location = `${path}:${(line += 1)}`;
+      const row = checkedRow(
+        parseJson(piece.toString('utf8', start, end), anything, location),
+        location,
+      );
       const run = runNumberOf(campaign, row);
       if (run !== undefined && seen.add(run))
         yield { row, run, offset: offset + start, bytes: end + 1 - start };
@@ -75,8 +78,10 @@ export function* storedRows(folder: string, campaign: Campaign): Generator<Store
 
 const anything = z.unknown();
 
-/** Keeps the order of the fields, so that a row that is passed on stays the same text. */
-export const checkedRow = (value: unknown, place: string): Row => ({
+/**
+ * Validates a row. It keeps the order of the fields, so that the row serialises to the same line.
+ */
+export const checkedRow = (value: unknown, location: string): Row => ({
   ...(value as object),
-  ...checked(value, rowSchema, place),
+  ...checked(value, rowSchema, location),
 });

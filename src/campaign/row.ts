@@ -29,16 +29,16 @@ export interface Row extends Pick<
   readonly warnings?: readonly FailureKind[];
   /** Absent if the run crashed or hung. */
   readonly counts?: RunCounts;
-  /** Only on its way to the campaign, which adds it up; `rows.jsonl` does not have it. */
+  /** Only in transit to the campaign, which sums it up. It is not written to `rows.jsonl`. */
   readonly coverage?: readonly FileCoverage[];
   readonly wallSeconds: number;
-  /** The worker's process, without nodes that are separate processes. */
+  /** The CPU time of the worker process, excluding nodes that run as separate processes. */
   readonly cpuSeconds: number;
   /** The memory of the worker's process after the run. */
   readonly memoryMegabytes?: number;
   /** The path of the run's folder, relative to the campaign's. */
   readonly folder?: string;
-  /** The drawn run proved nothing, and this is the row of its `easedRun`. */
+  /** True if the original run proved nothing, and this is the row of its `easedRun`. */
   readonly isEased?: boolean;
   /** The command that repeats this run. */
   readonly replay: string;
@@ -69,9 +69,9 @@ export function rowOf({ cell, plan }: PlannedRun, outcome: TaskOutcome): Row | u
   const warnings = warningsOf(verdict);
   return {
     ...base,
-    ...wordsOf(verdict),
+    ...verdictFields(verdict),
     summary: verdict.summary,
-    ...blameOf(verdict),
+    ...failureFields(verdict),
     ...(warnings.length > 0 && { warnings }),
     counts: verdict.counts,
     ...present({ goals: verdict.goals, coverage: outcome.coverage }),
@@ -80,7 +80,9 @@ export function rowOf({ cell, plan }: PlannedRun, outcome: TaskOutcome): Row | u
   };
 }
 
-/** Users paste `replay` into a shell, so it is never taken from a file or from the queue. */
+/**
+ * Regenerates `replay`. Users paste it into a shell, so it is never trusted from a file or queue.
+ */
 export function withOwnReplay(row: Row, campaign: Campaign, run: number): Row {
   const planned = plannedRun(campaign, run);
   return { ...row, replay: replayCommand(((row.isEased && easedRun(planned)) || planned).plan) };
@@ -88,7 +90,7 @@ export function withOwnReplay(row: Row, campaign: Campaign, run: number): Row {
 
 export const rounded = (seconds: number): number => Math.round(seconds * 1000) / 1000;
 
-function wordsOf({ verdict, kind, reason, errorCode }: BriefVerdict) {
+function verdictFields({ verdict, kind, reason, errorCode }: BriefVerdict) {
   return {
     verdict,
     ...present({ kind, reason }),
@@ -96,17 +98,17 @@ function wordsOf({ verdict, kind, reason, errorCode }: BriefVerdict) {
   };
 }
 
-function blameOf(said: BriefVerdict): Pick<Row, 'checker' | 'finding' | 'failureKinds'> {
-  if (said.verdict === 'valid') return {};
-  const failed = said.checks.filter(
-    ({ verdict }) => verdict.verdict !== 'valid' && describeVerdict(verdict) === verdictWords(said),
+function failureFields(run: BriefVerdict): Pick<Row, 'checker' | 'finding' | 'failureKinds'> {
+  if (run.verdict === 'valid') return {};
+  const failed = run.checks.filter(
+    ({ verdict }) => verdict.verdict !== 'valid' && describeVerdict(verdict) === verdictWords(run),
   );
-  const [finding] = said.findings;
-  // A broken invariant may lead, and its finding has the name of its check.
+  const [finding] = run.findings;
+  // The finding of a broken invariant has its check's name as its type, so prefer that check.
   const decisive = failed.find(({ checker }) => checker === finding?.type) ?? failed[0];
   return present({
     checker: decisive?.checker,
     finding: finding?.type,
-    failureKinds: failureKindsOf(said),
+    failureKinds: failureKindsOf(run),
   });
 }

@@ -1,8 +1,9 @@
 /**
- * Gets the rows that a campaign does not have yet from a source, and writes the summary.
+ * Runs a campaign: gets the missing rows from a source (local workers, a queue or merged shards),
+ * and writes the summary.
  *
- * A row is written as soon as it arrives, so an interruption loses only the runs in progress. When
- * all are there, they are sorted: the results are the same whichever source made them.
+ * A row is written as soon as it arrives, so an interruption loses only the runs in progress. Once
+ * all rows are there they are sorted, so the results do not depend on the source.
  */
 import { readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -60,7 +61,7 @@ export async function runCampaign(
   options: CampaignOptions,
 ): Promise<CampaignSummary> {
   const { folder, policy } = options;
-  const made = openRunSet(campaign);
+  const finished = openRunSet(campaign);
   let tally = openTally(campaign, policy);
   let lastRun = -1;
   let isSorted = true;
@@ -70,29 +71,29 @@ export async function runCampaign(
     lastRun = run;
   };
   dropIncompleteRow(folder);
-  for (const { run, row } of rowsToShow(folder, campaign)) if (made.add(run)) count(run, row);
+  for (const { run, row } of rowsToShow(folder, campaign)) if (finished.add(run)) count(run, row);
   const earlier = tally.total();
   options.onTally(earlier);
-  const enough = new AbortController();
+  const stopEarly = new AbortController();
   const coverage = campaign.coverage
     ? (await import('./campaign-coverage.ts')).openCoverage(folder)
     : undefined;
   await options.source({
     ...options,
     campaign,
-    missing: made.missing(),
+    missing: finished.missing(),
     missingCount: earlier.planned - earlier.runs,
-    noMore: AbortSignal.any([options.signal, enough.signal]),
+    noMore: AbortSignal.any([options.signal, stopEarly.signal]),
     totals: coverage,
     record({ coverage: files, ...row }) {
       const run = runNumberOf(campaign, row);
-      if (run === undefined || !made.add(run)) return;
+      if (run === undefined || !finished.add(run)) return;
       appendRow(folder, row);
       if (files !== undefined) coverage?.addRun(run, files);
       count(run, row);
       options.onTally(tally.total());
       options.onRow(row);
-      if (options.stopAtFirst && runFails(row, policy)) enough.abort();
+      if (options.stopAtFirst && runFails(row, policy)) stopEarly.abort();
     },
   });
   tidyRuns(join(folder, campaignFiles.runs));
@@ -106,7 +107,10 @@ export async function runCampaign(
   return summary;
 }
 
-/** The command of a valid run is never shown, and there may be millions of them. */
+/**
+ * The stored rows, with trusted replay commands. Valid rows are left as they are, because their
+ * commands are never shown and there may be millions.
+ */
 function* rowsToShow(folder: string, campaign: Campaign): Generator<StoredRow, void> {
   for (const stored of storedRows(folder, campaign)) {
     const { row, run } = stored;

@@ -1,6 +1,6 @@
 /**
- * Makes the runs of a selftest on a pool of workers, and summarizes which bugs were found and which
- * runs failed. No files are left.
+ * Executes a selftest on a pool of workers, and summarizes which planted bugs were found and which
+ * runs of correct systems failed. It leaves no files.
  */
 import { openWorker, type Worker } from './workers/worker.ts';
 import { plannedRuns, type PlannedRun } from './campaign.ts';
@@ -19,13 +19,13 @@ export interface SelftestSummary {
    * Every bug that this runtime can expose was found, and every run of a correct system is valid.
    */
   readonly passed: boolean;
-  /** All searches ended, and all runs of correct systems were made. */
+  /** True if all searches ended and all runs of correct systems finished. */
   readonly complete: boolean;
   readonly summary: string;
   /** In the order of the systems' lists; interrupted searches are left out. */
   readonly hunts: readonly HuntResult[];
   readonly leftOut: readonly LeftOut[];
-  /** Absent if no correct system was tested. */
+  /** The runs of correct systems, those without planted bugs; absent if there were none. */
   readonly right?: CampaignSummary;
 }
 
@@ -71,8 +71,8 @@ export async function runSelftest(
   const skipped = new Set<Hunt>();
   const tally = right === undefined ? undefined : openTally(right);
   let runs = 0;
-  const tell = (made: number): void => {
-    runs += made;
+  const reportProgress = (newRuns: number): void => {
+    runs += newRuns;
     const total = tally?.total();
     onProgress({
       runs,
@@ -85,21 +85,21 @@ export async function runSelftest(
   };
   const perform = async (work: Work, worker: Worker): Promise<void> => {
     if (work.kind === 'hunt') {
-      for (const [at, each] of work.hunts.entries()) {
-        const result = await hunt(each, worker, signal, () => tell(1));
+      for (const [index, each] of work.hunts.entries()) {
+        const result = await hunt(each, worker, signal, () => reportProgress(1));
         if (result === undefined || stopNow.aborted) break;
         results.set(each, result);
         if (!result.found) continue;
-        for (const other of work.hunts.slice(at + 1)) skipped.add(other);
+        for (const other of work.hunts.slice(index + 1)) skipped.add(other);
         break;
       }
-      return tell(0);
+      return reportProgress(0);
     }
     const options = { ...right!, folder: '', signal, onNote: () => undefined };
     const row = await makeRun(work.run, worker, options);
     if (row === undefined || stopNow.aborted) return;
     tally!.add(row);
-    tell(1);
+    reportProgress(1);
   };
   const memoryMegabytes = Math.max(...plansIn(selftest).map(memoryMegabytesOf));
   await workThrough(workOf(selftest, stopAtFirst), perform, {
@@ -138,7 +138,7 @@ function summaryOf(
     passed: complete && found.size === bugs.size && rightPassed,
     complete,
     summary: [
-      `${found.size} of ${bugs.size} bugs found${median([...found.values()].map(least))}`,
+      `${found.size} of ${bugs.size} bugs found${medianText([...found.values()].map(leastCpuSeconds))}`,
       ...(leftOut.length === 0 ? [] : [`${leftOut.length} left out`]),
       ...(right === undefined ? [] : [`right systems: ${right.summary}`]),
     ].join('; '),
@@ -149,10 +149,10 @@ function summaryOf(
 }
 
 /** A bug may be found under several nemeses; the one that needed the least CPU time counts. */
-const least = (hunts: readonly HuntResult[]): number =>
+const leastCpuSeconds = (hunts: readonly HuntResult[]): number =>
   Math.min(...hunts.map(({ cpuSeconds }) => cpuSeconds));
 
-function median(seconds: readonly number[]): string {
+function medianText(seconds: readonly number[]): string {
   if (seconds.length === 0) return '';
   const middle = seconds.toSorted((a, b) => a - b)[Math.floor(seconds.length / 2)]!;
   return `, in ${middle.toFixed(1)} CPU seconds at the median`;

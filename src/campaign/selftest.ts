@@ -1,7 +1,7 @@
 /**
- * Tests the harness itself: searches for every planted bug under each nemesis that should expose
- * it, and runs every correct system under each nemesis and the mix of all. This module selects the
- * runs; `run-selftest.ts` makes them.
+ * Plans `dsp selftest`, which tests the harness itself. It searches for every planted bug under
+ * each nemesis that should expose it, and runs every correct system under each nemesis and the mix
+ * of all. This module selects the runs; `run-selftest.ts` executes them.
  */
 import { seedOfRun, type Settings } from '../config/settings.ts';
 import { patternNamed, patternNames } from '../../nodes/patterns/registry.ts';
@@ -34,7 +34,7 @@ export interface Hunt {
   readonly plan: Plan;
   /** The settings that each seed draws. */
   readonly variation: Variation;
-  /** It has exposed the bug before, and is tried first. */
+  /** A seed that exposed the bug earlier. It is tried first. */
   readonly recordedSeed?: string | undefined;
   readonly seedsMax: number;
   readonly runSecondsMax: number;
@@ -47,9 +47,9 @@ export interface LeftOut {
 }
 
 export interface SelftestSize {
-  /** The maximum for each bug and nemesis. */
+  /** The maximum number of seeds for each bug and nemesis. */
   readonly seeds: number;
-  /** For each correct system and nemesis; 0 for none. */
+  /** The number of seeds for each correct system and nemesis; 0 for none. */
   readonly rightSeeds: number;
   /** The workload of every run; by default that of the pattern. */
   readonly workload?: string;
@@ -67,9 +67,9 @@ export function selftestOf(
   definitions: Definitions,
 ): Selftest {
   refuseUnknownBugs(settings, definitions);
-  const right = { ...settings, nemeses: [], bugs: [] };
+  const baseSettings = { ...settings, nemeses: [], bugs: [] };
   const tested = Object.values(definitions.systems).filter((system) =>
-    canRun(system, right, definitions),
+    canRun(system, baseSettings, definitions),
   );
   const hunts = tested.flatMap((system) => huntsIn(system, settings, size, definitions));
   const leftOut = tested.flatMap((system) => leftOutOf(system, settings));
@@ -81,7 +81,10 @@ export function selftestOf(
   return {
     hunts,
     leftOut,
-    right: size.rightSeeds === 0 ? undefined : rightCampaign(settings, tested, size, definitions),
+    right:
+      size.rightSeeds === 0
+        ? undefined
+        : correctSystemsCampaign(settings, tested, size, definitions),
   };
 }
 
@@ -89,9 +92,9 @@ function refuseUnknownBugs({ bugs }: Settings, definitions: Definitions): void {
   const known = Object.values(definitions.systems).flatMap((system) =>
     system.bugs.map(({ id }) => id),
   );
-  const stranger = bugs.find((bug) => !known.includes(bug));
-  if (stranger !== undefined)
-    throw usageError(`--bug: ${stranger} is not known`, nearestHint(stranger, known));
+  const unknown = bugs.find((bug) => !known.includes(bug));
+  if (unknown !== undefined)
+    throw usageError(`--bug: ${unknown} is not known`, nearestHint(unknown, known));
 }
 
 function canRun(system: System, settings: Settings, definitions: Definitions): boolean {
@@ -100,7 +103,7 @@ function canRun(system: System, settings: Settings, definitions: Definitions): b
   return system.bugs.length > 0 && runtime.refuses(system, plan) === undefined;
 }
 
-const wantedOf = ({ bugs }: System, settings: Settings): readonly BugInfo[] =>
+const selectedBugs = ({ bugs }: System, settings: Settings): readonly BugInfo[] =>
   settings.bugs.length === 0 ? bugs : bugs.filter(({ id }) => settings.bugs.includes(id));
 
 function huntsIn(
@@ -109,22 +112,22 @@ function huntsIn(
   { seeds, workload, isFree }: SelftestSize,
   definitions: Definitions,
 ): Hunt[] {
-  return wantedOf(system, settings).flatMap((bug) =>
+  return selectedBugs(system, settings).flatMap((bug) =>
     triggerNemeses(bug.shows, settings.runtime).map((together, _, all) => {
-      const shown = triggerSettings([bug.id], settings.runtime)!;
-      const own = {
+      const trigger = triggerSettings([bug.id], settings.runtime)!;
+      const huntSettings = {
         ...settings,
         system: system.name,
-        workload: workload ?? shown.workload,
+        workload: workload ?? trigger.workload,
         nemeses: together,
         bugs: [bug.id],
         stability: {
           ...settings.stability,
-          ...(shown.faultSeconds === undefined ? {} : { faultSeconds: shown.faultSeconds }),
+          ...(trigger.faultSeconds === undefined ? {} : { faultSeconds: trigger.faultSeconds }),
         },
       };
-      const options = withDefaultOptions(own, shown.option, definitions);
-      const plan = makePlan({ ...own, options }, definitions);
+      const options = withDefaultOptions(huntSettings, trigger.option, definitions);
+      const plan = makePlan({ ...huntSettings, options }, definitions);
       const others = all.flat().filter((family) => !together.includes(family));
       const variation =
         isFree === undefined
@@ -147,7 +150,7 @@ function huntsIn(
 }
 
 const leftOutOf = (system: System, settings: Settings): LeftOut[] =>
-  wantedOf(system, settings)
+  selectedBugs(system, settings)
     .filter((bug) => triggerNemeses(bug.shows, settings.runtime).length === 0)
     .map(({ id, shows }) => ({
       system: system.name,
@@ -167,7 +170,7 @@ export function* plansOfHunt({ plan, seedsMax, variation, recordedSeed }: Hunt):
  * The system of each pattern whose bugs are searched for, with the pattern's workload and options.
  * Combinations that several patterns share are run once.
  */
-function rightCampaign(
+function correctSystemsCampaign(
   settings: Settings,
   tested: readonly System[],
   { rightSeeds, workload, isFree }: SelftestSize,

@@ -8,12 +8,13 @@ import { runNumbers, type Campaign } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { storedRows } from './row-file.ts';
 
-/** Replaces the file atomically. A file with lines that do not count is left as it is. */
+/** Replaces the file atomically. A file with duplicate or unplanned rows is left as it is. */
 export function sortRows(folder: string, campaign: Campaign): void {
   const path = join(folder, campaignFiles.rows);
   using rows = opened(path, 'r');
-  using index = draft(`${path}.${process.pid}.index`);
-  using sorted = draft(`${path}.${process.pid}.tmp`);
+  using index = temporaryFile(`${path}.${process.pid}.index`);
+  using sorted = temporaryFile(`${path}.${process.pid}.tmp`);
+  // The index has one fixed-size entry for each run number: its line's offset and length.
   const entry = new Float64Array(2);
   const { byteLength } = entry;
   for (const { run, offset, bytes } of storedRows(folder, campaign)) {
@@ -40,7 +41,7 @@ function opened(path: string, flags: string): OpenFile {
   return { file, path, [Symbol.dispose]: () => fs.closeSync(file) };
 }
 
-function draft(path: string): OpenFile {
+function temporaryFile(path: string): OpenFile {
   const file = fs.openSync(path, 'w+');
   const remove = (): void => {
     fs.closeSync(file);

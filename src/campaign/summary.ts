@@ -17,17 +17,17 @@ import type { Row } from './row.ts';
 export interface CampaignSummary extends Counts {
   readonly format: 'dsp-campaign-summary';
   readonly version: 1;
-  /** The worst of all runs. Runs that have not been made count as `unknown`. */
+  /** The worst verdict of all runs. Runs that have not finished count as `unknown`. */
   readonly verdict: Row['verdict'];
   /** Only with `error`. */
   readonly errorCode?: NonNullable<Row['errorCode']>;
   /** One sentence with the numbers of runs by verdict, and the confidence. */
   readonly summary: string;
-  /** All planned runs have been made. */
+  /** True if all planned runs have finished. */
   readonly complete: boolean;
   readonly seed: string;
   readonly cells: readonly CellSummary[];
-  /** The first thousand, in the order of `rows.jsonl`. */
+  /** The first thousand rows that are not valid, in the order of `rows.jsonl`. */
   readonly failures: readonly Row[];
   /** The number of further failures, which are only in `rows.jsonl`. */
   readonly failuresBeyond: number;
@@ -70,7 +70,7 @@ const failuresMax = 1000;
 /** Creates empty counts. Rows of cells that the campaign does not have are ignored. */
 export function openTally(campaign: Campaign, policy?: Policy): Tally {
   const cells = new Map(
-    [...runsPlanned(campaign)].map(([name, planned]) => [name, { ...none, planned }]),
+    [...runsPlanned(campaign)].map(([name, planned]) => [name, { ...zeroCounts, planned }]),
   );
   const failures: Row[] = [];
   const groups = openGroups();
@@ -78,7 +78,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
   const gate = policy && openGate(policy);
   const goals = openGoals(campaign.goals);
   let failed = 0;
-  const total = (): Counts => [...cells.values()].reduce(sum, none);
+  const total = (): Counts => [...cells.values()].reduce(sum, zeroCounts);
   let worst: Pick<Row, 'verdict' | 'errorCode'> = { verdict: 'valid' };
   return {
     add(row) {
@@ -88,7 +88,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
       counts[row.verdict] += 1;
       counts.cpuSeconds += row.cpuSeconds;
       goals.add(row.goals);
-      if (gravity(row) > gravity(worst)) worst = row;
+      if (severity(row) > severity(worst)) worst = row;
       groups.add(row);
       gate?.add(row);
       if (row.verdict === 'valid') return;
@@ -99,7 +99,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
     total,
     summary() {
       const all = total();
-      const ofGoals = goals.summary();
+      const goalSummary = goals.summary();
       const complete = all.runs === all.planned;
       const { verdict, errorCode } =
         complete || worst.verdict !== 'valid' ? worst : { verdict: 'unknown' as const };
@@ -118,14 +118,14 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
         failures: [...failures],
         failuresBeyond: failed - failures.length,
         ...splitWarnings(groups.all()),
-        ...(ofGoals && { goals: ofGoals }),
-        ...(gate && { gate: gate.result(groups.all(), complete, ofGoals?.unmet) }),
+        ...(goalSummary && { goals: goalSummary }),
+        ...(gate && { gate: gate.result(groups.all(), complete, goalSummary?.unmet) }),
       };
     },
   };
 }
 
-/** Programs that read `groups` take each one for a failure. */
+/** Keeps warnings out of `groups`, because consumers of the JSON treat each group as a failure. */
 function splitWarnings(all: readonly FailureGroup[]): Pick<CampaignSummary, 'groups' | 'warnings'> {
   const warnings = all.filter(isWarningKind);
   return {
@@ -134,9 +134,17 @@ function splitWarnings(all: readonly FailureGroup[]): Pick<CampaignSummary, 'gro
   };
 }
 
-const none = { planned: 0, runs: 0, valid: 0, invalid: 0, unknown: 0, error: 0, cpuSeconds: 0 };
+const zeroCounts = {
+  planned: 0,
+  runs: 0,
+  valid: 0,
+  invalid: 0,
+  unknown: 0,
+  error: 0,
+  cpuSeconds: 0,
+};
 
-const sum = (a: Counts, b: Counts): typeof none => ({
+const sum = (a: Counts, b: Counts): typeof zeroCounts => ({
   planned: a.planned + b.planned,
   runs: a.runs + b.runs,
   valid: a.valid + b.valid,
@@ -150,12 +158,12 @@ const sum = (a: Counts, b: Counts): typeof none => ({
  * The order of the exit statuses: a violation takes precedence over everything else, and a failed
  * run over an unknown verdict.
  */
-const gravity = ({ verdict, errorCode }: Pick<Row, 'verdict' | 'errorCode'>): number =>
+const severity = ({ verdict, errorCode }: Pick<Row, 'verdict' | 'errorCode'>): number =>
   ['valid', 'unknown', 'usage', 'environment', 'harness', 'invalid'].indexOf(
     verdict === 'error' ? (errorCode ?? 'harness') : verdict,
   );
 
-const worth = ({ runs, valid }: Counts): Pick<CellSummary, 'confidence'> =>
+const confidenceOf = ({ runs, valid }: Counts): Pick<CellSummary, 'confidence'> =>
   runs > 0 && valid === runs ? { confidence: confidenceSentence(runs) } : {};
 
 const cellSummary = (
@@ -166,7 +174,7 @@ const cellSummary = (
   name,
   ...counts,
   cpuSeconds: rounded(counts.cpuSeconds),
-  ...worth(counts),
+  ...confidenceOf(counts),
   groups: splitWarnings(groups).groups,
 });
 
@@ -175,11 +183,11 @@ const rounded = (seconds: number): number => Math.round(seconds * 1000) / 1000;
 /** `50 of 100 runs: 49 valid, 1 invalid`. */
 function sentence(counts: Counts): string {
   const { planned, runs } = counts;
-  const made = runs === planned ? runs : `${runs} of ${planned}`;
+  const finished = runs === planned ? runs : `${runs} of ${planned}`;
   const each = (['valid', 'invalid', 'unknown', 'error'] as const)
     .filter((verdict) => counts[verdict] > 0)
     .map((verdict) => `${counts[verdict]} ${verdict}`);
-  const counted = `${made} ${planned === 1 ? 'run' : 'runs'}: ${each.join(', ') || 'none made'}`;
-  const { confidence } = worth(counts);
+  const counted = `${finished} ${planned === 1 ? 'run' : 'runs'}: ${each.join(', ') || 'none made'}`;
+  const { confidence } = confidenceOf(counts);
   return confidence === undefined ? counted : `${counted}; ${confidence}`;
 }

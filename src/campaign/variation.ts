@@ -24,46 +24,56 @@ export interface Variation {
   /** Combinations of families that act at the same time. */
   readonly nemeses?: readonly (readonly string[])[];
   readonly options?: Choices;
-  /** The cell's own workload comes first. */
+  /** The workloads to choose from, starting with the cell's own. */
   readonly workloads?: readonly DrawnWorkload[];
   /** A shorter time limit, which most runs without long faults get. */
   readonly briefSeconds?: number;
-  /** With it, the cells of one seed draw different settings, and take the workloads in turn. */
+  /**
+   * The cell's index in the matrix. If set, the cells of one seed draw different settings, and
+   * rotate through the workloads.
+   */
   readonly place?: number;
 }
 
 type Choices = Readonly<Record<string, readonly string[]>>;
 
 export interface DrawnWorkload extends Required<Pick<Plan, 'workload' | 'options' | 'checks'>> {
-  /** Options of the load that it allows. */
+  /** The load options that a seed may draw for this workload. */
   readonly load: Choices;
   /** Options that are not drawn with it, because they would change its checks. */
   readonly undrawn: readonly string[];
 }
 
 /**
- * The plan with the settings drawn from its seed. Half of all seeds leave a given setting
- * unchanged.
+ * Returns the plan with settings drawn from its seed. Each setting has its own random fork, and
+ * most keep their default for half of all seeds.
  */
 export function variedPlan(plan: Plan, variation: Variation = {}): Plan {
   const { place, workloads = [] } = variation;
-  const ofSeed = seededRandom(plan.seed).fork('settings');
-  const random = place === undefined ? ofSeed : ofSeed.fork(`cell/${place}`);
-  const draw = <T>(setting: string, usual: T, others: readonly T[] = [], keeps = 0.5): T => {
-    const own = random.fork(setting);
-    return others.length === 0 || own.chance(keeps) ? usual : own.pick(others);
+  const seedRandom = seededRandom(plan.seed).fork('settings');
+  const random = place === undefined ? seedRandom : seedRandom.fork(`cell/${place}`);
+  const draw = <T>(
+    setting: string,
+    defaultValue: T,
+    others: readonly T[] = [],
+    keepChance = 0.5,
+  ): T => {
+    const settingRandom = random.fork(setting);
+    return others.length === 0 || settingRandom.chance(keepChance)
+      ? defaultValue
+      : settingRandom.pick(others);
   };
-  const drawOptions = (choices: Choices = {}, keeps?: number): (readonly [string, string])[] =>
+  const drawOptions = (choices: Choices = {}, keepChance?: number): (readonly [string, string])[] =>
     Object.entries(choices).flatMap(([name, values]) => {
-      const value = draw<string | undefined>(`option/${name}`, undefined, values, keeps);
+      const value = draw<string | undefined>(`option/${name}`, undefined, values, keepChance);
       return value === undefined ? [] : [[name, value] as const];
     });
-  const turn = ofSeed.fork('workload').integer(0, 2 ** 20) + (place ?? 0);
+  const rotation = seedRandom.fork('workload').integer(0, 2 ** 20) + (place ?? 0);
   const {
     load,
     undrawn = [],
     ...workload
-  }: Partial<DrawnWorkload> = workloads[turn % workloads.length] ?? {};
+  }: Partial<DrawnWorkload> = workloads[rotation % workloads.length] ?? {};
   const nodes = draw('nodes', plan.nodes, variation.nodes);
   const nemeses = draw('nemeses', plan.nemeses, variation.nemeses);
   const stability = draw('stability', plan.stability, variation.stability);
@@ -91,14 +101,14 @@ export function variedPlan(plan: Plan, variation: Variation = {}): Plan {
   return withNemeses(varied, nemeses);
 }
 
-/** `dsp test` refuses an option of a family that does not act, so the plan loses those. */
+/** Sets the nemeses, and drops the options of inactive families, which `dsp test` would refuse. */
 export function withNemeses(plan: Plan, nemeses: readonly string[]): Plan {
-  const isRead = ([name]: readonly [string, string]): boolean => {
+  const isActiveOption = ([name]: readonly [string, string]): boolean => {
     const [family = '', rest] = name.split('.');
     const isFamily = Object.hasOwn(allNemeses, family) || plan.nemeses.includes(family);
     return rest === undefined || !isFamily || nemeses.includes(family);
   };
-  const options = Object.fromEntries(Object.entries(plan.options).filter(isRead));
+  const options = Object.fromEntries(Object.entries(plan.options).filter(isActiveOption));
   return { ...plan, nemeses, options };
 }
 
@@ -136,7 +146,10 @@ export function variationOf(plan: Plan, isFree: IsFree, definitions: Definitions
   };
 }
 
-/** More workers or replicas need no more clients. */
+/**
+ * Whether the clients scale with `--nodes`. More background workers or replicas need no more
+ * clients.
+ */
 const clientsFollowNodes = (plan: Plan): boolean =>
   plan.roles?.every(({ servesClients, count }) => !servesClients || count === 'nodes') ?? true;
 
@@ -153,4 +166,4 @@ function isPossible(plan: Plan, nodes: number, definitions: Definitions): boolea
 }
 
 export const pairsOf = (families: readonly string[]): readonly (readonly string[])[] =>
-  families.flatMap((one, at) => families.slice(at + 1).map((other) => [one, other]));
+  families.flatMap((one, index) => families.slice(index + 1).map((other) => [one, other]));

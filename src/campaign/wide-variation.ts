@@ -1,6 +1,7 @@
 /**
- * What a campaign draws besides the settings that the selftest also varies: the workload, options
- * that make rare code common, the shape of the load, and a second family of faults.
+ * Extends a cell's variation (`variation.ts`) with what only campaigns draw, and the selftest does
+ * not: the workload, options that make rare code paths common, the shape of the load, and a second
+ * family of faults.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { byWeight } from '../../nemeses/pairs.ts';
@@ -18,12 +19,15 @@ import type { ResolvedPlan } from '../run/plan/resolved-plan.ts';
 import type { DrawnWorkload, Variation } from './variation.ts';
 
 export interface Widening {
-  /** The cell's place in the matrix. */
+  /** The cell's index in the matrix. */
   readonly place: number;
-  /** `configured`: a setting names it, so only a list that has it lets it vary. */
+  /**
+   * How the workload was selected, which decides whether it may vary. A `chosen` one never does,
+   * and a `configured` one only if the system's `variedWorkloads` lists it.
+   */
   readonly workloadIs: 'default' | 'configured' | 'chosen';
   readonly mayBeBrief: boolean;
-  /** Those of a family that the plan lacks apply if a seed adds it. */
+  /** Default options. Those of a family that the plan lacks apply if a seed adds that family. */
   readonly usualOptions: Plan['options'];
   /** The combinations of families that may replace the plan's. */
   readonly pairs: readonly (readonly string[])[];
@@ -32,7 +36,7 @@ export interface Widening {
 /** Three short runs with different settings find more than one long run. */
 const briefSeconds = 10;
 
-/** With fewer, many workloads have too few successes to prove anything. */
+/** With fewer operations, many workloads have too few successes to prove anything. */
 const operationsMin = 500;
 
 /** A shorter load ends before its first phase without writes. */
@@ -47,21 +51,21 @@ export function wideVariation(
   const { system } = resolvePlan(plan, definitions);
   const rare = Object.entries(system.rarePaths ?? {});
   const free = rare.filter(([name]) => !Object.hasOwn(plan.options, name));
-  const ofFamilies = Object.entries(usualOptions).filter(([name]) => name.includes('.'));
-  const options = { ...Object.fromEntries(ofFamilies), ...plan.options };
-  const own = drawnWorkload({ ...plan, options }, definitions);
+  const familyOptions = Object.entries(usualOptions).filter(([name]) => name.includes('.'));
+  const options = { ...Object.fromEntries(familyOptions), ...plan.options };
+  const cellWorkload = drawnWorkload({ ...plan, options }, definitions);
   const isListed = system.variedWorkloads?.includes(plan.workload) === true;
   const operations = plan.timeLimitSeconds * (plan.rateOpsPerSec || Infinity);
-  const isFree =
+  const mayVaryWorkload =
     workloadIs !== 'chosen' &&
     ((isListed && !usesEnv(system)) || (workloadIs === 'default' && operations >= operationsMin));
-  const others = isFree && plan.bugs.length === 0 ? otherWorkloads(plan, definitions) : [];
+  const others = mayVaryWorkload && plan.bugs.length === 0 ? otherWorkloads(plan, definitions) : [];
   return {
     ...base,
     place,
     ...(mayBeBrief && { briefSeconds }),
     options: { ...base.options, ...Object.fromEntries(free) },
-    workloads: [own, ...others],
+    workloads: [cellWorkload, ...others],
     ...(pairs.length > 0 && { nemeses: byWeight(pairs) }),
   };
 }
@@ -76,7 +80,9 @@ function otherWorkloads(plan: Plan, definitions: Definitions): DrawnWorkload[] {
       nearestHint(unknown, Object.keys(definitions.workloads)),
     );
   const wanted = [
-    ...patternNames.map((name) => patternNamed(name)!).filter((its) => its.system === plan.system),
+    ...patternNames
+      .map((name) => patternNamed(name)!)
+      .filter((pattern) => pattern.system === plan.system),
     ...variedWorkloads.map((workload) => ({ workload, options: {} })),
   ];
   const plans = wanted.flatMap(({ workload, options = {} }) =>
@@ -101,8 +107,8 @@ function planWith(
   definitions: Definitions,
 ): Plan | undefined {
   const { format: _, version: __, ...settings } = plan;
-  const ofSystem = Object.entries(added).filter(([name]) => !name.includes('.'));
-  const options = { ...Object.fromEntries(ofSystem), ...plan.options };
+  const systemOptions = Object.entries(added).filter(([name]) => !name.includes('.'));
+  const options = { ...Object.fromEntries(systemOptions), ...plan.options };
   try {
     const made = makePlan({ ...(settings satisfies Settings), workload, options }, definitions);
     if (missesDisks(resolvePlan(made, definitions))) return undefined;
@@ -113,7 +119,7 @@ function planWith(
   }
 }
 
-/** Under a workload that only reads, faults of disks hit nothing, and the run proves nothing. */
+/** Whether disk faults would hit nothing, because the workload only reads. */
 function missesDisks({ workload, nemeses }: ResolvedPlan): boolean {
   const calls = Object.values<CallInfo>(workload.calls as CallTable<Record<string, unknown>>);
   const onlyReads = calls.length > 0 && calls.every(({ readOnly }) => readOnly === true);

@@ -20,7 +20,7 @@ const defaultPath = fileURLToPath(new URL('../../dist/report/page.html', import.
 export const buildPage = async (path = defaultPath): Promise<string> =>
   writePage(path, await withNotice(await bundlePage(new URL('page/', import.meta.url))));
 
-/** The `index.html` of a folder, with its script and styles inside. */
+/** Bundles a folder's `index.html` with its script and styles inlined. */
 export async function bundlePage(folder: URL): Promise<string> {
   const result = await build({
     root: fileURLToPath(folder),
@@ -36,7 +36,7 @@ export async function bundlePage(folder: URL): Promise<string> {
   return String(page.source);
 }
 
-/** Adds the policy, and returns the path. */
+/** Adds the content security policy, writes the page and returns its path. */
 export async function writePage(path: string, html: string): Promise<string> {
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, withPolicy(html));
@@ -74,9 +74,10 @@ function withPolicy(html: string): string {
 }
 
 function hashesOf(html: string, element: RegExp): string {
-  const texts = [...html.matchAll(element)].map((match) => match[1]!);
-  if (texts.length !== 1) throw new Error(`the page has ${texts.length} of ${element}, not one`);
-  return `'sha256-${createHash('sha256').update(texts[0]!).digest('base64')}'`;
+  const contents = [...html.matchAll(element)].map((match) => match[1]!);
+  if (contents.length !== 1)
+    throw new Error(`the page has ${contents.length} of ${element}, not one`);
+  return `'sha256-${createHash('sha256').update(contents[0]!).digest('base64')}'`;
 }
 
 if (import.meta.main) console.log(await buildPage());

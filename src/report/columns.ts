@@ -1,9 +1,9 @@
 /**
- * Columns of whole numbers as short text: zigzag, then seven bits a byte, then base64.
+ * Packs columns of integers into compact strings: zigzag encoding, then varints, then base64.
  *
- * Most columns of a history are small numbers or small steps, one byte each; as JSON they would be
- * three to five times as long. Runs both in Node and in the page, so it uses no API that only one
- * of them has.
+ * Most columns of a history hold small numbers or small deltas, which take one byte each; as JSON
+ * they would be three to five times as long. This module runs both in Node and in the page, so it
+ * uses only APIs that both have.
  */
 
 /** Packs whole numbers up to 2^51 in absolute value, so that twice the number is exact. */
@@ -12,9 +12,9 @@ export function packColumn(numbers: Iterable<number>): string {
   for (const number of numbers) {
     if (!Number.isInteger(number) || Math.abs(number) > 2 ** 51)
       throw new RangeError(`${number} does not fit a column`);
-    let rest = number < 0 ? -2 * number - 1 : 2 * number;
-    for (; rest >= 128; rest = Math.floor(rest / 128)) bytes.push((rest % 128) + 128);
-    bytes.push(rest);
+    let zigzag = number < 0 ? -2 * number - 1 : 2 * number;
+    for (; zigzag >= 128; zigzag = Math.floor(zigzag / 128)) bytes.push((zigzag % 128) + 128);
+    bytes.push(zigzag);
   }
   return toBase64(bytes);
 }
@@ -23,27 +23,27 @@ export function packColumn(numbers: Iterable<number>): string {
 export function unpackColumn(packed: string, count: number): Float64Array {
   const bytes = atob(packed);
   const numbers = new Float64Array(count);
-  let place = 0;
+  let offset = 0;
   for (let i = 0; i < count; i++) {
     let zigzag = 0;
     for (let scale = 1; ; scale *= 128) {
-      if (place >= bytes.length) throw new RangeError(`a column has ${i} numbers, not ${count}`);
-      const byte = bytes.charCodeAt(place++);
+      if (offset >= bytes.length) throw new RangeError(`a column has ${i} numbers, not ${count}`);
+      const byte = bytes.charCodeAt(offset++);
       zigzag += (byte % 128) * scale;
       if (byte < 128) break;
     }
     numbers[i] = zigzag % 2 === 0 ? zigzag / 2 : -(zigzag + 1) / 2;
   }
-  if (place !== bytes.length) throw new RangeError(`a column has more than ${count} numbers`);
+  if (offset !== bytes.length) throw new RangeError(`a column has more than ${count} numbers`);
   return numbers;
 }
 
-/** The difference of each number to the previous one; `running` is the inverse. */
+/** Delta-encodes numbers; `running` is the inverse. */
 export function steps(numbers: readonly number[]): number[] {
   return numbers.map((number, i) => number - (numbers[i - 1] ?? 0));
 }
 
-/** Sums up steps, in place. */
+/** Decodes deltas by computing their running sum, in place. */
 export function running(numbers: Float64Array): Float64Array {
   for (let i = 1; i < numbers.length; i++) numbers[i]! += numbers[i - 1]!;
   return numbers;

@@ -1,6 +1,7 @@
 /**
- * Decides whether the details of a finding can be drawn. A verdict file may be damaged, and a
- * user's own checker may write anything there; other details are shown as JSON.
+ * Validates the `details` of a finding before they are drawn, because a verdict file may be damaged
+ * and a custom checker may put anything there. Each parser returns undefined for details of another
+ * shape, which are then shown as JSON.
  */
 import { z } from 'zod';
 import type { LinearizabilityCounterexample } from '../core/findings/counterexample.ts';
@@ -10,7 +11,7 @@ import type { Period } from '../core/findings/period.ts';
 const text = z.string();
 const number = z.number();
 
-/** Accepts the description as `says` too, its name in verdicts of dsp 0.1. */
+/** An object with a `description`, which verdict files of dsp 0.1 call `says`. */
 const described = (shape: z.ZodRawShape) =>
   z.preprocess(
     (value) =>
@@ -63,8 +64,8 @@ export const stepsIn = (steps: unknown) =>
   z.array(step).min(1).safeParse(steps).data as readonly IsolationStep[] | undefined;
 
 /** The transactions of an anomaly that is not a cycle. */
-export const transactionsIn = (found: unknown) =>
-  z.array(transaction).min(1).safeParse(found).data as readonly IsolationTransaction[] | undefined;
+export const transactionsIn = (value: unknown) =>
+  z.array(transaction).min(1).safeParse(value).data as readonly IsolationTransaction[] | undefined;
 
-export const periodsIn = (found: unknown) =>
-  z.array(period).min(1).safeParse(found).data as readonly Period[] | undefined;
+export const periodsIn = (value: unknown) =>
+  z.array(period).min(1).safeParse(value).data as readonly Period[] | undefined;

@@ -1,5 +1,6 @@
 /**
- * Converts a `not-linearizable` finding for drawing. Lists are bounded; omitted items are counted.
+ * Converts the details of a `not-linearizable` finding into the form that the page draws. Lists are
+ * bounded, and omitted items are counted.
  */
 import type {
   CounterexampleOperation,
@@ -20,18 +21,19 @@ export function counterexampleOf(finding: Finding): LinearizabilityCounterexampl
   return type === 'not-linearizable' ? counterexampleIn(details) : undefined;
 }
 
-/**
- * If there are many operations, those around the one that cannot return, which is always included.
- */
+/** If there are too many operations, keeps a window that includes the blocked one. */
 export function drawnCounterexample(
   counterexample: LinearizabilityCounterexample,
   shown: ShownOperations,
 ): DrawnCounterexample {
   const { model, key, operations, initial, partials, blocked, smallest } = counterexample;
-  const last = operations.findIndex((operation) => operation.invokeIndex === blocked);
-  const from = Math.max(0, Math.min(last - operationsMax + 1, operations.length - operationsMax));
+  const blockedIndex = operations.findIndex((operation) => operation.invokeIndex === blocked);
+  const from = Math.max(
+    0,
+    Math.min(blockedIndex - operationsMax + 1, operations.length - operationsMax),
+  );
   const kept = operations.slice(from, from + operationsMax);
-  const places = new Map(kept.map((operation, i) => [operation.invokeIndex, i]));
+  const indexByInvocation = new Map(kept.map((operation, i) => [operation.invokeIndex, i]));
   return {
     model: textOfLine(model, 80),
     key: key === undefined ? undefined : textOfLine(String(key), 80),
@@ -43,17 +45,17 @@ export function drawnCounterexample(
         states,
         stuck,
       }))
-      .filter(({ stuck }) => places.has(stuck[0]!.invokeIndex))
+      .filter(({ stuck }) => indexByInvocation.has(stuck[0]!.invokeIndex))
       .slice(0, partialsMax)
-      .map((partial) => drawnPartial(partial, places)),
+      .map((partial) => drawnPartial(partial, indexByInvocation)),
     exhaustive: counterexample.exhaustive !== false,
-    blocked: places.get(blocked) ?? -1,
+    blocked: indexByInvocation.get(blocked) ?? -1,
     smallest,
     operationsLeftOut: operations.length - kept.length,
   };
 }
 
-/** Uses the times of the report's history, which may have been generated. */
+/** Prefers the times from the report's history, which are synthetic if the file had none. */
 function drawnOperation(
   {
     invokeIndex,
@@ -84,16 +86,16 @@ const unexplained = 'cannot take effect here';
 
 function drawnPartial(
   { order, states, stuck }: Required<PartialLinearization>,
-  places: ReadonlyMap<number, number>,
+  indexByInvocation: ReadonlyMap<number, number>,
 ): DrawnPartial {
   return {
     steps: order.flatMap((invokeIndex, i) => {
-      const place = places.get(invokeIndex);
+      const place = indexByInvocation.get(invokeIndex);
       const state = textOfLine(states[i] ?? '?', 160);
       return place === undefined ? [] : [{ number: i + 1, place, state }];
     }),
     stuck: stuck.flatMap(({ invokeIndex, why }) => {
-      const place = places.get(invokeIndex);
+      const place = indexByInvocation.get(invokeIndex);
       return place === undefined ? [] : [{ place, why: textOfLine(why, 400) }];
     }),
   };

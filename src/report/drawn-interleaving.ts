@@ -1,4 +1,4 @@
-/** The statements of a finding, within the limits of a page. */
+/** Truncates a finding's interleaving, its table of database statements, to fit the page. */
 import type { Interleaving, InterleavingRow } from '../core/findings/statements.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import { textOfLine } from './text-table.ts';
@@ -6,7 +6,7 @@ import { textOfLine } from './text-table.ts';
 const columnsMax = 3;
 const rowsMax = 400;
 const callersMax = 2;
-/** More than the log keeps of a statement, whose `WHERE` comes last. */
+/** Longer than any logged statement, so that the `WHERE` at its end is never cut off. */
 const charsMax = 100_000;
 
 export function drawnInterleaving({ interleaving }: Finding): Interleaving | undefined {

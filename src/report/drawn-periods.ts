@@ -12,7 +12,7 @@ import { textOfLine } from './text-table.ts';
 
 const periodsMax = 30;
 
-/** Undefined for other findings. */
+/** Returns undefined if the finding's details have no periods. */
 export function drawnPeriods(
   { details }: Finding,
   shown: ShownOperations,
@@ -23,7 +23,7 @@ export function drawnPeriods(
   return { periods: drawn, periodsLeftOut: periods.length - drawn.length };
 }
 
-/** Uses the times of the report's history, which may have been generated. */
+/** Scales the times to the report's history, whose times are synthetic if the file had none. */
 function drawnPeriod(
   { invokeIndex, process, description, fromNs, untilNs }: Period,
   { shown, placeOf }: ShownOperations,

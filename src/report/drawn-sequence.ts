@@ -1,4 +1,6 @@
-/** The picture of a finding about actions, with the nodes' log lines of that moment. */
+/**
+ * Builds the sequence diagram of a finding about actions, and picks the log lines to show below it.
+ */
 import type { SequenceStep } from '../core/findings/sequence.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import type { LogsAround } from './logs.ts';
@@ -9,8 +11,8 @@ import { textOfLine } from './text-table.ts';
 
 const stepsMax = 40;
 const linesMax = 4;
-/** Lines of real processes are stamped when they are seen, a little after they were written. */
-const lateUs = 100_000;
+/** Log lines of real processes are timestamped when dsp reads them, up to about this much later. */
+const logDelayUs = 100_000;
 
 export function drawnSequence(
   { sequence = [] }: Finding,
@@ -21,14 +23,15 @@ export function drawnSequence(
   const hosts = [...new Set(shown.flatMap(({ from, to }) => [from, to]))].filter(
     (host) => host !== undefined,
   );
-  // A reply names its sender first, but its lane belongs behind the one that asked.
-  const asking = shown
+  // Lanes are ordered as requests reach them. A reply names its sender first, so for all other
+  // steps the receiver is taken first.
+  const requestHosts = shown
     .filter(({ kind }) => kind === 'request')
     .flatMap(({ from, to }) => [from, to]);
   const order = [
     ...new Set([
       ...hosts.filter(isClient),
-      ...asking,
+      ...requestHosts,
       ...shown.flatMap(({ from, to }) => [to, from]),
     ]),
   ].filter((host) => host !== undefined);
@@ -36,7 +39,7 @@ export function drawnSequence(
   return {
     lanes: order.map((lane) => textOfLine(lane, 40)),
     steps,
-    logs: logs === undefined ? [] : linesOf(steps, order, logs),
+    logs: logs === undefined ? [] : relevantLogLines(steps, order, logs),
   };
 }
 
@@ -56,51 +59,58 @@ const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnStep => (
 
 const roleName = (node: string): string => node.replace(/-\d+$/, '');
 
-/** A line of JSON begins with fields that would leave no room for its message. */
-const withoutRoutine = (line: LogLine): LogLine => ({
+/** Drops the leading boilerplate fields of a JSON log line, to leave room for its message. */
+const withoutBoilerplate = (line: LogLine): LogLine => ({
   ...line,
   text: line.text.replace(/^\{("(level|time|timestamp|pid|hostname)":("[^"]*"|\d+),)+/, '{… '),
 });
 
-/** Not the parts of a date, a time, an address or a word. */
+/** Matches numbers that are not part of a date, a time, an address or a word. */
 const wholeNumbers = /(?<!\w|\d[.:-])\d+(?!\w|[.:-]\d)/g;
 
-const trouble = /error|fail|retr|warn|fatal|reset|time(d )?out|terminat|shut|sigterm|abort|lost/i;
+const errorWords =
+  /error|fail|retr|warn|fatal|reset|time(d )?out|terminat|shut|sigterm|abort|lost/i;
 
-/** The nearest lines with an action's id or about trouble, or else any. Alike ones count once. */
-function linesOf(
+/**
+ * Picks the log lines to show. Lines with an action's id or an error word are preferred, then those
+ * nearest to the first fault or, without one, to the last step. Lines that differ only in numbers
+ * count once.
+ */
+function relevantLogLines(
   steps: readonly DrawnStep[],
   lanes: readonly string[],
   logs: LogsAround,
 ): LogLine[] {
-  const own = steps.filter(({ action }) => action !== '');
-  const startUs = own[0]?.timeUs ?? 0;
-  const endUs = own.at(-1)?.timeUs ?? 0;
+  const actionSteps = steps.filter(({ action }) => action !== '');
+  const startUs = actionSteps[0]?.timeUs ?? 0;
+  const endUs = actionSteps.at(-1)?.timeUs ?? 0;
   const faultsUs = steps
     .filter(({ kind, timeUs }) => (kind === 'lost' || kind === 'fault') && timeUs >= startUs)
     .map(({ timeUs }) => timeUs);
   const momentsUs = [...faultsUs.slice(0, 3), endUs];
-  const isThen = ({ timeUs }: LogLine): boolean =>
+  const isInPeriod = ({ timeUs }: LogLine): boolean =>
     (timeUs >= startUs && timeUs <= endUs) ||
-    momentsUs.some((us) => timeUs >= us && timeUs <= us + lateUs);
-  const ids = new Set(own.map(({ action }) => action.split(' ').at(-1)));
+    momentsUs.some((us) => timeUs >= us && timeUs <= us + logDelayUs);
+  const ids = new Set(actionSteps.map(({ action }) => action.split(' ').at(-1)));
   const hasId = ({ text }: LogLine): boolean =>
     (text.match(wholeNumbers) ?? []).some((number) => ids.has(number));
-  const rank = (line: LogLine): number => 2 * Number(hasId(line)) + Number(trouble.test(line.text));
-  // The trouble of a worker may matter, but not that of another instance of a drawn role.
-  const isNear = (line: LogLine): boolean =>
+  const rank = (line: LogLine): number =>
+    2 * Number(hasId(line)) + Number(errorWords.test(line.text));
+  // An error in another role, such as a worker, may matter. One in another instance of a drawn role
+  // does not.
+  const isFromRelevantNode = (line: LogLine): boolean =>
     lanes.includes(line.node) ||
     hasId(line) ||
     (rank(line) > 0 && !lanes.map(roleName).includes(roleName(line.node)));
   const distance = ({ timeUs }: LogLine): number => Math.abs(timeUs - momentsUs[0]!);
-  const lines = momentsUs.flatMap((us) => logs([us, us + lateUs / 2])).map(withoutRoutine);
-  const near = lines.filter((line) => isThen(line) && isNear(line));
+  const lines = momentsUs.flatMap((us) => logs([us, us + logDelayUs / 2])).map(withoutBoilerplate);
+  const near = lines.filter((line) => isInPeriod(line) && isFromRelevantNode(line));
   const notable = near.filter((line) => rank(line) > 0);
   const best = (notable.length > 0 ? notable : near).toSorted(
     (a, b) => rank(b) - rank(a) || distance(a) - distance(b),
   );
-  const alike = Map.groupBy(best, ({ node, text }) => `${node} ${text.replaceAll(/\d+/g, '')}`);
-  return Array.from(alike.values(), ([first]) => first!)
+  const similar = Map.groupBy(best, ({ node, text }) => `${node} ${text.replaceAll(/\d+/g, '')}`);
+  return Array.from(similar.values(), ([first]) => first!)
     .slice(0, linesMax)
     .toSorted((a, b) => a.timeUs - b.timeUs);
 }

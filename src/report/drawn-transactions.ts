@@ -9,7 +9,7 @@ import { textOfLine } from './text-table.ts';
 const transactionsMax = 40;
 const microsMax = 30;
 
-/** Undefined for other findings. */
+/** Returns undefined if the finding is not an isolation anomaly. */
 export function drawnTransactions(
   { details }: Finding,
   shown: ShownOperations,
@@ -28,18 +28,21 @@ export function drawnTransactions(
 
 /** A transaction that occurs twice in a cycle is drawn once. */
 function drawn(
-  named: readonly IsolationTransaction[],
+  transactions: readonly IsolationTransaction[],
   steps: readonly IsolationStep[],
   shown: ShownOperations,
 ): DrawnTransactions {
-  const distinct = [...new Map(named.map((each) => [each.invokeIndex, each])).values()];
+  const distinct = [...new Map(transactions.map((each) => [each.invokeIndex, each])).values()];
   const kept = distinct.slice(0, transactionsMax);
-  const places = new Map(kept.map(({ invokeIndex }, place) => [invokeIndex, place]));
+  const indexByInvocation = new Map(kept.map(({ invokeIndex }, index) => [invokeIndex, index]));
   return {
     transactions: kept.map((each) => drawnTransaction(each, shown)),
-    dependencies: steps.flatMap(({ from, because, key, values = [], description }, at) => {
-      const to = steps[(at + 1) % steps.length]!.from;
-      const ends = [places.get(from.invokeIndex), places.get(to.invokeIndex)] as const;
+    dependencies: steps.flatMap(({ from, because, key, values = [], description }, stepIndex) => {
+      const to = steps[(stepIndex + 1) % steps.length]!.from;
+      const ends = [
+        indexByInvocation.get(from.invokeIndex),
+        indexByInvocation.get(to.invokeIndex),
+      ] as const;
       if (ends[0] === undefined || ends[1] === undefined) return [];
       return [
         {

@@ -1,4 +1,7 @@
-/** The details of a finding that can be drawn, as data. Texts and times are as in `model.ts`. */
+/**
+ * Types for the evidence of a finding, in the shapes that the page can draw. The conventions for
+ * strings and times in `model.ts` apply.
+ */
 import type { DependencyName } from '../core/findings/isolation.ts';
 import type { Mark } from './time-model.ts';
 

@@ -1,4 +1,4 @@
-/** Where a fault struck and what it did there, from the value of its entry in the history. */
+/** Reads the value of a fault's history entry: which nodes it affected, and what it did to them. */
 import { evidenceOf } from '../core/faults/evidence.ts';
 import { groupsAmong, namesIn, sidesOf, sidesText } from '../core/faults/fault-aim.ts';
 import { effectsIn, effectText } from '../core/faults/fault-effect.ts';
@@ -12,7 +12,9 @@ export const effectsOf = (value: unknown): FaultEffect[] =>
     text: textOfFact(effectText(effect) ?? fields(effect)['state'] ?? effect, 160),
   }));
 
-/** `n1 n2 | n3` if the cut links divide all nodes into groups; otherwise the links. */
+/**
+ * Describes a partition: `n1 n2 | n3` if it divides the nodes into groups, or else the cut links.
+ */
 export function cutOf(value: unknown): string {
   const cut = [...new Set(evidenceOf(value).cut)];
   if (cut.length === 0) return '';
@@ -20,12 +22,12 @@ export function cutOf(value: unknown): string {
   return textOfLine(sides ? sidesText(sides) : `cut ${cut.join(' ')}`, 120);
 }
 
-/** Those of `nodes` that a fault struck: by itself, or at one end of a link. */
+/** The `nodes` that a fault affected, directly or as one end of a link. */
 export function struckAmong(nodes: readonly string[], value: unknown): string[] {
   const { evidence } = fields(value);
   const { after, versions, cut = [], links = [], sides } = evidenceOf(value);
   const ends = [...cut, ...links].flatMap((link) => link.split('→'));
   const leaders = Array.isArray(evidence) ? evidence.map((term) => fields(term)['leader']) : [];
-  const struck = sides?.[0] ?? [...Object.keys(after ?? versions ?? {}), ...ends, ...leaders];
-  return nodes.filter((node) => struck.includes(node));
+  const affected = sides?.[0] ?? [...Object.keys(after ?? versions ?? {}), ...ends, ...leaders];
+  return nodes.filter((node) => affected.includes(node));
 }

@@ -1,5 +1,6 @@
 /**
- * Fault bands: each `start` of a nemesis with the `stop` that undid it, and the evidence of both.
+ * Builds the report's list of faults, which the page draws as bands. Each pairs a nemesis's `start`
+ * with the `stop` that undid it, and has the evidence of both.
  *
  * A band extends from the start of the installation until healing was confirmed. Without a `stop`
  * it extends to the verified recovery, or to the end of the history. A skipped fault changed
@@ -17,8 +18,8 @@ import type { Fact, ReportFault, ReportPhase } from './model.ts';
 import { textOfFact, textOfLine, textOfValue } from './text-table.ts';
 
 /**
- * In the order of their starts. `marks` are the entries of nemeses and phases, `lastUs` is the end
- * of the history. `lanes` are the nodes that the timeline has a lane for.
+ * Returns the faults sorted by start time. `marks` are the entries of nemeses and phases, `lastUs`
+ * is the end of the history, and `lanes` are the nodes that have a lane in the timeline.
  */
 export function faultsOf(
   marks: readonly Entry[],
@@ -26,7 +27,7 @@ export function faultsOf(
   lastUs: number,
   lanes: readonly string[] = [],
 ): ReportFault[] {
-  // By then healing is complete, even if the history has no `stop`.
+  // Healing is complete when recovery starts, even if the history has no `stop`.
   const endUs = phases.find((phase) => phase.name === 'recover')?.startUs ?? lastUs;
   return faultTimeline(marks)
     .map((fault) => bandOf(fault, endUs, lanes))
@@ -41,7 +42,7 @@ function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFa
   const startUs = toUs(start.invoke.timeNs);
   const last = next ?? start;
   const lastUs = toUs((last.completion ?? last.invoke).timeNs);
-  const over = next === undefined ? Math.max(endUs, lastUs) : lastUs;
+  const bandEndUs = next === undefined ? Math.max(endUs, lastUs) : lastUs;
   const cut = cutOf(result);
   const effects = effectsOf(result);
   return {
@@ -52,23 +53,23 @@ function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFa
     outcome,
     ...(miss && { why: textOfLine(miss.why, evidenceLengthMax) }),
     startUs,
-    endUs: outcome === 'skipped' ? startUs : over,
+    endUs: outcome === 'skipped' ? startUs : bandEndUs,
     entry: start.invoke.index,
     evidence: [...factsOf(result ?? request, ''), ...factsOf(next?.completion?.value, 'healing: ')],
     ...(lanes.length > 0 && outcome !== 'skipped' && { nodes: struckAmong(lanes, result) }),
   };
 }
 
-/** `halves, blackhole`, or `leader, n2`: the usual fields that the history has. */
+/** A short label from the fault's common fields, such as `halves, blackhole` or `leader, n2`. */
 function labelOf(request: unknown, result: unknown): string {
-  const words = fields({ ...fields(request), ...fields(result), ...evidenceOf(result) });
-  if (Array.isArray(words['termsMs'])) return successionLabel(words['evidence']);
+  const values = fields({ ...fields(request), ...fields(result), ...evidenceOf(result) });
+  if (Array.isArray(values['termsMs'])) return successionLabel(values['evidence']);
   const aim = aimOf({ ...fields(request), ...fields(result) });
-  const named = [aim, words['mode'], words['node']].filter(
+  const named = [aim, values['mode'], values['node']].filter(
     (word) => typeof word === 'string' && word !== '',
   );
-  const struck = Object.keys(fields(words['after'])).filter((node) => node !== aim);
-  return textOfLine([...named, ...struck].join(', '), 80);
+  const affected = Object.keys(fields(values['after'])).filter((node) => node !== aim);
+  return textOfLine([...named, ...affected].join(', '), 80);
 }
 
 function successionLabel(terms: unknown): string {

@@ -93,7 +93,7 @@ export function makeFileReport(file: JudgedFile): Report {
   };
 }
 
-/** Whether the history has times, its first and last one, and the number of clients. */
+/** Scans the history for its time range, its number of clients, and whether it has real times. */
 function outlineOf(history: History) {
   const clients = new Set<ProcessId>();
   let first = Number.NaN;
@@ -111,6 +111,7 @@ function outlineOf(history: History) {
   return { clock, range: withMargin(usOf(first), usOf(last)), clients: clients.size };
 }
 
+/** Gives each entry a synthetic time, one millisecond after the previous one. */
 function* withTimes(history: History): Generator<Entry, void> {
   for (const entry of eachEntry(history)) yield { ...entry, timeNs: entry.index * nsPerMs };
 }
@@ -132,16 +133,16 @@ function countsOf(
   const ok = sum('ok');
   const fail = sum('fail');
   const info = sum('info');
-  const tried = (outcome: ReportFault['outcome']) =>
+  const faultCount = (outcome: ReportFault['outcome']) =>
     faults.filter((each) => each.outcome === outcome).length;
   return {
     operations: ok + fail + info,
     ok,
     fail,
     info,
-    faultsInstalled: tried('installed') + tried('ineffective'),
-    ...(tried('ineffective') > 0 && { faultsWithoutEffect: tried('ineffective') }),
-    faultsSkipped: tried('skipped'),
-    faultsIndeterminate: tried('indeterminate'),
+    faultsInstalled: faultCount('installed') + faultCount('ineffective'),
+    ...(faultCount('ineffective') > 0 && { faultsWithoutEffect: faultCount('ineffective') }),
+    faultsSkipped: faultCount('skipped'),
+    faultsIndeterminate: faultCount('indeterminate'),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Findings with their evidence: the operations and faults that they refer to, and the details that
- * can be drawn. All lists are bounded; omitted items are counted.
+ * Converts the verdict's findings for the report. Each gets the operations and faults that it
+ * refers to, nearby log lines, and its details in a drawable form. All lists are bounded, and
+ * omitted items are counted.
  */
 import { sentencesOf } from '../core/text/sentences.ts';
 import { fields } from '../core/data/fields.ts';
@@ -70,7 +71,7 @@ export function findingsOf(verdict: Judged, context: FindingContext): ReportFind
     );
 }
 
-/** A check's own copy of a finding may lack the story. */
+/** Matches a finding to its copy in a check's result, which may lack the story. */
 const identityOf = ({ type, summary, entries }: Finding): string =>
   JSON.stringify([type, summary, entries]);
 
@@ -90,15 +91,15 @@ function toReportFinding(
   context: FindingContext,
 ): ReportFinding {
   const entries = entriesOf(finding);
-  const places = new Set(
+  const operationIndexes = new Set(
     entries
       .map((entry) => context.operations.placeOf(entry))
-      .filter((place) => place !== undefined),
+      .filter((index) => index !== undefined),
   );
   const trial = shownTrial(finding);
   const evidence: FindingEvidence =
     checker === 'explore' ? { shape: 'none' } : evidenceOf(finding, context);
-  const moments = momentsOf(finding, evidence, [...places], context);
+  const moments = momentsOf(finding, evidence, [...operationIndexes], context);
   const faults = context.faults.flatMap((fault, i) => (entries.includes(fault.entry) ? [i] : []));
   return {
     checker: textOfLine(checker ?? 'run', 80),
@@ -116,8 +117,8 @@ function toReportFinding(
     ],
     timestampOriginUs: timestampOrigin(finding.type, context.startedAt),
     logs: context.logs?.(moments.momentsUs) ?? [],
-    operations: [...places].slice(0, operationsMax),
-    operationsLeftOut: Math.max(0, places.size - operationsMax),
+    operations: [...operationIndexes].slice(0, operationsMax),
+    operationsLeftOut: Math.max(0, operationIndexes.size - operationsMax),
     faults,
     evidence,
     sequence: drawnSequence(finding, context.logs),
@@ -144,11 +145,14 @@ function storyMoments({ type, details, clues = [] }: Finding): StoryMoment[] {
   }));
 }
 
-/** Supporting operations may be much older, so they do not affect the diagram's range. */
+/**
+ * The times and events that the space-time diagram centres on. Supporting operations may be much
+ * older, so they are left out.
+ */
 function momentsOf(
   finding: Finding,
   evidence: FindingEvidence,
-  places: readonly number[],
+  operationIndexes: readonly number[],
   { operations }: FindingContext,
 ): Evidence {
   const supporting = new Set(
@@ -158,8 +162,8 @@ function momentsOf(
   );
   const events = evidence.shape === 'events' ? evidence.events : [];
   const momentsUs = [
-    ...places
-      .map((place) => operations.shown[place]!)
+    ...operationIndexes
+      .map((index) => operations.shown[index]!)
       .filter(({ invokeIndex }) => !supporting.has(invokeIndex))
       .flatMap(({ callNs, endNs }) => (endNs === undefined ? [callNs] : [callNs, endNs]))
       .map(toUs),

@@ -1,4 +1,7 @@
-/** The rows of a finding's picture for connections that the simulator reset by itself. */
+/**
+ * Adds rows to a finding's overview picture for connections that the simulator reset at random,
+ * without a nemesis.
+ */
 import type { Injected } from '../core/model/simulated-record.ts';
 import { toUs } from './micros.ts';
 import type { StoryMoment } from './node-model.ts';
@@ -6,7 +9,10 @@ import { textOfLine } from './text-table.ts';
 
 const rowsMax = 2;
 
-/** Those between the moments that lost a reply. Resets of idle connections are too common. */
+/**
+ * Returns the resets within the span of `momentsUs` that lost the reply to a request other than a
+ * GET. Resets of idle connections are too common to show.
+ */
 export function injectedMoments(
   injected: Injected | undefined,
   momentsUs: readonly number[],

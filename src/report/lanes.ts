@@ -27,11 +27,11 @@ export function assignLanes(spans: readonly ClientSpan[], concurrency: number): 
   const lanes: { processes: number[]; freeUs: number }[] = [];
   const laneOf = new Map<number, number>();
   for (const span of spans.toSorted((a, b) => a.startUs - b.startUs || a.process - b.process)) {
-    const home = concurrency > 0 ? span.process % concurrency : lanes.length;
-    while (lanes.length <= home && lanes.length < concurrency)
+    const preferred = concurrency > 0 ? span.process % concurrency : lanes.length;
+    while (lanes.length <= preferred && lanes.length < concurrency)
       lanes.push({ processes: [], freeUs: Number.NEGATIVE_INFINITY });
-    const free = (lane: number) => (lanes[lane]?.freeUs ?? Infinity) <= span.startUs;
-    const found = free(home) ? home : lanes.findIndex((_, lane) => free(lane));
+    const isFree = (lane: number) => (lanes[lane]?.freeUs ?? Infinity) <= span.startUs;
+    const found = isFree(preferred) ? preferred : lanes.findIndex((_, lane) => isFree(lane));
     const lane = found === -1 ? lanes.push({ processes: [], freeUs: 0 }) - 1 : found;
     lanes[lane]!.processes.push(span.process);
     lanes[lane]!.freeUs = span.endUs;

@@ -1,6 +1,7 @@
 /**
- * When each node considered itself the leader: from its election until it steps down, dies or
- * restarts. The election of another node does not end this: the overlap explains many findings.
+ * Derives the periods in which each node considered itself the leader: from its election until it
+ * steps down, dies or restarts. Another node's election does not end the period, because such
+ * overlaps explain many findings.
  */
 import type { Entry } from '../core/history/entry.ts';
 import type { Traced } from '../core/model/trace.ts';
@@ -22,17 +23,17 @@ export function leadersOf(
 ): Leadership[] {
   const deaths = marks.flatMap((entry) =>
     struckBy(entry)
-      .filter(([, how]) => how === 'dead')
+      .filter(([, state]) => state === 'dead')
       .map(([node]) => ({ node, timeUs: toUs(entry.timeNs), event: 'dead', description: '' })),
   );
   const changes = [...Array.from(events, (event) => markOf(event, originNs)), ...deaths].toSorted(
     (a, b) => a.timeUs - b.timeUs,
   );
   return [...Map.groupBy(changes, ({ node }) => node).values()]
-    .flatMap((own) =>
-      own.flatMap(({ node, event, timeUs, description }, i) =>
+    .flatMap((nodeChanges) =>
+      nodeChanges.flatMap(({ node, event, timeUs, description }, i) =>
         event === 'leader-elected'
-          ? [{ node, description, startUs: timeUs, endUs: own[i + 1]?.timeUs ?? endUs }]
+          ? [{ node, description, startUs: timeUs, endUs: nodeChanges[i + 1]?.timeUs ?? endUs }]
           : [],
       ),
     )

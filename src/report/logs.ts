@@ -1,4 +1,4 @@
-/** The lines that nodes printed around a finding. */
+/** Reads the log lines that nodes printed around the time of a finding. */
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { messageOf } from '../core/errors.ts';
@@ -9,12 +9,12 @@ import type { ReportFile } from './model.ts';
 import type { LogLine } from './node-model.ts';
 import { textOfLine } from './text-table.ts';
 
-/** The lines of all nodes around the first and the last of these moments, in the order of time. */
+/** Returns all nodes' lines around the earliest and the latest of these times, sorted by time. */
 export type LogsAround = (momentsUs: readonly number[]) => LogLine[];
 
 const distanceNsMax = 5e9;
 
-/** Reads nothing until it is called. An unreadable log adds a notice. */
+/** Logs are opened lazily, on the first call of the result. An unreadable log adds a notice. */
 export function logsOf(
   folder: string,
   files: readonly ReportFile[],

@@ -89,7 +89,7 @@ export function makeReport(run: RunOnDisk): Report {
   });
 }
 
-/** All that the page shows of an exploration is in its verdict. */
+/** An exploration's page is built from its verdict alone, so its history is not read. */
 const shownEntries = ({ plan, history }: RunOnDisk): Iterable<Entry> =>
   modeTraitsOf(plan).hasClientLoad ? (history?.entries ?? []) : [];
 
@@ -106,7 +106,10 @@ const rolesOf = (plan: Plan): Report['roles'] =>
     .roles.filter(({ job }) => !job)
     .map(({ name, nodes }) => ({ name, nodes }));
 
-/** Names the folder as the recorded command does, wherever the report is rendered. */
+/**
+ * Derives the shrink command from the recorded `dsp check` command, so that the folder's path does
+ * not depend on where the report is rendered.
+ */
 function shrinkOf({ verdict, recheck }: VerdictFile, plan: Plan): string | undefined {
   const shrink = recheck.replace(/^(npx )?dsp check /, '$1dsp shrink ');
   return verdict === 'invalid' && shrink !== recheck
@@ -114,7 +117,7 @@ function shrinkOf({ verdict, recheck }: VerdictFile, plan: Plan): string | undef
     : undefined;
 }
 
-/** From just before the load to the end of the history. */
+/** The time range from just before the load to the end of the history. */
 function rangeOf({ phases, durationSeconds }: VerdictFile): TimeRange {
   const loadUs = toUs(phases.find(({ name }) => name === 'load')?.startNs ?? 0);
   const endUs = Math.round((durationSeconds.setUp + durationSeconds.run) * 1e6);
@@ -161,8 +164,8 @@ const stamp = (iso: string): string =>
   textOfLine(iso.replace('T', ' ').replace(/\.\d+Z$/, ' UTC'), 80);
 
 /**
- * Each phase lasts until the next one; those without a duration, such as `done`, are omitted. The
- * mark of the set-up is written at its end.
+ * Each phase lasts until the next one, and empty phases such as `done` are omitted. The set-up
+ * starts at 0, because its history entry is written only when it ends.
  */
 function phasesOf({ verdict }: RunOnDisk, range: TimeRange): ReportPhase[] {
   const starts = verdict.phases.map(({ name, startNs }) => ({

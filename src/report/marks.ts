@@ -1,6 +1,6 @@
 /**
- * Trace events that are shown in the timeline along with the operations: starts, elections and
- * refusals of nodes, and their unexpected exits.
+ * Builds the timeline's marks: events of nodes such as starts, elections and refusals from their
+ * traces, and unexpected exits and violated assertions from the history.
  */
 import { eventLabels, eventsShownIn } from '../../nodes/patterns/registry.ts';
 import { assertionFailed } from '../core/model/assertions.ts';
@@ -14,12 +14,12 @@ import type { Mark } from './time-model.ts';
 
 const marksMax = 3000;
 
-/** The history's event for a node that exited by itself. */
+/** The history's event for a node that exited unexpectedly. */
 export const nodeExited = 'node-exited';
 
-const ofNodes = new Set([nodeExited, assertionFailed]);
+const nodeEvents = new Set([nodeExited, assertionFailed]);
 
-/** The first ones, up to a limit, and the total number. */
+/** Returns the earliest `marksMax` marks, and the total number. */
 export function marksOf(
   trace: Trace,
   entries: readonly Entry[],
@@ -32,15 +32,17 @@ export function marksOf(
   return { marks: marks.toSorted((a, b) => a.timeUs - b.timeUs).slice(0, marksMax), count };
 }
 
-/** `generation 4, reason "…"`: every field except those that a mark shows separately. */
+/**
+ * Converts a trace event. Its remaining fields become the description: `generation 4, reason "…"`.
+ */
 export function markOf(traced: Traced, originNs: number, timestampOriginUs?: number): Mark {
-  const { node, number: _, timeNs, event, ...rest } = traced;
+  const { node, number: _, timeNs, event, ...details } = traced;
   const label = eventLabels.get(event);
   return {
     timeUs: toUs(Number(timeNs) - originNs),
     node: textOfLine(String(node), 40),
     event: textOfLine(event, 80),
-    description: withRunTimes(textOfFields(rest), timestampOriginUs),
+    description: withRunTimes(textOfFields(details), timestampOriginUs),
     ...(label?.role === undefined
       ? {}
       : { role: { change: label.role, description: label.description } }),
@@ -48,20 +50,20 @@ export function markOf(traced: Traced, originNs: number, timestampOriginUs?: num
 }
 
 /**
- * The unexpected exit of a node, or its violated assertion. Other marks of a run may also have a
- * field `node`, with the version of Node.
+ * Converts a history entry for an unexpected exit or a violated assertion; empty for any other. A
+ * `node` field alone is not enough, because other entries use it for the version of Node.js.
  */
 export function runMarkOf(entry: Entry | undefined): Mark[] {
-  const { node, ...rest } = { ...(entry?.value as { node?: unknown } | null | undefined) };
-  if (entry?.process !== phaseProcess || !ofNodes.has(entry.f) || typeof node !== 'string')
+  const { node, ...details } = { ...(entry?.value as { node?: unknown } | null | undefined) };
+  if (entry?.process !== phaseProcess || !nodeEvents.has(entry.f) || typeof node !== 'string')
     return [];
   return [
     {
       timeUs: toUs(entry.timeNs),
       node: textOfLine(node, 40),
       ...(entry.f === assertionFailed
-        ? { event: 'violated:', description: textOfLine(String(fields(rest)['message']), 200) }
-        : { event: textOfLine(entry.f, 80), description: textOfFields(rest) }),
+        ? { event: 'violated:', description: textOfLine(String(fields(details)['message']), 200) }
+        : { event: textOfLine(entry.f, 80), description: textOfFields(details) }),
     },
   ];
 }

@@ -3,9 +3,9 @@
  *
  * `make-report.ts` computes it from a run's folder; the page only draws it and never computes
  * anything that could change a verdict. Times are whole microseconds since the run's origin.
- * Control characters in texts are already made visible (`core/visible-text.ts`), and texts are
- * bounded in length; they are never markup. A report of 100,000 operations stays at a few
- * megabytes, so the operations are columns (`columns.ts`), and repeated text is stored once.
+ * Strings are plain text of bounded length, with control characters already made visible
+ * (`core/text/visible-text.ts`). So that a report of 100,000 operations stays at a few megabytes,
+ * operations are packed into columns (`columns.ts`) and repeated strings are stored once.
  */
 import type { Interleaving } from '../core/findings/statements.ts';
 import type { RunCounts } from '../store/verdict-file.ts';
@@ -29,10 +29,9 @@ export interface Report {
   readonly clock: 'time' | 'entries';
   readonly title: ReportTitle;
   readonly verdict: ReportVerdict;
-  /**
-   * The command that repeats this run, if it is one, and the command that checks its history again.
-   */
+  /** The command that repeats this run; undefined for a history file. */
   readonly replay: string | undefined;
+  /** The command that checks the history again. */
   readonly recheck: string;
   /** The command that shrinks an invalid run. */
   readonly shrink: string | undefined;
@@ -64,14 +63,14 @@ export interface Report {
   readonly files: readonly ReportFile[];
   /** What this report omits, or could not read: one sentence each. */
   readonly notices: readonly string[];
-  /** A smaller run with the same failure; `isSmallest` if its search came to an end. */
+  /** A smaller run with the same failure. `isSmallest` is true if shrinking ran to completion. */
   readonly smallRun?: Readonly<{ report: Report; cluster: string; isSmallest: boolean }>;
 }
 
 export interface ReportTitle {
   /** For a run its system, workload and nemesis; for a file its name and the checker. */
   readonly names: readonly string[];
-  /** `seed 1`, `5 nodes`. */
+  /** Short facts such as `seed 1` and `5 nodes`. */
   readonly particulars: readonly string[];
   /** The duration; absent without times. */
   readonly seconds: number | undefined;
@@ -92,14 +91,14 @@ export interface ReportPhase extends TimeRange {
   readonly name: string;
 }
 
-/** From the start of its installation until it was known to be healed. */
+/** A fault. Its range is from the start of its installation until it was known to be healed. */
 export interface ReportFault extends TimeRange {
   readonly family: string;
   /** `halves, blackhole`: a short text to show beside a band. */
   readonly label: string;
   /** The links that it cut: `n1 n2 | n3`. */
   readonly cut?: string;
-  /** In a system with roles, the nodes that it struck. */
+  /** The nodes that it affected, in a system with roles. */
   readonly nodes?: readonly string[];
   readonly effects?: readonly FaultEffect[];
   /** `ineffective`: it was installed, and hit nothing. */
@@ -131,7 +130,7 @@ export interface OperationColumns {
   readonly completeIndexOffsets: string;
   /** Time of the invocation, as the difference to the previous one. */
   readonly callUsSteps: string;
-  /** Until the client had its answer or gave up; -1 if the history ends before. */
+  /** Until the client got its response or gave up; -1 if the history ends first. */
   readonly durationsUs: string;
   /** The client's number. */
   readonly processes: string;
@@ -146,7 +145,7 @@ export interface OperationColumns {
   readonly nodes: string;
   /** The arguments. */
   readonly inputs: string;
-  /** The answer, or the error's code. */
+  /** The response, or the error's code. */
   readonly results: string;
   /** All strings that the columns refer to; the first is empty. */
   readonly texts: readonly string[];
@@ -203,7 +202,7 @@ export interface ReportFinding {
   readonly summary: string;
   /** The sentences under the summary. */
   readonly story: readonly string[];
-  /** What its clues refer to, and the time of a stall. */
+  /** Extra rows for its picture: the moments of its clues, or the period of a stall. */
   readonly moments: readonly StoryMoment[];
   readonly logs: readonly LogLine[];
   /** Present if its operations have timestamps; see `src/core/text/timestamps.ts`. */

@@ -1,6 +1,8 @@
-/** What the report value says about single nodes. Times and texts are as in `model.ts`. */
+/**
+ * The report's types for single nodes. The conventions for strings and times in `model.ts` apply.
+ */
 
-/** A period in which a node believed that it led. Those of different nodes may overlap. */
+/** A period in which a node believed it was the leader. Periods of different nodes may overlap. */
 export interface Leadership {
   readonly node: string;
   readonly startUs: number;

@@ -1,4 +1,4 @@
-/** Stores operations as packed columns, with each distinct text stored once. */
+/** Packs operations into the report's columns, with each distinct string stored once. */
 import { packColumn, steps } from './columns.ts';
 import { assignLanes, type ClientSpan } from './lanes.ts';
 import { toUs } from './micros.ts';
@@ -14,7 +14,8 @@ export function operationColumns(
 ): { columns: OperationColumns; lanes: readonly ReportLane[] } {
   const { place, texts } = textTable();
   const { lanes, laneOf } = assignLanes(clientSpansOf(operations), concurrency);
-  const column = (of: (operation: ShownOperation) => number) => packColumn(operations.map(of));
+  const column = (valueOf: (operation: ShownOperation) => number) =>
+    packColumn(operations.map(valueOf));
   const columns = {
     count: operations.length,
     invokeIndexSteps: packColumn(steps(operations.map((each) => each.invokeIndex))),
@@ -46,9 +47,9 @@ function clientSpansOf(operations: readonly ShownOperation[]): ClientSpan[] {
   for (const { process: name, callNs, endNs } of operations) {
     const process = Number(name);
     const endUs = endNs === undefined ? Number.POSITIVE_INFINITY : toUs(endNs);
-    const life = spans.get(process);
-    if (life === undefined) spans.set(process, { process, startUs: toUs(callNs), endUs });
-    else life.endUs = Math.max(life.endUs, endUs);
+    const span = spans.get(process);
+    if (span === undefined) spans.set(process, { process, startUs: toUs(callNs), endUs });
+    else span.endUs = Math.max(span.endUs, endUs);
   }
   return [...spans.values()];
 }

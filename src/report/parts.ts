@@ -1,4 +1,4 @@
-/** Shared by the reports of runs and of history files. */
+/** Helpers shared by the reports of runs (`make-report.ts`) and of files (`file-report.ts`). */
 import { type CheckResult, describeVerdict } from '../core/findings/verdict.ts';
 import type { Fact, ReportCheck } from './model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
@@ -7,7 +7,7 @@ import type { TimeRange } from './time-model.ts';
 export const textOfMaybe = (text: string | undefined) =>
   text === undefined ? undefined : textOfLine(text);
 
-/** Both are bounded in length, with control characters made visible. */
+/** A name and a value for display, bounded in length and with control characters made visible. */
 export const fact = (name: string, value: unknown): Fact => ({
   name: textOfLine(name, 80),
   value: textOfFact(value),
@@ -19,7 +19,9 @@ export const withMargin = (startUs: number, endUs: number): TimeRange => ({
   endUs: Math.max(endUs, startUs + 1),
 });
 
-/** The isolation levels that it excludes are listed with its figures. */
+/**
+ * Converts a check's result. The isolation levels that it rules out are listed with its figures.
+ */
 export const reportCheck = (check: CheckResult): ReportCheck => ({
   checker: textOfLine(check.checker, 80),
   verdict: check.verdict.verdict,
@@ -36,11 +38,13 @@ export const reportCheck = (check: CheckResult): ReportCheck => ({
 function hasJudgedNothing({ checker, verdict, summary, judged }: CheckResult): boolean {
   if (verdict.verdict === 'unknown') return verdict.reason === 'vacuous';
   if (verdict.verdict !== 'valid') return false;
-  return judged === undefined ? countedInWords.has(checker) && /\b0 /.test(summary) : judged === 0;
+  return judged === undefined
+    ? countOnlyInSummary.has(checker) && /\b0 /.test(summary)
+    : judged === 0;
 }
 
-/** In verdict files of earlier versions, these have no `judged`, and count in their summaries. */
-const countedInWords = new Set([
+/** In older verdict files these checkers have no `judged` field; their count is in the summary. */
+const countOnlyInSummary = new Set([
   'discarded-entries-are-covered',
   'joins-move-their-share',
   'leases-last-their-time',

@@ -26,7 +26,7 @@ export interface RunOnDisk {
   readonly plan: Plan;
   readonly verdict: VerdictFile;
   /**
-   * Absent if the run ended before it had one, or if it is unreadable. Ends at the first damage.
+   * Undefined if the history is missing or unreadable. Its entries stop at the first damaged one.
    */
   readonly history: RecordedHistory | undefined;
   readonly trace: Trace;
@@ -35,7 +35,7 @@ export interface RunOnDisk {
   readonly injected?: Injected | undefined;
   readonly logs: LogsAround;
   readonly files: readonly ReportFile[];
-  /** Stand-in servers, and what could not be read. Reading history and traces may add more. */
+  /** Notes on substituted servers and unreadable files. Iterating history or trace may add more. */
   readonly notices: readonly string[];
 }
 
@@ -46,14 +46,14 @@ export async function readRun(folder: string): Promise<RunOnDisk> {
   const notices = await standInsOf(folder);
   const history = historyOf(folder, notices);
   const trace = traceOf(folder, plan, notices);
-  const messages = readSent(folder, notices);
+  const messages = messagesOf(folder, notices);
   const files = await filesOf(folder);
   const logs = logsOf(folder, files, history?.header.originNs ?? 0, notices);
   const { injected } = readSimulatedRecord(folder);
   return { folder, plan, verdict, history, trace, messages, injected, logs, files, notices };
 }
 
-/** Only the log says which local server ran in place of an image. */
+/** Finds in the run's log, the only record of this, which local server ran instead of an image. */
 async function standInsOf(folder: string): Promise<string[]> {
   const log = await readFile(join(folder, runFiles.log), 'utf8').catch(() => '');
   const lines = Array.from(
@@ -79,28 +79,28 @@ function historyOf(folder: string, notices: string[]): RecordedHistory | undefin
 }
 
 function traceOf(folder: string, plan: Plan, notices: string[]): Trace {
-  const what = 'The trace of the nodes';
-  const { remains } = readTraces(folder, plan, (torn) => tellDamage(what, torn, notices));
-  return { of: (...names) => untilDamage(remains!.of(...names), what, notices) };
+  const label = 'The trace of the nodes';
+  const { remains } = readTraces(folder, plan, (torn) => noteDamage(label, torn, notices));
+  return { of: (...names) => untilDamage(remains!.of(...names), label, notices) };
 }
 
 /** The items up to the first damaged one. Can be iterated repeatedly, but adds only one notice. */
-const untilDamage = <T>(items: Iterable<T>, what: string, notices: string[]): Iterable<T> => ({
+const untilDamage = <T>(items: Iterable<T>, label: string, notices: string[]): Iterable<T> => ({
   *[Symbol.iterator]() {
     try {
       yield* items;
     } catch (thrown) {
-      tellDamage(what, thrown, notices);
+      noteDamage(label, thrown, notices);
     }
   },
 });
 
-function tellDamage(what: string, thrown: unknown, notices: string[]): void {
-  const notice = `${what} is damaged, and shown up to there: ${textOfLine(messageOf(thrown))}`;
+function noteDamage(label: string, thrown: unknown, notices: string[]): void {
+  const notice = `${label} is damaged, and shown up to there: ${textOfLine(messageOf(thrown))}`;
   if (!notices.includes(notice)) notices.push(notice);
 }
 
-function readSent(folder: string, notices: string[]): readonly Message[] | undefined {
+function messagesOf(folder: string, notices: string[]): readonly Message[] | undefined {
   try {
     return readMessages(folder);
   } catch (thrown) {

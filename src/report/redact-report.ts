@@ -1,6 +1,6 @@
 /**
- * Redacts the parts of a report that quote a run's files. Those still have secrets if the run was
- * killed, was recorded without redaction, or needs them to be judged or replayed.
+ * Redacts the parts of a report that quote a run's files. Those files may still contain secrets: if
+ * the run was killed, was recorded without redaction, or needs them to be judged or replayed.
  */
 import { redactor } from '../core/redaction/current.ts';
 import { redactStored } from '../core/redaction/records.ts';

@@ -1,9 +1,9 @@
 /**
- * Writes reports: the page's template with the report value inlined.
+ * Writes `report.html`: the page's template with the report value inlined.
  *
- * The template is built once (`build-page.ts`) and carries a policy that forbids every network
- * request and every script but its own; the data is a block of JSON without any `<`, so that no
- * text of a node can end it.
+ * The template is built once (`build-page.ts`). Its policy forbids all network requests and all
+ * scripts except its own. The data is a block of JSON without any `<`, so that no output of a node
+ * can close the element.
  */
 import { existsSync } from 'node:fs';
 import { readFile, rename, writeFile } from 'node:fs/promises';
@@ -54,14 +54,14 @@ export const jsonForHtml = (value: unknown): string =>
   JSON.stringify(value).replaceAll('<', '\\u003c').replaceAll('\u2028', '\\u2028');
 
 /**
- * From a checkout (src/report), from a build that keeps src (dist/src/report), and from one that
- * does not (dist/report).
+ * The template's path relative to this module: in a checkout (src/report), in a build that keeps
+ * src (dist/src/report), and in one that does not (dist/report).
  */
-const templatePlaces = ['../../dist/report/page.html', '../../report/page.html', './page.html'];
+const templateCandidates = ['../../dist/report/page.html', '../../report/page.html', './page.html'];
 
 function templatePath(): string {
-  const places = templatePlaces.map((place) => fileURLToPath(new URL(place, import.meta.url)));
-  return places.find((place) => existsSync(place)) ?? places[0]!;
+  const paths = templateCandidates.map((path) => fileURLToPath(new URL(path, import.meta.url)));
+  return paths.find((path) => existsSync(path)) ?? paths[0]!;
 }
 
 async function readTemplate(path: string): Promise<string> {

@@ -1,4 +1,7 @@
-/** The picture of a finding about actions, as data. Times and texts are as in `model.ts`. */
+/**
+ * Types for the sequence diagram of a finding about actions. The conventions for strings and times
+ * in `model.ts` apply.
+ */
 import type { SequenceStep } from '../core/findings/sequence.ts';
 import type { LogLine } from './node-model.ts';
 
@@ -9,7 +12,7 @@ export interface DrawnSequence {
   readonly logs: readonly LogLine[];
 }
 
-/** A `SequenceStep`. Absent texts are empty. */
+/** A `SequenceStep` for drawing. Missing strings are empty. */
 export interface DrawnStep {
   readonly timeUs: number;
   readonly kind: SequenceStep['kind'];
@@ -17,6 +20,7 @@ export interface DrawnStep {
   readonly from: number;
   readonly to: number;
   readonly text: string;
+  /** The source location that sent the request. */
   readonly place: string;
   readonly action: string;
   readonly untimed: boolean;

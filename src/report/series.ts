@@ -1,4 +1,6 @@
-/** Figures over time and per function. All operations are added one by one, and not stored. */
+/**
+ * Aggregates counts and latencies, over time and per function. Operations are streamed, not stored.
+ */
 import { Latencies } from './latencies.ts';
 import { toUs } from './micros.ts';
 import type { FunctionFigures, Series } from './model.ts';
@@ -8,15 +10,15 @@ import type { TimeRange } from './time-model.ts';
 
 const bucketsMax = 240;
 const bucketsMin = 30;
-/** On average; with fewer operations, percentiles would be noise. */
+/** An average. With fewer operations in a bucket, its percentiles would be noise. */
 const operationsPerBucketMin = 15;
 /** Widths that are easy to read. */
 const bucketWidthsUs = [1, 2, 5].flatMap((n) => [1e4, 1e5, 1e6, 1e7, 1e8, 1e9].map((s) => n * s));
 
-/** The narrowest of the usual widths that gives few enough buckets. */
+/** The narrowest round width that does not produce too many buckets. */
 export function bucketWidthUs({ startUs, endUs }: TimeRange, operations: number): number {
-  const most = Math.floor(operations / operationsPerBucketMin);
-  const buckets = Math.min(bucketsMax, Math.max(bucketsMin, most));
+  const bucketsForOperations = Math.floor(operations / operationsPerBucketMin);
+  const buckets = Math.min(bucketsMax, Math.max(bucketsMin, bucketsForOperations));
   const widths = bucketWidthsUs.toSorted((a, b) => a - b);
   return (
     widths.find((width) => (endUs - startUs) / width <= buckets) ??
@@ -35,7 +37,7 @@ export class SeriesOverTime {
     this.#bucketUs = bucketWidthUs(range, operations);
     this.#startUs = Math.floor(range.startUs / this.#bucketUs) * this.#bucketUs;
     const buckets = Math.max(1, Math.ceil((range.endUs - this.#startUs) / this.#bucketUs));
-    this.#buckets = Array.from({ length: buckets }, noneYet);
+    this.#buckets = Array.from({ length: buckets }, emptyBucket);
   }
 
   add({ outcome, callNs, endNs }: ShownOperation): void {
@@ -61,8 +63,8 @@ export class SeriesOverTime {
   }
 
   #bucketAt(timeNs: number): Bucket {
-    const at = Math.floor((toUs(timeNs) - this.#startUs) / this.#bucketUs);
-    return this.#buckets[Math.min(this.#buckets.length - 1, Math.max(0, at))]!;
+    const index = Math.floor((toUs(timeNs) - this.#startUs) / this.#bucketUs);
+    return this.#buckets[Math.min(this.#buckets.length - 1, Math.max(0, index))]!;
   }
 }
 
@@ -73,13 +75,13 @@ interface Bucket {
   readonly latencies: Latencies;
 }
 
-const noneYet = (): Bucket => ({ ok: 0, fail: 0, info: 0, latencies: new Latencies() });
+const emptyBucket = (): Bucket => ({ ok: 0, fail: 0, info: 0, latencies: new Latencies() });
 
 export class FunctionCounts {
   readonly #byName = new Map<string, Bucket>();
 
   add({ f, outcome, callNs, endNs }: ShownOperation): void {
-    const counted = this.#byName.get(f) ?? noneYet();
+    const counted = this.#byName.get(f) ?? emptyBucket();
     this.#byName.set(f, counted);
     counted[outcome]++;
     if (outcome === 'ok' && endNs !== undefined) counted.latencies.add((endNs - callNs) / 1000);

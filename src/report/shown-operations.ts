@@ -15,11 +15,11 @@ import {
 export const operationsShownMax = 150_000;
 
 /**
- * An operation with the time when the client had its answer or gave up, which `returnNs` does not
- * have for an `info`.
+ * An operation with its end time: when the client got its response or gave up. Unlike `returnNs`,
+ * that is also known for an `info` outcome.
  */
 export interface ShownOperation extends Operation {
-  /** Absent if the history ends before. */
+  /** Undefined if the history ends first. */
   readonly endNs: number | undefined;
   readonly node: string | undefined;
 }
@@ -27,7 +27,7 @@ export interface ShownOperation extends Operation {
 export interface ShownOperations {
   /** In the order of their invocations. */
   readonly shown: readonly ShownOperation[];
-  /** The total number. */
+  /** The number of operations in the history, shown or not. */
   readonly count: number;
   /** The index in `shown` of the operation that a history entry belongs to. */
   readonly placeOf: (entry: number) => number | undefined;
@@ -42,49 +42,49 @@ export const toShown = ([invoke, completion]: InvokedAndCompleted): ShownOperati
 
 /** Operations are added one by one, and at most a few times `max` are kept. */
 export class OperationSample {
-  readonly #isNamed: ReadonlySet<number>;
+  readonly #referencedEntries: ReadonlySet<number>;
   readonly #max: number;
-  readonly #named: Thinned;
-  readonly #notOk: Thinned;
-  readonly #ok: Thinned;
+  readonly #referenced: ThinningSample;
+  readonly #notOk: ThinningSample;
+  readonly #ok: ThinningSample;
   #count = 0;
 
-  /** `named`: the entries that findings refer to. */
-  constructor(named: ReadonlySet<number>, max = operationsShownMax) {
-    this.#isNamed = named;
+  /** `referenced` has the indexes of the entries that findings refer to. */
+  constructor(referenced: ReadonlySet<number>, max = operationsShownMax) {
+    this.#referencedEntries = referenced;
     this.#max = max;
-    this.#named = new Thinned(max);
-    this.#notOk = new Thinned(max);
-    this.#ok = new Thinned(max);
+    this.#referenced = new ThinningSample(max);
+    this.#notOk = new ThinningSample(max);
+    this.#ok = new ThinningSample(max);
   }
 
   add(operation: ShownOperation): void {
     const { invokeIndex, completeIndex, outcome } = operation;
-    const isNamed =
-      this.#isNamed.has(invokeIndex) ||
-      (completeIndex !== undefined && this.#isNamed.has(completeIndex));
-    const group = isNamed ? this.#named : outcome === 'ok' ? this.#ok : this.#notOk;
+    const isReferenced =
+      this.#referencedEntries.has(invokeIndex) ||
+      (completeIndex !== undefined && this.#referencedEntries.has(completeIndex));
+    const group = isReferenced ? this.#referenced : outcome === 'ok' ? this.#ok : this.#notOk;
     group.add(operation);
     this.#count++;
   }
 
   shown(): ShownOperations {
-    const named = this.#named.atMost(this.#max);
-    const room = this.#max - named.length;
+    const referenced = this.#referenced.atMost(this.#max);
+    const room = this.#max - referenced.length;
     const notOk = this.#notOk.atMost(Math.max(Math.ceil(room / 2), room - this.#ok.length));
     const ok = this.#ok.atMost(room - notOk.length);
-    const shown = [named, notOk, ok].flat().toSorted((a, b) => a.invokeIndex - b.invokeIndex);
-    const places = new Map<number, number>();
-    for (const [place, { invokeIndex, completeIndex }] of shown.entries()) {
-      places.set(invokeIndex, place);
-      if (completeIndex !== undefined) places.set(completeIndex, place);
+    const shown = [referenced, notOk, ok].flat().toSorted((a, b) => a.invokeIndex - b.invokeIndex);
+    const indexByEntry = new Map<number, number>();
+    for (const [index, { invokeIndex, completeIndex }] of shown.entries()) {
+      indexByEntry.set(invokeIndex, index);
+      if (completeIndex !== undefined) indexByEntry.set(completeIndex, index);
     }
-    return { shown, count: this.#count, placeOf: (entry) => places.get(entry) };
+    return { shown, count: this.#count, placeOf: (entry) => indexByEntry.get(entry) };
   }
 }
 
 /** Keeps every n-th added item, with n growing so that at most twice `max` are kept. */
-class Thinned {
+class ThinningSample {
   readonly #max: number;
   #kept: ShownOperation[] = [];
   #every = 1;
@@ -98,7 +98,7 @@ class Thinned {
     if (this.#added++ % this.#every !== 0) return;
     this.#kept.push(operation);
     if (this.#kept.length < 2 * this.#max) return;
-    this.#kept = this.#kept.filter((_, at) => at % 2 === 0);
+    this.#kept = this.#kept.filter((_, i) => i % 2 === 0);
     this.#every *= 2;
   }
 
@@ -106,10 +106,10 @@ class Thinned {
     return this.#kept.length;
   }
 
-  /** Evenly spaced. */
+  /** Returns at most `max` of the kept operations, evenly spaced. */
   atMost(max: number): readonly ShownOperation[] {
     const { length } = this.#kept;
     if (length <= max) return this.#kept;
-    return Array.from({ length: max }, (_, at) => this.#kept[Math.floor((at * length) / max)]!);
+    return Array.from({ length: max }, (_, i) => this.#kept[Math.floor((i * length) / max)]!);
   }
 }

@@ -12,16 +12,16 @@ import { readRun } from './read-run.ts';
 import { textOfLine } from './text-table.ts';
 
 /** A small run that cannot be read becomes a notice. */
-export async function withSmallRun(whole: Report, folder: string): Promise<Report> {
-  if (!existsSync(join(folder, runFiles.shrunk))) return whole;
+export async function withSmallRun(original: Report, folder: string): Promise<Report> {
+  if (!existsSync(join(folder, runFiles.shrunk))) return original;
   try {
     using unpacked = temporaryFolder();
     const { isSmallest } = unpackSmallRun(folder, unpacked.path);
     const run = await readRun(unpacked.path);
     const report = { ...makeReport(run), files: [] };
-    return { ...whole, smallRun: { report, cluster: describeCluster(run.plan), isSmallest } };
+    return { ...original, smallRun: { report, cluster: describeCluster(run.plan), isSmallest } };
   } catch (thrown) {
     const notice = `The smaller run in ${runFiles.shrunk} cannot be shown: ${textOfLine(messageOf(thrown))}`;
-    return { ...whole, notices: [...whole.notices, notice] };
+    return { ...original, notices: [...original.notices, notice] };
   }
 }

@@ -17,22 +17,23 @@ export interface Survey {
   readonly marks: readonly Entry[];
 }
 
-/** `operations` is the approximate number, `named` the entries that findings refer to. */
+/** `operations` is the approximate count; `referenced` are the entries that findings refer to. */
 export function surveyOf(
   entries: Iterable<Entry>,
   { range, operations }: { readonly range: TimeRange; readonly operations: number },
-  named: ReadonlySet<number>,
+  referenced: ReadonlySet<number>,
 ): Survey {
   const marks: Entry[] = [];
-  const sample = new OperationSample(named);
+  const sample = new OperationSample(referenced);
   const functions = new FunctionCounts();
   const series = new SeriesOverTime(range, operations);
-  const isOfClient = (entry: Entry): boolean => {
-    const is = isClient(entry.process);
-    if (!is) marks.push(entry);
-    return is;
+  // Also collects the other entries as a side effect, so that one pass is enough.
+  const keepClientEntry = (entry: Entry): boolean => {
+    const fromClient = isClient(entry.process);
+    if (!fromClient) marks.push(entry);
+    return fromClient;
   };
-  for (const pair of pairsOf(entries, isOfClient)) {
+  for (const pair of pairsOf(entries, keepClientEntry)) {
     const operation = toShown(pair);
     for (const each of [sample, functions, series]) each.add(operation);
   }

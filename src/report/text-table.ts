@@ -1,36 +1,36 @@
 /**
- * The texts of a report: values formatted for people, with each distinct text stored once and all
- * of them bounded.
+ * Formats values as bounded display strings, and interns the strings of the operations.
  *
- * Otherwise a workload that reads ever longer lists would make the size of a report quadratic in
- * the number of operations.
+ * The table's total size is limited too. Otherwise a workload that reads ever longer lists would
+ * make the size of a report quadratic in the number of operations.
  */
 import { shortened, visibleLine } from '../core/text/visible-text.ts';
 
 const lengthMax = 160;
 const lengthSumMax = 6_000_000;
 const tailLength = 3;
-const leftOut = '… (in history.jsonl)';
+const omittedMarker = '… (in history.jsonl)';
 
 export interface TextTable {
-  /** The index of the text; the empty string has index 0. */
+  /** Adds a string if it is new, and returns its index. The empty string has index 0. */
   readonly place: (text: string) => number;
   readonly texts: readonly string[];
 }
 
 export function textTable(): TextTable {
   const texts = [''];
-  const places = new Map([['', 0]]);
+  const indexes = new Map([['', 0]]);
   let lengthSum = 0;
-  const place = (text: string): number => {
-    const known = places.get(text);
+  const intern = (text: string): number => {
+    const known = indexes.get(text);
     if (known !== undefined) return known;
-    if (lengthSum + text.length > lengthSumMax && text !== leftOut) return place(leftOut);
+    if (lengthSum + text.length > lengthSumMax && text !== omittedMarker)
+      return intern(omittedMarker);
     lengthSum += text.length;
-    places.set(text, texts.length);
+    indexes.set(text, texts.length);
     return texts.push(text) - 1;
   };
-  return { place, texts };
+  return { place: intern, texts };
 }
 
 /**
@@ -52,7 +52,7 @@ export function textOfValue(value: unknown, max = lengthMax): string {
 /** A name or a sentence on one line, shortened and with control characters made visible. */
 export const textOfLine = (text: string, max = 1000): string => shortened(visibleLine(text), max);
 
-/** A value for people: lists and flat objects in words, and only deeper nesting as JSON. */
+/** Formats a value for display: flat lists and objects as plain text, nested ones as JSON. */
 export function textOfFact(value: unknown, max = 400): string {
   if (isScalar(value)) return textOfLine(String(value), max);
   if (typeof value !== 'object' || value === null) return textOfValue(value, max);

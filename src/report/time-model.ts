@@ -5,12 +5,15 @@ export interface TimeRange {
   readonly endUs: number;
 }
 
-/** One trace event of a node, or a mark of the run about one. */
+/** A point event on a node: a trace event, or a history entry about the node such as its exit. */
 export interface Mark {
   readonly timeUs: number;
   readonly node: string;
   readonly event: string;
   readonly description: string;
-  /** The node took or lost a role: a diamond, which the legend explains by `description`. */
+  /**
+   * Set if the node took or lost a role. It is drawn as a diamond, with `description` in the
+   * legend.
+   */
   readonly role?: { readonly change: 'taken' | 'lost'; readonly description: string };
 }

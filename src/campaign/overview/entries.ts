@@ -20,12 +20,12 @@ export type Content<T> = Omit<T, 'folder' | 'stamp' | 'started'>;
 const summaryLengthMax = 300;
 
 export function runEntry(path: string): Content<ListedRun> {
-  const bare = { fingerprints: [], hasReport: existsSync(join(path, runFiles.report)) };
+  const base = { fingerprints: [], hasReport: existsSync(join(path, runFiles.report)) };
   try {
     const plan = readPlan(path);
     const { system, workload, seed } = plan;
     const nemeses = faultNamesOf(plan);
-    const planned = { ...bare, system, workload, nemeses, seed, facts: factsOf(plan) };
+    const planned = { ...base, system, workload, nemeses, seed, facts: factsOf(plan) };
     if (!hasVerdict(path))
       return { ...planned, verdict: 'unfinished', summary: 'in progress, or it was killed' };
     const file = readVerdict(path);
@@ -39,7 +39,7 @@ export function runEntry(path: string): Content<ListedRun> {
       facts: { ...planned.facts, ...file.counts, dsp: file.versions.dsp, repeat: file.replay },
     };
   } catch (thrown) {
-    return { ...bare, ...unreadable(thrown), system: '', workload: '', nemeses: [], facts: {} };
+    return { ...base, ...unreadable(thrown), system: '', workload: '', nemeses: [], facts: {} };
   }
 }
 
@@ -53,15 +53,15 @@ const factsOf = (plan: Plan): ListedRun['facts'] => ({
     .join(', '),
 });
 
-/** Counts the rows, because a campaign that was killed has no summary. */
+/** Recomputes the totals from the rows, because a campaign that was killed has no summary. */
 export function campaignEntry(path: string): Content<ListedCampaign> {
   try {
     const campaign = readCampaign(path);
     const tally = openTally(campaign);
     for (const row of readRows(path)) tally.add(row);
     const { verdict, summary, seed, cells, groups } = tally.summary();
-    const matrix = cells.map((whole) => {
-      const { groups: _, ...cell } = whole;
+    const matrix = cells.map((cellSummary) => {
+      const { groups: _, ...cell } = cellSummary;
       const { system, workload, nemeses } = campaign.cells.find(
         ({ name }) => name === cell.name,
       )!.plan;

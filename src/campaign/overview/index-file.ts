@@ -1,4 +1,6 @@
-/** Writes `index.html`. The data in the page is also the cache for the next one. */
+/**
+ * Writes a results folder's `index.html`. The data embedded in it is the cache for the next write.
+ */
 import { lstatSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Overview } from './model.ts';
@@ -8,24 +10,24 @@ import { scan } from './scan.ts';
 const indexIn = (outFolder: string): string => join(outFolder, 'index.html');
 
 export const readOverview = (outFolder: string): Overview =>
-  scan(outFolder, overviewIn(ownPage(indexIn(outFolder)) ?? ''));
+  scan(outFolder, overviewIn(existingPage(indexIn(outFolder)) ?? ''));
 
-/** Leaves an `index.html` alone that dsp did not write: `--out` may name any folder. */
+/** Never overwrites an `index.html` that dsp did not write, because `--out` may name any folder. */
 export function writeIndex(outFolder: string): void {
   const path = indexIn(outFolder);
-  const earlier = ownPage(path);
-  if (earlier === undefined) return;
-  const draft = join(outFolder, `.index-${process.pid}`);
+  const previous = existingPage(path);
+  if (previous === undefined) return;
+  const temporary = join(outFolder, `.index-${process.pid}`);
   try {
-    writeFileSync(draft, pageOf(scan(outFolder, overviewIn(earlier))), { flag: 'wx' });
-    renameSync(draft, path);
+    writeFileSync(temporary, pageOf(scan(outFolder, overviewIn(previous))), { flag: 'wx' });
+    renameSync(temporary, path);
   } finally {
-    rmSync(draft, { force: true });
+    rmSync(temporary, { force: true });
   }
 }
 
-/** Empty if the name is free, and undefined if something else has it. */
-function ownPage(path: string): string | undefined {
+/** Reads the existing page. Returns '' if there is none, and undefined if dsp did not write it. */
+function existingPage(path: string): string | undefined {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return '';
   const text = stats.isFile() ? readFileSync(path, 'utf8') : '';

@@ -1,10 +1,12 @@
-/** What `index.html` and `dsp list runs` know of a results folder. */
+/** The data behind `index.html` and `dsp list runs`: the runs and campaigns of a results folder. */
 import type { VerdictFile } from '../../store/verdict-file.ts';
 
-/** Raise it when a folder is listed differently, so that no page's cached data is used. */
+/**
+ * Increase this whenever entries are computed differently, to invalidate the data cached in pages.
+ */
 export const overviewVersion = 2;
 
-/** Both lists have the oldest first. */
+/** Both lists are sorted oldest first. */
 export interface Overview {
   readonly runs: readonly ListedRun[];
   readonly campaigns: readonly ListedCampaign[];
@@ -13,9 +15,9 @@ export interface Overview {
 export interface Listed {
   /** Relative to the results folder. */
   readonly folder: string;
-  /** Changes when the folder must be read again. */
+  /** The sizes and modification times of the folder's files, for detecting changes. */
   readonly stamp: string;
-  /** UTC, from the folder's name; empty if that was changed. */
+  /** The start time in UTC, from the folder's name; empty if the folder was renamed. */
   readonly started: string;
   readonly verdict: VerdictFile['verdict'] | 'unfinished' | 'unreadable';
   readonly summary: string;
@@ -42,8 +44,8 @@ export interface MatrixCell extends Readonly<Record<VerdictFile['verdict'], numb
   readonly planned: number;
   readonly runs: number;
   readonly confidence?: string;
-  /** System and workload. */
+  /** The row's label: system and workload. */
   readonly row: string;
-  /** Nemeses. */
+  /** The column's label: the nemeses. */
   readonly column: string;
 }

@@ -1,6 +1,7 @@
 /**
- * Fills the template of the page of all runs, which is built from `page/`. As in a report, values
- * are only in a block of JSON, and the policy lets no text become markup or code.
+ * Renders `index.html` from the template that is built from `page/`, and reads its data back. As in
+ * a report, values appear only in a block of JSON, and the content security policy prevents any
+ * string from becoming markup or code.
  */
 import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -23,7 +24,7 @@ export function pageOf(overview: Overview): string {
     .replace('<!-- overview data -->', () => block);
 }
 
-/** Undefined if the data was damaged, or is of another version. */
+/** Extracts a page's data; undefined if it is damaged or from another version. */
 export function overviewIn(page: string): Overview | undefined {
   const start = /data-digest="([^"]*)">/.exec(page);
   if (start === null) return undefined;
@@ -33,12 +34,12 @@ export function overviewIn(page: string): Overview | undefined {
 
 const digest = (data: string): string => hash('sha256', `${overviewVersion}${data}`, 'base64');
 
-/** From a checkout, and from the package. */
-const templatePlaces = ['../../../dist/overview/page.html', '../../../overview/page.html'];
+/** The template's path relative to this module, in a checkout and in the package. */
+const templateCandidates = ['../../../dist/overview/page.html', '../../../overview/page.html'];
 
 function template(): string {
-  const places = templatePlaces.map((place) => new URL(place, import.meta.url));
-  const found = places.find((place) => existsSync(place));
+  const urls = templateCandidates.map((location) => new URL(location, import.meta.url));
+  const found = urls.find((location) => existsSync(location));
   if (found === undefined) throw harnessError('its template is missing: npm run build makes it');
   return readFileSync(found, 'utf8');
 }

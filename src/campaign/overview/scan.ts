@@ -6,17 +6,19 @@ import { runFiles } from '../../store/run-folder.ts';
 import { campaignEntry, runEntry, type Content } from './entries.ts';
 import type { Listed, Overview } from './model.ts';
 
-export function scan(outFolder: string, earlier: Overview | undefined): Overview {
-  const below = (folder: string): string[] =>
+export function scan(outFolder: string, cache: Overview | undefined): Overview {
+  const subfolders = (folder: string): string[] =>
     foldersIn(join(outFolder, folder)).map((name) => join(folder, name));
-  /** A folder counts only if it has the first of `files`. */
+  /**
+   * Lists the folders that contain the first of `files`, reusing unchanged entries of `previous`.
+   */
   function listed<T extends Listed>(
     folders: readonly string[],
     files: readonly string[],
     read: (path: string) => Content<T>,
-    before: readonly T[] = [],
+    previous: readonly T[] = [],
   ): T[] {
-    const cached = new Map(before.map((each) => [each.folder, each]));
+    const cached = new Map(previous.map((each) => [each.folder, each]));
     const all: T[] = [];
     for (const folder of folders) {
       const path = join(outFolder, folder);
@@ -32,18 +34,25 @@ export function scan(outFolder: string, earlier: Overview | undefined): Overview
     }
     return all.toSorted((a, b) => (basename(a.folder) < basename(b.folder) ? -1 : 1));
   }
-  const campaigns = below('campaigns');
+  const campaigns = subfolders('campaigns');
   const roots = ['.', ...campaigns.map((folder) => join(folder, campaignFiles.runs))];
   return {
-    runs: listed(roots.flatMap(below).flatMap(below), ofRun, runEntry, earlier?.runs),
-    campaigns: listed(campaigns, ofCampaign, campaignEntry, earlier?.campaigns),
+    runs: listed(
+      roots.flatMap(subfolders).flatMap(subfolders),
+      runStampFiles,
+      runEntry,
+      cache?.runs,
+    ),
+    campaigns: listed(campaigns, campaignStampFiles, campaignEntry, cache?.campaigns),
   };
 }
 
-const ofRun = [runFiles.plan, runFiles.verdict, runFiles.report];
-const ofCampaign = [campaignFiles.campaign, campaignFiles.rows];
+const runStampFiles = [runFiles.plan, runFiles.verdict, runFiles.report];
+const campaignStampFiles = [campaignFiles.campaign, campaignFiles.rows];
 
-/** Links such as `latest` are left out. Another dsp may remove a folder at any moment. */
+/**
+ * Skips symlinks such as `latest`. Errors are ignored: another dsp may remove a folder at any time.
+ */
 function foldersIn(path: string): string[] {
   try {
     const entries = readdirSync(path, { withFileTypes: true });
@@ -53,7 +62,7 @@ function foldersIn(path: string): string[] {
   }
 }
 
-/** Empty for a file that is missing or in another user's folder. */
+/** A file's size and modification time; empty if it is missing or inaccessible. */
 function stampOf(path: string): string {
   try {
     const stats = statSync(path, { throwIfNoEntry: false });

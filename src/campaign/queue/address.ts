@@ -1,4 +1,7 @@
-/** Where the queue's server is, and how to log in. No message here repeats what the user typed. */
+/**
+ * Parses the URL and credentials of the queue's Redis server. Error messages never repeat the URL,
+ * which may contain a password.
+ */
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { createSecureContext, type ConnectionOptions } from 'node:tls';
@@ -21,7 +24,9 @@ export interface QueueAddress {
 /** Paths of PEM files. */
 export type TlsFiles = Readonly<Partial<Record<'ca' | 'cert' | 'key', string>>>;
 
-/** A password in the URL takes precedence. Throws a usage error. */
+/**
+ * A password in the URL takes precedence over `password`. Throws a usage error for invalid input.
+ */
 export function queueAddress(text: string, password?: string, files: TlsFiles = {}): QueueAddress {
   const url = URL.parse(text.trim());
   if (url === null || !/^rediss?:$/.test(url.protocol) || url.hostname === '') throw notUrl();
@@ -64,16 +69,16 @@ function decoded(text: string): string {
 function tlsOptions(host: string, files: TlsFiles): ConnectionOptions {
   if ((files.cert === undefined) !== (files.key === undefined))
     throw usageError('--queue-cert and --queue-key are only valid together');
-  const texts = Object.fromEntries(
+  const pems = Object.fromEntries(
     Object.entries(files).map(([name, path]) => [name, pemIn(path, `--queue-${name}`)]),
   );
   try {
-    createSecureContext(texts);
+    createSecureContext(pems);
   } catch (thrown) {
     throw usageError(`--queue-cert and --queue-key cannot be used: ${messageOf(thrown)}`);
   }
-  // Hosted servers are selected by this name, which Node does not send by default.
-  return { ...texts, ...(isIP(host) === 0 && { servername: host }) };
+  // Hosted servers need SNI, which Node does not send by default.
+  return { ...pems, ...(isIP(host) === 0 && { servername: host }) };
 }
 
 function pemIn(path: string, flag: string): string {

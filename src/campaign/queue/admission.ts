@@ -1,4 +1,7 @@
-/** Decides whether this worker may serve an offer: it has the same code, and allows the plans. */
+/**
+ * Decides whether this queue worker may serve an offer (a published campaign). It must have the
+ * same code as the coordinator, and the plans must be valid and safe to run here.
+ */
 import type { Cell } from '../campaign.ts';
 import { withNemeses } from '../variation.ts';
 import { usageError } from '../../core/errors.ts';
@@ -12,38 +15,40 @@ import { buildOfDsp } from './build.ts';
 import { offerSchema, type Offer } from './messages.ts';
 import { userFiles } from './user-files.ts';
 
-/** Replaces the programs, images and modules of a plan by this user's own, or throws. */
+/** Replaces the programs, images and modules that a plan names with the local ones, or throws. */
 export type Trust = (plan: Plan) => Promise<Plan>;
 
-/** The offer with plans that are safe to run. Rejects with the reason for a refusal. */
+/**
+ * Returns the offer with plans that are safe to run, or rejects with the reason for refusing it.
+ */
 export async function admit(json: string, trust: Trust): Promise<Offer> {
   const { build } = parseJson(json, object({ build: text }), 'the campaign');
-  const ownBuild = buildOfDsp();
-  if (build !== ownBuild) throw usageError(`it has dsp ${ownBuild}, the campaign has ${build}`);
+  const localBuild = buildOfDsp();
+  if (build !== localBuild) throw usageError(`it has dsp ${localBuild}, the campaign has ${build}`);
   const offer = parseJson(json, offerSchema, 'the campaign');
   const cells: Cell[] = [];
   for (const cell of offer.campaign.cells) {
     const plan = await trust(cell.plan);
-    if (traitsOf(plan.runtime).usesImages) refuseOther(plan.images, cell.plan.images, 'image for ');
+    if (traitsOf(plan.runtime).usesImages) requireSame(plan.images, cell.plan.images, 'image for ');
     cells.push({ ...cell, plan });
   }
   const campaign = { ...offer.campaign, cells };
-  refuseOther(await userFiles(campaign), offer.files, '');
+  requireSame(await userFiles(campaign), offer.files, '');
   for (const cell of cells) await checkCell(cell);
   return { ...offer, campaign };
 }
 
-function refuseOther(own: Offer['files'], wanted: Offer['files'], kind: string): void {
-  const name = Object.keys({ ...wanted, ...own }).find((each) => own[each] !== wanted[each]);
+function requireSame(local: Offer['files'], wanted: Offer['files'], kind: string): void {
+  const name = Object.keys({ ...wanted, ...local }).find((each) => local[each] !== wanted[each]);
   if (name === undefined) return;
   throw usageError(
-    Object.hasOwn(own, name)
+    Object.hasOwn(local, name)
       ? `its ${kind}${name} differs from the campaign's`
       : `it does not have the campaign's ${kind}${name}`,
   );
 }
 
-/** What a seed draws becomes part of a plan, so it has the same limits. */
+/** Validates a cell's plan, and its randomised settings against the plan's limits. */
 async function checkCell({ plan, variation = {} }: Cell): Promise<void> {
   const definitions = await definitionsFor(plan, process.cwd());
   const { system } = checkPlan(plan, definitions);
@@ -55,9 +60,9 @@ async function checkCell({ plan, variation = {} }: Cell): Promise<void> {
   for (const name of Object.keys(variation.options ?? {}))
     if (!Object.hasOwn({ ...system.varied, ...system.rarePaths }, name))
       throw usageError(`its ${system.name} does not vary the option ${name}`);
-  for (const { load, workload, options: own, checks } of variation.workloads ?? []) {
+  for (const { load, workload, options: workloadOptions, checks } of variation.workloads ?? []) {
     const largest = Object.entries(load).map(([name, values]) => [name, values.at(-1) ?? '']);
-    const options = { ...own, ...Object.fromEntries(largest) };
+    const options = { ...workloadOptions, ...Object.fromEntries(largest) };
     checkPlan(withNemeses({ ...plan, workload, checks, options }, plan.nemeses), definitions);
   }
 }

@@ -1,4 +1,6 @@
-/** The data files of a run as a gzipped tar archive, with the same limits on both sides. */
+/**
+ * Packs and unpacks the data files of a run as a gzipped tar archive, with the same size limits.
+ */
 import { createReadStream, createWriteStream, mkdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Transform } from 'node:stream';
@@ -25,8 +27,8 @@ export async function packFolder(folder: string, limits = archiveLimits): Promis
     tar.finalize();
   };
   fill().catch((error: Error) => tar.destroy(error));
-  const packed = atMost(limits.packedMegabytes, ' when compressed');
-  return await pipeline(tar, atMost(limits.megabytes, ''), createGzip(), packed, buffer);
+  const packed = sizeLimit(limits.packedMegabytes, ' when compressed');
+  return await pipeline(tar, sizeLimit(limits.megabytes, ''), createGzip(), packed, buffer);
 }
 
 /** Rejects for a damaged archive, and for an entry that is not a data file inside the folder. */
@@ -48,20 +50,20 @@ export async function unpackFolder(
       await pipeline(entry, createWriteStream(path, { flags: 'wx' }));
     }
   };
-  const read = pipeline([archive], createGunzip(), atMost(limits.megabytes, ''), tar);
+  const read = pipeline([archive], createGunzip(), sizeLimit(limits.megabytes, ''), tar);
   for (const each of await Promise.allSettled([write(), read]))
     if (each.status === 'rejected') throw each.reason;
 }
 
 const tooMany = (files: number): Error => dataError(`it has more than ${files} files`);
 
-function atMost(megabytes: number, state: string): Transform {
+function sizeLimit(megabytes: number, suffix: string): Transform {
   let bytes = 0;
   return new Transform({
     transform(chunk: Buffer, _, done) {
       bytes += chunk.length;
       if (bytes <= megabytes * 2 ** 20) done(null, chunk);
-      else done(dataError(`it has more than ${megabytes} MB${state}`));
+      else done(dataError(`it has more than ${megabytes} MB${suffix}`));
     },
   });
 }

@@ -1,41 +1,49 @@
 /**
- * Cuts the runs that have no row into batches, and takes back those that were not made. Each run is
- * in one place at a time: not yet reached, in one open batch, taken back, or done.
+ * The coordinator's backlog: splits the runs that have no row yet into batches, and requeues the
+ * runs that a batch did not finish. At any time a run is in exactly one state: not yet handed out,
+ * in one open batch, requeued, or done.
  */
 import { batchRunsMax, type Batch } from './messages.ts';
 
 export interface Backlog {
-  /** Runs that are not done. */
+  /** The number of runs that are not done. */
   left(): number;
-  /** Undefined if all runs are in open batches. `among` is how many batches are open at a time. */
-  take(among: number): Batch | undefined;
+  /** The next batch, or undefined if none is left. `openBatches` is how many are open at a time. */
+  take(openBatches: number): Batch | undefined;
   done(run: number, seconds: number): void;
   giveBack(runs: Batch): void;
   /**
-   * Takes back a run of a failed batch, to be tried alone: one run that kills its workers must not
-   * fail the others. False if it has failed alone too.
+   * Requeues a run of a failed batch as a batch of one, so that a run which kills its workers
+   * cannot fail the others. Returns false if it has already failed alone.
    */
   isolate(run: number): boolean;
 }
 
-/** Long enough that the queue costs little, short enough that a lost batch does too. */
+/**
+ * The target duration: long enough to amortise the queue's overhead, short enough to lose little.
+ */
 const batchSeconds = 2;
 
 export function openBacklog(missing: Iterator<number>, count: number): Backlog {
-  const back: number[] = [];
-  const alone: number[] = [];
+  const requeued: number[] = [];
+  const requeuedAlone: number[] = [];
   const isolated = new Set<number>();
   let left = count;
+  // A moving average of the duration of a run.
   let runSeconds: number | undefined;
   return {
     left: () => left,
-    take(among) {
-      if (alone.length > 0) return [alone.shift()!];
+    take(openBatches) {
+      if (requeuedAlone.length > 0) return [requeuedAlone.shift()!];
       // Batches shrink towards the end, so that all workers finish together.
-      const size = Math.min(batchRunsMax, batchSeconds / (runSeconds ?? Infinity), left / among);
+      const size = Math.min(
+        batchRunsMax,
+        batchSeconds / (runSeconds ?? Infinity),
+        left / openBatches,
+      );
       const runs: number[] = [];
       do {
-        const run = back.shift() ?? (missing.next().value as number | undefined);
+        const run = requeued.shift() ?? (missing.next().value as number | undefined);
         if (run === undefined) break;
         runs.push(run);
       } while (runs.length + 1 <= size);
@@ -47,12 +55,12 @@ export function openBacklog(missing: Iterator<number>, count: number): Backlog {
       runSeconds = 0.9 * (runSeconds ?? seconds) + 0.1 * seconds;
     },
     giveBack(runs) {
-      for (const run of runs) (isolated.has(run) ? alone : back).push(run);
+      for (const run of runs) (isolated.has(run) ? requeuedAlone : requeued).push(run);
     },
     isolate(run) {
       if (isolated.has(run)) return false;
       isolated.add(run);
-      alone.push(run);
+      requeuedAlone.push(run);
       return true;
     },
   };

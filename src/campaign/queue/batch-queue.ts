@@ -1,4 +1,6 @@
-/** The coordinator's side of one offer: its BullMQ queue, and the batches that are in it. */
+/**
+ * The coordinator's side of one offer (see `offers.ts`): its BullMQ queue, and the batches in it.
+ */
 import { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { messageBytesMax, type Batch, type Offer } from './messages.ts';
@@ -7,7 +9,7 @@ import type { QueueServer } from './server.ts';
 import { briefly } from './waiting.ts';
 
 export interface BatchQueue extends AsyncDisposable {
-  /** By job id. */
+  /** The batches that were added and not yet removed, by job id. */
   readonly open: ReadonlyMap<string, Batch>;
   add(batches: readonly Batch[]): Promise<void>;
   /** The number of batches that workers hold; undefined if the server has lost data. */
@@ -24,17 +26,17 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
   const { redis, onError } = server;
   // Events are not read, and each would hold a copy of a batch's rows.
   const queue = new Queue(id, { ...queueOptions(redis), streams: { events: { maxLen: 10 } } });
-  // Takes no jobs. It notices lost workers even if no other worker is left to do so.
-  const watch = new Worker(id, null, workerOptions(redis, offer.lostSeconds));
+  // This worker takes no jobs. It detects stalled jobs even if no real worker is left.
+  const stallChecker = new Worker(id, null, workerOptions(redis, offer.lostSeconds));
   queue.on('error', onError);
-  watch.on('error', onError).startStalledCheckTimer().catch(onError);
+  stallChecker.on('error', onError).startStalledCheckTimer().catch(onError);
   const timer = setInterval(() => void renew(redis, id).catch(onError), offerSeconds * 100);
   const open = new Map<string, Batch>();
   let added = 0;
   return {
     open,
     async add(batches) {
-      // With an id of ours, a command that is sent twice adds one job.
+      // With an explicit job id, a command that is sent twice adds only one job.
       const jobs = batches.map((data) => ({ name: 'runs', data, opts: { jobId: `b${added++}` } }));
       for (const { data, opts } of jobs) open.set(opts.jobId, data);
       if (jobs.length > 0) await queue.addBulk(jobs);
@@ -51,7 +53,7 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
     },
     async [Symbol.asyncDispose]() {
       clearInterval(timer);
-      await briefly(Promise.all([watch.close(true), queue.close()]));
+      await briefly(Promise.all([stallChecker.close(true), queue.close()]));
       if (redis.status === 'ready') await briefly(withdraw(redis, id));
     },
   };
@@ -59,7 +61,10 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
 
 const resultFields = ['returnvalue', 'failedReason'];
 
-/** Three round trips for all jobs. `getJobs` would read and parse results of any size. */
+/**
+ * Reads finished jobs in three round trips, up to a total size. BullMQ's `getJobs` would read and
+ * parse results of any size.
+ */
 async function finishedJobs(queue: Queue, redis: Redis): Promise<Map<string, BatchResult>> {
   const jobs = await queue.getRanges(['completed', 'failed'], 0, 199, true);
   const sizeOf = async (job: string): Promise<number> => {
@@ -75,7 +80,7 @@ async function finishedJobs(queue: Queue, redis: Redis): Promise<Map<string, Bat
   };
   const sizes = await Promise.all(jobs.map(sizeOf));
   let bytes = 0;
-  const fitting = jobs.filter((_, at) => (bytes += sizes[at]!) <= messageBytesMax || at === 0);
-  const results = await Promise.all(fitting.map((job, at) => resultOf(job, sizes[at]!)));
-  return new Map(fitting.map((job, at) => [job, results[at]!]));
+  const fitting = jobs.filter((_, i) => (bytes += sizes[i]!) <= messageBytesMax || i === 0);
+  const results = await Promise.all(fitting.map((job, i) => resultOf(job, sizes[i]!)));
+  return new Map(fitting.map((job, i) => [job, results[i]!]));
 }

@@ -1,4 +1,7 @@
-/** Identifies dsp's own code. The version is not enough: all commits between releases share it. */
+/**
+ * Hashes dsp's own code, so that a worker and a coordinator can check that they run the same. The
+ * version is not enough, because all commits between releases share it.
+ */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +12,7 @@ import { versions } from '../../run/versions.ts';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const isCheckout = import.meta.url.endsWith('.ts');
 
-/** `0.1.0 (package 3fa9c2d1e07b)`. */
+/** Returns an id such as `0.1.0 (package 3fa9c2d1e07b)`. */
 export function buildOfDsp(): string {
   const folders = ['src', 'nodes', ...(isCheckout ? ['workloads', 'checkers', 'nemeses'] : [])];
   const code = isCheckout ? /(?<!\.test|\.fixture)\.ts$/ : /\.js$/;

@@ -1,9 +1,9 @@
 /**
- * Gets the rows of a campaign from workers: keeps a few batches for each of them in the queue, and
- * collects the finished ones.
+ * The coordinator of a distributed campaign. It keeps a few batches of runs for each worker in a
+ * BullMQ queue, and records the rows that the workers send back.
  *
- * `rows.jsonl` is the only state that counts. The server holds nothing that cannot be made again:
- * if it has lost anything, the coordinator starts a new queue with the runs that have no row.
+ * `rows.jsonl` is the only authoritative state. Everything in Redis can be recreated: if the server
+ * loses data, the coordinator starts a new queue with the runs that have no row.
  */
 import { hash, randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
@@ -31,35 +31,38 @@ export interface CoordinatorOptions {
 interface Coordinator extends CoordinatorOptions {
   readonly work: Work;
   readonly backlog: Backlog;
-  /** Waits for the server, but not beyond the end of the campaign. */
-  readonly ask: <T>(command: Promise<T>) => Promise<T>;
+  /** Awaits a Redis command, and rejects if the campaign ends or the server fails first. */
+  readonly abortable: <T>(command: Promise<T>) => Promise<T>;
 }
 
 const pollMs = 100;
-/** Batches for workers that have yet to come. */
+/** Extra batches, for workers that have not joined yet. */
 const spareBatches = 16;
 
-/** Rejects with an environment error if the server or all workers stay away. */
+/**
+ * Rejects with an environment error if the server is unreachable or no worker joins for too long.
+ */
 export async function coordinate(work: Work, options: CoordinatorOptions): Promise<void> {
   const { server, lostSeconds } = options;
   const { redis } = server;
   const { campaign } = work;
   const ended = AbortSignal.any([work.noMore, server.failed]);
-  const ask = <T>(command: Promise<T>): Promise<T> => unlessAborted(command, ended);
+  const abortable = <T>(command: Promise<T>): Promise<T> => unlessAborted(command, ended);
   const backlog = openBacklog(work.missing, work.missingCount);
   const files = await userFiles(campaign);
   const offer: Offer = { build: buildOfDsp(), files, campaign, lostSeconds };
   const owner = hash('sha256', `${hostname()} ${resolve(work.folder)}`).slice(0, 16);
   try {
-    // What a killed coordinator of this campaign has left would keep workers until it expires.
-    for (const id of await ask(currentOffers(redis)))
-      if (id.startsWith(owner)) await ask(withdraw(redis, id));
-    const [seconds, microseconds] = await ask(redis.time());
+    // Withdraw the offers of a killed coordinator of this campaign. Otherwise workers would keep
+    // serving them until they expire.
+    for (const id of await abortable(currentOffers(redis)))
+      if (id.startsWith(owner)) await abortable(withdraw(redis, id));
+    const [seconds, microseconds] = await abortable(redis.time());
     while (backlog.left() > 0) {
       const id = `${owner}-${randomBytes(6).toString('hex')}`;
-      await ask(publish(redis, id, offer, Number(seconds) + Number(microseconds) / 1e6));
+      await abortable(publish(redis, id, offer, Number(seconds) + Number(microseconds) / 1e6));
       await using queue = openBatchQueue(server, id, offer);
-      await feed(queue, id, { ...options, work, backlog, ask });
+      await feed(queue, id, { ...options, work, backlog, abortable });
       if (backlog.left() === 0) return;
       work.onNote('the queue has lost data: the runs without a row are queued again');
       for (const batch of queue.open.values()) backlog.giveBack(batch);
@@ -74,24 +77,26 @@ export async function coordinate(work: Work, options: CoordinatorOptions): Promi
 
 /** Resolves when all runs have rows, or the queue has lost data. */
 async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Promise<void> {
-  const { work, backlog, server, ask } = coordinator;
-  const receive = openReceiver(work, backlog, (name) => ask(download(server.redis, id, name)));
+  const { work, backlog, server, abortable } = coordinator;
+  const receive = openReceiver(work, backlog, (name) =>
+    abortable(download(server.redis, id, name)),
+  );
   const watchIdle = idleWatch(id, coordinator);
   while (backlog.left() > 0) {
-    const active = await ask(queue.active());
+    const active = await abortable(queue.active());
     if (active === undefined) return;
     work.onActive(active);
     // Finished batches count as open, so workers wait for a coordinator that falls behind.
     const batches = nextBatches(backlog, queue.open.size, 2 * active + spareBatches);
-    // Jobs that a broken connection did not add are noticed as lost data.
-    await ask(queue.add(batches).catch(server.onError));
-    const finished = await ask(queue.finished());
+    // If a broken connection loses the jobs, the next `active()` reports that as lost data.
+    await abortable(queue.add(batches).catch(server.onError));
+    const finished = await abortable(queue.finished());
     for (const [job, result] of finished) {
       const batch = queue.open.get(job);
       if (batch !== undefined) await receive(batch, result);
     }
-    await ask(queue.remove([...finished.keys()]));
-    for (const line of await ask(receiveNotes(server.redis, id))) work.onNote(line);
+    await abortable(queue.remove([...finished.keys()]));
+    for (const line of await abortable(receiveNotes(server.redis, id))) work.onNote(line);
     await watchIdle(active + finished.size === 0);
     if (finished.size === 0) await pause(pollMs, work.noMore);
   }
@@ -106,9 +111,9 @@ function nextBatches(backlog: Backlog, open: number, wanted: number): Batch[] {
 
 const idleNoteSeconds = 5;
 
-/** Says why nothing happens, and gives up after `idleSeconds`. */
+/** Returns a callback that notes when no worker is active, and throws after `idleSeconds`. */
 function idleWatch(id: string, coordinator: Coordinator): (isIdle: boolean) => Promise<void> {
-  const { server, idleSeconds, work, ask } = coordinator;
+  const { server, idleSeconds, work, abortable } = coordinator;
   let sinceMs: number | undefined;
   let isNoted = false;
   return async (isIdle) => {
@@ -117,7 +122,7 @@ function idleWatch(id: string, coordinator: Coordinator): (isIdle: boolean) => P
     const seconds = sinceMs === undefined ? 0 : (performance.now() - sinceMs) / 1000;
     if (seconds < idleSeconds && (isNoted || seconds < idleNoteSeconds)) return;
     const advice =
-      (await ask(currentOffers(server.redis))).indexOf(id) > 0
+      (await abortable(currentOffers(server.redis))).indexOf(id) > 0
         ? 'they serve an older campaign first, if they can'
         : `npx dsp worker --queue ${server.shown} starts one`;
     if (seconds >= idleSeconds)

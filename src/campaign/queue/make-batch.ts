@@ -1,4 +1,4 @@
-/** Makes the runs of one batch on a worker's machine, and uploads the folders that are kept. */
+/** Executes one batch on a queue worker, and uploads the run folders that `--keep` keeps. */
 import { cpSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { plannedRun, type Campaign } from '../campaign.ts';
@@ -15,11 +15,11 @@ import type { Batch, MadeRun } from './messages.ts';
 
 export interface BatchOptions {
   readonly campaign: Campaign;
-  /** Where folders stay that are too large for the queue. */
+  /** Where to leave run folders that are too large to upload. */
   readonly outFolder: string;
   readonly upload: (archive: Buffer) => Promise<string>;
   readonly onNote: (line: string) => void;
-  /** Aborts to end the run in progress, and to begin no other. */
+  /** When it aborts, the current run ends and no other starts. */
   readonly signal: AbortSignal;
   readonly stopNow: AbortSignal;
 }
@@ -35,14 +35,14 @@ export async function* makeBatch(
   const { campaign, signal, onNote } = options;
   const { keep, runSecondsMax, coverage = false } = campaign;
   using scratch = temporaryFolder();
-  const ofRuns = { keep, runSecondsMax, coverage, folder: scratch.path, signal, onNote };
+  const runOptions = { keep, runSecondsMax, coverage, folder: scratch.path, signal, onNote };
   const endMs = performance.now() + batchMsMax;
   for (const run of batch) {
     const planned = plannedRun(campaign, run);
-    const row = await makeRun(planned, worker, ofRuns);
+    const row = await makeRun(planned, worker, runOptions);
     if (row === undefined || options.stopNow.aborted) return;
-    // The signal may have killed the run's processes, or cut its folder short. Another worker
-    // repeats the run, unless it has a violation that may not show again.
+    // The signal may have killed the run's processes or truncated its files. So another worker
+    // repeats the run, unless it found a violation that may not reproduce.
     if (signal.aborted && (traitsOf(planned.plan.runtime).isVirtual || row.verdict !== 'invalid'))
       return;
     yield await withArchive(row, scratch.path, options);
@@ -57,8 +57,11 @@ async function withArchive(row: Row, scratch: string, options: BatchOptions): Pr
   try {
     archive = await packFolder(path);
   } catch (thrown) {
-    const fate = keepHere(path, join(options.outFolder, relative(campaignFiles.runs, row.folder)));
-    options.onNote(`the folder of ${row.cell} seed ${row.seed} ${fate}: ${messageOf(thrown)}`);
+    const outcome = keepLocally(
+      path,
+      join(options.outFolder, relative(campaignFiles.runs, row.folder)),
+    );
+    options.onNote(`the folder of ${row.cell} seed ${row.seed} ${outcome}: ${messageOf(thrown)}`);
     return { row: withoutFolder(row) };
   } finally {
     rmSync(path, { recursive: true, force: true });
@@ -66,7 +69,7 @@ async function withArchive(row: Row, scratch: string, options: BatchOptions): Pr
   return { row, archive: await options.upload(archive) };
 }
 
-function keepHere(from: string, to: string): string {
+function keepLocally(from: string, to: string): string {
   try {
     cpSync(from, to, { recursive: true });
     return `stays on the worker, in ${to}`;

@@ -1,4 +1,6 @@
-/** What coordinator and workers send each other. Each side checks all that it receives. */
+/**
+ * The messages between the coordinator and queue workers. Each side validates all that it receives.
+ */
 import { z } from 'zod';
 import { runNumberOf, runsInMatrix, type Campaign } from '../campaign.ts';
 import { campaignSchema } from '../campaign-schema.ts';
@@ -11,6 +13,7 @@ export const messageBytesMax = 16 * 2 ** 20;
 export const batchRunsMax = 100;
 export const lostSecondsMax = 3600;
 
+/** A campaign that a coordinator has published for workers. */
 export interface Offer {
   /** See `buildOfDsp`. The only field that all versions must be able to read. */
   readonly build: string;
@@ -42,24 +45,27 @@ export interface MadeRun {
   readonly archive?: string;
 }
 
-/** The result of a job. Runs of the batch that it lacks are queued again. */
+/** The result of a job. Runs of the batch that are missing from it are queued again. */
 export interface JobResult {
   readonly worker: string;
   readonly made: readonly MadeRun[];
 }
 
-const answerSchema = object({
+const jobResultSchema = object({
   worker: text.max(300, 'a short string'),
   made: z.array(object({ row: z.unknown(), archive: z.uuid('a UUID').exactOptional() }), 'a list'),
 });
 
-/** The runs by their numbers. Throws a data error, also for a row that was not asked for. */
+/**
+ * Parses a job's result into its runs by number. Throws a data error if it is invalid, or has a row
+ * that does not belong to the batch.
+ */
 export function parseAnswer(
   json: string,
   batch: Batch,
   campaign: Campaign,
 ): { readonly worker: string; readonly made: ReadonlyMap<number, MadeRun> } {
-  const { worker, made: sent } = parseJson(json, answerSchema, 'the response of a worker');
+  const { worker, made: sent } = parseJson(json, jobResultSchema, 'the response of a worker');
   const made = new Map<number, MadeRun>();
   for (const each of sent) {
     const row = checkedRow(each.row, `a row of worker ${worker}`);

@@ -1,8 +1,8 @@
 /**
- * How workers find campaigns. A coordinator publishes an offer under a new id, and all its keys,
- * including those of its BullMQ queue, begin with `dsp:ID:`. An offer expires unless it is renewed,
- * and any dsp that finds one expired removes its keys. Ids are never used again, so a removal
- * cannot damage a queue that is in use.
+ * Offers are how workers discover campaigns. A coordinator publishes its campaign in Redis as an
+ * offer with a new id. All its keys, including those of its BullMQ queue, begin with `dsp:ID:`. An
+ * offer expires unless it is renewed, and any dsp that finds an expired one removes its keys. Ids
+ * are never reused, so a removal cannot damage a queue that is in use.
  */
 import type { QueueOptions, WorkerOptions } from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -13,7 +13,7 @@ const prefix = 'dsp';
 const offersKey = `${prefix}:offers`;
 export const keyOf = (id: string, name: string): string => `${prefix}:${id}:${name}`;
 
-/** `connect` checks the server once; BullMQ would warn for each connection. */
+/** Skips BullMQ's version check, which would warn for each connection; `connect` checks it once. */
 export const queueOptions = (redis: Redis): QueueOptions => ({
   connection: redis,
   prefix,
@@ -43,11 +43,11 @@ export const renew = (redis: Redis, id: string): Promise<number> =>
 export const isOffered = async (redis: Redis, id: string): Promise<boolean> =>
   (await redis.exists(keyOf(id, 'offer'))) === 1 && (await redis.zscore(offersKey, id)) !== null;
 
-/** Empty if the offer has ended. */
+/** The offer's JSON; empty if the offer has ended. */
 export const offerText = (redis: Redis, id: string): Promise<string> =>
   redis.getrange(keyOf(id, 'offer'), 0, messageBytesMax);
 
-/** The ids by rank. Removes what expired offers have left. */
+/** Returns the ids of the live offers by rank, and removes the keys of expired ones. */
 export async function currentOffers(redis: Redis): Promise<string[]> {
   const current: string[] = [];
   for (const id of await redis.zrange(offersKey, 0, 999)) {
@@ -66,7 +66,7 @@ export async function withdraw(redis: Redis, id: string): Promise<void> {
   await redis.zrem(offersKey, id);
 }
 
-/** Leaves a sentence for the coordinator to print. */
+/** Sends a line for the coordinator to print. */
 export async function sendNote(redis: Redis, id: string, line: string): Promise<void> {
   const key = keyOf(id, 'notes');
   await redis.rpush(key, line);

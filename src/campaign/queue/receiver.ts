@@ -1,4 +1,7 @@
-/** Turns the result of a batch into rows and run folders, and gives its other runs back. */
+/**
+ * The coordinator's handler for a finished batch: it records the rows, unpacks the run folders, and
+ * returns the unfinished runs to the backlog.
+ */
 import { plannedRun } from '../campaign.ts';
 import { adoptRun, withoutFolder } from '../foreign-run.ts';
 import { rowOf, type Row } from '../row.ts';
@@ -19,7 +22,7 @@ export function openReceiver(
   download: (archive: string) => Promise<Buffer>,
 ): Receiver {
   const { campaign, onNote } = work;
-  const withErrors = new Set<string>();
+  const workersWithErrors = new Set<string>();
   const record = (run: number, row: Row): void => {
     work.record(row);
     backlog.done(run, row.wallSeconds);
@@ -31,14 +34,14 @@ export function openReceiver(
       if (!backlog.isolate(run))
         record(run, rowOf(plannedRun(campaign, run), { how: 'crashed', message, wallSeconds: 0 })!);
   };
-  /** Undefined if the run is made again. */
+  /** Downloads and imports a run's folder. Returns undefined if the run was requeued instead. */
   const withFolder = async (run: number, { row, archive }: MadeRun): Promise<Row | undefined> => {
     if (archive === undefined) return withoutFolder(row);
     const bytes = await download(archive);
     try {
       return await adoptRun(work.folder, row, (path) => unpackFolder(bytes, path));
     } catch (thrown) {
-      // Only a simulated run is sure to show its violation again.
+      // Only a simulated run is sure to reproduce its violation, so only that is requeued.
       if (traitsOf(plannedRun(campaign, run).plan.runtime).isVirtual && backlog.isolate(run))
         return undefined;
       onNote(`the folder of ${row.cell} seed ${row.seed} is left out: ${messageOf(thrown)}`);
@@ -47,21 +50,21 @@ export function openReceiver(
   };
   return async (batch, result) => {
     if ('failure' in result) return fail(batch, result.failure);
-    let answer: ReturnType<typeof parseAnswer>;
+    let parsed: ReturnType<typeof parseAnswer>;
     try {
-      answer = parseAnswer(result.answer, batch, campaign);
+      parsed = parseAnswer(result.answer, batch, campaign);
     } catch (thrown) {
       return fail(batch, messageOf(thrown));
     }
-    const { worker, made } = answer;
+    const { worker, made } = parsed;
     backlog.giveBack(batch.filter((run) => !made.has(run)));
     for (const [run, each] of made) {
       const row = await withFolder(run, each);
       if (row !== undefined) record(run, row);
-      if (row?.verdict !== 'error' || withErrors.has(worker)) continue;
-      // Rows do not name their machine, which may be the cause.
+      if (row?.verdict !== 'error' || workersWithErrors.has(worker)) continue;
+      // Rows do not record their machine, and the machine may be the cause.
       onNote(`first error on worker ${worker}: ${shortened(row.summary, 300)}`);
-      withErrors.add(worker);
+      workersWithErrors.add(worker);
     }
   };
 }

@@ -1,4 +1,6 @@
-/** Makes the batches of one campaign that BullMQ hands to this machine, until its offer ends. */
+/**
+ * The queue worker's side of one campaign: executes the batches from BullMQ until the offer ends.
+ */
 import { addAbortListener, setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Worker as QueueWorker } from 'bullmq';
@@ -16,26 +18,26 @@ export interface ServeOptions extends Omit<BatchOptions, 'campaign' | 'upload'> 
   readonly server: QueueServer;
   /** This worker's name in the coordinator's messages. */
   readonly name: string;
-  /** Runs at the same time; undefined for the default of the campaign's runtime. */
+  /** The number of concurrent runs; undefined for the default of the campaign's runtime. */
   readonly workers: number | undefined;
 }
 
 export const offerPollMs = 1000;
 
-/** Resolves with the number of runs made. Rejects if this machine cannot go on. */
+/** Resolves with the number of finished runs. Rejects if this machine cannot continue. */
 export async function serveOffer(id: string, offer: Offer, options: ServeOptions): Promise<number> {
   const { server, name } = options;
   const { redis, onError } = server;
   const { campaign } = offer;
-  const over = new AbortController();
+  const offerEnded = new AbortController();
   const broken = new AbortController();
-  const stopNow = AbortSignal.any([options.stopNow, server.failed, over.signal]);
+  const stopNow = AbortSignal.any([options.stopNow, server.failed, offerEnded.signal]);
   const signal = AbortSignal.any([options.signal, stopNow, broken.signal]);
   setMaxListeners(0, stopNow, signal);
   const concurrency = options.workers ?? workersFor(campaign.cells[0]!.plan);
   await using pool = openPool(Array.from({ length: concurrency }, () => openWorkerFor(campaign)));
   using _ = addAbortListener(stopNow, () => void pool[Symbol.asyncDispose]());
-  const ofBatches: BatchOptions = {
+  const batchOptions: BatchOptions = {
     ...options,
     campaign,
     signal,
@@ -47,38 +49,39 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
     },
   };
   let runs = 0;
-  const answer = async (data: unknown, worker: Worker): Promise<JobResult> => {
+  const processJob = async (data: unknown, worker: Worker): Promise<JobResult> => {
     const batch = checkedBatch(data, campaign);
     const made: MadeRun[] = [];
     try {
-      for await (const each of makeBatch(batch, worker, ofBatches)) made.push(each);
+      for await (const each of makeBatch(batch, worker, batchOptions)) made.push(each);
     } catch (thrown) {
-      // Such as a full disk: a fault of this machine must not fail batch after batch.
+      // A local problem such as a full disk stops this worker, so that it does not fail every
+      // batch.
       if (!stopNow.aborted) broken.abort(thrown);
     }
     runs += made.length;
     return { worker: name, made };
   };
-  const jobs = new QueueWorker(id, ({ data }) => pool.use((worker) => answer(data, worker)), {
+  const jobs = new QueueWorker(id, ({ data }) => pool.use((worker) => processJob(data, worker)), {
     ...workerOptions(redis, offer.lostSeconds),
     concurrency,
   }).on('error', onError);
   try {
     while (await unlessAborted(isOffered(redis, id), signal)) await pause(offerPollMs, signal);
-    over.abort();
+    offerEnded.abort();
   } catch (thrown) {
     if (!signal.aborted) broken.abort(thrown);
   }
-  const isWithdrawn = over.signal.aborted;
-  await leave(jobs, pool, server, () => over.abort());
+  const isWithdrawn = offerEnded.signal.aborted;
+  await closeQueueWorker(jobs, pool, server, () => offerEnded.abort());
   // BullMQ's last commands may have created keys again.
   if (isWithdrawn) await briefly(withdraw(redis, id));
   broken.signal.throwIfAborted();
   return runs;
 }
 
-/** BullMQ's own graceful close never ends while the server is away. */
-async function leave(
+/** Closes the BullMQ worker. Its own graceful close would hang while the server is unreachable. */
+async function closeQueueWorker(
   jobs: QueueWorker,
   pool: Pool,
   { redis }: QueueServer,
@@ -88,14 +91,15 @@ async function leave(
   const timer = setInterval(() => redis.status !== 'ready' && giveUp(), offerPollMs);
   await pool.idle();
   clearInterval(timer);
-  // The answers are sent in this turn, on the same connection as the ping.
+  // The results are sent in this turn of the event loop, so the ping follows them on the
+  // connection.
   await nextTurn();
   if (redis.status === 'ready') await briefly(redis.ping());
   await briefly(jobs.close(true));
 }
 
 interface Pool extends AsyncDisposable {
-  use<T>(act: (worker: Worker) => Promise<T>): Promise<T>;
+  use<T>(task: (worker: Worker) => Promise<T>): Promise<T>;
   idle(): Promise<unknown>;
 }
 
@@ -104,9 +108,9 @@ function openPool(workers: readonly Worker[]): Pool {
   const free = [...workers];
   const busy = new Set<Promise<unknown>>();
   return {
-    use(act) {
+    use(task) {
       const worker = free.pop()!;
-      const done = act(worker).finally(() => {
+      const done = task(worker).finally(() => {
         busy.delete(done);
         free.push(worker);
       });

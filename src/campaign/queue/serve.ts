@@ -1,4 +1,4 @@
-/** The loop of `dsp worker`: serves the oldest campaign that admits it, then the next. */
+/** The main loop of `dsp worker`: serves the oldest campaign that it can run, then the next. */
 import { DspError, messageOf, usageError } from '../../core/errors.ts';
 import { admit, type Trust } from './admission.ts';
 import type { Offer } from './messages.ts';
@@ -13,7 +13,7 @@ export interface QueueWorkerOptions extends ServeOptions {
   readonly onProgress: (line: string) => void;
 }
 
-/** Resolves when idle or interrupted. Rejects with a usage error if it has only been refused. */
+/** Resolves when idle or interrupted. Rejects with a usage error if every campaign refused it. */
 export async function serve(options: QueueWorkerOptions): Promise<void> {
   const { server, idleSeconds = Infinity, onProgress } = options;
   const ended = AbortSignal.any([options.signal, server.failed]);

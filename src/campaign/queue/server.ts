@@ -1,7 +1,7 @@
 /**
  * The connection to Redis or Valkey. The first attempt must succeed, so that a wrong URL or
- * password is reported at once. After that, ioredis reconnects and sends unanswered commands again:
- * every command of ours must be safe to repeat.
+ * password is reported at once. After that, ioredis reconnects and resends commands that got no
+ * reply, so every command that dsp sends must be safe to repeat.
  */
 import { Redis } from 'ioredis';
 import { environmentError, messageOf, rootCauseOf, type DspError } from '../../core/errors.ts';
@@ -11,9 +11,11 @@ import { unlessAborted } from './waiting.ts';
 export interface QueueServer extends Disposable {
   readonly redis: Redis;
   readonly shown: string;
-  /** Aborts with an environment error if the server stays away or refuses to work. */
+  /**
+   * Aborts with an environment error if the server stays unreachable or keeps refusing commands.
+   */
   readonly failed: AbortSignal;
-  /** For errors of commands and of BullMQ. Those that pass by themselves are ignored. */
+  /** The handler for errors of commands and of BullMQ. It ignores transient ones. */
   readonly onError: (thrown: unknown) => void;
 }
 
@@ -23,7 +25,7 @@ export interface ServerOptions {
 }
 
 const connectSecondsMax = 15;
-/** Without it, a connection that drops all packets would last until TCP gives up. */
+/** The socket timeout. Without it, a connection that drops all packets lasts until TCP gives up. */
 const silenceMsMax = 30_000;
 
 /** Rejects with an environment error. */
@@ -35,23 +37,23 @@ export async function connect(address: QueueAddress, options: ServerOptions): Pr
     maxRetriesPerRequest: null,
     socketTimeout: silenceMsMax,
     disconnectTimeout: 100,
-    // After a failover, the same name leads to the new primary. 2 also repeats the command.
+    // After a failover, reconnecting reaches the new primary. Returning 2 also resends the command.
     reconnectOnError: ({ message }) => message.includes('READONLY') && 2,
   });
-  const first = new AbortController();
-  redis.on('error', (error) => first.abort(error));
-  const late = new Error(`no response in ${connectSecondsMax} s`);
-  const timer = setTimeout(() => first.abort(late), connectSecondsMax * 1000);
+  const firstAttempt = new AbortController();
+  redis.on('error', (error) => firstAttempt.abort(error));
+  const timedOut = new Error(`no response in ${connectSecondsMax} s`);
+  const timer = setTimeout(() => firstAttempt.abort(timedOut), connectSecondsMax * 1000);
   try {
-    await unlessAborted(redis.connect(), first.signal);
-    checkServer(await unlessAborted(redis.info(), first.signal), options.onNote);
+    await unlessAborted(redis.connect(), firstAttempt.signal);
+    checkServer(await unlessAborted(redis.info(), firstAttempt.signal), options.onNote);
   } catch (thrown) {
     redis.disconnect();
-    throw unusable(shown, thrown);
+    throw unusableError(shown, thrown);
   } finally {
     clearTimeout(timer);
   }
-  return watched(redis, shown, options);
+  return monitorConnection(redis, shown, options);
 }
 
 function checkServer(info: string, onNote: ServerOptions['onNote']): void {
@@ -65,25 +67,25 @@ function checkServer(info: string, onNote: ServerOptions['onNote']): void {
     onNote(`the queue may drop batches: its maxmemory-policy is ${policy}, not noeviction`);
 }
 
-function watched(redis: Redis, shown: string, options: ServerOptions): QueueServer {
+function monitorConnection(redis: Redis, shown: string, options: ServerOptions): QueueServer {
   const { awaySecondsMax, onNote } = options;
   const failed = new AbortController();
-  let isAway = false;
+  let isDisconnected = false;
   let timer: NodeJS.Timeout | undefined;
   const onError = (thrown: unknown): void => {
-    if (lasting.test(messageOf(thrown))) failed.abort(unusable(shown, thrown));
+    if (permanentErrors.test(messageOf(thrown))) failed.abort(unusableError(shown, thrown));
   };
   redis.on('error', onError).on('reconnecting', () => {
-    if (isAway) return;
-    isAway = true;
+    if (isDisconnected) return;
+    isDisconnected = true;
     onNote(`lost the connection to ${shown}; reconnecting`);
     if (awaySecondsMax === undefined) return;
     const error = environmentError(`the queue at ${shown} has been away for ${awaySecondsMax} s`);
     timer = setTimeout(() => failed.abort(error), awaySecondsMax * 1000);
   });
   redis.on('ready', () => {
-    if (isAway) onNote(`connected to ${shown} again`);
-    isAway = false;
+    if (isDisconnected) onNote(`connected to ${shown} again`);
+    isDisconnected = false;
     clearTimeout(timer);
   });
   const close = (): void => {
@@ -93,7 +95,8 @@ function watched(redis: Redis, shown: string, options: ServerOptions): QueueServ
   return { redis, shown, failed: failed.signal, onError, [Symbol.dispose]: close };
 }
 
-const lasting = /\b(ERR|OOM|NOPERM|NOAUTH|WRONGPASS|WRONGTYPE|MISCONF) (?!max number of clients)/;
+const permanentErrors =
+  /\b(ERR|OOM|NOPERM|NOAUTH|WRONGPASS|WRONGTYPE|MISCONF) (?!max number of clients)/;
 
 const hints: readonly (readonly [RegExp, string])[] = [
   [/NOAUTH|WRONGPASS/, 'the password goes into DSP_QUEUE_PASSWORD, or redis://:PASSWORD@HOST'],
@@ -109,8 +112,11 @@ const hints: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Without the cause, which holds the failed command: that may be AUTH with the password. */
-function unusable(shown: string, thrown: unknown): DspError {
+/**
+ * The error has no `cause`, because that holds the failed command, which may be AUTH with the
+ * password.
+ */
+function unusableError(shown: string, thrown: unknown): DspError {
   const why = rootCauseOf(thrown)
     .replace(/^.*:SSL routines:[^:]*:([^:]+):.*/s, 'TLS: $1')
     .replace(/(,? with args| script: |\n).*/s, '');

@@ -1,7 +1,8 @@
 /**
- * Identifies the user's code that a campaign runs: the configuration, the files of the project that
- * its servers' commands name, what these import, and the versions of the packages among that. Each
- * machine makes its own list; no path is taken from the queue.
+ * Fingerprints the user's code that a campaign runs, so that a worker can check that it has the
+ * same as the coordinator. That code is the configuration, the project files that the servers'
+ * commands name, their imports, and the versions of imported packages. Each machine builds its own
+ * list; no path is taken from the queue.
  */
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
@@ -19,24 +20,29 @@ import { launchSpec, trialPlacement } from '../../runtimes/launch-spec.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { isNodeJs } from '../../simulator/node-command.ts';
 
-/** Digests by path from the configuration's folder, and versions by `package NAME`. */
+/**
+ * Maps paths, relative to the configuration's folder, to digests, and `package NAME` to versions.
+ */
 export async function userFiles({ cells }: Campaign): Promise<Record<string, string>> {
-  const named = new Set<string>();
-  let home = '';
+  const entryFiles = new Set<string>();
+  let configFolder = '';
   for (const { plan } of cells) {
     const definitions = await definitionsFor(plan, process.cwd());
     if (definitions.file === undefined) continue;
     const config = realpathSync(definitions.file);
-    home = dirname(config);
-    named.add(config);
+    configFolder = dirname(config);
+    entryFiles.add(config);
     for (const path of commandWords(plan, definitions).flatMap(asFile))
-      if (isScript(path) || [home, process.cwd()].some((folder) => path.startsWith(`${folder}/`)))
-        named.add(path);
+      if (
+        isScript(path) ||
+        [configFolder, process.cwd()].some((folder) => path.startsWith(`${folder}/`))
+      )
+        entryFiles.add(path);
   }
   const found: Record<string, string> = {};
-  for (const path of [...(await withImports(named))].toSorted()) {
+  for (const path of [...(await withImports(entryFiles))].toSorted()) {
     const [folder, name] = inPackage.exec(path) ?? [];
-    if (folder === undefined) found[relative(home, path)] = await digestOf(path);
+    if (folder === undefined) found[relative(configFolder, path)] = await digestOf(path);
     else found[`package ${name}`] = versionIn(folder);
   }
   return found;
@@ -45,7 +51,10 @@ export async function userFiles({ cells }: Campaign): Promise<Record<string, str
 const inPackage = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path);
 
-/** A command may write files to its node's folders. They are gone when this returns. */
+/**
+ * Every word of the roles' commands, resolved as a path. Building a command may write files to the
+ * node's folders, so it uses a temporary folder.
+ */
 function commandWords(plan: Plan, { systems }: Definitions): string[] {
   const system = systems[plan.system];
   if (system === undefined) return [];
@@ -56,12 +65,12 @@ function commandWords(plan: Plan, { systems }: Definitions): string[] {
       const placement = trialPlacement(spec, node, plan.runtime as RuntimeName, scratch.path);
       const { command = [] } = launchSpec(spec, node, placement, version);
       const { workingFolder = '.' } = roleAt(spec, node);
-      // Also the words of a line for `sh -c`, and the values in `--flag=value`.
+      // Also split `sh -c` scripts and `--flag=value` arguments.
       return command
         .flatMap((word) => word.split(/[\s='";]/).concat(word))
         .map((word) => resolve(workingFolder, word));
     } catch {
-      // The runs report this failure.
+      // The runs themselves will report this failure.
       return [];
     }
   };

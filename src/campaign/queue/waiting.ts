@@ -1,4 +1,7 @@
-/** Commands wait while the server is away, however long that takes. Their callers must not. */
+/**
+ * Helpers for bounded waiting. Redis commands wait indefinitely while the server is unreachable,
+ * and their callers must not.
+ */
 import { addAbortListener } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 

@@ -1,6 +1,7 @@
 /**
- * Counts, from histories, how often runs recreated the conditions of a recorded failure: each of
- * its kinds of fault while its operations were running or, without faults, overlapping operations.
+ * Measures how often the variations of a recorded failure recreated its conditions. A passing run
+ * is evidence of a fix only if it did. The conditions are that each of the failure's fault families
+ * hit its operations or, if it had no faults, that its operations overlapped.
  */
 import { lostRepliesIn } from '../../core/faults/lost-replies.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
@@ -21,19 +22,21 @@ interface Span {
 }
 
 interface Condition {
-  /** Completed by a count: `kill hit pay` 6 times. */
+  /** The start of a sentence that a count completes: `kill hit pay` 6 times. */
   readonly text: string;
   readonly needed: number;
   readonly countIn: (calls: readonly Span[], history: PlayedHistory) => number;
 }
 
-/** If one reply in six does the harm, 30 lost replies miss it less than once in 200 searches. */
+/**
+ * If one lost reply in six triggers the bug, 30 of them miss it in fewer than 1 of 200 searches.
+ */
 const momentsNeeded = 30;
-/** A fault that lasts affects many operations, and takes seconds. */
+/** Fewer lasting faults are needed, because each affects many operations and takes seconds. */
 const faultsNeeded = 6;
 
 export class Exposure {
-  /** Empty if the failure needs no load; then any operation counts. */
+  /** The functions that the schedule calls. If there are none, any operation counts. */
   readonly #names: ReadonlySet<string>;
   readonly #succeeded = new Set<string>();
   readonly #counts: Map<Condition, number>;
@@ -63,7 +66,7 @@ export class Exposure {
       this.#counts.set(condition, count + condition.countIn(calls, history));
   }
 
-  /** What a pass still lacks, in words. */
+  /** Describes the conditions that are not met yet. */
   missing(): string[] {
     return [
       ...Array.from(this.#names.difference(this.#succeeded), (name) => `no ${name} succeeded`),

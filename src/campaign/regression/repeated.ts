@@ -1,6 +1,6 @@
 /**
  * Turns a short schedule of actions into a long one: the same clients repeat the same actions with
- * new ids, while the same faults come and go.
+ * new ids, while the same faults start and stop several times.
  */
 import { loadNumber } from '../../actions/load.ts';
 import type { Key } from '../../core/history/entry.ts';
@@ -35,7 +35,7 @@ export function repeated(plan: ScheduledPlan, keys: readonly Key[], random: Rand
   const isDense = (): boolean =>
     denseFromNs.some((fromNs) => nowNs >= fromNs && nowNs <= fromNs + denseNs);
   for (let copy = 0; endNs > 0 ? nowNs < endNs : load.length < actionsWithoutFaults; copy++) {
-    // An edit moves the window of a race, so the offsets between actions vary, down to none.
+    // A code change moves the window of a race, so the gaps between actions vary, down to zero.
     const stretch = random.chance(1 / 3) ? 0 : 2 * random.fraction();
     for (const [index, action] of actions.entries()) {
       const gapNs = action.atNs - (actions[index - 1] ?? action).atNs;
@@ -52,7 +52,10 @@ export function repeated(plan: ScheduledPlan, keys: readonly Key[], random: Rand
   return [...faults, ...load].toSorted((a, b) => a.atNs - b.atNs);
 }
 
-/** Shrinking shortens faults and removes their stops, so the last ones get their usual length. */
+/**
+ * Repeats the schedule's faults. Shrinking shortens faults and removes their stops, so the last
+ * fault of each nemesis gets a stop after the plan's normal duration.
+ */
 function repeatedFaults({ schedule, stability }: ScheduledPlan, random: Random): Operations {
   const drawNs = ([min, max]: readonly [number, number]): number =>
     Math.round((min + (max - min) * random.fraction()) * nsPerSecond);

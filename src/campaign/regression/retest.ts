@@ -14,7 +14,10 @@ import type { ReplayOptions } from './replay-plan.ts';
 import { type Played, type Retested, search } from './search.ts';
 import { variations } from './variations.ts';
 
-/** Tests that pass no options have a timeout of 60 s if simulated, and else of over 120 s. */
+/**
+ * These fit generated tests without options, which time out after 60 s if simulated, else 120 s or
+ * more.
+ */
 const defaults = {
   simulated: { rounds: 3, budgetSeconds: 50 },
   real: { rounds: 1, budgetSeconds: 120 },
@@ -27,8 +30,12 @@ export async function retest(
   stops: Stops = { signal: AbortSignal.any([]), stopNow: AbortSignal.any([]) },
 ): Promise<Retested> {
   const startMs = performance.now();
-  const usual = traitsOf(plan.runtime).isVirtual ? defaults.simulated : defaults.real;
-  const { finding, rounds = usual.rounds, budgetSeconds = usual.budgetSeconds } = options;
+  const runtimeDefaults = traitsOf(plan.runtime).isVirtual ? defaults.simulated : defaults.real;
+  const {
+    finding,
+    rounds = runtimeDefaults.rounds,
+    budgetSeconds = runtimeDefaults.budgetSeconds,
+  } = options;
   const definitions = await definitionsFor(plan, process.cwd());
   const play = async (each: Plan): Promise<Played> => {
     const played = await playOnce(each, definitions, stops);
@@ -41,11 +48,11 @@ export async function retest(
   if (verdict.verdict === 'invalid') return { outcome: 'failed', plan, verdict };
 
   const { schedule, roles = [] } = plan;
-  // A cluster that dsp did not start gets no faults besides those in the plan.
+  // A cluster that dsp did not start must not get any faults besides those in the plan.
   const mayVary = rounds > 0 && !roles.some(({ external }) => external);
-  const searches = schedule !== undefined && mayVary;
-  // A fault that missed makes a run vacuous; the search can still decide.
-  if (verdict.verdict === 'unknown' && !(searches && verdict.reason === 'vacuous')) {
+  const shouldSearch = schedule !== undefined && mayVary;
+  // A fault that hit nothing makes the run vacuous, but the search can still reach a result.
+  if (verdict.verdict === 'unknown' && !(shouldSearch && verdict.reason === 'vacuous')) {
     const message = `the plan's run could not be judged: ${verdict.summary}`;
     return { outcome: 'inconclusive', message };
   }
@@ -57,7 +64,7 @@ export async function retest(
       if (found.verdict === 'invalid') return { outcome: 'failed', plan: other, verdict: found };
     }
   }
-  if (!searches) return { outcome: 'passed', plan, verdict };
+  if (!shouldSearch) return { outcome: 'passed', plan, verdict };
   const resolved = resolvePlan(plan, definitions);
   const recorded = { ...plan, schedule };
   const result = await search(recorded, {

@@ -1,9 +1,9 @@
 /**
- * Decides whether a failure is gone, once its recorded schedule no longer fails.
+ * Decides whether a bug is fixed, given that its recorded schedule no longer fails.
  *
- * That alone proves nothing: after one more `SELECT 1`, a fault drops the reply to that statement
- * instead of the `INSERT`. So variations run until one fails, or until the schedule's faults have
- * hit its operations often enough without harm.
+ * That alone proves nothing. If the service now sends one more `SELECT 1`, the fault may drop the
+ * reply to that statement instead of the reply to the `INSERT`. So variations of the schedule run
+ * until one fails, or until its faults have hit its operations often enough without harm.
  */
 import type { Plan } from '../../core/model/plan.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
@@ -36,7 +36,7 @@ interface Decided {
 
 export type Retested = Decided | { readonly outcome: 'inconclusive'; readonly message: string };
 
-/** Run only while there are too few hits. */
+/** Additional rounds, which run only while the faults have hit too rarely. */
 const extraRounds = 9;
 
 export async function search(recorded: ScheduledPlan, options: SearchOptions): Promise<Retested> {
@@ -59,7 +59,7 @@ export async function search(recorded: ScheduledPlan, options: SearchOptions): P
       const { verdict, history } = await options.play(plan);
       longestSeconds = Math.max(longestSeconds, elapsedSeconds() - startSeconds);
       runs++;
-      if (shows(verdict, finding)) {
+      if (hasFinding(verdict, finding)) {
         const message = `still failing: the recorded schedule no longer fails, but variation ${runs} of it does`;
         return { outcome: 'failed', plan, verdict, message };
       }
@@ -87,7 +87,7 @@ export async function search(recorded: ScheduledPlan, options: SearchOptions): P
 }
 
 /** Titles are not compared, because renaming an invariant must not make its test pass. */
-const shows = ({ verdict, findings }: BriefVerdict, wanted: string | undefined): boolean =>
+const hasFinding = ({ verdict, findings }: BriefVerdict, wanted: string | undefined): boolean =>
   verdict === 'invalid' &&
   findings.some(({ kind, type }) => kind !== 'note' && type === (wanted ?? type));
 

@@ -1,6 +1,7 @@
 /**
- * The plans of one round of the search for a recorded failure. A long run gives the faults many
- * chances to hit; retimed copies keep an order of events that a long run rarely recreates.
+ * Generates the plans for one round of `search.ts`. There are two kinds: a long run, which gives
+ * the faults many chances to hit, and retimed copies of the schedule, which keep an order of events
+ * that a long run rarely recreates.
  */
 import { secondsOf } from '../../core/generator/scheduled.ts';
 import type { Key } from '../../core/history/entry.ts';
@@ -15,17 +16,23 @@ import { conditionsOf } from '../../simulator/options.ts';
 import { type ScheduledPlan, withOperations } from '../shrink/scheduled-plan.ts';
 import { repeated } from './repeated.ts';
 
-/** A short schedule takes milliseconds with dsp's own nodes, and a second with a service. */
+/**
+ * More copies are affordable with built-in nodes: a run takes milliseconds, against a second with a
+ * service.
+ */
 const cheapCopies = 20;
 const shortLengthMax = 100;
 const drawnSeconds = 20;
 const drawnActions = 90;
 const drawnActionsPerSecond = 30;
-const resets = 'sim.losses-per-hour';
+const resetsOption = 'sim.losses-per-hour';
 const resetsPerHour = 36_000;
 /** Lets delayed clients finish their schedule. */
 const spareSeconds = 5;
-/** Fresh keys grow with the load; this stays within those of a run of a few seconds. */
+/**
+ * How many operations are generated to collect keys. Fresh keys grow with the load, so this stays
+ * within the keys of a run of a few seconds.
+ */
 const keyDraws = 300;
 
 /** The same arguments give the same plans. */
@@ -33,11 +40,13 @@ export function variations(plan: ScheduledPlan, resolved: ResolvedPlan, round: n
   const { operations } = plan.schedule;
   const { isVirtual } = traitsOf(plan.runtime);
   const random = seededRandom(plan.seed).fork(`variations/${round}`);
-  // Another seed draws another network, and the failure may need the recorded one.
+  // A new seed draws new network conditions, so even rounds pin the recorded ones.
   const options = { ...(isVirtual && round % 2 === 0 && conditionOptions(plan)), ...plan.options };
   const base = { ...plan, options };
   const hasActions = resolved.workload.openRun !== undefined;
-  const long = hasActions ? longRunsOfActions(base, keysOf(plan, resolved), random) : [drawn(base)];
+  const long = hasActions
+    ? longRunsOfActions(base, keysOf(plan, resolved), random)
+    : [withGeneratedLoad(base)];
   const isCheap = hasBuiltInClients(plan) && operations.length <= shortLengthMax;
   const copies = Array.from({ length: isVirtual && isCheap ? cheapCopies : 1 }, () =>
     withLoad(base, retimed(operations, random)),
@@ -51,19 +60,19 @@ function longRunsOfActions(plan: ScheduledPlan, keys: readonly Key[], random: Ra
   const canRepeat = operations.length <= shortLengthMax && !operations.every(isFault);
   const repeats = canRepeat ? [withLoad(plan, repeated(plan, keys, random))] : [];
   const rateOpsPerSec = Math.min(plan.rateOpsPerSec || Infinity, drawnActionsPerSecond);
-  const mix = { ...drawn(plan), rateOpsPerSec };
+  const mix = { ...withGeneratedLoad(plan), rateOpsPerSec };
   if (operations.some(isFault)) return repeats.length > 0 ? repeats : [mix];
-  // The race may be between the clients' trials after the load, which no schedule lists.
+  // The race may be between the clients' trial operations after the load, which no schedule lists.
   const needsMix = plan.concurrency > 1 || repeats.length === 0;
   const timeLimitSeconds = Math.ceil(drawnActions / rateOpsPerSec);
   return [...(needsMix ? [{ ...mix, timeLimitSeconds }] : []), ...repeats.map(withMoreResets)];
 }
 
-/** Without a nemesis, the cause may be a spontaneous reset, which is too rare to hit again. */
+/** Without a nemesis, the cause may be a random connection reset, so make those more frequent. */
 function withMoreResets(plan: Plan): Plan {
-  const perHour = Number(plan.options[resets] ?? 0);
+  const perHour = Number(plan.options[resetsOption] ?? 0);
   if (perHour === 0 || perHour >= resetsPerHour) return plan;
-  return { ...plan, options: { ...plan.options, [resets]: String(resetsPerHour) } };
+  return { ...plan, options: { ...plan.options, [resetsOption]: String(resetsPerHour) } };
 }
 
 function conditionOptions({ options, seed }: Plan): Plan['options'] {
@@ -71,7 +80,7 @@ function conditionOptions({ options, seed }: Plan): Plan['options'] {
   return {
     'sim.latency-ms': `${conditions.latencyMsMin}-${conditions.latencyMsMax}`,
     'sim.slow-share': String(conditions.slowShare),
-    [resets]: String(conditions.lossesPerHour),
+    [resetsOption]: String(conditions.lossesPerHour),
     'sim.sync-ms': String(conditions.syncMs),
   };
 }
@@ -84,8 +93,11 @@ const withLoad = (plan: ScheduledPlan, operations: readonly ScheduledOperation[]
   ),
 });
 
-/** Only actions can be repeated: other workloads have their own rules for unique values. */
-function drawn({ schedule, ...plan }: ScheduledPlan): Plan {
+/**
+ * Drops the schedule, so that the load is generated from the seed. Only actions can be repeated
+ * instead, because other workloads have their own rules for unique values.
+ */
+function withGeneratedLoad({ schedule, ...plan }: ScheduledPlan): Plan {
   const threads = new Set(schedule.operations.map(({ thread }) => thread));
   const cycleSeconds = plan.stability.calmSeconds[1] + plan.stability.faultSeconds[1];
   return {
@@ -97,7 +109,10 @@ function drawn({ schedule, ...plan }: ScheduledPlan): Plan {
   };
 }
 
-/** Shrinking leaves each gap barely long enough, so most gaps grow. */
+/**
+ * Randomly stretches the gaps. Most changes lengthen one, because shrinking left it barely long
+ * enough.
+ */
 function retimed(operations: readonly ScheduledOperation[], random: Random): ScheduledOperation[] {
   let atNs = 0;
   return operations.map((operation, index) => {

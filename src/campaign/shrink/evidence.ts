@@ -1,20 +1,26 @@
-/** Where in the load of a run its failure first showed. */
+/**
+ * Locates a failure in its run's load: the times and keys of its evidence. `guesses.ts` uses them
+ * to cut the run down.
+ */
 import { z } from 'zod';
 import { type Key, phaseProcess, type RecordedHistory } from '../../core/history/entry.ts';
 import { actionFindings } from '../../core/findings/sequence.ts';
 import { type Finding, lastEntryOf } from '../../core/findings/verdict.ts';
 
 export interface Evidence {
-  /** Of its operations and trace events, since the load began; ascending, and possibly none. */
+  /**
+   * The times of the finding's operations and trace events since the load began, ascending. May be
+   * empty.
+   */
   readonly timesNs: readonly number[];
   readonly keys: ReadonlySet<Key>;
-  /** It shows only after the load, when `once` and `invariants` are called. */
+  /** True if the failure shows only after the load, when `once` and `invariants` are checked. */
   readonly isInspected?: boolean;
 }
 
 const traced = z.object({ events: z.array(z.object({ timeNs: z.number() })) });
 
-/** Of the finding whose operations end first. */
+/** Uses the finding whose operations end first. */
 export function evidenceOf(findings: readonly Finding[], history: RecordedHistory): Evidence {
   const [finding] = findings.toSorted((a, b) => lastEntryOf(a) - lastEntryOf(b));
   const indexes = new Set(finding?.entries);

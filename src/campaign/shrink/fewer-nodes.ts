@@ -1,8 +1,8 @@
 /**
- * The pass that removes nodes. The remaining ones are renamed to n1, n2 …, also in the values of
- * operations, and every client thread stays with its node. Threads of a removed node move to
- * another one. With roles, only those that follow `--nodes` get smaller: a fixed count is part of
- * the system's definition.
+ * The shrinking pass that removes nodes. The remaining ones are renamed to n1, n2 …, also in the
+ * values of faults, and every client thread stays with its node. Threads of a removed node move to
+ * another one. With roles, only those that follow `--nodes` get smaller, because a fixed count is
+ * part of the system's definition.
  */
 import { followsNodes } from '../../core/model/cluster-size.ts';
 import type { ScheduledOperation } from '../../core/model/schedule.ts';
@@ -22,16 +22,17 @@ export const fewerNodes = (nodesMin: number): Pass => ({
 
 function* smallerClusters(plan: ScheduledPlan, nodesMin: number): Generator<ScheduledPlan> {
   if (!followsNodes(plan)) return;
-  const positions = Array.from({ length: plan.nodes }, (_, at) => at);
+  const positions = Array.from({ length: plan.nodes }, (_, index) => index);
   for (let count = Math.max(1, nodesMin); count < plan.nodes; count++)
-    for (const kept of choices(positions, count).slice(0, choicesMax)) yield withNodes(plan, kept);
+    for (const kept of combinations(positions, count).slice(0, choicesMax))
+      yield withNodes(plan, kept);
 }
 
-/** All selections of `count` items, in their order. */
-function choices<T>(items: readonly T[], count: number): T[][] {
+/** All combinations of `count` items, keeping their order. */
+function combinations<T>(items: readonly T[], count: number): T[][] {
   if (count === 0) return [[]];
-  return items.flatMap((item, at) =>
-    choices(items.slice(at + 1), count - 1).map((rest) => [item].concat(rest)),
+  return items.flatMap((item, index) =>
+    combinations(items.slice(index + 1), count - 1).map((rest) => [item].concat(rest)),
   );
 }
 
@@ -47,7 +48,7 @@ export function withNodes(plan: ScheduledPlan, kept: readonly number[]): Schedul
   }));
   return {
     ...smaller,
-    // The schedule has the targets, and an option that names a removed node would be refused.
+    // The schedule already has the faults' targets, and an option naming a removed node is invalid.
     options: Object.fromEntries(
       Object.entries(plan.options).filter((option) => !namesNodes(option, renamed)),
     ),
@@ -63,11 +64,11 @@ function renamesOf(plan: ScheduledPlan, smaller: ScheduledPlan, kept: readonly n
   const after = topologyOf(smaller).roles;
   return new Map(
     topologyOf(plan).roles.flatMap(({ nodes }, role) => {
-      const left = after[role]!.nodes;
-      if (left.length === nodes.length) return [];
-      return nodes.map((node, at) => [
+      const remaining = after[role]!.nodes;
+      if (remaining.length === nodes.length) return [];
+      return nodes.map((node, index) => [
         node,
-        { name: left[Math.max(0, kept.indexOf(at))]!, isRemoved: !kept.includes(at) },
+        { name: remaining[Math.max(0, kept.indexOf(index))]!, isRemoved: !kept.includes(index) },
       ]);
     }),
   );
@@ -83,14 +84,14 @@ const namesNodes = ([name, value]: readonly [string, string], renamed: Renames):
 function threadsOn(plan: ScheduledPlan, smaller: ScheduledPlan, renamed: Renames): number[] {
   const ids = clientNodes(topologyOf(plan));
   const kept: readonly string[] = clientNodes(topologyOf(smaller));
-  const next = kept.map((_, at) => at);
+  const next = kept.map((_, index) => index);
   return Array.from({ length: plan.concurrency }, (_, thread) => {
     const node = ids[thread % ids.length]!;
     const { name = node, isRemoved = false } = renamed.get(node) ?? {};
-    const at = isRemoved ? -1 : kept.indexOf(name);
-    const home = at < 0 ? thread % kept.length : at;
-    const number = next[home]!;
-    next[home] = number + kept.length;
+    const index = isRemoved ? -1 : kept.indexOf(name);
+    const nodeIndex = index < 0 ? thread % kept.length : index;
+    const number = next[nodeIndex]!;
+    next[nodeIndex] = number + kept.length;
     return number;
   });
 }

@@ -1,7 +1,7 @@
 /**
- * Guesses at a small run from the evidence of its failure: the seconds around it, moved to the
- * beginning of the load. A right guess saves the most expensive candidates of a search, which are
- * nearly as long as the original.
+ * Guesses small failing runs before the systematic search starts. A guess is the few seconds around
+ * the failure's evidence, moved to the start of the load. A right guess skips the most expensive
+ * candidates of the search, which are nearly as long as the original.
  */
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { nsPerSecond } from '../../core/time.ts';
@@ -9,10 +9,10 @@ import type { Evidence } from './evidence.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
 const marginNs = 0.3 * nsPerSecond;
-/** An operation may prove a failure only later, as a lock does when it is released. */
+/** Extra time after the evidence, because some failures show late, as when a lock is released. */
 const aftermathNs = 5 * nsPerSecond;
 
-/** The likeliest and smallest first. Each has fewer operations than the plan. */
+/** Returns the guesses, smallest and likeliest first. Each has fewer operations than the plan. */
 export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[] {
   const { timesNs, keys, isInspected = false } = evidence;
   const { operations } = plan.schedule;
@@ -21,37 +21,45 @@ export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[
   const [firstNs] = inLoad;
   if (firstNs === undefined) return [];
   const cause = faults.findLast(({ f, atNs }) => f === 'start' && atNs <= firstNs);
-  // Final reads show a loss long after the fault that caused it.
+  // Keep recovery and final reads (`calm`) if the failure showed only there, long after its fault.
   const calm = plan.schedule.calm && (isInspected || inLoad.length < timesNs.length);
   const healed = faults.find(({ f, atNs }) => f === 'stop' && atNs > firstNs);
-  // An invariant names many actions, of which the first few usually suffice.
+  // An invariant's finding names many actions, of which the first few usually suffice.
   const afterNs = isInspected ? firstNs + marginNs : (healed?.atNs ?? firstNs);
   const lastNs = calm ? afterNs : inLoad.at(-1)!;
   const fromNs = Math.max(0, (cause?.atNs ?? firstNs) - marginNs);
-  const around = between(operations, fromNs, lastNs + marginNs);
-  const named = new Set(timesNs.map((ns) => ns - fromNs));
-  const ofKeys = around.filter(({ key }) => key === undefined || keys.size === 0 || keys.has(key));
-  // The last operation keeps the load going until the nodes have traced the evidence.
-  const bare = ofKeys.filter(
-    (each) => isFault(each) || named.has(each.atNs) || each === ofKeys.at(-1),
+  const window = between(operations, fromNs, lastNs + marginNs);
+  const evidenceTimes = new Set(timesNs.map((ns) => ns - fromNs));
+  const onSameKeys = window.filter(
+    ({ key }) => key === undefined || keys.size === 0 || keys.has(key),
   );
-  // A simulated run is the same up to where its load is cut, so this guess is the safest.
-  const until = between(operations, 0, lastNs + marginNs);
+  // The last operation keeps the load going until the nodes have traced the evidence.
+  const evidenceOnly = onSameKeys.filter(
+    (each) => isFault(each) || evidenceTimes.has(each.atNs) || each === onSameKeys.at(-1),
+  );
+  // A simulated run is identical up to where its load is cut, so the prefix is the safest guess.
+  const prefix = between(operations, 0, lastNs + marginNs);
   const planOf = (kept: ScheduledOperation[]): ScheduledPlan => ({
     ...plan,
     schedule: { calm, operations: kept },
   });
   const later = isInspected ? beforeLaterFaults(operations, lastNs) : [];
-  return [bare, ofKeys, thinned(until), until, between(operations, 0, lastNs + aftermathNs)]
+  return [
+    evidenceOnly,
+    onSameKeys,
+    thinned(prefix),
+    prefix,
+    between(operations, 0, lastNs + aftermathNs),
+  ]
     .toSorted((a, b) => a.length - b.length)
-    .filter(({ length }, at, all) => length < (all[at + 1] ?? operations).length)
+    .filter(({ length }, i, all) => length < (all[i + 1] ?? operations).length)
     .toSpliced(2, 0, ...later)
     .map(planOf);
 }
 
 /**
- * Work in the background may be lost to a fault long after its action has ended. So these are the
- * moments before the next fault of each nemesis, with that fault alone.
+ * A fault may destroy background work long after its action has ended. So this returns a guess for
+ * the next fault of each nemesis: the moments before that fault, without any other fault.
  */
 function beforeLaterFaults(
   operations: readonly ScheduledOperation[],
@@ -70,15 +78,18 @@ function beforeLaterFaults(
 
 const thinnedTo = 40;
 
-/** Many failures need some load, but no particular operation. */
+/**
+ * Keeps all faults and every n-th operation: many failures need load, but no particular operation.
+ */
 function thinned(operations: readonly ScheduledOperation[]): ScheduledOperation[] {
   const step = Math.ceil(operations.length / thinnedTo);
-  return operations.filter(
-    (each, at) => isFault(each) || (operations.length - 1 - at) % step === 0,
-  );
+  return operations.filter((each, i) => isFault(each) || (operations.length - 1 - i) % step === 0);
 }
 
-/** Faults that are in force at `fromNs` start at once. */
+/**
+ * The operations in a time range, shifted to start at 0. Faults already active at `fromNs` start at
+ * 0.
+ */
 function between(
   operations: readonly ScheduledOperation[],
   fromNs: number,

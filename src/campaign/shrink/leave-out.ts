@@ -1,6 +1,6 @@
 /**
- * Passes that leave things out: the phases after the load, whole threads and keys, faults, single
- * operations.
+ * The shrinking passes that remove parts of a schedule: the phases after the load, its tail, whole
+ * threads and keys, faults, and single operations.
  */
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { fewerGroups, firstOf, type Pass } from './pass.ts';
@@ -16,8 +16,8 @@ export const noCalm: Pass = {
 };
 
 /**
- * Uses bisection, although a shorter run may pass where an even shorter one fails: the result is a
- * failing run all the same, and takes only a few attempts.
+ * Bisects the length of the load. Failure is not monotonic in the length, so this may miss a
+ * shorter failing run, but it always finds a failing one and needs only a few attempts.
  */
 export const endSooner: Pass = {
   name: 'end-sooner',
@@ -25,14 +25,14 @@ export const endSooner: Pass = {
   async run(plan, attempt) {
     const { operations } = plan.schedule;
     let smallest = plan;
-    let passes = 0;
-    let fails = operations.length;
-    while (fails - passes > 1) {
-      const middle = Math.floor((passes + fails) / 2);
+    let passingLength = 0;
+    let failingLength = operations.length;
+    while (failingLength - passingLength > 1) {
+      const middle = Math.floor((passingLength + failingLength) / 2);
       const accepted = await attempt(withOperations(smallest, operations.slice(0, middle)));
       smallest = accepted ?? smallest;
-      if (accepted === undefined) passes = middle;
-      else fails = middle;
+      if (accepted === undefined) passingLength = middle;
+      else failingLength = middle;
     }
     return smallest;
   },
@@ -76,12 +76,12 @@ export const fewerOperations: Pass = {
 function faultOrdinals(
   operations: readonly ScheduledOperation[],
 ): ReadonlyMap<ScheduledOperation, string> {
-  const begun = new Map<unknown, number>();
+  const startCounts = new Map<unknown, number>();
   const ordinals = new Map<ScheduledOperation, string>();
   for (const operation of operations.filter(isFault)) {
     const { thread, f } = operation;
-    if (f === 'start') begun.set(thread, (begun.get(thread) ?? 0) + 1);
-    ordinals.set(operation, `${thread} ${begun.get(thread) ?? 0}`);
+    if (f === 'start') startCounts.set(thread, (startCounts.get(thread) ?? 0) + 1);
+    ordinals.set(operation, `${thread} ${startCounts.get(thread) ?? 0}`);
   }
   return ordinals;
 }

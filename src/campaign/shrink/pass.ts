@@ -1,6 +1,6 @@
 /**
- * A pass: one way to reduce a failing plan. It tries candidates, and continues with those that
- * still fail.
+ * Defines a shrinking pass, one strategy for reducing a failing plan, and helpers for writing one.
+ * A pass tries candidates, and continues from those that still fail.
  */
 import type { ScheduledOperation } from '../../core/model/schedule.ts';
 import { ddmin } from './ddmin.ts';

@@ -1,6 +1,6 @@
 /**
- * Passes that only change numbers and names: client threads without gaps, no nemesis without
- * operations, a time limit that fits.
+ * The shrinking passes that tidy a plan without removing operations: they renumber client threads
+ * without gaps, drop nemeses that have no operations, and fit the time limit to the schedule.
  */
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
@@ -20,7 +20,7 @@ export const closeRanks: Pass = {
 /** A run may take longer than its schedule. */
 const spareSeconds = 5;
 
-/** Changes that should not affect the failure; the result is tried nevertheless. */
+/** These changes should not affect the failure, but the result is verified anyway. */
 export const tidyUp: Pass = {
   name: 'tidy-up',
   description: 'leaves out what the schedule does not need of the plan',
@@ -31,7 +31,10 @@ export const tidyUp: Pass = {
   },
 };
 
-/** Thread t uses node t modulo the number of nodes that serve clients, and must keep its node. */
+/**
+ * Gives the used threads the lowest numbers that keep each on its node: thread t uses node t modulo
+ * the number of nodes that serve clients.
+ */
 export function renumbered(plan: ScheduledPlan): ScheduledPlan {
   const { operations } = plan.schedule;
   const used = [

@@ -8,11 +8,11 @@ import type { Finding, InvalidKind } from '../../core/findings/verdict.ts';
 import type { BriefVerdict } from '../workers/task.ts';
 
 export interface Failure {
-  /** Of the original run. */
+  /** The kind of the original run's verdict. */
   readonly kind: InvalidKind;
   /** The type of the finding. */
   readonly finding: string;
-  /** Absent if any title will do. */
+  /** Absent if any title matches. */
   readonly title?: string;
 }
 
@@ -29,11 +29,11 @@ export function failureOf(
 ): Failure | undefined {
   const finding = chosen ?? findings[0];
   if (verdict !== 'invalid' || finding === undefined || kind === undefined) return undefined;
-  // Crashes and log lines of earlier versions have no title that a new run could match.
+  // In older verdicts, crashes and log lines have no title that a new run could match.
   const title = finding.type === 'not-linearizable' ? titleOf(finding) : (finding.title ?? '');
   // With fewer concurrent operations, a contradiction often turns out to be a plain stale read.
-  const isOpen = title === '' || (title === unclassified && chosen === undefined);
-  return { kind, finding: finding.type, ...(isOpen ? {} : { title }) };
+  const matchesAnyTitle = title === '' || (title === unclassified && chosen === undefined);
+  return { kind, finding: finding.type, ...(matchesAnyTitle ? {} : { title }) };
 }
 
 export const isFindingOf = ({ finding, title }: Failure, found: BriefFinding): boolean =>

@@ -1,6 +1,7 @@
 /**
- * The short search that follows a simulated run that failed. Its result is one more file in that
- * run's folder. All runs are made by a worker, so none can crash the process that has the verdict.
+ * The short shrink that `dsp test` does after a simulated run fails. The result is packed into one
+ * extra file in that run's folder. All candidates run in a worker process, so none can crash the
+ * process that holds the verdict.
  */
 import { harnessError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -16,10 +17,12 @@ import { timeLimited } from './time-limit.ts';
 import { limited, type WorkLimit } from './work-limit.ts';
 
 const limit: WorkLimit = { unitsMax: 2500, cpuSecondsMax: 6 };
-/** Covers all phases. Only a very slow service or host reaches it before the limit of work. */
+/**
+ * The time limit for everything. Only a very slow service or host reaches it before the work limit.
+ */
 const budgetMs = 120_000;
 
-/** The counts of the smaller run; undefined if none was found, or the signal aborted. */
+/** Returns the counts of the smaller run; undefined if none was found, or the signal aborted. */
 export async function shrinkBriefly(
   folder: string,
   plan: Plan,

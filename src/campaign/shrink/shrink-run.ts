@@ -37,6 +37,7 @@ export interface FailedRun {
 
 export interface ShrinkRunOptions {
   readonly definitions: Definitions;
+  /** How often a candidate runs in a runtime that is not deterministic. */
   readonly trials: number;
   /** The time for the search and for recording its result, which is left to the caller. */
   readonly budgetMs: number;
@@ -129,49 +130,58 @@ export async function shrinkWith(
   const { failure, start } = failed;
   if (leftoverTypes.some((type) => type === failure.finding)) return undefined;
   const { system, workload } = checkPlan(start, definitions);
-  const trial = { worker, failure, trials, signal };
+  const trialOptions = { worker, failure, trials, signal };
   const { isVirtual } = traitsOf(start.runtime);
-  // With a database even a small run takes a second, so other seeds are spent on the guesses.
+  // With a real database even a small run takes a second, so extra seeds go mostly to the guesses.
   const isSlow = hasSteppedRoles(system);
-  // Every client makes a trial after the load. Those of idle clients would race with each other,
-  // and the search would end with twenty trials in place of two actions.
+  // Every client runs trial operations after the load. Those of idle clients would race with each
+  // other, and the result would have twenty of them instead of two actions.
   const dropsIdleClients = isVirtual && workload.openRun !== undefined;
-  const asRun = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
-  const part = isVirtual ? await failingPart(failed, asRun, isSlow, trial) : undefined;
-  const often = part === undefined ? await howOften(start, trial) : 'mostly';
-  if (often === undefined)
+  const toRunnable = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
+  const failingGuess = isVirtual
+    ? await firstFailingGuess(failed, toRunnable, isSlow, trialOptions)
+    : undefined;
+  const requiredFailures =
+    failingGuess === undefined ? await howOften(start, trialOptions) : 'mostly';
+  if (requiredFailures === undefined)
     return signal.aborted
       ? { smallest: start, candidates: 0, isSmaller: false, isSmallest: false }
       : undefined;
   const stillFails = async (candidate: ScheduledPlan, smallest: ScheduledPlan) => {
-    const failing = await tryCandidate(asRun(candidate), often, {
-      ...trial,
+    const failing = await tryCandidate(toRunnable(candidate), requiredFailures, {
+      ...trialOptions,
       smallest,
       ...(isSlow && { seedsMore: 2 }),
     });
     return failing && { ...candidate, seed: failing.seed };
   };
-  const options = { nodesMin: system.nodesMin, isCut: part !== undefined, stillFails, onProgress };
-  const shrunk = await shrink(part ?? start, { ...options, signal });
+  const options = {
+    nodesMin: system.nodesMin,
+    isCut: failingGuess !== undefined,
+    stillFails,
+    onProgress,
+  };
+  const shrunk = await shrink(failingGuess ?? start, { ...options, signal });
   const isSmaller = shrunk.smallest !== start;
   return {
     ...shrunk,
-    smallest: isSmaller ? asRun(shrunk.smallest) : start,
+    smallest: isSmaller ? toRunnable(shrunk.smallest) : start,
     isSmaller: isSmaller || failed.narrowed !== undefined,
   };
 }
 
-async function failingPart(
+/** Tries the guesses of `guesses.ts` in order, and returns the first that fails. */
+async function firstFailingGuess(
   { start, evidence }: FailedRun,
-  asRun: (plan: ScheduledPlan) => ScheduledPlan,
+  toRunnable: (plan: ScheduledPlan) => ScheduledPlan,
   isSlow: boolean,
-  trial: Trials,
+  trialOptions: Trials,
 ): Promise<ScheduledPlan | undefined> {
   for (const guess of guesses(start, evidence)) {
-    if (trial.signal.aborted) break;
+    if (trialOptions.signal.aborted) break;
     const isTiny = guess.schedule.operations.filter((each) => !isFault(each)).length <= 12;
     const seeds = isSlow && { seedsMore: isTiny ? 8 : 1 };
-    const failing = await tryCandidate(asRun(guess), 'once', { ...trial, ...seeds });
+    const failing = await tryCandidate(toRunnable(guess), 'once', { ...trialOptions, ...seeds });
     if (failing !== undefined) return failing;
   }
   return undefined;

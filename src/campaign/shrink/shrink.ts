@@ -1,6 +1,6 @@
 /**
- * Reduces a failing plan with one pass after the other, until no pass finds a smaller one or the
- * time is over.
+ * The shrinker's main loop. It applies the passes to a failing plan in rounds, until a whole round
+ * finds nothing smaller or the signal aborts.
  *
  * It does not run anything itself: a callback decides whether a candidate still fails. Every plan
  * that it returns has failed.
@@ -40,7 +40,7 @@ export const passes = (nodesMin: number): readonly Pass[] => [
 
 export interface ShrinkOptions {
   readonly nodesMin: number;
-  /** The load already ends at the evidence, so the first round does not look for its end. */
+  /** True if the load already ends at the evidence, so the first round skips `endSooner`. */
   readonly isCut?: boolean;
   /**
    * Runs a candidate as often as necessary to decide. A candidate that is much smaller than the
@@ -59,9 +59,9 @@ export interface ShrinkProgress {
 }
 
 export interface Shrunk extends Omit<ShrinkProgress, 'pass'> {
-  /** Compared with the original plan. */
+  /** True if the result is smaller than the original plan. */
   readonly isSmaller: boolean;
-  /** No pass finds a smaller plan. */
+  /** True if the search ran to completion: no pass finds a smaller plan. */
   readonly isSmallest: boolean;
 }
 
@@ -86,7 +86,7 @@ class Search {
 
   constructor(start: ScheduledPlan, options: ShrinkOptions) {
     this.#options = options;
-    this.#tried.add(key(start));
+    this.#tried.add(planHash(start));
     this.smallest = start;
   }
 
@@ -98,7 +98,7 @@ class Search {
       before = this.smallest;
       for (const pass of passes(this.#options.nodesMin)) {
         if (pass === skipped) continue;
-        this.#tell(pass);
+        this.#reportProgress(pass);
         await pass.run(this.smallest, (candidate) => this.#attempt(pass, candidate));
       }
       skipped = undefined;
@@ -108,20 +108,20 @@ class Search {
   async #attempt(pass: Pass, candidate: ScheduledPlan): Promise<ScheduledPlan | undefined> {
     const { signal, stillFails } = this.#options;
     signal.throwIfAborted();
-    const name = key(candidate);
+    const name = planHash(candidate);
     if (this.#tried.has(name)) return undefined;
     this.#tried.add(name);
     this.candidates += 1;
     const accepted = await stillFails(candidate, this.smallest);
     this.smallest = accepted ?? this.smallest;
-    this.#tell(pass);
+    this.#reportProgress(pass);
     return accepted;
   }
 
-  #tell({ name }: Pass): void {
+  #reportProgress({ name }: Pass): void {
     const { smallest, candidates } = this;
     this.#options.onProgress({ smallest, pass: name, candidates });
   }
 }
 
-const key = (plan: ScheduledPlan): string => hash('sha1', JSON.stringify(plan));
+const planHash = (plan: ScheduledPlan): string => hash('sha1', JSON.stringify(plan));

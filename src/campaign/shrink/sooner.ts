@@ -1,29 +1,31 @@
-/** Passes that change times: they remove unnecessary waiting and round the times of operations. */
+/**
+ * The shrinking passes that change times: they shorten idle gaps and round the times of operations.
+ */
 import type { ScheduledOperation } from '../../core/model/schedule.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { firstOf, type Pass } from './pass.ts';
 import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
 
 /** Shortening a smaller gap is not worth a run. */
-const gapMsMin = 20;
+const worthwhileGapMs = 20;
 /** The minimum length of a shortened gap, because simultaneous events are hard to read. */
-const gapMsLeast = 5;
+const shortenedGapMs = 5;
 
 /**
- * From the longest gap to the shortest. Each is first reduced to the minimum; if that fails, to
- * half its length.
+ * Works from the longest gap to the shortest. Each is first reduced to the minimum, and if the run
+ * then passes, to half its length instead.
  */
 export const shorterGaps: Pass = {
   name: 'shorter-gaps',
   description: 'lets what follows a pause come sooner',
   async run(plan, attempt) {
     let smallest = plan;
-    const places = gapsOf(plan)
-      .map((gapNs, place) => ({ gapNs, place }))
-      .filter(({ gapNs }) => gapNs >= gapMsMin * nsPerMs)
+    const gaps = gapsOf(plan)
+      .map((gapNs, index) => ({ gapNs, index }))
+      .filter(({ gapNs }) => gapNs >= worthwhileGapMs * nsPerMs)
       .toSorted((a, b) => b.gapNs - a.gapNs);
-    for (const { place } of places)
-      smallest = await firstOf(smallest, withShorterGap(smallest, place), attempt);
+    for (const { index } of gaps)
+      smallest = await firstOf(smallest, withShorterGap(smallest, index), attempt);
     return smallest;
   },
 };
@@ -36,7 +38,9 @@ export const rounderTimes: Pass = {
     firstOf(
       plan,
       [10, 1]
-        .map((ms) => at(plan, ({ atNs }) => Math.round(atNs / (ms * nsPerMs)) * ms * nsPerMs))
+        .map((ms) =>
+          withTimes(plan, ({ atNs }) => Math.round(atNs / (ms * nsPerMs)) * ms * nsPerMs),
+        )
         .slice(0, isRound(plan, 10) ? 0 : isRound(plan, 1) ? 1 : 2),
       attempt,
     ),
@@ -47,24 +51,24 @@ const isRound = ({ schedule }: ScheduledPlan, ms: number): boolean =>
 
 /** The times between consecutive operations; the first gap starts at the beginning of the load. */
 const gapsOf = ({ schedule: { operations } }: ScheduledPlan): number[] =>
-  operations.map(({ atNs }, place) => atNs - (operations[place - 1]?.atNs ?? 0));
+  operations.map(({ atNs }, index) => atNs - (operations[index - 1]?.atNs ?? 0));
 
-function withShorterGap(plan: ScheduledPlan, place: number): ScheduledPlan[] {
-  const gapNs = gapsOf(plan)[place]!;
-  const lengths = [gapMsLeast * nsPerMs, Math.round(gapNs / 2)];
+function withShorterGap(plan: ScheduledPlan, index: number): ScheduledPlan[] {
+  const gapNs = gapsOf(plan)[index]!;
+  const lengths = [shortenedGapMs * nsPerMs, Math.round(gapNs / 2)];
   return lengths.map((lengthNs) =>
-    at(plan, ({ atNs }, each) => (each < place ? atNs : atNs - gapNs + lengthNs)),
+    withTimes(plan, ({ atNs }, i) => (i < index ? atNs : atNs - gapNs + lengthNs)),
   );
 }
 
-const at = (
+const withTimes = (
   plan: ScheduledPlan,
-  timeOf: (operation: ScheduledOperation, place: number) => number,
+  timeOf: (operation: ScheduledOperation, index: number) => number,
 ): ScheduledPlan =>
   withOperations(
     plan,
-    plan.schedule.operations.map((operation, place) => ({
+    plan.schedule.operations.map((operation, index) => ({
       ...operation,
-      atNs: timeOf(operation, place),
+      atNs: timeOf(operation, index),
     })),
   );

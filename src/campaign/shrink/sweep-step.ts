@@ -14,31 +14,36 @@ const spareSeconds = 5;
 export const withOnlyStep = (plan: Plan, step: string | undefined): Plan =>
   step === undefined ? plan : { ...plan, options: { ...plan.options, [sweepOnly]: step } };
 
-/** The plan and the load of an ordinary run that consists of this step, or else of all steps. */
+/**
+ * Converts one step of a sweep, or all if `step` is undefined, into an ordinary plan and its load.
+ */
 export function asOrdinaryRun(
   recorded: Plan,
   history: Iterable<Entry>,
   step: string | undefined,
 ): { readonly plan: Plan; readonly entries: readonly Entry[] } {
   const { sweep: _, ...plan } = recorded;
-  const own: Entry[] = [];
+  const stepEntries: Entry[] = [];
   let planned: SweepMarks['sweep-planned'] | undefined;
-  let isInside = false;
+  let isInStep = false;
   for (const entry of history) {
     const mark = entry.process === phaseProcess ? entry.f : undefined;
     if (mark === 'heal') break;
     if (mark === 'sweep-planned') planned = entry.value as SweepMarks[typeof mark];
     if (mark === 'sweep-step')
-      isInside = step === undefined || (entry.value as SweepMarks[typeof mark]).id === step;
-    if (isInside) own.push(own.length === 0 ? { ...entry, f: 'load' } : entry);
+      isInStep = step === undefined || (entry.value as SweepMarks[typeof mark]).id === step;
+    if (isInStep) stepEntries.push(stepEntries.length === 0 ? { ...entry, f: 'load' } : entry);
   }
-  const { entries, concurrency } = onFewThreads(own, clientNodes(topologyOf(plan)));
-  const families = own.flatMap(({ process }) =>
+  const { entries, concurrency } = onFewThreads(stepEntries, clientNodes(topologyOf(plan)));
+  const families = stepEntries.flatMap(({ process }) =>
     isNemesis(process) ? process.slice('nemesis:'.length) : [],
   );
   const options = Object.entries(plan.options).filter(([key]) => !key.startsWith(`${sweepName}.`));
   const timeoutMs = step === 'give-up' ? giveUp.giveUpMs : planned?.timeoutMs;
-  const seconds = own.length === 0 ? 0 : (own.at(-1)!.timeNs - own[0]!.timeNs) / nsPerSecond;
+  const seconds =
+    stepEntries.length === 0
+      ? 0
+      : (stepEntries.at(-1)!.timeNs - stepEntries[0]!.timeNs) / nsPerSecond;
   return {
     entries,
     plan: {

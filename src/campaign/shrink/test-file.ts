@@ -15,12 +15,12 @@ import { planText } from '../../store/plan-text.ts';
 
 export interface ShrunkFailure {
   readonly plan: Plan;
-  /** The history of the failed run, followed by its finding and summary. */
+  /** The history of the failed run. */
   readonly entries: readonly Entry[];
   readonly finding: string;
   readonly summary: string;
   readonly replay: string;
-  /** The number of runs if the result is not deterministic. */
+  /** How often the test runs if the runtime is not deterministic. */
   readonly trials: number;
 }
 
@@ -89,11 +89,11 @@ const chanceLines = (runtime: string): string =>
  *
 `;
 
-/** A summary may contain text from a node. */
+/** Makes text safe for a block comment, because a summary may contain a node's output. */
 const comment = (text: string): string =>
   visibleLine(redactor().text(text)).replaceAll('*/', '* /');
 
-/** A search normally ends much sooner, by its count of rounds. */
+/** An upper bound. A search normally ends much sooner, when its rounds are done. */
 export const budgetSeconds = 240;
 
 /** The budget and one more run, whose duration depends on the machine. */

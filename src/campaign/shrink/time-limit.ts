@@ -1,6 +1,6 @@
 /**
- * Ends a search early enough to record its result within the same time limit. The time that this
- * needs is estimated from the search's own runs, so it grows on a busy host.
+ * Ends a shrink search early enough to record its result within the same time limit. The time to
+ * reserve is estimated from the search's own runs, so it grows on a busy host.
  */
 import type { Plan } from '../../core/model/plan.ts';
 import { timerMsMax } from '../../judge/child.ts';
@@ -8,12 +8,12 @@ import type { Worker } from '../workers/worker.ts';
 import { failsAs, type Failure } from './same-failure.ts';
 import type { LimitedWorker } from './work-limit.ts';
 
-/** The first run includes a cold start. The recording, its judge and its report each have one. */
+/** Recording the result, judging it and writing its report each start cold, like the first run. */
 const coldStarts = 3;
 /** A simulated result is replayed up to twice for its wire log; a real one may need retries. */
 const finalRuns = 3;
 
-/** The reserve until a candidate has failed, and its maximum, as shares of the limit. */
+/** Shares of the limit: the reserve until a candidate has failed, and the largest reserve. */
 const initialShare = 1 / 3;
 const shareMax = 1 / 2;
 

@@ -1,12 +1,13 @@
 /**
- * Runs a candidate once, or as often as necessary to decide whether it fails.
+ * Decides whether a shrink candidate still fails, by running it as often as necessary.
  *
- * Under the simulator a run is deterministic. But removing an operation shifts everything after it,
- * so a candidate may pass by chance although it would fail with another seed. So a few other seeds
- * are tried too for small schedules, whose runs are fast, and for candidates that would save much.
+ * A simulated run is deterministic. But removing an operation shifts everything after it, so a
+ * candidate may pass by chance although it would fail with another seed. So a few other seeds are
+ * tried for small schedules, whose runs are fast, and for candidates that would remove a lot.
+ *
  * In other runtimes a candidate fails if most of its trials do. If one failure were enough, the
  * search would move from one rare failure to a rarer one, and its result would hardly ever fail
- * again. That weaker rule is only used if the original run itself fails rarely.
+ * again. That weaker rule is used only if the original run itself fails rarely.
  */
 import { drainSecondsMax, slowStartSecondsOf, type Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -30,7 +31,7 @@ export interface Trials {
  */
 export type HowOften = 'mostly' | 'once';
 
-/** Undefined if the original run does not fail in any trial. */
+/** Measures how often the original run fails; undefined if it fails in no trial. */
 export async function howOften(
   start: ScheduledPlan,
   options: Trials,
@@ -49,12 +50,12 @@ export async function tryCandidate(
 ): Promise<ScheduledPlan | undefined> {
   const simulated = traitsOf(candidate.runtime).isVirtual;
   const mode = simulated ? 'simulate' : 'run';
-  const others = isWorthMore(candidate, smallest) ? otherSeeds(candidate, seedsMore) : [];
+  const others = isWorthMoreSeeds(candidate, smallest) ? otherSeeds(candidate, seedsMore) : [];
   const plans = simulated ? [candidate, ...others] : Array<ScheduledPlan>(trials).fill(candidate);
   const needed = simulated || often === 'once' ? 1 : Math.floor(trials / 2) + 1;
   let failures = 0;
-  for (const [at, plan] of plans.entries()) {
-    if (signal.aborted || failures + plans.length - at < needed) return undefined;
+  for (const [index, plan] of plans.entries()) {
+    if (signal.aborted || failures + plans.length - index < needed) return undefined;
     const outcome = await worker.run({ mode, plan, secondsMax: secondsMax(plan) }, signal);
     if (outcome.how === 'judged' && failsAs(failure, outcome.verdict)) failures += 1;
     if (failures === needed) return plan;
@@ -62,14 +63,17 @@ export async function tryCandidate(
   return undefined;
 }
 
-/** A run of such a small schedule takes some milliseconds. */
-const operationsFew = 60;
+/** A schedule of at most this many operations runs in a few milliseconds. */
+const smallScheduleMax = 60;
 /** A candidate that removes at least this share is worth additional runs. */
-const boldShare = 1 / 8;
+const largeCutShare = 1 / 8;
 
-const isWorthMore = (candidate: ScheduledPlan, smallest: ScheduledPlan): boolean => {
+const isWorthMoreSeeds = (candidate: ScheduledPlan, smallest: ScheduledPlan): boolean => {
   const { length } = candidate.schedule.operations;
-  return length <= operationsFew || length <= smallest.schedule.operations.length * (1 - boldShare);
+  return (
+    length <= smallScheduleMax ||
+    length <= smallest.schedule.operations.length * (1 - largeCutShare)
+  );
 };
 
 function otherSeeds(plan: ScheduledPlan, seedsMore: number): ScheduledPlan[] {

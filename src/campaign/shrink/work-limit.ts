@@ -1,8 +1,9 @@
 /**
- * Limits a search by its work, so that a busy host finds the same run as an idle one.
+ * Limits a shrink search by its amount of work instead of by time, so that a busy host finds the
+ * same run as an idle one.
  *
- * Work is counted from a candidate's plan before it runs. A unit is about a millisecond of CPU for
- * the built-in systems. A user's service may cost much more, so CPU time has a limit too.
+ * Work is estimated from a candidate's plan before it runs. A unit is about a millisecond of CPU
+ * for the built-in systems. A user's service may cost much more, so CPU time has a limit too.
  */
 import { nodeCount } from '../../core/model/cluster-size.ts';
 import type { Plan } from '../../core/model/plan.ts';

@@ -1,4 +1,6 @@
-/** Repeats the smallest run in a folder of its own, and writes the test that replays it. */
+/**
+ * Records the smallest run in a separate folder, and writes the regression test that replays it.
+ */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plan } from '../../core/model/plan.ts';
@@ -15,7 +17,9 @@ export interface WriteOptions {
   readonly definitions: Definitions;
   readonly outFolder: string;
   readonly trials: number;
-  /** In `performance.now()`. A run that passed is repeated only if another one fits before it. */
+  /**
+   * A `performance.now()` time. A run that passed is repeated only if another one fits before it.
+   */
   readonly deadlineMs?: number;
   /** Aborts to end at once, without a verdict. */
   readonly stopNow: AbortSignal;

@@ -1,4 +1,6 @@
-/** Makes a run from a test of one's own: settings in, verdict out. */
+/**
+ * `runTest`: runs dsp from the user's own test suite, taking settings and returning the verdict.
+ */
 import type { SettingsInput } from '../../config/schema.ts';
 import { environmentError, harnessError, usageError } from '../../core/errors.ts';
 import type { BriefVerdict } from '../workers/task.ts';

@@ -1,4 +1,4 @@
-/** Performs one task in this process. Crashes and hangs are handled by the parent process. */
+/** Executes one task inside a worker process. The parent process handles crashes and hangs. */
 import { childrenCpuSeconds } from '../../core/host/children-cpu.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { present } from '../../core/data/present.ts';
@@ -11,7 +11,7 @@ import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import type { BriefVerdict, Performance, Task } from './task.ts';
 
 export interface Stops {
-  /** Aborts to heal, end the run, and judge the recorded history. */
+  /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
   readonly signal: AbortSignal;
   readonly stopNow: AbortSignal;
   readonly onWarning?: (line: string) => void;
@@ -23,19 +23,20 @@ export interface Stops {
  */
 export async function perform(task: Task, stops: Stops): Promise<Performance> {
   const before = process.cpuUsage();
-  const ofChildrenBefore = childrenCpuSeconds();
+  const childrenSecondsBefore = childrenCpuSeconds();
   const definitions = await definitionsFor(task.plan, process.cwd());
   const { verdict, folder, coverage } = await (task.mode === 'simulate'
     ? simulated(task, definitions, stops)
-    : runIn(task, definitions, stops));
-  // The counts of a run that is made a second time must not be added to the next one.
+    : runInFolder(task, definitions, stops));
+  // Discard the coverage counts of a repeated run, so that they are not added to the next task's.
   if (task.coverage !== true) await takeCounts();
   const { user, system } = process.cpuUsage(before);
-  const ofDatabases = task.mode === 'simulate' ? childrenCpuSeconds() - ofChildrenBefore : 0;
+  const databaseSeconds =
+    task.mode === 'simulate' ? childrenCpuSeconds() - childrenSecondsBefore : 0;
   return {
     verdict: briefly(verdict),
     ...present({ folder, coverage }),
-    cpuSeconds: (user + system) / 1e6 + ofDatabases,
+    cpuSeconds: (user + system) / 1e6 + databaseSeconds,
     memoryMegabytes: Math.round(process.memoryUsage.rss() / 2 ** 20),
   };
 }
@@ -56,7 +57,7 @@ async function simulated(
   return { verdict, coverage: await coverageOf(task, definitions) };
 }
 
-async function runIn(task: Task, definitions: Definitions, stops: Stops): Promise<Performed> {
+async function runInFolder(task: Task, definitions: Definitions, stops: Stops): Promise<Performed> {
   const run = async (outFolder: string): Promise<Performed> => {
     const { verdict, folder } = await runPlan(task.plan, {
       definitions,
@@ -67,12 +68,12 @@ async function runIn(task: Task, definitions: Definitions, stops: Stops): Promis
       stopOnViolation: task.stopOnViolation === true,
       ...stops,
     });
-    const ofRealNodes = traitsOf(task.plan.runtime).isVirtual ? undefined : folder;
-    return { verdict, folder, coverage: await coverageOf(task, definitions, ofRealNodes) };
+    const realNodesFolder = traitsOf(task.plan.runtime).isVirtual ? undefined : folder;
+    return { verdict, folder, coverage: await coverageOf(task, definitions, realNodesFolder) };
   };
   if (task.outFolder !== undefined) return run(task.outFolder);
-  using passing = temporaryFolder();
-  const { verdict, coverage } = await run(passing.path);
+  using scratch = temporaryFolder();
+  const { verdict, coverage } = await run(scratch.path);
   return { verdict, coverage };
 }
 
@@ -81,6 +82,7 @@ const coverageOf = async ({ plan, coverage }: Task, definitions: Definitions, fo
     ? (await import('./task-coverage.ts')).taskCoverage(plan, definitions, folder)
     : undefined;
 
+/** Reduces a verdict to what is sent to the parent process. */
 export function briefly(verdict: RunVerdict): BriefVerdict {
   const { kind, reason, error, errorCode, goals } = verdict;
   return {
@@ -90,25 +92,29 @@ export function briefly(verdict: RunVerdict): BriefVerdict {
     interrupted: verdict.interrupted,
     seed: verdict.seed,
     counts: verdict.counts,
-    findings: verdict.findings.map(({ type, title, kind: gravity, warning, summary, entries }) => ({
-      type,
-      ...present({ title, warning }),
-      kind: gravity,
-      summary,
-      entries,
-    })),
-    checks: verdict.checks.map(({ checker, verdict: said, summary, findings, notApplicable }) => ({
-      checker,
-      ...present({ notApplicable }),
-      findings: findings.map((each) => ({
-        type: each.type,
-        ...present({ title: each.title, warning: each.warning }),
-        kind: each.kind,
-        summary: each.summary,
-      })),
-      verdict: said,
-      summary,
-    })),
+    findings: verdict.findings.map(
+      ({ type, title, kind: findingKind, warning, summary, entries }) => ({
+        type,
+        ...present({ title, warning }),
+        kind: findingKind,
+        summary,
+        entries,
+      }),
+    ),
+    checks: verdict.checks.map(
+      ({ checker, verdict: checkVerdict, summary, findings, notApplicable }) => ({
+        checker,
+        ...present({ notApplicable }),
+        findings: findings.map((each) => ({
+          type: each.type,
+          ...present({ title: each.title, warning: each.warning }),
+          kind: each.kind,
+          summary: each.summary,
+        })),
+        verdict: checkVerdict,
+        summary,
+      }),
+    ),
     durationSeconds: verdict.durationSeconds,
   };
 }

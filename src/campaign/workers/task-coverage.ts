@@ -6,7 +6,7 @@ import { wantedOf } from '../../runtimes/coverage/wanted.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 
-/** `folder` is the run's, if its nodes were real. */
+/** `folder` is the run's folder if its nodes were real processes, and undefined if simulated. */
 export async function taskCoverage(
   plan: Plan,
   { systems }: Definitions,

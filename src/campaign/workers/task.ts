@@ -1,4 +1,4 @@
-/** A worker's task and its answer as plain data, because they are sent between processes. */
+/** The messages between a worker process and its parent: a task and its outcome, as plain data. */
 import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import type { FileCoverage } from '../../runtimes/coverage/run-coverage.ts';
@@ -22,9 +22,7 @@ export interface Task {
   readonly coverage?: boolean;
   /** Only with `run`: end the load at the first violation. */
   readonly stopOnViolation?: boolean;
-  /**
-   * Measured in the host's time. A worker that takes longer is killed, and the outcome is `hung`.
-   */
+  /** The wall-clock limit. A worker that exceeds it is killed, and the outcome is `hung`. */
   readonly secondsMax: number;
 }
 
@@ -43,9 +41,9 @@ export interface Judged {
 }
 
 /**
- * `crashed`: the process ended by itself, for example out of memory. `hung`: it exceeded its time
- * limit. `stopped`: the signal aborted before the run was judged. `failed`: the task could not
- * begin. After all of these except `failed`, the next task gets a new process.
+ * `crashed`: the process exited unexpectedly, for example out of memory. `hung`: it exceeded its
+ * time limit. `stopped`: the signal aborted before the run was judged. `failed`: the task could not
+ * start. After all of these except `failed`, the next task gets a new process.
  */
 export interface Unjudged {
   readonly how: 'crashed' | 'hung' | 'stopped' | 'failed';

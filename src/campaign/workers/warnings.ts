@@ -1,11 +1,11 @@
-/** Passes on the warnings of many runs without repeating them. */
+/** Forwards the warnings of many runs, each distinct line only once. */
 import { visibleLine } from '../../core/text/visible-text.ts';
 
 export type Warn = (line: string) => void;
 
 export const toStderr: Warn = (line) => void process.stderr.write(`${visibleLine(line)}\n`);
 
-/** By receiver, because all workers of a campaign share one. */
+/** The lines already shown, keyed by callback, because all workers of a campaign share one. */
 const shown = new WeakMap<Warn, Set<string>>();
 
 export function warnOnce(warn: Warn, line: string): void {

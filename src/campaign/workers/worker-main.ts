@@ -1,7 +1,9 @@
 /**
- * The worker's process: performs its parent's tasks one at a time, and answers each once.
+ * The entry point of a worker process. It executes its parent's tasks one at a time, and sends one
+ * result for each.
  *
- * Ctrl-C reaches the whole process group, but the parent decides how a task ends.
+ * Ctrl-C reaches the whole process group, but it is ignored here: the parent decides how a task
+ * ends.
  */
 import { setFlagsFromString } from 'node:v8';
 import { messageOf } from '../../core/errors.ts';
@@ -12,7 +14,7 @@ import { perform } from './perform.ts';
 import type { FromWorker, Task, ToWorker } from './task.ts';
 
 leaveLastWords();
-const watched = endWithParent().then(tuneForManyRuns);
+const ready = endWithParent().then(tuneForManyRuns);
 // Resources that a user's driver did not close may cause errors even between two runs.
 interceptUncaughtErrors();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
@@ -23,7 +25,7 @@ let stopNow = new AbortController();
 process.on('message', (message: ToWorker) => {
   switch (message.kind) {
     case 'task':
-      return void answer(message.task);
+      return void handleTask(message.task);
     case 'stop':
       return stop.abort(new Error('stopped'));
     case 'stop-now':
@@ -32,30 +34,30 @@ process.on('message', (message: ToWorker) => {
   }
 });
 
-async function answer(task: Task): Promise<void> {
+async function handleTask(task: Task): Promise<void> {
   stop = new AbortController();
   stopNow = new AbortController();
-  await watched;
+  await ready;
   try {
-    const onWarning = (line: string): void => say({ kind: 'warning', line });
+    const onWarning = (line: string): void => send({ kind: 'warning', line });
     const stops = { signal: stop.signal, stopNow: stopNow.signal, onWarning };
-    say({ kind: 'judged', ...(await perform(task, stops)) });
+    send({ kind: 'judged', ...(await perform(task, stops)) });
   } catch (thrown) {
-    say({ kind: 'failed', message: messageOf(thrown) });
+    send({ kind: 'failed', message: messageOf(thrown) });
   }
 }
 
 /**
- * Entries and events last as long as their run, so V8 would begin to allocate them in the old
- * generation, which costs 5 % of a campaign. Not on the command line, where a flag that a later
- * Node.js does not know would be fatal.
+ * Entries and events live as long as their run, so V8 would start to allocate them in the old
+ * generation, which costs 5 % of a campaign's time. The flag is set here because on the command
+ * line it would be fatal in a later Node.js that does not know it.
  */
 function tuneForManyRuns(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');
 }
 
 /** If sending fails, the parent has ended. */
-const say = (message: FromWorker): void =>
+const send = (message: FromWorker): void =>
   void process.send!(message, undefined, undefined, (error) => {
     if (error !== null) process.exit();
   });

@@ -1,10 +1,10 @@
 /**
- * A worker: a separate process that makes and judges one run after the other, for callers with
+ * A worker is a child process that executes and judges one run after another, for callers with
  * thousands of runs.
  *
  * The process is reused, so that a task does not have to start one. A run that crashes, hangs or
  * runs out of memory affects no other: its outcome reports the failure, and the next task gets a
- * new process. The process ends with its parent.
+ * new process. The process exits with its parent.
  */
 import { harnessError } from '../../core/errors.ts';
 import { type Child, startChild, timerMsMax } from '../../judge/child.ts';
@@ -22,7 +22,7 @@ export interface Worker extends AsyncDisposable {
 }
 
 export interface WorkerOptions {
-  /** The limit of its heap. A checker that needs more crashes the worker. */
+  /** The process's heap limit. A checker that needs more crashes the worker. */
   readonly memoryMegabytes: number;
   /** Whether it can report the coverage of simulated nodes. That makes it slower. */
   readonly countsCoverage?: boolean;
@@ -47,14 +47,14 @@ export function openWorker(options: WorkerOptions): Worker {
     signal: AbortSignal | undefined,
     warn: Warn,
   ): Promise<TaskOutcome> => {
-    const beganMs = performance.now();
+    const startMs = performance.now();
     // A process that ended between two tasks has not affected any run.
     if (started?.process.connected === false) await end();
     started ??= startProcess(options);
     const snapshots = folder.pathFor(task.plan);
-    const answer = await converse(started, { ...task, snapshots }, signal, warn);
-    if (answer.how !== 'judged' && answer.how !== 'failed') await end();
-    return { ...answer, wallSeconds: (performance.now() - beganMs) / 1000 };
+    const result = await sendTask(started, { ...task, snapshots }, signal, warn);
+    if (result.how !== 'judged' && result.how !== 'failed') await end();
+    return { ...result, wallSeconds: (performance.now() - startMs) / 1000 };
   };
   return {
     async run(task, signal, warn = toStderr) {
@@ -76,12 +76,12 @@ export function openWorker(options: WorkerOptions): Worker {
   };
 }
 
-type Answer = Omit<Judged, 'wallSeconds'> | Omit<Unjudged, 'wallSeconds'>;
+type UntimedOutcome = Omit<Judged, 'wallSeconds'> | Omit<Unjudged, 'wallSeconds'>;
 
 const stopped = { how: 'stopped', message: 'it was stopped before it was judged' } as const;
 
 interface WorkerProcess extends Child {
-  readonly tell: (message: ToWorker) => void;
+  readonly send: (message: ToWorker) => void;
   /** Gives a run a moment to stop its cluster. */
   stopNow(busy: Promise<unknown>): Promise<void>;
 }
@@ -96,58 +96,58 @@ function startProcess({ memoryMegabytes, countsCoverage }: WorkerOptions): Worke
         NODE_DISABLE_COMPILE_CACHE: '1',
       })
     : startChild(import.meta.url, 'worker-main', flags);
-  const tell = (message: ToWorker): void => {
+  const send = (message: ToWorker): void => {
     // If the process has already ended, its `close` event reports that.
     if (child.process.connected) child.process.send(message, () => undefined);
   };
   return {
     ...child,
-    tell,
+    send,
     async stopNow(busy) {
-      tell({ kind: 'stop-now' });
+      send({ kind: 'stop-now' });
       let timer: NodeJS.Timeout | undefined;
-      const late = new Promise((resolve) => (timer = setTimeout(resolve, stopMsMax)));
-      await Promise.race([busy, late]);
+      const timeout = new Promise((resolve) => (timer = setTimeout(resolve, stopMsMax)));
+      await Promise.race([busy, timeout]);
       clearTimeout(timer);
     },
   };
 }
 
-/** Sends the task and waits for the answer, the end of the process, or the timeout. */
-function converse(
-  { process: child, tell, lastLine }: WorkerProcess,
+/** Sends the task, and waits for its result, the exit of the process, or the timeout. */
+function sendTask(
+  { process: child, send, lastLine }: WorkerProcess,
   task: Task,
   signal: AbortSignal | undefined,
   warn: Warn,
-): Promise<Answer> {
+): Promise<UntimedOutcome> {
   return new Promise((resolve) => {
     const onMessage = (message: FromWorker) =>
-      message.kind === 'warning' ? warnOnce(warn, message.line) : settle(answerOf(message));
-    const onClose = (status: number | null, by: string | null) =>
+      message.kind === 'warning' ? warnOnce(warn, message.line) : settle(outcomeOf(message));
+    const onClose = (status: number | null, exitSignal: string | null) =>
       settle({
         how: 'crashed',
-        message: `its process ended with ${by ?? `status ${status}`}: ${lastLine()}`,
+        message: `its process ended with ${exitSignal ?? `status ${status}`}: ${lastLine()}`,
       });
     const onError = (error: Error) => settle({ how: 'crashed', message: error.message });
-    const onAbort = () => (task.mode === 'run' ? tell({ kind: 'stop' }) : settle(stopped));
+    const onAbort = () => (task.mode === 'run' ? send({ kind: 'stop' }) : settle(stopped));
     const timer = setTimeout(
       () => settle({ how: 'hung', message: `it took longer than ${task.secondsMax} s` }),
       Math.min(timerMsMax, task.secondsMax * 1000),
     );
-    const settle = (answer: Answer) => {
+    const settle = (result: UntimedOutcome) => {
       clearTimeout(timer);
       child.off('message', onMessage).off('close', onClose).off('error', onError);
       signal?.removeEventListener('abort', onAbort);
-      resolve(answer);
+      resolve(result);
     };
     child.on('message', onMessage).on('close', onClose).on('error', onError);
     signal?.addEventListener('abort', onAbort, { once: true });
-    tell({ kind: 'task', task });
+    send({ kind: 'task', task });
   });
 }
 
-function answerOf(said: Exclude<FromWorker, { kind: 'warning' }>): Answer {
-  if (said.kind === 'failed') return { how: 'failed', message: said.message };
-  const { kind: _, ...judged } = said;
+function outcomeOf(message: Exclude<FromWorker, { kind: 'warning' }>): UntimedOutcome {
+  if (message.kind === 'failed') return { how: 'failed', message: message.message };
+  const { kind: _, ...judged } = message;
   return { how: 'judged', ...judged };
 }

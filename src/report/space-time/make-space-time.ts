@@ -1,6 +1,6 @@
 /**
- * Creates the diagram of one finding from the run's files. All lists are bounded; omitted items are
- * counted.
+ * Builds the space-time diagram of one finding from the run's messages and traces. All lists are
+ * bounded, and omitted items are counted.
  */
 import { eventsShownIn } from '../../../nodes/patterns/registry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
@@ -17,7 +17,7 @@ import { outagesOf } from './outages.ts';
 import { isRoutine } from './routine.ts';
 import { evidenceWindow, nearest, touches } from './window.ts';
 
-/** As many as a person can follow. Routine messages are counted separately. */
+/** About as many as a reader can follow. Routine messages have a separate limit of this size. */
 export const messagesMax = 600;
 const eventsMax = 300;
 /** Includes the clients' line. */
@@ -40,7 +40,7 @@ export interface Evidence {
   readonly events: readonly Mark[];
 }
 
-/** Undefined without a time for the evidence, or without messages close to it. */
+/** Returns undefined if the evidence has no times, or no messages are close to it. */
 export function spaceTimeOf(
   { momentsUs, events: evidence }: Evidence,
   sources: SpaceTimeSources,
@@ -84,6 +84,7 @@ function shownFlights(flights: readonly Flight[], momentsUs: readonly number[]):
   return kept.toSorted((a, b) => a.startUs - b.startUs);
 }
 
+/** A message with the period in which it was in flight. */
 interface Flight extends TimeRange {
   readonly message: Message;
 }
@@ -139,7 +140,7 @@ function drawnMessages(
   const kinds = [...counts].toSorted(
     ([a, n], [b, m]) => Number(isRoutine(a)) - Number(isRoutine(b)) || m - n || (a < b ? -1 : 1),
   );
-  const places = new Map(kinds.map(([kind], place) => [kind, place]));
+  const kindIndexes = new Map(kinds.map(([kind], index) => [kind, index]));
   return {
     kinds: kinds.map(([kind, count]) => ({
       name: textOfLine(kind, 60),
@@ -151,7 +152,7 @@ function drawnMessages(
       arrivedUs: arrivedNs === null ? null : endUs,
       from: lifelines.indexOf(nameOf(from)),
       to: lifelines.indexOf(nameOf(to)),
-      kind: places.get(kind)!,
+      kind: kindIndexes.get(kind)!,
       text: textOfLine(text, 240),
     })),
   };
@@ -164,8 +165,8 @@ function drawnEvents(
   lifelines: readonly string[],
   range: TimeRange,
 ): DrawnEvent[] {
-  const evident = new Set(evidence.map((mark) => JSON.stringify(mark)));
-  const others = marks.filter((mark) => !evident.has(JSON.stringify(mark)));
+  const evidenceKeys = new Set(evidence.map((mark) => JSON.stringify(mark)));
+  const others = marks.filter((mark) => !evidenceKeys.has(JSON.stringify(mark)));
   return [...evidence, ...others]
     .map((mark, i): DrawnEvent => {
       const lifeline = lifelines.indexOf(mark.node);

@@ -20,7 +20,7 @@ export interface SpaceTime {
   /** Trace events within the range, in order, including the finding's evidence. */
   readonly events: readonly DrawnEvent[];
   readonly outages: readonly Outage[];
-  /** Indexes in the report's faults of those in force within the range. */
+  /** The faults that are active within the range, as indexes in the report's faults. */
   readonly faults: readonly number[];
   /** The number of messages and events within the range that are too far from the evidence. */
   readonly leftOut: number;

@@ -1,6 +1,6 @@
 /**
- * The periods in which nodes were not running: killed or paused by a nemesis, or exited by
- * themselves.
+ * Finds the periods in which nodes were not running, because a nemesis killed or paused them or
+ * they exited unexpectedly.
  *
  * An outage begins at its entry in the history. It ends when the node traces its restart, when that
  * kind of fault has been healed, or when any nemesis has found the node running; otherwise it lasts
@@ -15,7 +15,7 @@ import { toUs } from '../micros.ts';
 import { textOfLine } from '../text-table.ts';
 import type { Outage } from './model.ts';
 
-/** In the order of their starts. */
+/** Returns the outages sorted by start time. */
 export function outagesOf(entries: readonly Entry[], trace: Trace, originNs: number): Outage[] {
   const starts = [...trace.of('started')].map(({ node, timeNs }) => ({
     node: String(node),
@@ -25,15 +25,15 @@ export function outagesOf(entries: readonly Entry[], trace: Trace, originNs: num
   return entries.flatMap((entry, i) =>
     struckBy(entry).map(([node, how]) => {
       const healed = entries.find(
-        (later, j) => j > i && (healsWhat(entry, later) || showsRunning(later, node)),
+        (later, j) => j > i && (isHealedBy(entry, later) || showsRunning(later, node)),
       );
       const started = starts.find((each) => each.node === node && each.timeNs > entry.timeNs);
-      const over = Math.min(healed?.timeNs ?? lastNs, started?.timeNs ?? lastNs);
+      const endNs = Math.min(healed?.timeNs ?? lastNs, started?.timeNs ?? lastNs);
       return {
         node: textOfLine(node, 40),
         how,
         startUs: toUs(entry.timeNs),
-        endUs: toUs(Math.max(entry.timeNs, over)),
+        endUs: toUs(Math.max(entry.timeNs, endNs)),
       };
     }),
   );
@@ -63,5 +63,5 @@ const showsRunning = (entry: Entry, node: string): boolean =>
   (entry.f === 'node-recovered' && fields(entry.value)['node'] === node) ||
   statesAfter(entry).some(([name, state]) => name === node && state === 'running');
 
-const healsWhat = (struck: Entry, later: Entry): boolean =>
-  later.process === struck.process && later.f === 'stop' && later.type !== 'invoke';
+const isHealedBy = (start: Entry, later: Entry): boolean =>
+  later.process === start.process && later.f === 'stop' && later.type !== 'invoke';

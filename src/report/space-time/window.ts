@@ -5,15 +5,16 @@ import type { TimeRange } from '../time-model.ts';
 const marginUsMin = 3000;
 
 /**
- * The evidence with a margin, as far as messages are recorded; undefined if none is close to it.
+ * The time range of the evidence plus a margin, clipped to the period in which messages were
+ * recorded. Undefined if they do not overlap.
  */
 export function evidenceWindow(
   momentsUs: readonly number[],
   flights: readonly TimeRange[],
 ): TimeRange | undefined {
   if (momentsUs.length === 0 || flights.length === 0) return undefined;
-  const evidence = hull(momentsUs.map((us) => ({ startUs: us, endUs: us })));
-  const known = hull(flights);
+  const evidence = enclosingRange(momentsUs.map((us) => ({ startUs: us, endUs: us })));
+  const known = enclosingRange(flights);
   const marginUs = Math.max(marginUsMin, Math.round((evidence.endUs - evidence.startUs) * 0.1));
   const startUs = Math.max(evidence.startUs - marginUs, known.startUs);
   const endUs = Math.min(evidence.endUs + marginUs, known.endUs);
@@ -40,14 +41,14 @@ export function nearest<T>(
 }
 
 function distanceTo(sorted: readonly number[], us: number): number {
-  const next = firstWhere(0, sorted.length, (at) => sorted[at]! >= us);
+  const next = firstWhere(0, sorted.length, (i) => sorted[i]! >= us);
   return Math.min((sorted[next] ?? Infinity) - us, us - (sorted[next - 1] ?? -Infinity));
 }
 
 export const touches = (a: TimeRange, b: TimeRange): boolean =>
   a.startUs <= b.endUs && a.endUs >= b.startUs;
 
-function hull(ranges: readonly TimeRange[]): TimeRange {
+function enclosingRange(ranges: readonly TimeRange[]): TimeRange {
   let startUs = Infinity;
   let endUs = -Infinity;
   for (const range of ranges) {

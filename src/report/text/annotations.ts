@@ -16,7 +16,7 @@ const annotationsMax = 10;
 const lengthMax = 2000;
 
 export const annotations = (run: JudgedRun): string[] => [
-  ...ofVerdict(run),
+  ...verdictAnnotations(run),
   ...run.verdict.findings
     .filter(isWarning)
     .slice(0, annotationsMax)
@@ -29,13 +29,13 @@ export const annotations = (run: JudgedRun): string[] => [
     ),
 ];
 
-/** One line for each violation, the most severe first; one line for a run without any. */
-function ofVerdict({ folder, plan, verdict }: JudgedRun): string[] {
+/** One annotation for each violation, the most severe first, or a single one if there is none. */
+function verdictAnnotations({ folder, plan, verdict }: JudgedRun): string[] {
   const title = `dsp: ${verdictWords(verdict)}: ${runName(plan)}`;
   const where = `(seed ${verdict.seed}, ${folder}; repeat: ${verdict.replay})`;
   if (verdict.verdict === 'valid') return [command('notice', title, `${verdict.summary} ${where}`)];
-  const grave = verdict.findings.filter((finding) => finding.kind !== 'note');
-  if (grave.length === 0)
+  const violations = verdict.findings.filter((finding) => finding.kind !== 'note');
+  if (violations.length === 0)
     return [
       command(
         'error',
@@ -44,10 +44,10 @@ function ofVerdict({ folder, plan, verdict }: JudgedRun): string[] {
       ),
     ];
   const shown =
-    grave.length <= annotationsMax
-      ? grave
-      : sampleFindings(grave, annotationsMax - 1).slice(0, annotationsMax - 1);
-  const more = grave.length - shown.length;
+    violations.length <= annotationsMax
+      ? violations
+      : sampleFindings(violations, annotationsMax - 1).slice(0, annotationsMax - 1);
+  const more = violations.length - shown.length;
   return [
     ...shown.map(({ type, summary, story }) =>
       command('error', title, `${type}: ${explained(summary, story)} ${where}`),
@@ -59,14 +59,15 @@ function ofVerdict({ folder, plan, verdict }: JudgedRun): string[] {
 const explained = (headline: string, sentences: readonly string[] = []): string =>
   sentences.length === 0 ? headline : `${headline}. ${sentences.join(' ')}`;
 
-/** One command, whatever the texts are. */
+/** Formats one workflow command. No title or message can break out of it. */
 export const command = (
   level: 'error' | 'warning' | 'notice',
   title: string,
   message: string,
-): string => `::${level} title=${property(title)}::${data(message)}`;
+): string => `::${level} title=${escapeProperty(title)}::${escapeData(message)}`;
 
-const data = (text: string): string =>
+const escapeData = (text: string): string =>
   shortened(visibleLine(text), lengthMax).replaceAll('%', '%25');
 
-const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');
+const escapeProperty = (text: string): string =>
+  escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C');

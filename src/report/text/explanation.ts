@@ -16,7 +16,7 @@ export function explanationOf({
     return findings.some(({ type }) => type === 'trials-left')
       ? ['Next: raise --time-limit, or divide the work with --only or --shard.']
       : ['Next: raise --check-budget-seconds or --check-memory-megabytes.'];
-  // These causes come with their own remedies.
+  // The messages for these reasons already say what to do.
   if (exploration && (reason === 'undecided' || reason === 'vacuous')) return [];
   const actions = checks.find(({ checker }) => checker === 'actions');
   if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
@@ -28,7 +28,7 @@ export function explanationOf({
   if (
     reason === 'check-failed' &&
     checks.some(
-      ({ checker, verdict: own }) => checker === 'assertions' && own.verdict === 'unknown',
+      ({ checker, verdict: result }) => checker === 'assertions' && result.verdict === 'unknown',
     )
   )
     return ['Next: fix the assertion, and repeat the run.'];

@@ -1,4 +1,7 @@
-/** An exploration in words and tables, the same for the terminal, the page and the files of CI. */
+/**
+ * Prepares the results of `dsp explore` for display. The terminal, the page and the CI files all
+ * render these values. A subject is the request or pair of requests that was explored.
+ */
 import { z } from 'zod';
 import { describeCoverage, plural } from '../../core/findings/explore.ts';
 import { type Finding, isWarning } from '../../core/findings/verdict.ts';
@@ -10,7 +13,7 @@ import { isPlainCommand } from '../../core/text/shell-quoting.ts';
 /** The details of a finding of `dsp explore`. */
 export interface ShownTrial {
   readonly subjects: readonly string[];
-  /** The trial beside its references, with the headings first. May be empty. */
+  /** The trial's results beside those of the reference runs, headings first. May be empty. */
   readonly table: readonly (readonly string[])[];
   readonly omitted: number;
   readonly ignoreLine: string | undefined;
@@ -18,11 +21,11 @@ export interface ShownTrial {
 }
 
 export interface ShownExploration {
-  /** `tried 41 of 41 interleavings …`. */
+  /** The coverage as a sentence: `tried 41 of 41 interleavings …`. */
   readonly tried: string | undefined;
-  /** The worst first. */
+  /** The result for each subject, worst first. */
   readonly subjects: readonly Readonly<Record<'id' | 'tried' | 'result', string>>[];
-  /** What is unknown, left or ignored. */
+  /** Notes on what is inconclusive, untried or ignored. */
   readonly remarks: readonly Readonly<Record<'name' | 'value', string>>[];
 }
 
@@ -37,14 +40,14 @@ const detailsSchema = z.object({
     omitted: z.number(),
   }),
   ignoreLine: line.optional(),
-  // The folder may be a stranger's, and users paste this into a shell.
+  // The run's folder may be untrusted, and users paste this command into a shell.
   replay: line
     .refine((text) => text.startsWith('npx dsp explore ') && isPlainCommand(text))
     .optional()
     .catch(undefined),
 });
 
-/** Undefined for other findings, also if their file is damaged. */
+/** Returns undefined for a finding that is not from an exploration, or has damaged details. */
 export function shownTrial({ details }: Pick<Finding, 'details'>): ShownTrial | undefined {
   const { data } = detailsSchema.safeParse(details);
   if (data === undefined) return undefined;
@@ -74,21 +77,22 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
   const notes = findings.filter(
     (each) => gradeOf(each) === 'note' && each.type !== unfinishedCheck,
   );
-  const found = new Set([
+  // Keys are `RESULT SUBJECT`, such as `violation POST /orders`.
+  const resultKeys = new Set([
     ...findings.flatMap((each) =>
       (shownTrial(each)?.subjects ?? []).map((id) => `${gradeOf(each)} ${id}`),
     ),
     ...notes.map((note) => `${labelOf(note)} ${note.title}`),
   ]);
-  // A doubt without a subject concerns all of them, and so does a checker without a result.
+  // An inconclusive note without a subject applies to all, as does a checker without a result.
   const isJudged =
-    !found.has('unknown ') && (findings.length > 0 || check?.verdict.verdict === 'valid');
+    !resultKeys.has('unknown ') && (findings.length > 0 || check?.verdict.verdict === 'valid');
   const finished = isJudged ? 'passed' : 'unknown';
   const subjects = coverage.map(({ subject, kind, tried, planned }) => ({
     id: textOfLine(subject),
     tried: `${tried} of ${plural(planned, kind === 'races' ? 'interleaving' : 'failure')}`,
     result:
-      results.find((result) => found.has(`${result} ${subject}`)) ??
+      results.find((result) => resultKeys.has(`${result} ${subject}`)) ??
       (tried >= planned ? finished : tried > 0 ? 'not finished' : 'not begun'),
   }));
   return {

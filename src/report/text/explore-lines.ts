@@ -13,7 +13,9 @@ const cellLinesMax = 3;
 const findingsMax = 30;
 const subjectsMax = 100;
 
-/** The statements of a finding's trial, and what it left beside the undisturbed runs. */
+/**
+ * The statements of a finding's trial, and a table that compares its results with undisturbed runs.
+ */
 export function trialLines(finding: Finding, columns = Infinity): string[] {
   const trial = shownTrial(finding);
   if (trial === undefined) return [];
@@ -25,13 +27,13 @@ export function trialLines(finding: Finding, columns = Infinity): string[] {
   );
 }
 
-/** Narrows the widest column until the table fits. */
+/** Formats a table, narrowing the widest column until it fits in `columns`. */
 export function tableLines(rows: readonly (readonly string[])[], columns: number): string[] {
   const widths = (rows[0] ?? []).map((_, i) =>
     Math.max(...rows.map((row) => widthOf(spaced(row[i]!)))),
   );
   const room = Math.max(40, Number.isFinite(columns) ? columns : lineLengthMax);
-  for (let over = widths.reduce((sum, width) => sum + width + 3, -1) - room; over > 0; over--)
+  for (let excess = widths.reduce((sum, width) => sum + width + 3, -1) - room; excess > 0; excess--)
     widths[widths.indexOf(Math.max(...widths))]!--;
   const padded = (text: string, i: number): string =>
     text + ' '.repeat(Math.max(0, widths[i]! - widthOf(text)));
@@ -43,7 +45,7 @@ export function tableLines(rows: readonly (readonly string[])[], columns: number
   });
 }
 
-/** Lets JSON wrap. */
+/** Adds spaces after commas, so that JSON can wrap. */
 const spaced = (text: string): string => text.replaceAll(/,(?="\w+":|\{)/g, ', ');
 
 function cellLines(text: string, width: number): string[] {
@@ -55,7 +57,7 @@ function cellLines(text: string, width: number): string[] {
   return lines.concat(last || []).map((line) => cutToWidth(line, width));
 }
 
-/** Never wrapped, so that they can be copied. */
+/** The replay command and the ignore line. They are never wrapped, so that they can be copied. */
 export function adviceLines(finding: Finding): string[] {
   const { replay, ignoreLine } = shownTrial(finding) ?? {};
   return [replay ?? [], ignoreLine === undefined ? [] : `if harmless: ${ignoreLine}`].flat();
@@ -66,7 +68,7 @@ const reported = ({ findings }: VerdictFile): Finding[] =>
 
 const colours = { violation: 'red', warning: 'yellow', unknown: 'yellow' } as const;
 
-/** All that follows the headline and its story. */
+/** The terminal lines that follow the headline and its story. */
 export function explorationLines(
   verdict: VerdictFile,
   paint: (style: 'dim' | 'red' | 'yellow', text: string) => string,

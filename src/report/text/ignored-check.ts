@@ -1,4 +1,4 @@
-/** A check that does not apply is `unknown`, but fails no gate where others decided the run. */
+/** A check that does not apply is `unknown`. It is ignored if the other checks decided the run. */
 import type { CheckResult } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 

@@ -1,4 +1,7 @@
-/** The interleaving of a run's leading finding as text: a legend, and one line for each row. */
+/**
+ * Formats a finding's interleaving, its table of database statements, as plain text: a legend, and
+ * one line for each row.
+ */
 import type { InterleavingRow } from '../../core/findings/statements.ts';
 import { lineLengthMax } from '../../core/text/sentences.ts';
 import { visibleLine } from '../../core/text/visible-text.ts';
@@ -15,7 +18,9 @@ export const interleavingLines = (
   columns: number,
 ): string[] => (verdict === 'invalid' ? statementLines(findings[0], columns) : []);
 
-/** Control characters are escaped here, because their escapes take room. */
+/**
+ * Control characters are escaped here and not on output, because the escapes count for the width.
+ */
 export function statementLines(
   finding: Finding | undefined,
   columns: number,
@@ -49,18 +54,21 @@ export function statementLines(
 
 const oneLine = (text = ''): string => visibleLine(text.replaceAll(/\s+/g, ' ').trim());
 
-/** Where room is short, the note shrinks first, then the source line goes, then the rest is cut. */
+/**
+ * Fits a row into `width`. It first shortens the note, then drops the source location, and finally
+ * abridges and cuts the statement.
+ */
 function rowText(row: InterleavingRow, width: number): string {
   const sign = row.kind === undefined ? '' : { request: '» ', reply: '« ' }[row.kind];
   const text =
     sign + oneLine(`${row.text} ${row.fullText === undefined ? (row.parameters ?? '') : ''}`);
-  const [result, trouble, note, place] = [row.result, row.trouble, row.note, row.place].map(
+  const [result, trouble, note, source] = [row.result, row.trouble, row.note, row.place].map(
     oneLine,
   );
   const failure = trouble && ` ✗ ${trouble}`;
   const outcome = `${result && ` → ${result}`}${failure}`;
   const briefNote = note && ` (${note.replaceAll(/(?<!;) [^;]*/g, '')})`;
-  const file = place && `  ${place.replace(/^\S*\/(?=[^/]+:\d+$)/, '')}`;
+  const file = source && `  ${source.replace(/^\S*\/(?=[^/]+:\d+$)/, '')}`;
   const whole = [`${note && ` (${note})`}${file}`, `${briefNote}${file}`]
     .map((end) => text + outcome + end)
     .find((line) => widthOf(line) <= width);
@@ -68,14 +76,15 @@ function rowText(row: InterleavingRow, width: number): string {
   const room = width - widthOf(briefNote!);
   const brief = widthOf(text + outcome) <= room ? text : abridged(text);
   if (widthOf(brief + outcome) <= room) return brief + outcome + briefNote;
-  // A row count or a new row says less than the statement, unless that may have done nothing.
+  // A routine result, such as a row count, is dropped to save room for the statement. It is kept if
+  // the statement may have done nothing.
   const isRoutine = /^(OK|[A-Z]+ [1-9]\d*|INSERT \d+: .*)$/.test(result!);
   const needed = failure || (isRoutine && !/ DO NOTHING/i.test(text) ? '' : outcome);
   const end = cutToWidth(needed, Math.max(room - widthOf(brief), room / (trouble ? 2 : 5), 12));
   return `${cutBeforeWhere(brief, room - widthOf(end))}${end}${briefNote}`;
 }
 
-/** Without lists of columns, and with UUIDs cut short. */
+/** Shortens SQL by eliding column lists and the middle of UUIDs. */
 const abridged = (text: string): string =>
   text
     .replaceAll(/(?<=')([\da-f]{4})[\da-f-]{28}([\da-f]{4})(?=')/g, '$1…$2')
@@ -84,7 +93,10 @@ const abridged = (text: string): string =>
 
 /** The `WHERE` is cut only if it needs more than half of the room. */
 function cutBeforeWhere(text: string, width: number): string {
-  const at = text.search(/ WHERE |$/i);
-  const head = cutToWidth(text.slice(0, at), Math.max(width - widthOf(text.slice(at)), width / 2));
-  return cutToWidth(head + text.slice(at), width);
+  const whereIndex = text.search(/ WHERE |$/i);
+  const head = cutToWidth(
+    text.slice(0, whereIndex),
+    Math.max(width - widthOf(text.slice(whereIndex)), width / 2),
+  );
+  return cutToWidth(head + text.slice(whereIndex), width);
 }

@@ -1,4 +1,7 @@
-/** A judged run, the input of every gate. Its text may come from a node, so it must be escaped. */
+/**
+ * A run with its verdict: the input of the terminal, JUnit, Markdown and annotation output. Its
+ * strings may come from a node, so they must be escaped.
+ */
 import { describeVerdict, type UnknownReason } from '../../core/findings/verdict.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { faultNamesOf } from '../../core/model/mode-traits.ts';

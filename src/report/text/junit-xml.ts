@@ -21,7 +21,8 @@ export interface Case {
 }
 
 export function suitesXml(suites: readonly Suite[]): string {
-  const sum = (of: (suite: Suite) => number) => suites.reduce((all, suite) => all + of(suite), 0);
+  const sum = (valueOf: (suite: Suite) => number) =>
+    suites.reduce((all, suite) => all + valueOf(suite), 0);
   const totals = attributes({
     tests: sum((suite) => suite.cases.length),
     failures: sum(failuresOf),
@@ -44,7 +45,7 @@ const errorsOf = ({ cases }: Suite): number =>
 
 function suiteXml(suite: Suite): string {
   const { cases, className, properties } = suite;
-  const own = attributes({
+  const attributeText = attributes({
     name: suite.name,
     tests: cases.length,
     failures: failuresOf(suite),
@@ -53,7 +54,7 @@ function suiteXml(suite: Suite): string {
     time: suite.seconds.toFixed(3),
   });
   return [
-    `  <testsuite${own}>`,
+    `  <testsuite${attributeText}>`,
     '    <properties>',
     ...Object.entries(properties).map(
       ([name, value]) => `      <property${attributes({ name, value })}/>`,
@@ -65,19 +66,19 @@ function suiteXml(suite: Suite): string {
 }
 
 function caseXml(className: string, { name, seconds, outcome, type, message, text }: Case): string {
-  const own = attributes({ classname: className, name, time: seconds.toFixed(3) });
-  if (outcome === 'passed') return `    <testcase${own}/>`;
+  const attributeText = attributes({ classname: className, name, time: seconds.toFixed(3) });
+  if (outcome === 'passed') return `    <testcase${attributeText}/>`;
   // GitLab shows the element's content and not its message.
   const content = `${visibleLine(message)}\n${visibleText(text)}`;
   return [
-    `    <testcase${own}>`,
+    `    <testcase${attributeText}>`,
     `      <${outcome}${attributes({ type, message })}>${escaped(content)}</${outcome}>`,
     '    </testcase>',
   ].join('\n');
 }
 
-const attributes = (of: Readonly<Record<string, string | number>>): string =>
-  Object.entries(of)
+const attributes = (values: Readonly<Record<string, string | number>>): string =>
+  Object.entries(values)
     .map(([name, value]) => ` ${name}="${escaped(visibleLine(String(value)))}"`)
     .join('');
 

@@ -1,11 +1,10 @@
 /**
- * `junit.xml`: a test suite for each run, in it a test case for each checker, and one for the run
- * itself.
+ * Builds `junit.xml`: a test suite for each run, with a test case for each checker and one for the
+ * run itself.
  *
- * `invalid` is a failure: what was tested did not keep its promise. `unknown` is an error, as is a
- * harness that failed: JUnit's word for a test that could not be carried out. It is not `skipped`,
- * which continuous integration counts as passed; a run that proved nothing must stop a release as
- * surely as one that found something.
+ * `invalid` is a JUnit failure. `unknown` and a failure of the harness are JUnit errors, which mean
+ * that a test could not be carried out. `unknown` is not reported as `skipped`, because CI counts
+ * that as passed, and a run that proved nothing must block a release too.
  */
 import { visibleLine } from '../../core/text/visible-text.ts';
 import { type CheckResult, describeVerdict, severityOf } from '../../core/findings/verdict.ts';
@@ -31,7 +30,7 @@ function suiteOf(run: JudgedRun, gate?: JunitGate): Suite {
   const coverage = shownExploration(verdict)?.tried;
   return {
     name: `${runName(plan)} seed ${plan.seed}`,
-    // GitLab keeps one case of each class and name, so the seed belongs to it.
+    // GitLab keeps only one case for each class and name, so the class includes the seed.
     className: `${runName(plan)} seed ${plan.seed}`,
     seconds: setUp + load + check,
     properties: {

@@ -21,23 +21,24 @@ export function storyOf(entries: readonly Entry[], originUs?: number): string[] 
   const marks = entries.filter(
     (entry) => entry.process === phaseProcess && entry.index >= load.index,
   );
-  const acts = ({ process }: Entry): boolean => isClient(process) || isNemesis(process);
-  const { operations } = pair(entries, acts);
-  const phases = marks.map((mark, at) => {
-    const endIndex = marks[at + 1]?.index ?? entries.length;
-    const within = operations.filter(
+  const isClientOrNemesis = ({ process }: Entry): boolean =>
+    isClient(process) || isNemesis(process);
+  const { operations } = pair(entries, isClientOrNemesis);
+  const phases = marks.map((mark, i) => {
+    const endIndex = marks[i + 1]?.index ?? entries.length;
+    const inPhase = operations.filter(
       ({ invokeIndex }) => invokeIndex > mark.index && invokeIndex < endIndex,
     );
-    const rows = within.map((operation): Row => {
-      const [time, who, what, became] = rowOf(operation, entries, load.timeNs);
-      return [time, who, withRunTimes(what, originUs), withRunTimes(became, originUs)];
+    const rows = inPhase.map((operation): Row => {
+      const [time, actor, request, result] = rowOf(operation, entries, load.timeNs);
+      return [time, actor, withRunTimes(request, originUs), withRunTimes(result, originUs)];
     });
     return { mark, rows };
   });
   const all = phases.flatMap(({ rows }) => rows);
   const widths = [0, 1, 2].map((column) => Math.max(...all.map((row) => row[column]!.length)));
   return phases.flatMap(({ mark, rows }) => {
-    const title = `${secondsOf(mark.timeNs - load.timeNs)}  ${saysOf(mark)}`;
+    const title = `${secondsOf(mark.timeNs - load.timeNs)}  ${markText(mark)}`;
     const lines = rows.slice(0, listedMax).map((row) => inColumns(row, widths));
     const more =
       rows.length > listedMax ? [`           … and ${rows.length - listedMax} more`] : [];
@@ -51,7 +52,7 @@ const isMarkOf =
     process === phaseProcess && f === phase;
 
 /** The name of a phase, or another mark with its details. */
-const saysOf = ({ f, value }: Entry): string =>
+const markText = ({ f, value }: Entry): string =>
   f === 'node-exited' ? `${f} ${wordsIn(value).join(' ')}` : `· ${f}`;
 
 const secondsOf = (timeNs: number): string => `${(timeNs / nsPerSecond).toFixed(3).padStart(7)} s`;
@@ -62,43 +63,43 @@ const inColumns = (row: Row, widths: readonly number[]): string =>
     .join('  ')
     .trimEnd();
 
-type Row = readonly [time: string, who: string, what: string, became: string];
+type Row = readonly [time: string, actor: string, request: string, result: string];
 
-function rowOf(operation: Operation, entries: readonly Entry[], beganNs: number): Row {
+function rowOf(operation: Operation, entries: readonly Entry[], loadStartNs: number): Row {
   const { callNs, process } = operation;
-  const time = secondsOf(callNs - beganNs);
-  const answer =
+  const time = secondsOf(callNs - loadStartNs);
+  const completion =
     operation.completeIndex === undefined ? undefined : entries[operation.completeIndex];
   if (isNemesis(process))
     return [
       time,
       process.slice('nemesis:'.length),
       faultOf(operation),
-      provedOf(operation, answer),
+      faultResultText(operation, completion),
     ];
-  const node = answer?.node ?? entries[operation.invokeIndex]?.node;
-  const who = `client ${process}${node === undefined ? '' : ` at ${node}`}`;
-  return [time, who, askedOf(operation), becameOf(operation, answer)];
+  const node = completion?.node ?? entries[operation.invokeIndex]?.node;
+  const actor = `client ${process}${node === undefined ? '' : ` at ${node}`}`;
+  return [time, actor, requestText(operation), resultText(operation, completion)];
 }
 
-/** `write 22: 53` */
-function askedOf({ f, key, input }: Operation): string {
-  const what = key === undefined ? f : `${f} ${key}`;
-  return input === null || input === undefined ? what : `${what}: ${JSON.stringify(input)}`;
+/** Formats a call, such as `write 22: 53`. */
+function requestText({ f, key, input }: Operation): string {
+  const request = key === undefined ? f : `${f} ${key}`;
+  return input === null || input === undefined ? request : `${request}: ${JSON.stringify(input)}`;
 }
 
-function becameOf({ outcome, input, callNs }: Operation, answer: Entry | undefined): string {
-  if (answer === undefined) return 'got no response';
-  const after = `after ${Math.round(((answer.timeNs - callNs) / nsPerMs) * 10) / 10} ms`;
+function resultText({ outcome, input, callNs }: Operation, completion: Entry | undefined): string {
+  if (completion === undefined) return 'got no response';
+  const after = `after ${Math.round(((completion.timeNs - callNs) / nsPerMs) * 10) / 10} ms`;
   if (outcome !== 'ok')
-    return `${outcome === 'fail' ? 'failed' : 'unknown'} (${answer.error ?? '?'}) ${after}`;
-  const result = JSON.stringify(answer.value);
+    return `${outcome === 'fail' ? 'failed' : 'unknown'} (${completion.error ?? '?'}) ${after}`;
+  const result = JSON.stringify(completion.value);
   return result === JSON.stringify(input) && input !== null
     ? `ok ${after}`
     : `ok: ${result} ${after}`;
 }
 
-/** `start leader-alone blackhole n1 n2 n3`: the names in the value, without its fields. */
+/** Formats a fault as the values in its input: `start leader-alone blackhole n1 n2 n3`. */
 const faultOf = ({ f, input }: Operation): string => [f, ...wordsIn(input)].join(' ');
 
 function wordsIn(value: unknown): string[] {
@@ -109,9 +110,11 @@ function wordsIn(value: unknown): string[] {
 
 const linksMax = 6;
 
-/** The leader and the cut links are known only once the fault is applied. */
-function provedOf({ outcome }: Operation, answer: Entry | undefined): string {
-  const { leader, cut } = evidenceOf(answer?.value);
+/**
+ * The fault's outcome, with the leader and the cut links, which are known only once it is applied.
+ */
+function faultResultText({ outcome }: Operation, completion: Entry | undefined): string {
+  const { leader, cut } = evidenceOf(completion?.value);
   return [
     faultOutcomes[outcome],
     ...(leader === undefined ? [] : [`leader ${leader}`]),

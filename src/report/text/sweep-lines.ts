@@ -21,7 +21,9 @@ const colours = { passed: 'green', violation: 'red', 'not-run': 'dim' } as const
 const colourOf = ({ outcome }: StepResult) =>
   outcome in colours ? colours[outcome as keyof typeof colours] : 'yellow';
 
-/** Rows in which nothing ran are only counted. */
+/**
+ * Formats the sweep as a grid of targets and faults. Rows in which no step ran are only counted.
+ */
 export function sweepLines(
   steps: readonly StepResult[],
   options: Plan['options'],
@@ -47,10 +49,10 @@ export function sweepLines(
     const head = faults.slice(from, from + perLine).map((fault) => cell(fault, 'dim'));
     const body = rows.flatMap(({ target, cells }) => {
       const shown = cells.slice(from, from + perLine);
-      const texts = shown.map((step) =>
+      const cellTexts = shown.map((step) =>
         step ? cell(cellText(step), colourOf(step)) : cell('', 'dim'),
       );
-      return shown.some((step) => step && step.outcome !== 'not-run') ? row(target, texts) : [];
+      return shown.some((step) => step && step.outcome !== 'not-run') ? row(target, cellTexts) : [];
     });
     const rest = gridLines({ faults, rows }, from + perLine);
     return body.length === 0 ? rest : ['', row('', head), ...body, ...rest];
@@ -79,7 +81,7 @@ const notRunHint = (steps: readonly StepResult[], options: Plan['options']): str
 
 const padded = (text: string, width: number): string => text + ' '.repeat(width - widthOf(text));
 
-/** `✓ 12 / 0.4` */
+/** A cell such as `✓ 12 / 0.4`: the outcome, failed requests and seconds to recover. */
 function cellText(step: StepResult): string {
   const sign = stepSigns[step.outcome];
   if (sign === undefined) return outcomeText(step);
@@ -91,7 +93,7 @@ function longText(step: StepResult): string {
   return sign ? `${sign} ${outcomeText(step)}, ${figuresText(step)}` : outcomeText(step);
 }
 
-/** Paragraphs; none for other runs. */
+/** The sweep as Markdown paragraphs; empty for a run that is not a sweep. */
 export function sweepMarkdown(steps: readonly StepResult[]): string[] {
   const calm = steps.find(isCalm);
   if (calm === undefined) return [];

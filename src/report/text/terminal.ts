@@ -50,9 +50,10 @@ export function closingText(
   const { folder, verdict } = run;
   const report = join(folder, runFiles.report);
   const story = explanationOf(verdict);
-  // Any sentence may be needed to read the statements.
+  // With a table of statements the whole story is shown, because it may be needed to read the
+  // table.
   const hasStatements = verdict.findings[0]?.interleaving !== undefined;
-  const opening = openingLines(run, paint, columns, hasStatements ? story : briefly(story));
+  const opening = openingLines(run, paint, columns, hasStatements ? story : shortStory(story));
   if (verdict.exploration !== undefined) {
     const leading = verdict.verdict === 'invalid' ? verdict.findings[0] : undefined;
     const repeat = (leading && shownTrial(leading)?.replay) ?? verdict.replay;
@@ -100,8 +101,8 @@ const commandLines = (command: string | undefined, paint: Paint): string[] =>
 const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
   type === 'broken-requests' || type === 'message-figures';
 
-/** The sentences nearest to the cause, and the last ones, which name the faults. */
-const briefly = (story: readonly string[]): string[] =>
+/** Shortens a story to its first two sentences, its last one, and those about faults. */
+const shortStory = (story: readonly string[]): string[] =>
   sentencesOf(story).filter(
     (sentence, i, { length }) => i < 2 || i === length - 1 || aboutFaults.test(sentence),
   );
@@ -159,7 +160,9 @@ function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: n
   });
 }
 
-/** The simulator injects faults of its own, which a story then names. */
+/**
+ * Without a nemesis the simulator may still inject faults, in which case the story mentions them.
+ */
 const noneText = (sentences: readonly string[]): string =>
   sentences.some((sentence) => /the simulator (had )?(reset|delayed)/i.test(sentence))
     ? 'none by a nemesis'
@@ -201,7 +204,7 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
   const nemeses = plan.nemeses.join(', ') || 'none';
   return [
     ...openingLines(run, paint, columns, explanationOf(verdict)),
-    ...(verdict.verdict === 'valid' ? whatWasJudged(verdict, paint, columns) : []),
+    ...(verdict.verdict === 'valid' ? judgedByLines(verdict, paint, columns) : []),
     ...notTriedLines(verdict, paint, columns),
     ...fieldLines(stepField(verdict), paint),
     field('seed', verdict.seed, paint),
@@ -236,7 +239,7 @@ export function showText(run: JudgedRun, paint: Paint, columns = Infinity): stri
 }
 
 /** The checks that judged the run, those that did not, and their notes. */
-function whatWasJudged(verdict: VerdictFile, paint: Paint, columns: number): string[] {
+function judgedByLines(verdict: VerdictFile, paint: Paint, columns: number): string[] {
   const { checks } = verdict;
   const judged = checks.filter((check) => check.verdict.verdict === 'valid');
   const names = judged.slice(0, checksMax).map(({ checker }) => checker);
@@ -251,7 +254,7 @@ function whatWasJudged(verdict: VerdictFile, paint: Paint, columns: number): str
   ];
 }
 
-/** The figures of messages are what the user of `dsp maelstrom` is waiting for. */
+/** Message statistics come first, because they are what users of `dsp maelstrom` want to see. */
 const noteLines = ({ findings }: VerdictFile, paint: Paint, columns: number): string[] =>
   findings
     .filter((finding) => !isWarning(finding) && !isUnreadNote(finding))

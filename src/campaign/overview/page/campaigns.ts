@@ -1,4 +1,4 @@
-/** Each campaign with its matrix and its failures; the newest is open. */
+/** Renders each campaign with its matrix and its failures. Only the newest is expanded. */
 import { type Child, el } from '../../../report/page/dom.ts';
 import { count } from '../../../report/page/format.ts';
 import type { ListedCampaign, MatrixCell } from '../model.ts';
@@ -7,12 +7,12 @@ import { addressOf, coloured, distinct, table } from './parts.ts';
 export const campaignList = (all: readonly ListedCampaign[]): HTMLElement | undefined =>
   all.length === 0 ? undefined : el('div', {}, ...all.map(campaign));
 
-function campaign(listed: ListedCampaign, place: number): HTMLElement {
+function campaign(listed: ListedCampaign, index: number): HTMLElement {
   const { cells, groups, started, seed, verdict, summary, folder } = listed;
   const facts = [started, seed && `seed ${seed}`, summary].filter(Boolean);
   return el(
     'details',
-    { open: place === 0 },
+    { open: index === 0 },
     el('summary', {}, coloured(verdict), ` · ${facts.join(' · ')}`),
     cells.length === 0 ? undefined : matrix(cells),
     el('ul', {}, ...groups.map((line) => el('li', {}, line))),

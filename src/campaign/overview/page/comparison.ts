@@ -1,4 +1,4 @@
-/** Two runs side by side, in a dialog: closing it returns to the same place in a long list. */
+/** Compares two runs side by side. It uses a dialog, so that the list keeps its scroll position. */
 import { el, fill } from '../../../report/page/dom.ts';
 import type { ListedRun } from '../model.ts';
 import { distinct, nemesesOf, runLink, table } from './parts.ts';

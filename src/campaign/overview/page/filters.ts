@@ -1,4 +1,4 @@
-/** The filters. Their values are in the URL, so they survive a reload and the Back button. */
+/** The filters of the run list. Their values are in the URL, so they survive a reload and Back. */
 import { el } from '../../../report/page/dom.ts';
 import type { ListedRun } from '../model.ts';
 import { distinct, nemesesOf } from './parts.ts';

@@ -11,7 +11,7 @@ export const nemesesOf = ({ nemeses, verdict }: ListedRun): readonly string[] =>
 export const coloured = (verdict: string, text = verdict): HTMLElement =>
   el('b', { class: verdict }, text);
 
-/** Always relative, whatever the folder is called. */
+/** A link to `path`. It is always relative, even if the folder's name looks like a URL. */
 export const addressOf = (path: string): string =>
   `./${path.split('/').map(encodeURIComponent).join('/')}`;
 
@@ -39,8 +39,8 @@ export function growingTable<T>(
   cellsOf: (item: T) => Child[],
 ): HTMLElement | undefined {
   if (items.length === 0) return undefined;
-  const whole = table(head, []);
-  const body = whole.tBodies[0]!;
+  const element = table(head, []);
+  const body = element.tBodies[0]!;
   const more = el('button', { type: 'button' });
   function growTo(length: number): void {
     body.append(...items.slice(body.rows.length, length).map(cellsOf).map(row));
@@ -54,5 +54,5 @@ export function growingTable<T>(
     body.rows[shown]?.querySelector<HTMLElement>('input, a')?.focus();
   });
   growTo(firstRows);
-  return el('div', { class: 'list' }, whole, more);
+  return el('div', { class: 'list' }, element, more);
 }

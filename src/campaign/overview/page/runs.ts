@@ -1,4 +1,4 @@
-/** The tables of runs and of their failures. Both take the newest run first. */
+/** The table of runs, and the table of their failures. Both expect the runs sorted newest first. */
 import { count, counted } from '../../../report/page/format.ts';
 import type { ListedRun } from '../model.ts';
 import type { Comparison } from './comparison.ts';
