@@ -1,6 +1,7 @@
 /**
- * Prints the hosts that runs will touch, and the commands that they may execute. On exit, lists the
- * external faults of these or earlier runs that were not undone. `--quiet` hides neither.
+ * Tells the user which external hosts the runs will touch and which commands they may execute. On
+ * exit, it lists the faults on external clusters that were not undone, from these or earlier runs.
+ * `--quiet` hides neither.
  */
 import type { Plan } from '../core/model/plan.ts';
 import type { Definitions } from '../run/plan/definitions.ts';

@@ -7,23 +7,23 @@ import { wrappedTable } from './table.ts';
 
 export function catalogueSummary(defined: Definitions, columns: number): string[] {
   const indented = (rows: readonly string[][]): string[] => wrappedTable(rows, columns, '  ');
-  const own = customRows(defined);
-  const stock = catalogue(builtIn);
+  const custom = customRows(defined);
+  const builtInParts = catalogue(builtIn);
   return [
     ...(defined.file === undefined
       ? ['No configuration file here; dsp init writes one.']
       : [
           `Defined in ${relative('.', defined.file)}`,
-          ...indented(own.length > 0 ? own : [['no systems or workloads']]),
+          ...indented(custom.length > 0 ? custom : [['no systems or workloads']]),
         ]),
     '',
     'Faults (--nemesis NAME)',
-    ...indented([[stock.nemeses.map(({ name }) => name).join(', ')]]),
+    ...indented([[builtInParts.nemeses.map(({ name }) => name).join(', ')]]),
     '',
     'Built in',
     ...indented(
       sections.map((name) => [
-        `${String(stock[name].length).padStart(3)} ${name}`,
+        `${String(builtInParts[name].length).padStart(3)} ${name}`,
         `dsp list ${name}`,
       ]),
     ),

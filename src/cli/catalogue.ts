@@ -56,9 +56,11 @@ export const catalogue = (defined: Definitions): Readonly<Record<Section, readon
 });
 
 const withLoadOptions = (workloads: Definitions['workloads']): Definitions['workloads'] =>
-  Object.fromEntries(Object.entries(workloads).map(([name, its]) => [name, withOwnLoad(its)]));
+  Object.fromEntries(
+    Object.entries(workloads).map(([name, workload]) => [name, withLoadOptionsOf(workload)]),
+  );
 
-const withOwnLoad = (workload: Workload): Workload => ({
+const withLoadOptionsOf = (workload: Workload): Workload => ({
   ...workload,
   options: { ...workload.options, ...loadOptionsOf(workload, workload.calls) },
 });

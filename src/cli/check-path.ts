@@ -30,8 +30,8 @@ export interface CheckPathOptions extends Omit<CheckFileOptions, 'checker'> {
 }
 
 /**
- * An unreadable path also gives a row; only errors that affect every path are thrown. All files
- * share one judge, because starting one takes a quarter of a second.
+ * Returns an error row for an unreadable path; only errors that affect every path are thrown. All
+ * paths share one `judge` process, because starting one takes a quarter of a second.
  */
 export async function checkPath(
   judge: Judge,
@@ -44,9 +44,9 @@ export async function checkPath(
     throw usageError("--rename takes a history file, not a run's folder");
   const folder = itself(path);
   const { model, engine, consistency, keys } = options;
-  const asked = [options.checker, options.options, model, engine, consistency, keys];
+  const checkerFlags = [options.checker, options.options, model, engine, consistency, keys];
   try {
-    if (asked.every((each) => each === undefined))
+    if (checkerFlags.every((each) => each === undefined))
       return rowOf(path, await judgedRun(folder, options));
     const run = isRunFolder(folder) ? { runFolder: folder } : {};
     const file = join(path, runFiles.history);
@@ -57,7 +57,7 @@ export async function checkPath(
   }
 }
 
-/** Uses the checkers of the run's own workload. */
+/** Judges a run's folder with the checkers of its own workload. */
 async function judgedRun(folder: string, options: CheckPathOptions): Promise<VerdictFile> {
   if (!isRunFolder(folder))
     throw dataError(
@@ -69,7 +69,7 @@ async function judgedRun(folder: string, options: CheckPathOptions): Promise<Ver
   const verdict = await readWhole(folder, () =>
     judgeRun(folder, { ...options.planned, config: options.config }),
   );
-  // Missing only if the controller was killed. An existing verdict is never overwritten.
+  // The verdict is missing only if the run was killed. An existing one is never overwritten.
   if (!hasVerdict(folder)) writeVerdict(folder, verdict);
   return verdict;
 }
@@ -88,7 +88,7 @@ function isOfOtherTool(folder: string): boolean {
   try {
     return candidatesIn(folder).length > 0;
   } catch {
-    // Reading it reports why it cannot be listed.
+    // Reading the folder later will report why it cannot be listed.
     return true;
   }
 }

@@ -18,8 +18,8 @@ import { versions } from '../run/versions.ts';
 import { say } from './output.ts';
 
 /**
- * Only for a row with a verdict. Resolves to the exit status of the writing: a report that cannot
- * be written does not change the verdict, but is an error.
+ * `row` must have a verdict. Resolves to 0, or to an error status if the report cannot be written,
+ * which does not change the verdict.
  */
 export async function writeCheckReport(
   row: CheckRow,
@@ -37,14 +37,14 @@ export async function writeCheckReport(
 
 /** Reads the file again, because it was judged in another process. */
 function judgedFile(row: CheckRow, options: CheckFileOptions): JudgedFile {
-  const asked = askedFor(options);
+  const flags = optionsAsFlags(options);
   return {
     path: row.file,
     history: readHistoryFile(row.file, options.format, options),
     check: checkOf(row, options.checker),
     notes: row.findings.filter(({ type }) => type === malformedHistory),
-    asked,
-    recheck: recheckFileCommand(row.file, asked),
+    asked: flags,
+    recheck: recheckFileCommand(row.file, flags),
     versions: versions(),
   };
 }
@@ -52,8 +52,8 @@ function judgedFile(row: CheckRow, options: CheckFileOptions): JudgedFile {
 /** The type of notes about problems of the file (`judge/malformed.ts`). */
 const malformedHistory = 'malformed-history';
 
-/** The options by the names of their flags; those without a value are left out. */
-function askedFor(options: CheckFileOptions): JudgedFile['asked'] {
+/** The options keyed by their flag names, without those that have no value. */
+function optionsAsFlags(options: CheckFileOptions): JudgedFile['asked'] {
   const { checker, model, engine, consistency, keys, format, independent, strict } = options;
   const given = Object.entries(options.options ?? {}).map(
     ([name, value]) => `${name}=${JSON.stringify(value)}`,

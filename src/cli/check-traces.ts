@@ -1,4 +1,6 @@
-/** Judges trace files of nodes of any system together, by a pattern's invariant. */
+/**
+ * Checks trace files against a pattern's invariant, for `dsp check`. They may come from any system.
+ */
 import { existsSync } from 'node:fs';
 import { makeChecker } from '../../checkers/registry.ts';
 import { invariantsOf, patternNames } from '../../nodes/patterns/registry.ts';
@@ -10,7 +12,7 @@ import { readTraceFiles } from '../store/traces.ts';
 export const judgesTraces = (checker: string | undefined): checker is string =>
   invariantsOf(patternNames).some(({ name }) => name === checker);
 
-/** One row for all files. Each file has the events of one node. */
+/** Returns one row for all files together. Each file has the events of one node. */
 export async function checkTraces(
   files: readonly string[],
   checker: string,
@@ -19,14 +21,14 @@ export async function checkTraces(
   const file = files.join(' ');
   const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
   const history = { header, entries: [], torn: false };
-  const beganMs = performance.now();
+  const startMs = performance.now();
   try {
     const missing = files.find((path) => !existsSync(path));
     if (missing !== undefined) throw dataError(`${missing}: no such file`);
     const trace = readTraceFiles(files.map((path) => ({ path, name: path })));
     const result = await makeChecker({ checker }).check({ history, trace, nodes: [] }, budget);
     const { verdict, summary, findings } = result;
-    const checkMs = Math.round(performance.now() - beganMs);
+    const checkMs = Math.round(performance.now() - startMs);
     return { file, ...verdict, summary, findings, operations: 0, problems: 0, checkMs };
   } catch (thrown) {
     if (!(thrown instanceof DspError) || thrown.code !== 'data') throw thrown;

@@ -1,22 +1,22 @@
 /**
- * Ends dsp when the `npx` or `npm run` that started it has ended, as when a CI job is cancelled.
- * npm forwards signals only to the shell between them, and none if it is killed.
+ * Stops dsp when the `npx` or `npm run` that started it exits, as when a CI job is cancelled. npm
+ * forwards signals only to the shell between them, and none if it is killed.
  *
  * Without npm, dsp outlives its shell, as any program does. So does a dsp that an npm script left
- * in the background: its parent has already changed when this code runs.
+ * in the background, because its parent has already changed when this code runs.
  */
 import { readFileSync } from 'node:fs';
 import { groupState, parentOf } from '../runtimes/supervisor/group.ts';
 
 const pollMs = 500;
 
-/** When npm ends, this process gets a SIGHUP, on which a run heals, is judged and ends. */
+/** Sends this process a SIGHUP when npm exits, so that the run heals, is judged and ends. */
 export function endWithNpm(): void {
   if (process.env[setByNpm] === undefined) return;
   const parent = process.ppid;
-  const starters = [...startersFrom(parent)];
+  const ancestors = [...ancestorsUpToNpm(parent)];
   const timer = setInterval(() => {
-    if (process.ppid === parent && starters.every((pid) => groupState(pid) !== 'gone')) return;
+    if (process.ppid === parent && ancestors.every((pid) => groupState(pid) !== 'gone')) return;
     clearInterval(timer);
     process.kill(process.pid, 'SIGHUP');
   }, pollMs);
@@ -26,11 +26,8 @@ export function endWithNpm(): void {
 /** Other package managers set this variable too. */
 const setByNpm = 'npm_config_user_agent';
 
-/**
- * The shells and scripts between npm and this process, and npm itself, which is the only one
- * without the variable.
- */
-function* startersFrom(parent: number): Generator<number> {
+/** The ancestor processes up to and including npm, which is the first one without the variable. */
+function* ancestorsUpToNpm(parent: number): Generator<number> {
   let pid: number | undefined = parent;
   for (; pid !== undefined && isFromNpm(pid); pid = parentOf(pid)) yield pid;
   // A parent in another PID namespace has the id 0, and cannot be watched.

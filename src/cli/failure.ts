@@ -38,7 +38,7 @@ function exitRequest(thrown: unknown): number | undefined {
   return (thrown as { oclif?: { exit?: number } }).oclif?.exit ?? exitStatus.valid;
 }
 
-/** Includes the causes, which are missing in `stack`. */
+/** The stack trace including its causes, which `error.stack` omits. */
 function stackOf(thrown: unknown): string | undefined {
   if (!(thrown instanceof Error)) return undefined;
   const cause = stackOf(thrown.cause);

@@ -1,6 +1,7 @@
 /**
- * Ensures that a run is read completely: not while it is still in progress, when its history may
- * lack the violation, and not with the plan of one run and the history of the next.
+ * Guards against reading a run inconsistently. A run that is still in progress may lack the
+ * violation in its history, and `latest` may move so that one run's plan is read with the next
+ * run's history.
  */
 import {
   existsSync,
@@ -24,7 +25,7 @@ export function finishedRun(wanted: string, outFolder: string): string {
   return folder;
 }
 
-/** Resolves links: `latest` would point to another run as soon as a new one starts. */
+/** Resolves symlinks, because `latest` points to another run as soon as a new one starts. */
 export function itself(folder: string): string {
   const real = realpathSync(folder);
   return real === resolve(folder) ? folder : real;
@@ -36,14 +37,15 @@ export function itself(folder: string): string {
  */
 export async function readWhole<T>(folder: string, read: () => Promise<T>): Promise<T> {
   refuseUnfinished(folder);
-  const before = stateOf(folder);
-  const made = await read();
-  if (stateOf(folder) !== before) throw unfinished(folder);
-  return made;
+  const before = fileSizes(folder);
+  const result = await read();
+  if (fileSizes(folder) !== before) throw unfinished(folder);
+  return result;
 }
 
 function refuseUnfinished(folder: string): void {
-  if (!hasVerdict(folder) && isWritten(join(folder, runFiles.history))) throw unfinished(folder);
+  if (!hasVerdict(folder) && isOpenForWriting(join(folder, runFiles.history)))
+    throw unfinished(folder);
 }
 
 const unfinished = (folder: string): Error =>
@@ -53,7 +55,7 @@ const unfinished = (folder: string): Error =>
   );
 
 /** The sizes of the files that grow during a run. */
-function stateOf(folder: string): string {
+function fileSizes(folder: string): string {
   const nodes = join(folder, runFiles.nodes);
   const files = existsSync(nodes)
     ? readdirSync(nodes).map((node) => join(nodes, node, 'trace.jsonl'))
@@ -65,15 +67,15 @@ function stateOf(folder: string): string {
 }
 
 /**
- * Whether a process on this machine has the file open for writing, as a run has its history until
- * the end. Without `/proc`, only a growing file is noticed.
+ * Whether a process on this machine has the file open for writing, as an active run has its
+ * history. Without `/proc` this is always false, and `readWhole` notices only a growing file.
  */
-function isWritten(file: string): boolean {
+function isOpenForWriting(file: string): boolean {
   if (!existsSync(file)) return false;
   const path = realpathSync(file);
   return namesIn('/proc')
     .filter((name) => /^\d+$/.test(name))
-    .some((pid) => namesIn(`/proc/${pid}/fd`).some((fd) => writes(pid, fd, path)));
+    .some((pid) => namesIn(`/proc/${pid}/fd`).some((fd) => isWritingFd(pid, fd, path)));
 }
 
 /** Empty for a process that has ended or belongs to another user. */
@@ -86,7 +88,7 @@ function namesIn(folder: string): readonly string[] {
 }
 
 /** The last octal digit of `flags` is the access mode: 0 means read only (proc(5)). */
-function writes(pid: string, fd: string, path: string): boolean {
+function isWritingFd(pid: string, fd: string, path: string): boolean {
   try {
     if (readlinkSync(`/proc/${pid}/fd/${fd}`) !== path) return false;
     const flags = /^flags:\s*(\d+)$/m.exec(readFileSync(`/proc/${pid}/fdinfo/${fd}`, 'utf8'));

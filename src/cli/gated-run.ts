@@ -15,15 +15,16 @@ import type { VerdictFile } from '../store/verdict-file.ts';
 export interface GatedRun {
   readonly run: GroupedRun;
   readonly hasFailed: boolean;
-  /** The first violation that fails the gate, if others of the run are excused. */
+  /** The first violation that fails the gate. It is set only if the run also has excused ones. */
   readonly newFinding: Finding | undefined;
-  /** What `junit.xml` may excuse. */
+  /** The policy by which `junit.xml` may excuse failures. */
   readonly junitPolicy: Policy | undefined;
 }
 
 /**
- * `stoppedBy` is the violation that ended the load early. The whole history may explain it as
- * another, known one. The run must fail anyway, because most of its load never ran.
+ * `stoppedBy` is the violation that ended the load early. The final check of the whole history may
+ * classify it as another, known failure. The run must fail anyway, because most of its load never
+ * ran.
  */
 export function gatedRun(
   plan: Plan,

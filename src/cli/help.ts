@@ -33,7 +33,7 @@ const examples = {
   ],
 } as const;
 
-/** In the order of the help. A record, so that a new command cannot be left out. */
+/** The help section of each command, in display order. The type ensures that none is left out. */
 const tasks: Record<CommandName | 'autocomplete' | 'help', string> = {
   init: 'SET UP',
   doctor: 'SET UP',

@@ -7,9 +7,9 @@
 import { exitStatus } from '../core/errors.ts';
 
 export interface Interruption extends Disposable {
-  /** Aborts to heal, judge the recorded history, and end. */
+  /** Aborts on the first signal: the run heals its faults, is judged, and ends. */
   readonly graceful: AbortSignal;
-  /** Aborts to stop everything immediately. */
+  /** Aborts on the second signal: everything stops immediately. */
   readonly now: AbortSignal;
   /** 130 or 143 after a signal. */
   readonly status: number | undefined;

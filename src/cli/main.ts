@@ -1,9 +1,9 @@
 /**
- * The outermost layer of the command line: runs one command and maps its result to an exit status.
+ * The entry point of the command line: runs one command and maps its result to an exit status.
  *
  * A command returns its exit status, and throws a DspError for anything that the user can fix; any
- * other error is a defect of the harness. stdout is data, stderr is conversation. It is not an
- * error if the reader of stdout closes it early.
+ * other error is a bug in dsp. stdout is for data, and stderr for messages. It is not an error if
+ * the reader of stdout closes it early.
  */
 import { run } from '@oclif/core';
 import { isExitOfUser } from '../config/sudden-exit.ts';
@@ -22,14 +22,14 @@ import { refuseUnknownCommand } from './unknown-command.ts';
  */
 export async function main(argv: readonly string[] = process.argv.slice(2)): Promise<void> {
   const debug = argv.includes('--debug');
-  survivePipes();
+  ignoreBrokenPipes();
   endWithNpm();
   // By default this signal ends the process. With a listener, a write beyond the limit of a file's
   // size fails with an error instead.
   process.on('SIGXFSZ', () => {});
   process.on('uncaughtException', (thrown) => die(thrown, debug));
   process.on('unhandledRejection', (thrown) => die(thrown, debug));
-  process.on('exit', keepStatus);
+  process.on('exit', enforceStatus);
   reportFatalErrorsBy((error) => void report(error, debug));
   try {
     const config = await loadOclif(argv);
@@ -42,20 +42,20 @@ export async function main(argv: readonly string[] = process.argv.slice(2)): Pro
   process.exitCode = status;
   // Moves this listener to the end, so that listeners added by the command cannot change the
   // status.
-  process.off('exit', keepStatus).on('exit', keepStatus);
-  endSoon();
+  process.off('exit', enforceStatus).on('exit', enforceStatus);
+  exitAfterGrace();
 }
 
 /** The command's exit status; undefined until it has ended. */
 let status: number | undefined;
 
-function keepStatus(): void {
-  status ??= tellSuddenEnd();
+function enforceStatus(): void {
+  status ??= reportEarlyExit();
   process.exitCode = status;
 }
 
-/** Reports that the process ends before the command has. */
-function tellSuddenEnd(): number {
+/** Reports that the process is exiting before the command has finished, and returns the status. */
+function reportEarlyExit(): number {
   if (isExitOfUser()) return exitStatus.usage;
   sayAtOnce('dsp: the harness failed: the command ended without a result');
   return exitStatus.harness;
@@ -83,7 +83,7 @@ function die(thrown: unknown, debug: boolean): void {
   process.exit(status);
 }
 
-function survivePipes(): void {
+function ignoreBrokenPipes(): void {
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE') throw error;
@@ -94,6 +94,6 @@ function survivePipes(): void {
 const graceMs = 5000;
 
 /** An open handle must not block a CI job. The timer itself does not keep the process running. */
-function endSoon(): void {
+function exitAfterGrace(): void {
   setTimeout(() => process.exit(), graceMs).unref();
 }

@@ -8,18 +8,18 @@ import { runsFromSources } from '../core/host/origin.ts';
 import { loadCommands } from './commands/index.ts';
 import { packageFolder } from './package-folder.ts';
 
-/** Without `argv`, with all commands. */
+/** Loads the commands that `argv` names, or all of them without it. */
 export async function loadOclif(argv?: readonly string[]): Promise<Config> {
   await loadCommands(argv);
   // With NODE_ENV=test oclif would look for ts-node, but Node itself runs the sources.
   settings.enableAutoTranspile = false;
   const text = readFileSync(new URL('package.json', packageFolder), 'utf8');
-  const pjson = JSON.parse(text, runsFromSources ? towardsSources : undefined) as Interfaces.PJSON;
+  const pjson = JSON.parse(text, runsFromSources ? toSourcePath : undefined) as Interfaces.PJSON;
   return Config.load({ root: packageFolder.pathname, pjson, isRoot: true });
 }
 
 /** `./dist/src/cli/help.js` → `./src/cli/help.ts`. */
-function towardsSources(key: string, value: unknown): unknown {
+function toSourcePath(key: string, value: unknown): unknown {
   return key === 'target' && typeof value === 'string'
     ? value.replace('./dist/', './').replace(/\.js$/, '.ts')
     : value;

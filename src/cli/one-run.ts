@@ -29,7 +29,7 @@ export interface OneRunOptions {
 export interface OneRun {
   /** Undefined if a second signal aborted the run. */
   readonly result: RunResult | undefined;
-  /** The violation that ended the load. */
+  /** The violation that ended the load early, if any. */
   readonly stoppedBy?: FailureKind | undefined;
   /** 130 or 143 when a signal ended it. */
   readonly interruptedBy: number | undefined;

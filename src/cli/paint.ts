@@ -1,9 +1,10 @@
 /**
- * Colours for the terminal, and none for other outputs. NO_COLOR and FORCE_COLOR are respected.
+ * Colours for terminal output. Pipes and files get none, and NO_COLOR and FORCE_COLOR are
+ * respected.
  *
- * Lines may contain text from a node or a file with control sequences of its own. So dsp's own
- * colours use a random word instead of the escape character until the line is written: only these
- * become real control sequences.
+ * A line may contain control sequences from a node or a file, which must not reach the terminal. So
+ * dsp's own colours use a random token instead of the escape character until the line is written,
+ * and only that token becomes a real escape.
  */
 import { randomUUID } from 'node:crypto';
 import { styleText } from 'node:util';
@@ -11,11 +12,11 @@ import { visibleLine } from '../core/text/visible-text.ts';
 
 type Style = Parameters<typeof styleText>[0];
 
-const ourEscape = randomUUID();
+const escapeToken = randomUUID();
 
 /** The text in the given style, for stdout. */
 export const paint = (style: Style, text: string): string =>
-  styleText(style, visibleLine(text), { stream: process.stdout }).replaceAll('\u001b', ourEscape);
+  styleText(style, visibleLine(text), { stream: process.stdout }).replaceAll('\u001b', escapeToken);
 
 /**
  * The line as it is written to a terminal: with dsp's colours, and all other control characters
@@ -24,7 +25,7 @@ export const paint = (style: Style, text: string): string =>
  */
 export const terminalLine = (line: string): string =>
   line
-    .split(ourEscape)
+    .split(escapeToken)
     .map(visibleLine)
     .join('\u001b')
     .replace(/^(\s*):(?=:)/, '$1\\u{3a}')

@@ -62,8 +62,8 @@ function wrongValue(error: Error): DspError {
   const choice = /^Expected (?:(--[\w-]+)=)?(.*) to be one of: (.*)$/s.exec(message);
   if (choice !== null) {
     const [, flag, typed = '', valid = ''] = choice;
-    const what = flag === undefined ? typed : `${flag}: ${typed}`;
-    return usageError(`${what} is not known`, nearestHint(typed, valid.split(', ')), error);
+    const subject = flag === undefined ? typed : `${flag}: ${typed}`;
+    return usageError(`${subject} is not known`, nearestHint(typed, valid.split(', ')), error);
   }
   const repeated = /^Flag (--[\w-]+) can only be specified once$/.exec(message);
   if (repeated !== null) return usageError(`${repeated[1]} is given twice`, 'give it once', error);

@@ -1,6 +1,6 @@
 /**
- * The flag `--pattern`. Kept separate from the code for its selection, which loads every fault and
- * runtime.
+ * Defines the flag `--pattern`. It is separate from `select-pattern.ts`, which loads every fault
+ * and runtime.
  */
 import { Flags } from '@oclif/core';
 import { patternNames } from '../../nodes/patterns/registry.ts';

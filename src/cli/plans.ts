@@ -15,7 +15,7 @@ export const runCount = ({
 }: Pick<CompleteConfig, 'repeat' | 'untilFail'>): number =>
   untilFail && repeat === 1 ? Number.POSITIVE_INFINITY : repeat;
 
-/** Throws a usage error for an invalid plan when it is called, not on the first iteration. */
+/** Validates eagerly: an invalid plan throws a usage error here, not on the first iteration. */
 export function plansOf(
   config: CompleteConfig,
   definitions: Definitions,

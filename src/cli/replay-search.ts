@@ -1,4 +1,7 @@
-/** `dsp replay --search`: does what a regression test does, and reports the run that decided. */
+/**
+ * `dsp replay --search`: searches variations of a failed run for its failure, as a regression test
+ * does, and then repeats and reports the run that decided the outcome.
+ */
 import { retest } from '../campaign/regression/retest.ts';
 import type { Retested } from '../campaign/regression/search.ts';
 import { failedRun } from '../campaign/shrink/shrink-run.ts';
@@ -26,8 +29,8 @@ export async function replayWithSearch(run: RecordedRun, options: RunAllOptions)
   if (result.message !== undefined) say(result.message);
   if (result.outcome === 'inconclusive') return exitStatus.unknown;
   const status = await runAll([result.plan], options);
-  const isGone = status === exitStatus.valid || status === exitStatus.unknown;
-  if (result.outcome === 'passed' || !isGone) return status;
+  const didNotFail = status === exitStatus.valid || status === exitStatus.unknown;
+  if (result.outcome === 'passed' || !didNotFail) return status;
   // Real processes do not repeat a run exactly.
   say(`this run failed during the search, but not when repeated: ${result.verdict.summary}`);
   return exitStatus.invalid;

@@ -33,11 +33,11 @@ export async function replay(
   const history = readHistory(folder);
   const exact = traitsOf(plan.runtime).isVirtual;
   const { hasPlannedLoad, isExhaustive } = modeTraitsOf(plan);
-  const again: Plan =
+  const replayPlan: Plan =
     exact || !hasPlannedLoad || plan.schedule !== undefined
       ? plan
       : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
-  const tell = options.json ? say : print;
+  const output = options.json ? say : print;
   const settings = {
     ...options,
     definitions,
@@ -49,20 +49,26 @@ export async function replay(
     checkDeterminism: false,
   };
   if (search) return (await import('./replay-search.ts')).replayWithSearch(run, settings);
-  const status = await runAll(Array<Plan>(times).fill(again), {
+  const status = await runAll(Array<Plan>(times).fill(replayPlan), {
     ...settings,
     onResult: (result) => {
       if (!exact) return;
       const recorded = serversIn(history.entries);
       const now = recorded && serversIn(readHistory(result.folder).entries);
-      const isOther = now !== '' && now !== recorded;
-      if (isOther) tell(`recorded with ${shortened(recorded, lineMax)}, and replayed with ${now}`);
+      const hasOtherServers = now !== '' && now !== recorded;
+      if (hasOtherServers)
+        output(`recorded with ${shortened(recorded, lineMax)}, and replayed with ${now}`);
       const comparison = compareRuns(linesInFolder(folder), linesInFolder(result.folder));
-      tell(comparisonText(comparison, isOther));
+      output(comparisonText(comparison, hasOtherServers));
     },
   });
-  const isGone = status === exitStatus.valid || status === exitStatus.unknown;
-  if (isGone && !isExhaustive && hasVerdict(folder) && readVerdict(folder).verdict === 'invalid')
+  const didNotFail = status === exitStatus.valid || status === exitStatus.unknown;
+  if (
+    didNotFail &&
+    !isExhaustive &&
+    hasVerdict(folder) &&
+    readVerdict(folder).verdict === 'invalid'
+  )
     say('the recorded failure did not recur, which does not prove a fix: add --search to check');
   return status;
 }

@@ -107,9 +107,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   return interruption ?? status;
 }
 
-/**
- * A failed run has no verdict for stdout, so its error is written to stderr, even with `--json`.
- */
+/** Prints a run's result. For the verdict `error` it goes to stderr, even with `--json`. */
 function printResult(
   result: RunResult,
   plan: Plan,

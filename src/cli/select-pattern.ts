@@ -60,7 +60,7 @@ function withPattern(
     : { ...selected, option: optionsWith(pattern.options, selected, definitions) };
 }
 
-/** Prints what it selects, because the settings differ from those for a correct system. */
+/** Applies the settings that expose the planted bugs, and prints those that it changed. */
 function withBugs(
   config: CompleteConfig,
   isUnset: (setting: string) => boolean,

@@ -39,20 +39,26 @@ export interface ShrinkingOptions {
 
 interface TimedOptions extends ShrinkingOptions {
   readonly budgetSeconds: number;
-  /** In `performance.now()`. */
+  /** A `performance.now()` time. */
   readonly deadlineMs: number;
 }
 
 /** Resolves to the exit status of the smaller run, or that of the signal that ended the search. */
 export async function shrinkRecorded(
   recorded: RecordedRun,
-  given: ShrinkingOptions,
+  requested: ShrinkingOptions,
 ): Promise<number> {
-  const { budgetSeconds = budgetSecondsOf(recorded.plan.runtime) } = given;
-  const options = { ...given, budgetSeconds, deadlineMs: performance.now() + budgetSeconds * 1000 };
+  const { budgetSeconds = budgetSecondsOf(recorded.plan.runtime) } = requested;
+  const options = {
+    ...requested,
+    budgetSeconds,
+    deadlineMs: performance.now() + budgetSeconds * 1000,
+  };
   const failed = await failedRun(recorded.folder, recorded.plan);
   announce([recorded.plan], recorded.definitions);
-  using interruption = listenForInterruption((first) => say(first ? onFirst : onSecond));
+  using interruption = listenForInterruption((first) =>
+    say(first ? firstSignalMessage : secondSignalMessage),
+  );
   const { isExhaustive, selection } = modeTraitsOf(failed.narrowed ?? recorded.plan);
   if (isExhaustive && !options.quiet) say(`exploring ${selection ?? 'everything'} again`);
   const found = isExhaustive ? undefined : await search(recorded, failed, options, interruption);
@@ -84,8 +90,9 @@ export async function shrinkRecorded(
   }
 }
 
-const onFirst = 'interrupted: writing the smallest run so far; press Ctrl-C again to abort';
-const onSecond = 'stopping at once';
+const firstSignalMessage =
+  'interrupted: writing the smallest run so far; press Ctrl-C again to abort';
+const secondSignalMessage = 'stopping at once';
 
 /**
  * A candidate takes a moment under the simulator. In other runtimes it takes at least the time to
@@ -101,18 +108,18 @@ async function search(
 ): Promise<Shrunk | undefined> {
   const title = `shrinking ${folder} · ${failed.failure.finding} · at most ${budgetSeconds} s`;
   await using view = progressView(title, quiet, shrinkStatusLine);
-  const beganMs = performance.now();
+  const startMs = performance.now();
   return await shrinkRun(failed, {
     definitions,
     trials,
     stopNow: interruption.now,
     signal: interruption.graceful,
-    budgetMs: deadlineMs - beganMs,
+    budgetMs: deadlineMs - startMs,
     onProgress: ({ pass, candidates, smallest }) =>
       view.update({
         step: 'search',
         pass,
-        elapsedSeconds: (performance.now() - beganMs) / 1000,
+        elapsedSeconds: (performance.now() - startMs) / 1000,
         candidates,
         size: sizeOf(smallest),
       }),
@@ -139,11 +146,11 @@ async function write(
   if (json) printJson(verdict);
   else {
     const run = readJudgedRun(folder);
-    const how = shrunk?.isSmallest ? 'nothing smaller fails' : 'the search was ended';
+    const ending = shrunk?.isSmallest ? 'nothing smaller fails' : 'the search was ended';
     const more = {
       before: sizeText(sizeOf(failed.start)),
       after: shrunk
-        ? `${sizeText(sizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${how})`
+        ? `${sizeText(sizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${ending})`
         : 'the failed step of the sweep, since its operations alone did not show the failure',
       test,
     };

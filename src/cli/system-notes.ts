@@ -15,17 +15,17 @@ export function systemNotes(
   return [...new Set(notes)];
 }
 
-/** A user who forgets to select their system could mistake the demo for it. */
+/** Warns if the configuration defines a system but selects none, so the demo is tested instead. */
 export function demoNote(
   { config, file, given }: ResolvedConfig,
   flags: Readonly<Record<string, unknown>>,
 ): string[] {
-  const [own] = Object.keys(fields(file?.systems));
+  const [userSystem] = Object.keys(fields(file?.systems));
   const isSelected = ['system', 'pattern', 'bug'].some(
     (setting) => flags[setting] !== undefined || given.settings.includes(setting),
   );
-  if (own === undefined || isSelected) return [];
+  if (userSystem === undefined || isSelected) return [];
   return [
-    `warning: this tests the demo ${config.system}, not ${own}: add system: '${own}' to ${file!.name}`,
+    `warning: this tests the demo ${config.system}, not ${userSystem}: add system: '${userSystem}' to ${file!.name}`,
   ];
 }

@@ -30,14 +30,15 @@ export function wrappedTable(
   columns: number,
   indent = '',
 ): string[] {
+  // Lay the table out with a one-character last column, to measure the width of the others.
   const [marked = ''] = table(
     rows.map((row) => row.toSpliced(-1, 1, '|')),
     indent,
   );
   const room = Math.max(wrappedWidthMin, columns - width(marked) + 1);
   const wrapped = rows.flatMap((row) =>
-    wrapAtWords(row.at(-1)!, room, '').map((line, at) =>
-      (at === 0 ? row : row.map(() => '')).toSpliced(-1, 1, line),
+    wrapAtWords(row.at(-1)!, room, '').map((line, lineIndex) =>
+      (lineIndex === 0 ? row : row.map(() => '')).toSpliced(-1, 1, line),
     ),
   );
   return table(wrapped, indent);
@@ -45,4 +46,5 @@ export function wrappedTable(
 
 const width = (cell: string): number => stripVTControlCharacters(terminalLine(cell)).length;
 
-const pad = (cell: string, wide: number): string => cell + ' '.repeat(wide - width(cell));
+const pad = (cell: string, columnWidth: number): string =>
+  cell + ' '.repeat(columnWidth - width(cell));

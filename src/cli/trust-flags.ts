@@ -2,11 +2,11 @@
 import { Flags } from '@oclif/core';
 import { settingFlags } from './setting-flags.ts';
 
-const ofRuns = new Set(['toxiproxy', 'image']);
+const trustedSettings = new Set(['toxiproxy', 'image']);
 
 /** See `trusted-plan.ts`. */
 export const trustFlags = {
-  ...Object.fromEntries(Object.entries(settingFlags).filter(([name]) => ofRuns.has(name))),
+  ...Object.fromEntries(Object.entries(settingFlags).filter(([name]) => trustedSettings.has(name))),
   bin: Flags.string({
     helpValue: './node',
     summary: "the node's program, for a run of dsp maelstrom",

@@ -1,7 +1,7 @@
 /**
- * Makes a recorded plan safe to run. Its folder may come from another user, so it is only data: a
- * program or an image that it names is started, and a module loaded, only if this user names one
- * too, by a flag, a `DSP_*` variable or the configuration file of the working folder.
+ * Makes a recorded plan safe to run. A run's folder may come from another user, so it is treated as
+ * untrusted data. A program, image or module that the plan names is used only if this user names
+ * one too: by a flag, a `DSP_*` variable or the configuration file of the working folder.
  */
 import { resolve } from 'node:path';
 import { findConfig } from '../config/load.ts';
@@ -29,20 +29,20 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
   const images = traitsOf(plan.runtime).usesImages ? Object.entries(plan.images) : [];
   if (!namesProgram && images.length === 0 && toxiproxy === undefined && image === undefined)
     return plan;
-  const own = await resolveConfig({
+  const local = await resolveConfig({
     flags: typedSettings({ toxiproxy, image }),
     environment: process.env,
     path: flags['config'] as string | undefined,
     folder: process.cwd(),
   });
-  if (namesProgram && toxiproxy === undefined && own.toxiproxy === 'auto')
+  if (namesProgram && toxiproxy === undefined && local.toxiproxy === 'auto')
     throw refusal('starts the program', 'toxiproxy', plan.toxiproxy);
-  const foreign = images.find(([name]) => own.image[name] === undefined);
-  if (foreign !== undefined) throw refusal('runs the image', 'image', foreign.join('='));
+  const untrusted = images.find(([name]) => local.image[name] === undefined);
+  if (untrusted !== undefined) throw refusal('runs the image', 'image', untrusted.join('='));
   return {
     ...plan,
-    toxiproxy: namesProgram || toxiproxy !== undefined ? own.toxiproxy : plan.toxiproxy,
-    images: { ...plan.images, ...own.image },
+    toxiproxy: namesProgram || toxiproxy !== undefined ? local.toxiproxy : plan.toxiproxy,
+    images: { ...plan.images, ...local.image },
   };
 }
 
@@ -66,8 +66,8 @@ function withConfig(plan: Plan, config: string | undefined): Plan {
   throw refusal('loads the module', 'config', named);
 }
 
-const refusal = (does: string, flag: string, value: string): DspError =>
+const refusal = (action: string, flag: string, value: string): DspError =>
   usageError(
-    `the recorded plan ${does} ${value}: dsp does so only if you name it yourself`,
+    `the recorded plan ${action} ${value}: dsp does so only if you name it yourself`,
     `if you trust it: --${flag} ${quoted(value)}`,
   );

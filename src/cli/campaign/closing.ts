@@ -25,11 +25,11 @@ export function campaignClosing(
   const resume = [resumeCommand(folder), ...resumeFlags].join(' ');
   const { gate, complete, warnings = [] } = summary;
   const groups = [...summary.groups, ...warnings];
-  const beyond = groups.length - groupsShown;
+  const omitted = groups.length - groupsShown;
   return [
     `${paint(['bold', verdictColours[summary.verdict]], summary.verdict)}: ${summary.summary}`,
     ...groups.slice(0, groupsShown).flatMap((group) => groupLines(group, folder)),
-    ...(beyond > 0 ? [`  and ${beyond} more kinds in ${folder}/${campaignFiles.summary}`] : []),
+    ...(omitted > 0 ? [`  and ${omitted} more kinds in ${folder}/${campaignFiles.summary}`] : []),
     ...table([head, ...summary.cells.map(cellRow)], '  '),
     ...table(
       [

@@ -39,14 +39,15 @@ const progressMs = 500;
 export async function conduct(campaign: Campaign, options: ConductOptions): Promise<number> {
   const warnings = campaign.cells.flatMap(({ plan }) => secretOptionWarnings(plan.options));
   say(Array.from(new Set(warnings), (line) => `warning: ${line}`));
-  // Not in the title of the progress, which a terminal truncates and finally clears.
+  // Printed separately, because the progress title is truncated on a terminal and then cleared.
   if (!options.quiet) say(sizeLine(campaign));
-  const { summary, interruptedBy, failure } = await followed(campaign, options);
+  const { summary, interruptedBy, failure } = await runWithProgress(campaign, options);
   if (options.json) printJson(summary);
   else print(campaignClosing(summary, options.folder, options.origin.resumeFlags));
   if (!options.json && process.env['GITHUB_ACTIONS'] === 'true')
     printCommands(campaignAnnotations(summary));
-  // A resumed campaign may have been copied out of its results folder.
+  // Update the index only inside a results folder: a resumed campaign may have been copied
+  // elsewhere.
   const parent = dirname(resolve(options.folder));
   if (basename(parent) === 'campaigns') updateIndex(dirname(parent));
   const status = summary.gate === undefined ? statusOf(summary) : gateStatus(summary.gate);
@@ -58,34 +59,39 @@ export async function conduct(campaign: Campaign, options: ConductOptions): Prom
   return interruptedBy ?? status;
 }
 
-interface Ending {
+interface CampaignOutcome {
   readonly summary: CampaignSummary;
   readonly interruptedBy: number | undefined;
-  /** Why the origin gave up. The rows up to then are still summarized. */
+  /** The error with which the source of rows gave up. The rows so far are still summarized. */
   readonly failure: DspError | undefined;
 }
 
-async function followed(campaign: Campaign, options: ConductOptions): Promise<Ending> {
+async function runWithProgress(
+  campaign: Campaign,
+  options: ConductOptions,
+): Promise<CampaignOutcome> {
   await using view = progressView(titleOf(campaign, options), options.quiet, manyRunsLine);
-  using interruption = listenForInterruption((first) => view.note(first ? onFirst : onSecond));
-  const beganMs = performance.now();
+  using interruption = listenForInterruption((first) =>
+    view.note(first ? firstSignalMessage : secondSignalMessage),
+  );
+  const startMs = performance.now();
   const planned = totalRuns(campaign);
   const seen = new Set<string>();
-  let madeNow = 0;
+  let finishedNow = 0;
   let active: number | undefined;
   let failure: DspError | undefined;
-  let now: Pick<Counts, 'runs' | 'valid'> = { runs: 0, valid: 0 };
-  const tell = (): void =>
+  let totals: Pick<Counts, 'runs' | 'valid'> = { runs: 0, valid: 0 };
+  const updateView = (): void =>
     view.update({
       step: 'runs',
-      elapsedSeconds: (performance.now() - beganMs) / 1000,
-      made: now.runs,
-      madeNow,
+      elapsedSeconds: (performance.now() - startMs) / 1000,
+      made: totals.runs,
+      madeNow: finishedNow,
       planned,
-      failed: now.runs - now.valid,
+      failed: totals.runs - totals.valid,
       active,
     });
-  const timer = setInterval(tell, progressMs);
+  const timer = setInterval(updateView, progressMs);
   try {
     const summary = await runCampaign(campaign, {
       ...options,
@@ -95,9 +101,9 @@ async function followed(campaign: Campaign, options: ConductOptions): Promise<En
           failure = thrown;
         }),
       onActive: (runs) => void (active = runs),
-      onTally: (counts) => void (now = counts),
+      onTally: (counts) => void (totals = counts),
       onRow(row) {
-        madeNow += 1;
+        finishedNow += 1;
         for (const { fingerprint } of kindsOfRun(row)) {
           if (!seen.has(fingerprint))
             view.note(`found ${fingerprint} · ${row.cell} · seed ${row.seed}`);
@@ -114,8 +120,8 @@ async function followed(campaign: Campaign, options: ConductOptions): Promise<En
   }
 }
 
-const onFirst = 'interrupted: no new runs will start; press Ctrl-C again to abort';
-const onSecond = 'stopping at once';
+const firstSignalMessage = 'interrupted: no new runs will start; press Ctrl-C again to abort';
+const secondSignalMessage = 'stopping at once';
 
 /** Begins with the seed, so that it is visible even if the campaign is interrupted. */
 function titleOf(campaign: Campaign, { origin, folder }: ConductOptions): string {

@@ -1,6 +1,6 @@
 /**
- * The flags of commands that make many runs: the settings of a run, without those that make no
- * sense here, and the flags of the matrix.
+ * The flags of `dsp campaign` and `dsp selftest`: the settings of a run, except those that apply
+ * only to `dsp test`, plus the flags for the matrix and the workers.
  */
 import { Flags } from '@oclif/core';
 import { keeps } from '../../campaign/campaign.ts';
@@ -12,7 +12,7 @@ import { trustFlags } from '../trust-flags.ts';
 import { coordinatorFlags } from './queue-flags.ts';
 
 /** Settings that only apply to a single `dsp test`: its number of runs, and what it keeps. */
-const ofOneCommand: readonly ConfigKey[] = [
+const testOnlySettings: readonly ConfigKey[] = [
   'repeat',
   'untilFail',
   'stopOnViolation',
@@ -21,7 +21,7 @@ const ofOneCommand: readonly ConfigKey[] = [
 ];
 
 const settings = Object.fromEntries(
-  Object.entries(settingFlags).filter(([name]) => !ofOneCommand.map(flagName).includes(name)),
+  Object.entries(settingFlags).filter(([name]) => !testOnlySettings.map(flagName).includes(name)),
 );
 
 export const settingFlagsWithout = (...names: readonly string[]): typeof settings =>
@@ -57,7 +57,7 @@ export const poolFlags = {
   }),
 };
 
-/** Further selections of runs, and which folders are kept. */
+/** The flags that select a campaign's runs, and say which folders are kept. */
 export const campaignFlags = {
   seeds: Flags.string({
     helpValue: '1000',
@@ -96,9 +96,10 @@ export const campaignFlags = {
   }),
 };
 
-const ofResults = [...Object.keys(gateFlags), 'out', 'json', 'quiet', 'debug'];
+const outputFlags = [...Object.keys(gateFlags), 'out', 'json', 'quiet', 'debug'];
 
-export const besideMerge: ReadonlySet<string> = new Set(['merge', 'config', ...ofResults]);
+/** The flags that may be combined with `--merge`. */
+export const besideMerge: ReadonlySet<string> = new Set(['merge', 'config', ...outputFlags]);
 
 /** The flags that may be combined with `--resume`. All other settings are part of the campaign. */
 export const besideResume: ReadonlySet<string> = new Set([
@@ -107,5 +108,5 @@ export const besideResume: ReadonlySet<string> = new Set([
   ...Object.keys(coordinatorFlags),
   'workers',
   'stop-at-first',
-  ...ofResults,
+  ...outputFlags,
 ]);

@@ -13,7 +13,7 @@ import type { Definitions } from '../../run/plan/definitions.ts';
 import { versions } from '../../run/versions.ts';
 import { shardFrom, wholeNumber } from '../numbers.ts';
 
-/** The flags' texts; a repeatable flag has a list. */
+/** The unparsed flag values; a repeatable flag has a list. */
 export interface CampaignTexts {
   readonly system: readonly string[] | undefined;
   readonly workload: readonly string[] | undefined;
@@ -31,41 +31,41 @@ export interface Usual {
   readonly workloadOf: (system: string) => string;
   readonly workloadIs?: MatrixEntries['workloadIs'];
   readonly without?: readonly string[];
-  /** Options of the selected pattern and of planted bugs, for the runs that read them. */
+  /** Default options from the selected pattern and planted bugs, for the runs that read them. */
   readonly options: Readonly<Record<string, string>>;
 }
 
 const seedsDefault = 100;
-const runSecondsMaxMax = 1_000_000;
+const runSecondsLimit = 1_000_000;
 
 /** Throws a usage error for an invalid matrix. */
 export function newCampaign(
   { config, given }: Pick<ResolvedConfig, 'config' | 'given'>,
-  texts: CampaignTexts,
-  usual: Usual,
+  flags: CampaignTexts,
+  defaults: Usual,
   definitions: Definitions,
 ): Campaign {
   const settings = settingsOf(config, given);
-  const shard = shardFrom(texts.shard);
+  const shard = shardFrom(flags.shard);
   if (shard !== undefined && config.seed === undefined)
     throw usageError('--shard needs --seed: without it, each part draws other seeds', '--seed 1');
   const entries: MatrixEntries = {
     systems: new Map(
-      (texts.system ?? [settings.system]).map((system) => [
+      (flags.system ?? [settings.system]).map((system) => [
         system,
-        texts.workload ?? [usual.workloadOf(system)],
+        flags.workload ?? [defaults.workloadOf(system)],
       ]),
     ),
-    nemeses: texts.nemesis?.map((text) => fromText('nemesis', [text], '') as string[]) ?? [
+    nemeses: flags.nemesis?.map((text) => fromText('nemesis', [text], '') as string[]) ?? [
       config.nemesis,
     ],
-    usualOptions: usual.options,
-    without: usual.without ?? [],
-    workloadIs: texts.workload === undefined ? (usual.workloadIs ?? 'default') : 'chosen',
+    usualOptions: defaults.options,
+    without: defaults.without ?? [],
+    workloadIs: flags.workload === undefined ? (defaults.workloadIs ?? 'default') : 'chosen',
   };
-  const cells = cellsOf(settings, entries, definitions, texts.isFree);
+  const cells = cellsOf(settings, entries, definitions, flags.isFree);
   const count =
-    texts.seeds === undefined ? seedsDefault : wholeNumber('--seeds', texts.seeds, 1, seedsMax);
+    flags.seeds === undefined ? seedsDefault : wholeNumber('--seeds', flags.seeds, 1, seedsMax);
   const campaign: Campaign = {
     format: 'dsp-campaign',
     version: 1,
@@ -73,11 +73,11 @@ export function newCampaign(
     cells,
     seeds: { first: settings.seed, count },
     ...(shard === undefined ? {} : { shard }),
-    keep: (texts.keep ?? 'failed') as Keep,
+    keep: (flags.keep ?? 'failed') as Keep,
     runSecondsMax:
-      texts.runSecondsMax === undefined
+      flags.runSecondsMax === undefined
         ? Math.max(...cells.map(({ plan }) => runSecondsMaxOf(plan)))
-        : wholeNumber('--run-seconds-max', texts.runSecondsMax, 1, runSecondsMaxMax),
+        : wholeNumber('--run-seconds-max', flags.runSecondsMax, 1, runSecondsLimit),
   };
   refuseEmptyShard(campaign);
   return campaign;

@@ -1,5 +1,6 @@
 /**
- * Creates or resumes the campaign that the flags describe. Nothing has been started or written yet.
+ * Turns the flags of `dsp campaign` into a campaign: a new one, a resumed one, or a merge of
+ * shards. It validates everything, but starts and writes nothing.
  */
 import { dirname, resolve } from 'node:path';
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
@@ -51,21 +52,24 @@ export interface OpenedCampaign {
 
 /** Throws a usage error for invalid flags. */
 export function openCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
-  const resumed = text(flags, 'resume');
-  const merged = texts(flags, 'merge');
+  const resumed = stringFlag(flags, 'resume');
+  const merged = listFlag(flags, 'merge');
   if (resumed !== undefined) return resumeCampaign(flags, resumed);
   return merged === undefined ? beginCampaign(flags) : mergeCampaigns(flags, merged);
 }
 
 async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
-  const resolved = await resolveWithFile({ ...sourcesOf(flags), nemeses: texts(flags, 'nemesis') });
+  const resolved = await resolveWithFile({
+    ...sourcesOf(flags),
+    nemeses: listFlag(flags, 'nemesis'),
+  });
   const definitions = definitionsWith(resolved.file);
   const config = withSelection(resolved, flags, definitions);
   // A workload from a flag, a setting, a pattern or a bug applies to all systems.
   const isChosen = flags['pattern'] !== undefined || config.bug.length > 0;
   const isSelected = isChosen || resolved.given.settings.includes('workload');
   const unavailable = await unavailableFamilies(config.runtime);
-  const usual: Usual = {
+  const defaults: Usual = {
     without: [...unavailable.keys()],
     workloadOf: (system) =>
       isSelected
@@ -74,23 +78,23 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     workloadIs: isChosen ? 'chosen' : isSelected ? 'configured' : 'default',
     options: {
       ...(flags['known'] !== undefined && pastKnownFailures),
-      ...patternNamed(text(flags, 'pattern') ?? '')?.options,
+      ...patternNamed(stringFlag(flags, 'pattern') ?? '')?.options,
       ...triggerSettings(config.bug, config.runtime)?.option,
     },
   };
   const matrix = newCampaign(
     { ...resolved, config: { ...config, option: resolved.config.option } },
     {
-      system: texts(flags, 'system'),
-      workload: texts(flags, 'workload'),
-      nemesis: texts(flags, 'nemesis'),
-      seeds: text(flags, 'seeds'),
-      shard: text(flags, 'shard'),
-      keep: text(flags, 'keep'),
-      runSecondsMax: text(flags, 'run-seconds-max'),
+      system: listFlag(flags, 'system'),
+      workload: listFlag(flags, 'workload'),
+      nemesis: listFlag(flags, 'nemesis'),
+      seeds: stringFlag(flags, 'seeds'),
+      shard: stringFlag(flags, 'shard'),
+      keep: stringFlag(flags, 'keep'),
+      runSecondsMax: stringFlag(flags, 'run-seconds-max'),
       ...variableSettings(flags, resolved.given),
     },
-    usual,
+    defaults,
     definitions,
   );
   const plans = matrix.cells.map(({ plan }) => plan);
@@ -111,7 +115,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   };
 }
 
-/** A seed may add other nemeses to those of its cell. */
+/** Includes the nemeses that a seed may add to those of its cell. */
 function announceCells({ cells }: Campaign, definitions: Definitions): void {
   const plans = cells.map(({ plan, variation }) => ({
     ...plan,
@@ -120,18 +124,20 @@ function announceCells({ cells }: Campaign, definitions: Definitions): void {
   announce(plans, definitions);
 }
 
-/** Where the code of the user's systems may be. */
+/** The folders that may contain the source code of the user's systems. */
 function sourceFolders(plans: readonly Plan[], { systems, file }: Definitions): string[] {
-  const own = plans.map(({ system }) => systems[system]!).filter((system) => !usesEnv(system));
-  if (file === undefined || own.length === 0) return [];
-  const roles = own.flatMap((system) => Object.values(system.roles));
+  const userSystems = plans
+    .map(({ system }) => systems[system]!)
+    .filter((system) => !usesEnv(system));
+  if (file === undefined || userSystems.length === 0) return [];
+  const roles = userSystems.flatMap((system) => Object.values(system.roles));
   const folders = [dirname(file), ...roles.flatMap(({ workingFolder }) => workingFolder ?? [])];
   return folders.map((folder) => resolve(folder));
 }
 
 /** Throws a usage error for flags that would change the campaign. */
 async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<OpenedCampaign> {
-  refuseOthers(flags, 'resume', besideResume);
+  refuseOtherFlags(flags, 'resume', besideResume);
   const { out } = await resolveConfig(sourcesOf(flags));
   const folder = findCampaign(wanted, out);
   const recorded = readCampaign(folder);
@@ -157,10 +163,10 @@ async function mergeCampaigns(
   flags: ParsedFlags,
   paths: readonly string[],
 ): Promise<OpenedCampaign> {
-  refuseOthers(flags, 'merge', besideMerge);
+  refuseOtherFlags(flags, 'merge', besideMerge);
   const out = await resultsFolder({
-    out: texts(flags, 'out')?.at(-1),
-    config: text(flags, 'config'),
+    out: listFlag(flags, 'out')?.at(-1),
+    config: stringFlag(flags, 'config'),
   });
   const { campaign, folders, source } = openMerge(paths);
   return {
@@ -170,13 +176,13 @@ async function mergeCampaigns(
   };
 }
 
-function refuseOthers(flags: ParsedFlags, flag: string, allowed: ReadonlySet<string>): void {
-  const foreign = Object.entries(flags).find(
+function refuseOtherFlags(flags: ParsedFlags, flag: string, allowed: ReadonlySet<string>): void {
+  const disallowed = Object.entries(flags).find(
     ([name, value]) => value !== undefined && value !== false && !allowed.has(name),
   );
-  if (foreign !== undefined)
+  if (disallowed !== undefined)
     throw usageError(
-      `--${foreign[0]} cannot be combined with --${flag}: the campaign already defines its runs`,
+      `--${disallowed[0]} cannot be combined with --${flag}: the campaign already defines its runs`,
       `leave it out, or start a new campaign without --${flag}`,
     );
 }
@@ -195,7 +201,7 @@ function sourcesOf(flags: ParsedFlags): ConfigSources {
   return {
     flags: typedSettings({ ...rest, ...first }),
     environment: process.env,
-    path: text(flags, 'config'),
+    path: stringFlag(flags, 'config'),
     folder: process.cwd(),
   };
 }
@@ -230,11 +236,11 @@ export function workersFrom(flags: ParsedFlags, { cells }: Pick<Campaign, 'cells
 }
 
 export function workersAsked(flags: ParsedFlags): number | undefined {
-  const asked = text(flags, 'workers');
-  return asked === undefined ? undefined : wholeNumber('--workers', asked, 1, workersMax);
+  const value = stringFlag(flags, 'workers');
+  return value === undefined ? undefined : wholeNumber('--workers', value, 1, workersMax);
 }
 
-const text = (flags: ParsedFlags, name: string): string | undefined =>
+const stringFlag = (flags: ParsedFlags, name: string): string | undefined =>
   flags[name] as string | undefined;
-const texts = (flags: ParsedFlags, name: string): readonly string[] | undefined =>
+const listFlag = (flags: ParsedFlags, name: string): readonly string[] | undefined =>
   flags[name] as readonly string[] | undefined;

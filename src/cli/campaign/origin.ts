@@ -14,7 +14,7 @@ export interface Origin extends Disposable {
   /** For the title of the progress: `4 workers`. */
   readonly name: string;
   readonly source: RowSource;
-  /** What the command that resumes the campaign needs besides its folder. */
+  /** The flags that the resume command needs besides the campaign's folder. */
   readonly resumeFlags: readonly string[];
 }
 
@@ -27,7 +27,7 @@ export const plainOrigin = (name: string, source: RowSource): Origin => ({
   [Symbol.dispose]: () => {},
 });
 
-/** Checks the flags at once; the function that it returns connects to the queue, if any. */
+/** Validates the flags now. The returned function connects to the queue, if there is one. */
 export function originFrom(flags: ParsedFlags, workers: number): OpenOrigin {
   const settings = takeQueueSettings(flags);
   if (settings !== undefined) return queueOrigin(flags, settings);

@@ -5,14 +5,14 @@
 import type { Snapshot } from '../progress/snapshot.ts';
 
 export interface ManyRuns extends Snapshot {
-  /** Includes the earlier runs of a resumed campaign. */
+  /** The finished runs, including the earlier ones of a resumed campaign. */
   readonly made: number;
-  /** Excludes earlier runs. */
+  /** The runs that finished since this process started. */
   readonly madeNow: number;
   /** Undefined until it can be estimated. */
   readonly planned: number | undefined;
   readonly failed: number;
-  /** Only with a queue: the runs that workers are making. */
+  /** The runs in progress on queue workers; only with a queue. */
   readonly active?: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Reads the flags and variables that coordinator and workers share. Loads no client of Redis. */
+/** Reads the queue's flags and variables, for coordinator and workers. It loads no Redis client. */
 import { present } from '../../core/data/present.ts';
 import { queueAddress, type QueueAddress } from '../../campaign/queue/address.ts';
 import { wholeNumber } from '../numbers.ts';
@@ -10,17 +10,17 @@ export interface QueueSettings {
 }
 
 /**
- * Undefined if no queue is named. Removes the variables from the environment: nodes inherit it, and
- * may write it to their logs.
+ * Returns undefined if no queue is configured. It removes the variables from the environment,
+ * because nodes inherit it and may write the password to their logs.
  */
 export function takeQueueSettings(flags: ParsedFlags): QueueSettings | undefined {
-  const texts = flags as Readonly<Record<string, string | undefined>>;
+  const values = flags as Readonly<Record<string, string | undefined>>;
   const { DSP_QUEUE: variable, DSP_QUEUE_PASSWORD: password } = process.env;
   delete process.env['DSP_QUEUE'];
   delete process.env['DSP_QUEUE_PASSWORD'];
-  const url = texts['queue'] ?? (variable || undefined);
+  const url = values['queue'] ?? (variable || undefined);
   if (url === undefined) return undefined;
-  const { 'queue-ca': ca, 'queue-cert': cert, 'queue-key': key, 'idle-seconds': idle } = texts;
+  const { 'queue-ca': ca, 'queue-cert': cert, 'queue-key': key, 'idle-seconds': idle } = values;
   return {
     address: queueAddress(url, password, present({ ca, cert, key })),
     idleSeconds: idle === undefined ? undefined : wholeNumber('--idle-seconds', idle, 1, 1e6, 600),

@@ -1,4 +1,4 @@
-/** Runs `dsp worker` for the command line: its settings, what it trusts, and its signals. */
+/** Runs `dsp worker`: resolves its settings, connects to the queue and handles signals. */
 import { hostname } from 'node:os';
 import { resolveConfig } from '../../config/resolve.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
@@ -29,7 +29,9 @@ export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
   });
   const onProgress = flags['quiet'] === true ? (): void => {} : say;
   using server = await connect(address, { awaySecondsMax: idleSeconds, onNote: say });
-  using interruption = listenForInterruption((first) => say(first ? onFirst : 'stopping at once'));
+  using interruption = listenForInterruption((first) =>
+    say(first ? firstSignalMessage : 'stopping at once'),
+  );
   await removeLeftovers(onProgress);
   const name = `${hostname()}/${process.pid}`;
   onProgress(`worker ${name} waits for campaigns at ${address.shown}`);
@@ -39,7 +41,7 @@ export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
     workers,
     idleSeconds,
     outFolder: out,
-    trust: (plan) => ownPlan(plan, flags),
+    trust: (plan) => localPlan(plan, flags),
     onNote: say,
     onProgress,
     signal: interruption.graceful,
@@ -48,10 +50,14 @@ export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
   return interruption.status ?? exitStatus.valid;
 }
 
-const onFirst = 'interrupted: unfinished runs go back to the queue; once more to stop at once';
+const firstSignalMessage =
+  'interrupted: unfinished runs go back to the queue; once more to stop at once';
 
-/** The coordinator's path of the configuration means nothing here; the contents are compared. */
-function ownPlan(plan: Plan, flags: ParsedFlags): Promise<Plan> {
+/**
+ * Drops the coordinator's configuration path, which is meaningless on this machine. The contents of
+ * the files are compared instead.
+ */
+function localPlan(plan: Plan, flags: ParsedFlags): Promise<Plan> {
   if (plan.given === undefined) return trustedPlan(plan, flags);
   const { config: _, ...given } = plan.given;
   return trustedPlan({ ...plan, given }, flags);

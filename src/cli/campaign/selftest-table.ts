@@ -20,8 +20,8 @@ export function selftestTable(selftest: SelftestSummary): string[] {
       ...hunts.map((each) => huntRow(each, caught.has(each.bug))),
       ...leftOut.map(({ bug, why }) => [bug, '', paint('yellow', 'left out'), why]),
     ]),
-    ...missed.filter(({ foundOtherwise }) => foundOtherwise.length > 0).map(otherwise),
-    ...(right === undefined ? [] : ['', ...rightTable(right.cells)]),
+    ...missed.filter(({ foundOtherwise }) => foundOtherwise.length > 0).map(otherFindingsLine),
+    ...(right === undefined ? [] : ['', ...correctSystemsTable(right.cells)]),
     ...(right?.failures ?? []).flatMap((row) => [failureLine(row), `  ${row.replay}`]),
     '',
     `${outcome(selftest)}: ${summary}`,
@@ -48,10 +48,10 @@ const huntRow = (
   cpuSeconds.toFixed(1),
 ];
 
-const otherwise = ({ bug, nemesis, foundOtherwise }: HuntResult): string =>
+const otherFindingsLine = ({ bug, nemesis, foundOtherwise }: HuntResult): string =>
   `${bug} under ${nemesis} was found as ${foundOtherwise.join(', ')}, which it is not known by`;
 
-const rightTable = (cells: readonly CellSummary[]): string[] =>
+const correctSystemsTable = (cells: readonly CellSummary[]): string[] =>
   table([
     head('right system', 'runs', 'valid', 'invalid', 'unknown', 'error', 'CPU s'),
     ...cells.map(({ name, confidence, cpuSeconds, ...counts }) => [

@@ -44,39 +44,40 @@ export const seedsDefault = 200;
 export const rightSeedsDefault = 5;
 
 /**
- * By default uses fixed seeds under the simulator, so that the result only changes with the code.
+ * Plans a selftest from the flags. It defaults to the simulator and fixed seeds, so that the result
+ * changes only with the code.
  */
 export async function openSelftest(
   flags: Readonly<Record<string, unknown>>,
-  texts: SelftestTexts,
+  values: SelftestTexts,
 ): Promise<OpenedSelftest> {
   const { config, file, given } = await resolveWithFile({
     flags: typedSettings(flags),
     environment: process.env,
-    path: texts.config,
+    path: values.config,
     folder: process.cwd(),
   });
-  const isAsked = (setting: string): boolean =>
+  const isSet = (setting: string): boolean =>
     flags[setting] !== undefined || given.settings.includes(setting);
-  const runtime = isAsked('runtime') ? config.runtime : 'sim';
+  const runtime = isSet('runtime') ? config.runtime : 'sim';
   const pattern = flags['pattern'] as string | undefined;
   const bug = config.bug.length === 0 && pattern !== undefined ? bugsOf(pattern) : config.bug;
   const settings = settingsOf({ ...config, bug, runtime, seed: config.seed ?? '1' }, given);
-  const seeds = numberOf('--seeds', texts.seeds, 1, seedsDefault);
-  const rightSeeds = numberOf('--right-seeds', texts.rightSeeds, 0, rightSeedsDefault);
+  const seeds = numberOf('--seeds', values.seeds, 1, seedsDefault);
+  const rightSeeds = numberOf('--right-seeds', values.rightSeeds, 0, rightSeedsDefault);
   const size = {
     seeds,
     rightSeeds,
-    ...(isAsked('workload') ? { workload: config.workload } : {}),
+    ...(isSet('workload') ? { workload: config.workload } : {}),
     ...variableSettings(flags, given),
   };
-  const { seedsFile } = texts;
+  const { seedsFile } = values;
   const selected = selftestOf(settings, size, definitionsWith(file));
   const selftest = seedsFile === undefined ? selected : withRecordedSeeds(selected, seedsFile);
   const workers =
-    texts.workers === undefined
+    values.workers === undefined
       ? workersFor(settings)
-      : wholeNumber('--workers', texts.workers, 1, 1000);
+      : wholeNumber('--workers', values.workers, 1, 1000);
   const bugs = new Set(selftest.hunts.map(({ bug }) => bug.id)).size;
   const title = [
     `seed ${settings.seed}`,
@@ -96,14 +97,14 @@ function bugsOf(pattern: string): string[] {
   );
 }
 
-const numberOf = (flag: string, text: string | undefined, min: number, otherwise: number): number =>
-  text === undefined ? otherwise : wholeNumber(flag, text, min, seedsMax);
+const numberOf = (flag: string, text: string | undefined, min: number, fallback: number): number =>
+  text === undefined ? fallback : wholeNumber(flag, text, min, seedsMax);
 
 export async function conductSelftest(
   { selftest, workers, title, seedsFile }: OpenedSelftest,
   { json, quiet, stopAtFirst }: Readonly<Record<'json' | 'quiet' | 'stopAtFirst', boolean>>,
 ): Promise<number> {
-  const { summary, interruptedBy } = await followed(
+  const { summary, interruptedBy } = await runWithProgress(
     selftest,
     { workers, stopAtFirst },
     title,
@@ -117,20 +118,20 @@ export async function conductSelftest(
 
 const progressMs = 500;
 
-async function followed(
+async function runWithProgress(
   selftest: Selftest,
   options: Pick<SelftestOptions, 'workers' | 'stopAtFirst'>,
   title: string,
   quiet: boolean,
 ): Promise<{ summary: SelftestSummary; interruptedBy: number | undefined }> {
-  await using view = progressView(title, quiet, line);
+  await using view = progressView(title, quiet, progressLine);
   using interruption = listenForInterruption(() =>
     view.note('interrupted: no new runs will start'),
   );
-  const beganMs = performance.now();
+  const startMs = performance.now();
   let now: SelftestProgress | undefined;
   const timer = setInterval(() => {
-    const elapsedSeconds = (performance.now() - beganMs) / 1000;
+    const elapsedSeconds = (performance.now() - startMs) / 1000;
     if (now !== undefined) view.update({ ...now, step: 'runs', elapsedSeconds });
   }, progressMs);
   try {
@@ -146,7 +147,7 @@ async function followed(
   }
 }
 
-const line = (_: unknown, now: SelftestProgress & Snapshot): string =>
+const progressLine = (_: unknown, now: SelftestProgress & Snapshot): string =>
   [
     `${Math.round(now.elapsedSeconds)} s`,
     `${now.runs} runs`,

@@ -1,4 +1,4 @@
-/** The size of a campaign, which a few flags can multiply to days of work. */
+/** Tells the user how large a campaign is, because a few flags can multiply to days of work. */
 import { type Campaign, plannedRuns, runsPlanned } from '../../campaign/campaign.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { grouped } from '../../core/text/numbers.ts';
@@ -18,10 +18,12 @@ export function sizeLine(matrix: Matrix): string {
   return `${count(totalRuns(matrix), 'run')} (${factors})${loadText(matrix)}`;
 }
 
-/** Seeds vary the length of runs, and planning millions of them would delay the start. */
+/**
+ * The duration is estimated from a sample, because planning millions of runs would delay the start.
+ */
 const sampledRunsMax = 2000;
 
-/** Empty if the plans do not tell: virtual time depends on the CPU, and a sweep on its steps. */
+/** Empty if the plans do not determine the duration: in virtual time, or without a time limit. */
 function loadText(matrix: Matrix): string {
   if (
     matrix.cells.some(

@@ -8,7 +8,7 @@ export async function unavailableFamilies(runtime: string): Promise<ReadonlyMap<
   if (!traitsOf(runtime).usesImages) return new Map();
   const { connectDocker } = await import('../../runtimes/docker/daemon.ts');
   const { reportedUnavailable } = await import('../../runtimes/docker/unavailable-faults.ts');
-  // A coordinator needs no daemon, and otherwise the first run reports its absence.
+  // Errors are ignored: a coordinator needs no daemon, and otherwise the first run reports it.
   const unavailable = await connectDocker()
     .then(reportedUnavailable)
     .catch((): Unavailable => ({}));

@@ -1,4 +1,4 @@
-/** `dsp campaign`: many runs, of every cell of a matrix under every seed. */
+/** `dsp campaign`: runs every cell of a matrix (system × workload × nemesis) with many seeds. */
 import { Flags } from '@oclif/core';
 import { campaignFlags, matrixFlags, poolFlags, settingFlagsWithout } from '../campaign/flags.ts';
 import { coordinatorFlags } from '../campaign/queue-flags.ts';

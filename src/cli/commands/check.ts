@@ -1,4 +1,4 @@
-/** `dsp check`: judges runs again, and histories of others. */
+/** `dsp check`: judges recorded runs again, or histories from other tools. */
 import { existsSync, statSync } from 'node:fs';
 import { Args, Flags } from '@oclif/core';
 import { verdictColours } from '../closing.ts';
@@ -146,7 +146,7 @@ export class Check extends DspCommand {
       format: formatChoice(flags.format ?? 'auto'),
       strict: flags.strict,
       independent: independentOf(flags.independent),
-      onViolation: paths.length === 1 ? sayViolation : undefined,
+      onViolation: paths.length === 1 ? noteViolation : undefined,
       planned: present({ checkBudgetSeconds: seconds, checkMemoryMegabytes: megabytes }),
       budget: {
         timeMsMax: (seconds ?? secondsDefault) * 1000,
@@ -172,31 +172,31 @@ export class Check extends DspCommand {
       if (judgesTraces(flags.checker)) {
         const row = await checkTraces(paths, flags.checker, options.budget);
         if (flags.json) printJson([row]);
-        if (row.verdict === 'error') sayError(row);
-        else if (!flags.json) print(shown([row]));
+        if (row.verdict === 'error') printError(row);
+        else if (!flags.json) print(resultLines([row]));
         return exitStatusOfRows([row]);
       }
     }
     await using judge = openJudge({ ...options.budget, stdin: piped > 0 ? 'inherit' : 'ignore' });
     const rows: CheckRow[] = [];
-    let reported: number = exitStatus.valid;
+    let reportStatus: number = exitStatus.valid;
     for (const path of paths) {
       const row = await checkPath(judge, path, options);
       rows.push(row);
-      if (row.verdict === 'error') sayError(row);
+      if (row.verdict === 'error') printError(row);
       else if (flags.report !== undefined) {
         const { writeCheckReport } = await import('../check-report.ts');
-        const asked = { ...options, checker: checkerOf(options) };
-        reported = await writeCheckReport(row, asked, flags.report);
+        const reportOptions = { ...options, checker: checkerOf(options) };
+        reportStatus = await writeCheckReport(row, reportOptions, flags.report);
       }
     }
     if (flags.json) printJson(rows);
-    else if (rows.some(({ verdict }) => verdict !== 'error')) print(shown(rows));
-    return worstStatus([exitStatusOfRows(rows), reported]);
+    else if (rows.some(({ verdict }) => verdict !== 'error')) print(resultLines(rows));
+    return worstStatus([exitStatusOfRows(rows), reportStatus]);
   }
 }
 
-/** In the judging process these paths would name another input. */
+/** Checkers run in a child process, where these paths would refer to a different input. */
 const standardInputs = new Set(['/dev/stdin', '/dev/fd/0', '/proc/self/fd/0']);
 
 /**
@@ -217,16 +217,16 @@ const independentOf = (flag: boolean | undefined): Independent =>
 const numberOf = (flag: string, text: string | undefined): number | undefined =>
   text === undefined ? undefined : positiveNumber(flag, text, { whole: false });
 
-/** Only for someone who waits at a terminal; scripts get the complete result alone. */
-function sayViolation(): void {
+/** An early notice for interactive use. Scripts get only the complete result. */
+function noteViolation(): void {
   if (process.stderr.isTTY) say(['invalid: looking for the smallest counterexample']);
 }
 
-const sayError = ({ summary, hint }: CheckRow): void =>
+const printError = ({ summary, hint }: CheckRow): void =>
   say([`dsp: ${summary}`, ...(hint === undefined ? [] : [`  hint: ${hint}`])]);
 
 /** One path is shown with its findings, several as one row each. */
-function shown(rows: readonly CheckRow[]): string[] {
+function resultLines(rows: readonly CheckRow[]): string[] {
   const [first] = rows;
   if (rows.length === 1 && first !== undefined) {
     const [headline, ...rest] = headlineLines(first.summary, { checks: [], ...first });

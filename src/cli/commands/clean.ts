@@ -1,6 +1,7 @@
 /**
- * `dsp clean`: removes what runs left behind whose controller is gone. A run that still goes is not
- * touched. External faults are only listed: their commands come from a file, and are never run.
+ * `dsp clean`: removes what was left behind by runs whose dsp process is gone. Active runs are not
+ * touched. Faults on external clusters are only listed, because their undo commands come from a
+ * file and are never executed.
  */
 import { resolve } from 'node:path';
 import { Flags } from '@oclif/core';
@@ -76,13 +77,15 @@ async function leftInDocker(): Promise<LeftInDocker> {
   const { removeResources, resourcesOf } = await import('../../runtimes/docker/leftovers.ts');
   const { label, runStateOf } = await import('../../runtimes/docker/labels.ts');
   try {
-    const things = await resourcesOf(await connectDocker());
-    const { ended = [], unknown = [] } = Object.groupBy(things, ({ labels }) => runStateOf(labels));
+    const resources = await resourcesOf(await connectDocker());
+    const { ended = [], unknown = [] } = Object.groupBy(resources, ({ labels }) =>
+      runStateOf(labels),
+    );
     const folderOf = ({ labels }: DockerResource): string => labels[label.folder] ?? 'a run';
-    const left = [...Map.groupBy(ended, folderOf)].map(([folder, ofRun]) => ({
+    const left = [...Map.groupBy(ended, folderOf)].map(([folder, runResources]) => ({
       folder,
-      what: ofRun.map(({ kind, name }) => `${kind} ${name}`).join(', '),
-      remove: () => removeResources(ofRun),
+      what: runResources.map(({ kind, name }) => `${kind} ${name}`).join(', '),
+      remove: () => removeResources(runResources),
     }));
     return { left, inDoubt: unknown.map(folderOf) };
   } catch (thrown) {

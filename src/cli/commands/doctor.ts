@@ -1,4 +1,4 @@
-/** `dsp doctor`: what this machine can do, and the remedy for what it cannot. */
+/** `dsp doctor`: checks which features work on this machine, and suggests how to fix the others. */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import { listColumns, print, printJson, terminalColumns } from '../output.ts';

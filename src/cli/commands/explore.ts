@@ -1,4 +1,7 @@
-/** `dsp explore`: one run whose load is every race and every failed statement of its requests. */
+/**
+ * `dsp explore`: tries every race between a service's requests, and every failure of their database
+ * statements, in one run.
+ */
 import { Flags } from '@oclif/core';
 import { flagName, variableName } from '../../config/fields.ts';
 import { resolveWithFile } from '../../config/resolve.ts';

@@ -1,4 +1,4 @@
-/** Every command by its name, as oclif's explicit strategy wants them. */
+/** The registry of commands by name, for oclif's `explicit` discovery strategy. */
 import { Command } from '@oclif/core';
 import { type CommandName, summaries } from './summaries.ts';
 
@@ -26,9 +26,9 @@ const loaders: Record<CommandName, () => Promise<Command.Class>> = {
 export const commands: Record<string, Command.Class> = {};
 
 /**
- * Loads the commands that the arguments name; of the others oclif gets a name and a summary. Some
- * of them load every pattern, which takes longer than most commands do. Without arguments, and to
- * write a shell's completion, all are loaded.
+ * Loads only the commands that `argv` names; the others get a stub with their summary. Some
+ * commands import every pattern, which takes longer than most commands take to run. Without `argv`,
+ * and for shell completion, all are loaded.
  */
 export async function loadCommands(argv?: readonly string[]): Promise<void> {
   const all = argv === undefined || argv[0] === 'autocomplete';

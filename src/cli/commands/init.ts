@@ -1,6 +1,6 @@
 /**
- * `dsp init`: writes a first `dsp.config.ts`, for a server of the user's own from what can be found
- * out about it, or for a stock database from its example.
+ * `dsp init`: writes a first `dsp.config.ts`, either for the project's server from what its files
+ * reveal, or for a well-known database from the bundled example.
  */
 import { isatty } from 'node:tty';
 import { Args, Flags } from '@oclif/core';
@@ -48,7 +48,7 @@ export class Init extends DspCommand {
     const mayAsk = isatty(0) && isatty(2) && !process.env['CI'] && server === undefined;
     const candidates = mayAsk ? candidatesIn(folder, reservedSystemNames, { openapi }) : [];
     const clients = candidates.length > 1 ? await ask(candidates) : undefined;
-    const asked = [
+    const initArguments = [
       folder,
       server,
       reservedSystemNames,
@@ -56,7 +56,7 @@ export class Init extends DspCommand {
       { openapi, clients },
     ] as const;
     const { written, rows } =
-      flags.ci === undefined ? init(...asked) : initWithCi(flags.ci, ...asked);
+      flags.ci === undefined ? init(...initArguments) : initWithCi(flags.ci, ...initArguments);
     for (const path of written) print(`wrote ${path}`);
     print(table(rows, '  '));
     return exitStatus.valid;

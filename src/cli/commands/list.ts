@@ -1,4 +1,4 @@
-/** `dsp list`: what there is to test with, and the runs that were made. */
+/** `dsp list`: lists the available systems, workloads, nemeses and so on, or the recorded runs. */
 import { Args, Flags } from '@oclif/core';
 import type { Listed } from '../catalogue.ts';
 import { DspCommand } from '../command.ts';

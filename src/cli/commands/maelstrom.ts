@@ -11,48 +11,48 @@ import { summaries } from './summaries.ts';
 const workloads = Object.keys(maelstromWorkloads).map((name) => name.replace('maelstrom-', ''));
 
 const value = (helpValue: string, summary: string) => Flags.string({ helpValue, summary });
-const ofDsp = { helpGroup: "DSP'S OWN" };
+const dspGroup = { helpGroup: "DSP'S OWN" };
 
-/** Passed on as they are. */
-const ownFlags = {
+/** dsp's flags that Maelstrom does not have. They are forwarded unchanged. */
+const dspFlags = {
   runtime: Flags.string({
-    ...ofDsp,
+    ...dspGroup,
     helpValue: 'sim',
     summary:
       'process, or sim for a Node.js program: virtual time, exact replay and shrinking [process]',
   }),
   seed: Flags.string({
-    ...ofDsp,
+    ...dspGroup,
     helpValue: '42',
     summary: 'seed of all random choices [a new one]',
   }),
-  seeds: Flags.string({ ...ofDsp, helpValue: '100', summary: 'with campaign: how many seeds' }),
+  seeds: Flags.string({ ...dspGroup, helpValue: '100', summary: 'with campaign: how many seeds' }),
   workers: Flags.string({
-    ...ofDsp,
+    ...dspGroup,
     helpValue: '4',
     summary: 'with campaign: how many runs at a time',
   }),
   option: Flags.string({
-    ...ofDsp,
+    ...dspGroup,
     helpValue: 'kill.target=one',
     multiple: true,
     multipleNonGreedy: true,
     summary: 'an option of a nemesis, KEY=VALUE',
   }),
   out: Flags.string({
-    ...ofDsp,
+    ...dspGroup,
     helpValue: 'results',
     summary: 'where run folders are written [results]',
   }),
-  'until-fail': Flags.boolean({ ...ofDsp, summary: 'repeat until a run is not valid' }),
+  'until-fail': Flags.boolean({ ...dspGroup, summary: 'repeat until a run is not valid' }),
   'check-determinism': Flags.boolean({
-    ...ofDsp,
+    ...dspGroup,
     summary: 'run a simulation twice, and compare',
   }),
-  'no-shrink': Flags.boolean({ ...ofDsp, summary: 'do not shrink a simulated run that failed' }),
-  'dry-run': Flags.boolean({ ...ofDsp, summary: 'print the plan and start nothing' }),
-  json: Flags.boolean({ ...ofDsp, summary: 'print the verdict file' }),
-  quiet: Flags.boolean({ ...ofDsp, char: 'q', summary: 'no progress' }),
+  'no-shrink': Flags.boolean({ ...dspGroup, summary: 'do not shrink a simulated run that failed' }),
+  'dry-run': Flags.boolean({ ...dspGroup, summary: 'print the plan and start nothing' }),
+  json: Flags.boolean({ ...dspGroup, summary: 'print the verdict file' }),
+  quiet: Flags.boolean({ ...dspGroup, char: 'q', summary: 'no progress' }),
 };
 
 export class Maelstrom extends DspCommand {
@@ -110,12 +110,12 @@ export class Maelstrom extends DspCommand {
     'log-stderr': Flags.boolean({ summary: "also print the nodes' logs" }),
     'log-net-send': Flags.boolean({ summary: 'print each message when it is sent' }),
     'log-net-recv': Flags.boolean({ summary: 'print each message when it arrives' }),
-    ...ownFlags,
+    ...dspFlags,
   };
 
   override async run(): Promise<number> {
     const end = this.argv.includes('--') ? this.argv.indexOf('--') : this.argv.length;
-    const words = this.argv.slice(end + 1);
+    const programArguments = this.argv.slice(end + 1);
     const { args, flags } = await this.parse(Maelstrom, this.argv.slice(0, end));
     if (args.action === 'serve')
       throw usageError(
@@ -129,13 +129,13 @@ export class Maelstrom extends DspCommand {
     const given = Object.entries(
       flags as Record<string, string | string[] | boolean | undefined>,
     ).filter(([, each]) => each !== undefined && each !== false);
-    const texts = Object.fromEntries(given.map(([name, each]) => [name, String(each)]));
+    const values = Object.fromEntries(given.map(([name, each]) => [name, String(each)]));
     const count = flags['test-count'] ?? '1';
     const isLogging = given.some(([name]) => name.startsWith('log-'));
     const argv = [
-      ...dspFlagsOf(texts, words),
+      ...dspFlagsOf(values, programArguments),
       ...given
-        .filter(([name]) => name in ownFlags)
+        .filter(([name]) => name in dspFlags)
         .flatMap(([name, each]) =>
           each === true ? [`--${name}`] : [each].flat().map((text) => `--${name}=${text}`),
         ),

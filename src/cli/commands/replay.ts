@@ -1,4 +1,4 @@
-/** `dsp replay`: makes a recorded run again, from its folder. */
+/** `dsp replay`: repeats a recorded run from its folder. */
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import { positiveNumber } from '../numbers.ts';

@@ -1,4 +1,4 @@
-/** `dsp selftest`: whether dsp finds every planted bug, and nothing in what is right. */
+/** `dsp selftest`: checks that dsp finds every planted bug, and reports none in correct systems. */
 import { Flags } from '@oclif/core';
 import { poolFlags, settingFlagsWithout } from '../campaign/flags.ts';
 import { DspCommand } from '../command.ts';

@@ -67,8 +67,8 @@ export class Test extends DspCommand {
     const definitions = definitionsWith(resolved.file);
     const config = withSelection(resolved, flags, definitions);
     const { isSweep, pastKnownFailures } = await import('../../run/plan/sweep-settings.ts');
-    const goesOn = flags.known !== undefined && isSweep(config.nemesis, definitions);
-    const option = { ...(goesOn && pastKnownFailures), ...config.option };
+    const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
+    const option = { ...(continuesPastKnown && pastKnownFailures), ...config.option };
     const plans = plansOf({ ...config, option }, definitions, resolved.given);
     say(demoNote(resolved, flags));
     if (!flags.quiet) say(systemNotes([config], definitions));

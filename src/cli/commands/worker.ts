@@ -1,4 +1,4 @@
-/** `dsp worker`: makes runs for campaigns on other machines. */
+/** `dsp worker`: takes runs from a queue, and executes them for a campaign on another machine. */
 import { Flags } from '@oclif/core';
 import { poolFlags } from '../campaign/flags.ts';
 import { workerFlags } from '../campaign/queue-flags.ts';

@@ -1,4 +1,4 @@
-/** Whether the clocks of servers can be skewed. */
+/** The `dsp doctor` check of whether clock skew can be injected into servers. */
 import { hasCapability } from '../../core/host/privileges.ts';
 import { noClockSkew } from '../../runtimes/clocks/try.ts';
 import type { Probe } from './probe.ts';

@@ -1,4 +1,4 @@
-/** Whether the simulator can run the installed databases. */
+/** The `dsp doctor` check of whether the simulator can run the installed databases. */
 import { realpathSync } from 'node:fs';
 import { DspError } from '../../core/errors.ts';
 import { installedPaths } from '../../core/host/installed.ts';
@@ -38,6 +38,9 @@ const warning = (why: string, remedy: string): Finding => ({
   remedy,
 });
 
+/**
+ * Starts `sleep 1` under the simulator, and checks that it waits for one second of virtual time.
+ */
 async function sleepsInVirtualTime(): Promise<boolean> {
   const tools = await steppingTools();
   using folder = temporaryFolder();

@@ -1,4 +1,7 @@
-/** The disk that runs are written to: whether it can be written, syncs, and has room. */
+/**
+ * The `dsp doctor` check of the results disk: that it is writable, its sync time and its free
+ * space.
+ */
 import { existsSync } from 'node:fs';
 import { mkdtemp, open, rm, statfs } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -9,17 +12,17 @@ const roomBytesMin = 2 ** 30;
 const syncs = 10;
 
 export const probeDisk: Probe = async ({ outFolder }) => {
-  const place = existingParent(resolve(outFolder));
-  const syncMs = await syncTime(place).catch(() => undefined);
+  const folder = existingParent(resolve(outFolder));
+  const syncMs = await syncTime(folder).catch(() => undefined);
   if (syncMs === undefined)
     return {
       status: 'fail',
-      description: `${place} cannot be written`,
+      description: `${folder} cannot be written`,
       remedy: 'choose another folder with --out',
     };
-  const { bavail, bsize } = await statfs(place);
+  const { bavail, bsize } = await statfs(folder);
   const gigabytes = ((bavail * bsize) / 2 ** 30).toFixed(1);
-  const description = `${gigabytes} GiB free in ${place}, a sync takes ${syncMs.toFixed(1)} ms`;
+  const description = `${gigabytes} GiB free in ${folder}, a sync takes ${syncMs.toFixed(1)} ms`;
   return bavail * bsize < roomBytesMin
     ? {
         status: 'warn',
@@ -39,12 +42,12 @@ async function syncTime(folder: string): Promise<number> {
   const scratch = await mkdtemp(join(folder, '.dsp-doctor-'));
   try {
     await using file = await open(join(scratch, 'sync'), 'w');
-    const begin = trueTimeNow();
+    const startNs = trueTimeNow();
     for (let i = 0; i < syncs; i++) {
       await file.write('x');
       await file.sync();
     }
-    return (trueTimeNow() - begin) / nsPerMs / syncs;
+    return (trueTimeNow() - startNs) / nsPerMs / syncs;
   } finally {
     await rm(scratch, { recursive: true });
   }

@@ -14,7 +14,7 @@ import {
 } from '../../runtimes/docker/unavailable-faults.ts';
 import type { Finding, Probe, ProbeContext } from './probe.ts';
 
-/** Docker is optional. */
+/** Docker is optional, so any error is only a warning. */
 export const probeDocker: Probe = (context) =>
   examineDaemon(context).catch((thrown: unknown) => ({
     status: 'warn',

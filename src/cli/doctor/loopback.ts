@@ -1,4 +1,7 @@
-/** Nodes and links listen on loopback; on Linux each run takes a loopback address of its own. */
+/**
+ * The `dsp doctor` check of loopback networking. Nodes and proxies listen on loopback, and on Linux
+ * each run uses a separate loopback address.
+ */
 import { createServer } from 'node:net';
 import type { Probe } from './probe.ts';
 

@@ -1,4 +1,4 @@
-/** Whether servers can have networks of their own. */
+/** The `dsp doctor` check of whether each server can get a separate network namespace. */
 import { noNetworks, requirements } from '../../runtimes/network/namespaces/available.ts';
 import type { Probe } from './probe.ts';
 

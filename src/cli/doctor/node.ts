@@ -1,4 +1,4 @@
-/** The version of Node that runs dsp. The launcher refuses an old one. */
+/** The `dsp doctor` check of the Node.js version. The launcher already refuses an old one. */
 import type { Probe } from './probe.ts';
 
 const majorNeeded = 24;

@@ -1,4 +1,4 @@
-/** Optional programs, and their versions. */
+/** The `dsp doctor` checks of optional programs and their versions. */
 import { execa } from 'execa';
 import type { Finding, Probe } from './probe.ts';
 
@@ -10,7 +10,7 @@ export const probeNpm: Probe = async () =>
     remedy: 'install Node, which includes npm',
   };
 
-/** The real Toxiproxy serves the links where it is found. */
+/** If the real Toxiproxy is installed, dsp uses it instead of the embedded one. */
 export const probeToxiproxy: Probe = async () =>
   (await programVersion('toxiproxy-server', '-version')) ?? {
     status: 'ok',

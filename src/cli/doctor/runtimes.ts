@@ -1,4 +1,4 @@
-/** Which faults work under which runtime on this host, given what the probes found. */
+/** Derives from the probes' results which faults work under which runtime on this host. */
 import { nemeses } from '../../../nemeses/registry.ts';
 import type { Nemesis } from '../../core/seams/nemesis.ts';
 import type { RuntimeName } from '../../core/seams/role.ts';
@@ -23,7 +23,7 @@ type Support = 'yes' | 'no' | keyof typeof legend;
 /** By nemesis, then by runtime. */
 export type FaultSupport = Readonly<Record<string, Readonly<Record<string, Support>>>>;
 
-/** By the name of the probe. */
+/** The probes' results, by probe name. */
 type Findings = Readonly<
   Record<string, Pick<Finding, 'status' | 'unavailableIn' | 'missingCapabilities'>>
 >;

@@ -1,4 +1,6 @@
-/** Whether servers, as processes and in containers, can have disks with faults. */
+/**
+ * The `dsp doctor` check of whether disk faults work for servers, as processes and in containers.
+ */
 import { noDisksInContainers, noServedDisks } from '../../runtimes/disks/served/no-disks.ts';
 import { noPageHolder } from '../../runtimes/disks/served/page-holder.ts';
 import type { Probe } from './probe.ts';
@@ -14,11 +16,11 @@ export const probeServedDisks: Probe = async () => {
     };
   const whyProcessesOnly = await noDisksInContainers();
   const limits = whyProcessesOnly === undefined ? {} : { unavailableIn: ['docker'] as const };
-  const whyBlind = noPageHolder();
-  if (whyBlind !== undefined)
+  const whySyncUnseen = noPageHolder();
+  if (whySyncUnseen !== undefined)
     return {
       status: 'warn',
-      description: `servers' disks do not notice sync and syncfs, because ${whyBlind}; power-loss loses what only they have synced`,
+      description: `servers' disks do not notice sync and syncfs, because ${whySyncUnseen}; power-loss loses what only they have synced`,
       remedy: 'install perl, on x64 or arm64',
       ...limits,
     };

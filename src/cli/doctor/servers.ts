@@ -1,6 +1,6 @@
 /**
- * Whether servers that find their peers by name can run as processes of this host: each needs its
- * own hosts file.
+ * The `dsp doctor` check of whether servers that find their peers by host name can run as local
+ * processes. Each needs a separate hosts file.
  */
 import { noHostsFile } from '../../runtimes/process/hosts-file.ts';
 import type { Probe } from './probe.ts';

@@ -7,7 +7,7 @@ import type { LineOf, ProgressView, Snapshot } from './snapshot.ts';
 
 /** Rates are averaged over this time, so that they do not change too fast to read. */
 const windowSeconds = 2;
-/** Lines that have scrolled out of the terminal cannot be redrawn. */
+/** Limits the listed lines, because those that scroll out of the terminal cannot be redrawn. */
 const listedMax = 12;
 
 /** Draws until it is disposed of, and then removes its output. */
@@ -17,8 +17,8 @@ export function liveView<S extends Snapshot>(title: string, lineOf: LineOf<S>): 
   let wrapper: { title: string | undefined; output: string } = { title: shownTitle, output: '' };
   const task = {
     title: shownTitle,
-    task: (_: unknown, given: typeof wrapper) => {
-      wrapper = given;
+    task: (_: unknown, taskWrapper: typeof wrapper) => {
+      wrapper = taskWrapper;
       return ended.promise;
     },
   };

@@ -29,5 +29,5 @@ export const sizeText = ({ faults, operations, nodes, seconds }: Size): string =
     `${Math.round(seconds * 10) / 10} s`,
   ].join(', ');
 
-export const counted = (count: number, what: string): string =>
-  `${count} ${what}${count === 1 ? '' : 's'}`;
+export const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
