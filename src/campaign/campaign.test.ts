@@ -26,7 +26,7 @@ describe('the runs of a campaign', () => {
     ]);
   });
 
-  test('have their own seeds in their plans, and nothing else that the cell has not', () => {
+  test('differ from their cell’s plan only in the seed', () => {
     const campaign = campaignOf({ cells: 1, seeds: 3, first: 'night' });
     const [first, second] = plannedRuns(campaign);
     expect(first!.plan).toEqual(campaign.cells[0]!.plan);

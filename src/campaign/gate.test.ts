@@ -125,7 +125,7 @@ describe('a known crash', () => {
     expect(failsAs(failureOf({ ...run, findings })!, run)).toBe(true);
   });
 
-  test('does not take the place of another one in shrinking', async () => {
+  test('does not replace another failure during shrinking', async () => {
     const failure = failureOf(runOf(await crash('RangeError: no entry 1')))!;
     expect(failsAs(failure, briefly(runOf(await crash('RangeError: no entry 2'))))).toBe(true);
     expect(failsAs(failure, briefly(runOf(await crash('TypeError: x'))))).toBe(false);

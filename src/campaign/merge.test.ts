@@ -41,13 +41,13 @@ function completed(campaign: Campaign, folder: string, source: RowSource) {
   return runCampaign(campaign, { folder, source, policy: undefined, ...stops, ...callbacks });
 }
 
-test('a shard that is there twice does not stand in for one that is missing', async () => {
+test('a duplicate shard does not make up for a missing one', async () => {
   shard([rowWith()]);
   shard([rowWith(), rowWith({ seed: '3' })]);
   expect(await merged()).toMatchObject({ verdict: 'unknown', runs: 1, complete: false });
 });
 
-test('a violation counts, though its run passed another time and its folder is gone', async () => {
+test('a violation counts even if a duplicate of its run passed and its folder is gone', async () => {
   shard([rowWith(), rowWith({ seed: '2' })]);
   shard([rowWith({ verdict: 'invalid', folder: 'runs/cell/gone' })]);
   expect(await merged()).toMatchObject({ verdict: 'invalid', runs: 2, valid: 1 });
@@ -64,7 +64,7 @@ function expectOwnCommands(folder: string, files: readonly string[]): void {
   }
 }
 
-test('the commands of a shard are not taken over', async () => {
+test('the commands in a shard’s rows are regenerated', async () => {
   shard([foreign('1', 'valid'), foreign('2', 'invalid')]);
   await merged();
   expectOwnCommands(join(out, 'merged'), ['rows.jsonl']);

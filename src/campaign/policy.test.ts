@@ -103,7 +103,7 @@ test.each([
   expect(failureKindsOf(file).some((kind) => kind.fingerprint.includes('converged'))).toBe(fails);
 });
 
-test('a log line is known by its words', () => {
+test('a log line is matched by its words', () => {
   const summary = 'node n2 wrote on line 7 of stderr.log: panic: index 0x1f out of range';
   expect(
     kindFromWords({ verdict: 'invalid', checker: 'logs', finding: 'log-pattern', summary })
@@ -139,7 +139,7 @@ test('--fail-on invalid lets unknown runs pass, but no error', () => {
   expect(status(policy, failed())).toBe(1);
 });
 
-test('mistakes are refused with their place', () => {
+test('invalid lines are rejected with their line number', () => {
   expect(() => knowing('\nstale reads')).toThrow(/known\.txt:2: .* is not a fingerprint/);
   expect(() => knowing('error harness hung')).toThrow('cannot be excused');
   expect(() => readPolicy(folder)).toThrow('cannot be read');

@@ -50,7 +50,7 @@ describe('a pool', () => {
     },
   );
 
-  test('gives nothing more out after its signal, and waits for what was begun', async () => {
+  test('starts no more work after its signal, and waits for the work in progress', async () => {
     const enough = new AbortController();
     const { options } = pool(2, { signal: enough.signal });
     const done: number[] = [];
@@ -68,7 +68,7 @@ describe('a pool', () => {
     expect(done.length).toBeLessThan(8);
   });
 
-  test('whose work throws rejects with that, and leaves no worker', async () => {
+  test('rejects with the error of its work, and leaves no worker', async () => {
     const { options, open } = pool(3);
     const failing = workThrough(
       numbers(100),
@@ -82,7 +82,7 @@ describe('a pool', () => {
     expect(open.size).toBe(0);
   });
 
-  test('that is stopped at once ends its workers while they work', async () => {
+  test('ends busy workers when it is stopped immediately', async () => {
     const now = new AbortController();
     const { options, open } = pool(2, { stopNow: now.signal });
     const working = workThrough(

@@ -30,16 +30,16 @@ const write = (...seeds: string[]): void => {
 };
 const seedsIn = (): string[] => rowsIn().map(({ seed }) => seed);
 
-test('a campaign that has just begun has no rows', () => {
+test('a new campaign has no rows', () => {
   expect(rowsIn()).toEqual([]);
 });
 
-test('rows are there again as they were', () => {
+test('rows are read back unchanged', () => {
   write('1');
   expect(rowsIn()).toEqual([rowWith({ seed: '1', summary: 'read → 1' })]);
 });
 
-test('a last line that was cut off is dropped, and the next row stands on a line of its own', () => {
+test('a truncated last line is dropped, and the next row starts a new line', () => {
   write('1', '2');
   appendFileSync(path, '{"cell":"cell-1","seed":"3","verd');
   write('3');
@@ -61,7 +61,7 @@ property.prop([fc.nat({ max: 2000 })])(
   },
 );
 
-test('of two rows of one run the first counts', () => {
+test('only the first row of a run counts', () => {
   appendRow(folder, rowWith({ summary: 'first' }));
   appendRow(folder, rowWith({ summary: 'second' }));
   expect(rowsIn()).toEqual([rowWith({ summary: 'first' })]);

@@ -16,7 +16,7 @@ const judged = (verdict: VerdictFile): TaskOutcome => ({
 });
 
 describe('the row of a run', () => {
-  test('says what it came to, what it took, and how it is made again', () => {
+  test('has the verdict, the time taken and the replay command', () => {
     expect(rowOf(run!, judged(judgedRun().verdict))).toEqual({
       cell: 'cell-1',
       seed: '7',
@@ -45,12 +45,12 @@ describe('the row of a run', () => {
     expect(row?.summary).toBe(`${how}: no memory`);
   });
 
-  test('keeps what kind of error it was', () => {
+  test('keeps the error code', () => {
     const verdict = judgedRun({ verdict: 'error', errorCode: 'environment' }).verdict;
     expect(rowOf(run!, judged(verdict))).toMatchObject({ errorCode: 'environment' });
   });
 
-  test('is none where it was interrupted, unless what there was is invalid', () => {
+  test('is undefined for an interrupted run, unless its history is invalid', () => {
     const interrupted = { interrupted: true };
     expect(rowOf(run!, { how: 'stopped', message: '', wallSeconds: 0 })).toBeUndefined();
     expect(rowOf(run!, judged(judgedRun(interrupted).verdict))).toBeUndefined();

@@ -12,7 +12,7 @@ function rightPlans(...bug: readonly string[]) {
   return right!.cells.map(({ plan }) => plan);
 }
 
-describe('the right systems of a selftest', () => {
+describe('the correct systems of a selftest', () => {
   test('run as each pattern asks for it, under each nemesis', () => {
     const plans = rightPlans();
     for (const name of patternNames) {

@@ -24,8 +24,8 @@ const stale = rowWith({
   replay: 'npx dsp test --seed 2',
 });
 
-describe('what a campaign came to', () => {
-  test('valid runs alone say what they are worth, of each cell and in all', () => {
+describe('the summary of a campaign', () => {
+  test('has a confidence bound for each cell and overall if all runs are valid', () => {
     const campaign = campaignOf({ cells: 2, seeds: 1 });
     const summary = summaryOf(campaign, [rowWith(), rowWith({ cell: 'cell-2' })]);
     expect(summary).toMatchObject({ verdict: 'valid', complete: true, runs: 2, cpuSeconds: 2 });
@@ -39,14 +39,14 @@ describe('what a campaign came to', () => {
     });
   });
 
-  test('runs of which one is not valid say nothing of the kind', () => {
+  test('has no confidence bound if a run is not valid', () => {
     const summary = summaryOf(campaignOf({ seeds: 3 }), [rowWith(), stale]);
     expect(summary).toMatchObject({ verdict: 'invalid', complete: false, failures: [stale] });
     expect(summary.summary).toBe('2 of 3 runs: 1 valid, 1 invalid');
     expect(summary.cells[0]).not.toHaveProperty('confidence');
   });
 
-  test('runs that have not been made have shown nothing', () => {
+  test('is unknown while runs are missing', () => {
     const of = (...rows: readonly Row[]) => summaryOf(campaignOf({ seeds: 2 }), rows).verdict;
     expect(of()).toBe('unknown');
     expect(of(rowWith())).toBe('unknown');
@@ -63,14 +63,14 @@ describe('what a campaign came to', () => {
     expect(summaryOf(campaignOf({ seeds: 3 }), rows).verdict).toBe(worst);
   });
 
-  test('a harness that failed is worse than an environment that did', () => {
+  test('ranks a harness error above an environment error', () => {
     const rows = (['environment', 'harness', 'environment'] as const).map((errorCode) =>
       rowWith({ verdict: 'error', errorCode }),
     );
     expect(summaryOf(campaignOf({ seeds: 3 }), rows).errorCode).toBe('harness');
   });
 
-  test('of very many failures the first thousand are named, and the others counted', () => {
+  test('lists the first thousand failures, and counts the others', () => {
     const rows = Array.from({ length: 1200 }, (_, at) => ({ ...stale, seed: String(at) }));
     const summary = summaryOf(campaignOf({ seeds: 1200 }), rows);
     expect(summary.failures).toHaveLength(1000);
@@ -79,7 +79,7 @@ describe('what a campaign came to', () => {
 });
 
 describe('the files of a campaign', () => {
-  test('summary.md names every failing seed, its checker, and the command that makes it again', () => {
+  test('summary.md names every failing seed, its checker and its replay command', () => {
     const campaign = campaignOf({ seeds: 2 });
     const text = campaignMarkdown(campaign, summaryOf(campaign, [rowWith(), stale]), 'results/c');
     expect(text).toContain('## ❌ invalid');
@@ -96,7 +96,7 @@ describe('the files of a campaign', () => {
     expect(xml).toContain('<failure type="invalid (safety)" message="key 3');
   });
 
-  test('a cell of which runs are missing is no success', () => {
+  test('a cell with missing runs does not pass', () => {
     const xml = campaignJunit(summaryOf(campaignOf({ seeds: 3 }), [rowWith()]), 'results/c');
     expect(xml).toContain('<error type="incomplete" message="1 of 3 runs finished">');
   });

@@ -33,11 +33,11 @@ describe('settings that vary with the seed', () => {
     expect(distinct(plans.map(({ options }) => options['batch-entries-max']))).toBe(3);
   });
 
-  test('are the same whenever the seed is', () => {
+  test('are the same for the same seed', () => {
     expect(drawn()).toEqual(drawn());
   });
 
-  test('are none that were given', () => {
+  test('exclude the settings that were given', () => {
     const given = ['nodes', 'faultSeconds'];
     const plans = drawn({ nodes: 5, option: { 'batch-entries-max': '7' } }, given);
     expect(distinct(plans.map(({ nodes, stability }) => [nodes, stability]))).toBe(1);
@@ -45,12 +45,12 @@ describe('settings that vary with the seed', () => {
     expect(distinct(drawn({ concurrency: 4 }, ['concurrency']).map((p) => p.concurrency))).toBe(1);
   });
 
-  test('leave the faults as long as a planted bug needs them', () => {
+  test('keep the fault duration that a planted bug needs', () => {
     const plans = drawn({ bug: ['leader-and-followers/never-step-down'], faultSeconds: [15, 20] });
     expect(distinct(plans.map(({ stability }) => stability))).toBe(1);
   });
 
-  test('are none without a variation', () => {
+  test('do not change without a variation', () => {
     const plan = planOf();
     expect(variedPlan(plan)).toEqual(plan);
   });

@@ -3,7 +3,7 @@ import { environmentError, harnessError, usageError } from '../core/errors.ts';
 import { failureOf } from './failure.ts';
 
 describe('the message and exit status of an error', () => {
-  test('an error of ours has its own sentence, hint and status', () => {
+  test('a DspError has its own message, hint and status', () => {
     expect(failureOf(usageError('--nodes is 0', 'try 1'))).toMatchObject({
       status: 64,
       message: '--nodes is 0',
@@ -12,7 +12,7 @@ describe('the message and exit status of an error', () => {
     expect(failureOf(environmentError('no port')).status).toBe(69);
   });
 
-  test('a defect is said to be one, ours or not', () => {
+  test('any other error is reported as a failure of the harness', () => {
     expect(failureOf(harnessError('lost count'))).toMatchObject({
       status: 70,
       message: 'the harness failed: lost count',

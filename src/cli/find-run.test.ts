@@ -23,16 +23,16 @@ afterAll(() => rmSync(out, { recursive: true }));
 const found = (wanted: string) => findRun(wanted, out);
 
 describe('finding a run', () => {
-  test('a folder is itself, wherever results are', () => {
+  test('a folder’s path is used as it is, wherever the results are', () => {
     expect(findRun(join(out, names.first), '/nowhere')).toBe(join(out, names.first));
   });
 
-  test('a seed is found whole before it is found as a part', () => {
+  test('an exact seed takes precedence over a partial match', () => {
     expect(found('42')).toBe(join(out, names.second));
     expect(found('74')).toBe(join(out, names.third));
   });
 
-  test('of several that fit, the newest', () => {
+  test('the newest of several matches wins', () => {
     expect(found('kill')).toBe(join(out, names.third));
   });
 
@@ -45,7 +45,7 @@ describe('finding a run', () => {
     expect(found('latest')).toBe(join(out, names.first));
   });
 
-  test('a run that is not there is refused, and the newest named', () => {
+  test('an unknown run is rejected, and the hint names the newest', () => {
     expect(() => found('nope')).toThrow(/unknown run nope/);
     expect(() => found('nope')).toThrow(
       expect.objectContaining({ hint: `the newest is ${join(out, names.third)}` }),

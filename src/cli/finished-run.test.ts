@@ -34,7 +34,7 @@ const stillMade = expect.objectContaining({
 }) as unknown;
 
 describe('a run whose history is open', () => {
-  test('to a reader is whole', () => {
+  test('only for reading counts as finished', () => {
     const reader = openSync(history, 'r');
     try {
       expect(finishedRun('latest', out)).toBe(run);
@@ -64,6 +64,6 @@ test.each(['history.jsonl', 'nodes/n1/trace.jsonl'])(
   },
 );
 
-test('a link is the run that it led to', () => {
+test('a link is resolved to its run', () => {
   expect(finishedRun(join(out, 'latest'), out)).toBe(run);
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { listenForInterruption } from './interruption.ts';
 
 describe('interruption', () => {
-  test('the first signal asks for a good end, the second for one at once', () => {
+  test('the first signal stops gracefully, and the second immediately', () => {
     const told: boolean[] = [];
     using interruption = listenForInterruption((first) => told.push(first));
     process.emit('SIGINT', 'SIGINT');
@@ -12,7 +12,7 @@ describe('interruption', () => {
     expect(told).toEqual([true, false]);
   });
 
-  test('a terminal that is gone asks for a good end, however often it says so', () => {
+  test('a closed terminal stops gracefully, however many SIGHUPs arrive', () => {
     using interruption = listenForInterruption(() => {});
     process.emit('SIGHUP', 'SIGHUP');
     process.emit('SIGHUP', 'SIGHUP');
@@ -31,7 +31,7 @@ describe('interruption', () => {
     expect(interruption.status).toBe(status);
   });
 
-  test('once disposed of, it listens no more', () => {
+  test('stops listening once it is disposed of', () => {
     const before = process.listenerCount('SIGINT');
     {
       using _ = listenForInterruption(() => {});

@@ -19,7 +19,7 @@ function written(act: () => void): string {
   }
 }
 
-test('colours of ours reach the terminal, and those that a text brings do not', () => {
+test('dsp’s colours reach the terminal, and escape sequences in other text do not', () => {
   const text = written(() => print(`${paint('red', 'a\u001b[32mb')} \u001b[32mc`));
   expect(text).toBe('\u001b[31ma\\u{1b}[32mb\u001b[39m \\u{1b}[32mc\n');
 });
@@ -59,7 +59,7 @@ test('columns are as wide as what is shown', () => {
   expect(text).toBe('\u001b[31m\\u{1b}\u001b[39m     x\n123456789  x\n');
 });
 
-test('JSON says exactly the same, and has nothing invisible in it', () => {
+test('JSON keeps its value, with invisible characters escaped', () => {
   const value = { a: '\u009b2J\u2028\u{e0041}\u007f##vso[x]', b: ['\n::error::'] };
   const text = written(() => printJson(value));
   expect(JSON.parse(text)).toEqual(value);

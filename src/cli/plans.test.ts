@@ -19,7 +19,7 @@ describe('the plans of repeated runs', () => {
     expect(runCount({ repeat: 1, untilFail: false })).toBe(1);
   });
 
-  test('a plan that cannot be is refused before the first run', () => {
+  test('an invalid plan is rejected before the first run', () => {
     expect(() => plansOf(config({ system: 'no-such' }))).toThrow(/--system/);
   });
 });

@@ -70,7 +70,7 @@ describe('--pattern', () => {
   });
 });
 
-describe('a system with a workload of its own', () => {
+describe('a system with a default workload', () => {
   const workloadOf = (flags: Record<string, unknown>, config: object): string =>
     withSelection({ config: configSchema.parse(config), given: { settings: [] } }, flags, builtIn)
       .workload;
@@ -110,7 +110,7 @@ describe('a planted bug', () => {
     expect(chosen({ bug: [bug] }, { bug: [bug] }).nemesis).toEqual(['clock', 'kill']);
   });
 
-  test('leaves what flags say as it is', () => {
+  test('does not override flags', () => {
     const option = { 'batch-entries-max': '8', 'requests-in-flight-max': '2' };
     const options = Object.entries(option).map((pair) => pair.join('='));
     const config = { nemesis: ['none'], workload: 'set', option };

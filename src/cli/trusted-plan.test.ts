@@ -27,7 +27,7 @@ test.each<[string, Plan, string]>([
   });
 });
 
-test('what the user names is taken in its place', async () => {
+test('what the user names replaces what the plan names', async () => {
   const { toxiproxy } = await trustedPlan(withProgram, { toxiproxy: ['embedded'] });
   expect(toxiproxy).toBe('embedded');
   const { images } = await trustedPlan(withImage, { image: ['toxiproxy=mine'] });
@@ -41,7 +41,7 @@ test('a variable names it too', async () => {
   expect(await trustedPlan(withProgram, {})).toEqual(withProgram);
 });
 
-test('a plan that names nothing is taken as it is', async () => {
+test('a plan that names no program, image or module is accepted unchanged', async () => {
   expect(await trustedPlan(plan, {})).toEqual(plan);
 });
 

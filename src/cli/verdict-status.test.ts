@@ -19,7 +19,7 @@ describe('a verdict as an exit status', () => {
 });
 
 describe('the worst of several', () => {
-  test('an invalid run is hidden by nothing', () => {
+  test('an invalid run takes precedence over everything', () => {
     expect(worstStatus([0, 70, 1, 69, 2])).toBe(1);
   });
 
@@ -27,7 +27,7 @@ describe('the worst of several', () => {
     expect(worstStatus([0, 69, 2])).toBe(69);
   });
 
-  test('none at all is valid', () => {
+  test('an empty list is valid', () => {
     expect(worstStatus([])).toBe(0);
   });
 });

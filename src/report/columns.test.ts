@@ -25,7 +25,7 @@ describe('a packed column', () => {
     expect(() => packColumn([limit * 2])).toThrow('does not fit');
   });
 
-  test('is refused when it holds fewer or more numbers than were said', () => {
+  test('is rejected if it holds fewer or more numbers than expected', () => {
     expect(() => unpackColumn(packColumn([1, 2]), 3)).toThrow('has 2 numbers, not 3');
     expect(() => unpackColumn(packColumn([1, 2]), 1)).toThrow('more than 1');
   });

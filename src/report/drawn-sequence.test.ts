@@ -18,7 +18,7 @@ test('lanes are in the order in which a request passes them', () => {
   expect(drawnWith().lanes).toEqual(['client 3', 'api-1', 'db']);
 });
 
-test('log lines are those of its time and its nodes, with its id or about trouble', () => {
+test('log lines are from its time and nodes, and have its id or an error word', () => {
   const { logs } = drawnWith(
     [900, 'api-1', 'error: too early'],
     [1001, 'api-1', '12:17:03 served 170 from 10.0.0.17'],

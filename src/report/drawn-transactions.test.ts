@@ -50,7 +50,7 @@ describe('a drawn anomaly', () => {
     });
   });
 
-  test('has a transaction once that the cycle passes twice', () => {
+  test('has a transaction only once if the cycle passes it twice', () => {
     const { transactions, dependencies } = drawn({ steps: [step(0), step(2), step(0), step(4)] })!;
     expect(transactions).toHaveLength(3);
     expect(dependencies.map(({ from, to }) => [from, to])).toEqual([
@@ -75,14 +75,14 @@ describe('a drawn anomaly', () => {
     });
   });
 
-  test('has one text for each micro-operation, up to a limit', () => {
+  test('has one string for each micro-operation, up to a limit', () => {
     const description = Array.from({ length: 40 }, (_, i) => `append 5 ${i}`).join(' · ');
     const { transactions } = drawn({ transactions: [transaction(0, description)] })!;
     expect(transactions[0]!.micros.slice(0, 2)).toEqual(['append 5 0', 'append 5 1']);
     expect(transactions[0]!.micros.slice(-2)).toEqual(['append 5 29', '… 10 more']);
   });
 
-  test('has no arrow to or from what is beyond its limit, and counts that', () => {
+  test('drops and counts the transactions beyond its limit, with their arrows', () => {
     const steps = Array.from({ length: 50 }, (_, i) => step(2 * i));
     const { transactions, dependencies, transactionsLeftOut } = drawn({ steps })!;
     expect([transactions.length, transactionsLeftOut]).toEqual([40, 10]);

@@ -86,7 +86,7 @@ describe('fault bands', () => {
     expect(fault).toMatchObject({ outcome: 'indeterminate', endUs: 20e6 });
   });
 
-  test('one that the history ends in reaches to its end, and counts as in doubt', () => {
+  test('one that is active when the history ends lasts until then, and is indeterminate', () => {
     const [fault] = faultsOf(
       history([1, partition, 'invoke', 'start'], [4, 0, 'invoke', 'read']),
       [],
@@ -94,7 +94,7 @@ describe('fault bands', () => {
     expect(fault).toMatchObject({ outcome: 'indeterminate', startUs: 1e6, endUs: 4e6 });
   });
 
-  test('families have bands of their own, in the order of their starts', () => {
+  test('families have separate bands, in the order of their starts', () => {
     const faults = faultsOf(
       history(
         [1, 'nemesis:kill', 'invoke', 'start', { target: 'leader' }],

@@ -42,7 +42,7 @@ const numbered = history((index) => index);
 const timed = history((index) => 5e9 + index * 2e6);
 
 describe('the report of a history file', () => {
-  test('says what the checker says, and what is wrong with the file after it', () => {
+  test('has the checker’s result, followed by the problems of the file', () => {
     const report = reportOf(numbered);
     expect(report).toMatchObject({
       source: 'file',
@@ -67,7 +67,7 @@ describe('the report of a history file', () => {
     ]);
   });
 
-  test('of a file without times has its entries in their order, says so, and tells no latency', () => {
+  test('of a file without times has its entries in order, a notice, and no latencies', () => {
     const { clock, operations, lanes, range, title, functions, notices } = reportOf(numbered);
     expect(clock).toBe('entries');
     expect([...unpack(operations, lanes, range.endUs).callUs]).toEqual([0, 2000]);

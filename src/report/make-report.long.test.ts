@@ -21,7 +21,7 @@ afterEach(async () => {
 const report = async (): Promise<Report> => makeReport(await readRun(folder));
 
 describe('the report of a run', () => {
-  test('says what the verdict says', async () => {
+  test('matches the verdict', async () => {
     const { verdict } = await writeSyntheticRun(folder, { seed: '1', kind: 'invalid' });
     const made = await report();
     expect(made.verdict).toMatchObject({
@@ -37,7 +37,7 @@ describe('the report of a run', () => {
     expect(made.notices).toEqual([]);
   });
 
-  test('says of a schedule how long it is, and not each of its operations', async () => {
+  test('summarises a schedule instead of listing its operations', async () => {
     await writeSyntheticRun(folder, { seed: '1', kind: 'valid' });
     const path = join(folder, 'plan.json');
     const plan = JSON.parse(await readFile(path, 'utf8')) as Plan;
@@ -92,7 +92,7 @@ describe('the report of a run', () => {
     expect(invokeIndex[blocked.operation]).toBe(invokeIndex[finding.operations[0]!]);
   });
 
-  test('trace events of a finding are told in the run’s time', async () => {
+  test('trace events of a finding use the run’s time', async () => {
     await writeSyntheticRun(folder, { seed: '1', kind: 'invalid' });
     const { evidence } = (await report()).findings[1]!;
     expect(evidence).toMatchObject({
@@ -115,7 +115,7 @@ describe('the report of a run', () => {
     expect(notices).toEqual([]);
   });
 
-  test('says nothing of messages where the run does not know them', async () => {
+  test('has no diagrams if the run recorded no messages', async () => {
     await writeSyntheticRun(folder, { seed: '2', kind: 'invalid' });
     const without = JSON.stringify(await report());
     expect(without).not.toMatch(/spaceTime|messages/);
@@ -127,7 +127,7 @@ describe('the report of a run', () => {
   });
 });
 
-describe('a folder that is not whole still gets its report', () => {
+describe('an incomplete folder still gets its report', () => {
   test('without a history, which it says', async () => {
     await writeSyntheticRun(folder, { seed: '1', kind: 'error' });
     await rm(join(folder, 'history.jsonl'));
@@ -175,7 +175,7 @@ describe('rendering', () => {
     expect(JSON.parse(json![1]!)).toEqual(JSON.parse(JSON.stringify(made)));
   });
 
-  test('text that means something to String.replace means nothing here', () => {
+  test('replacement patterns of String.replace stay literal', () => {
     expect(jsonForHtml("$& $' $`")).toBe(`"$& $' $\`"`);
   });
 
@@ -187,7 +187,7 @@ describe('rendering', () => {
     });
   });
 
-  test('a template without a place for the data is refused', async () => {
+  test('a template without the data marker is rejected', async () => {
     await writeSyntheticRun(folder, { seed: '1', kind: 'valid' });
     const template = join(folder, 'page.html');
     await writeFile(template, '<body></body>');

@@ -45,19 +45,19 @@ describe('percentiles', () => {
     expect(latencyFigures([7])).toEqual({ p50: 7, p95: 7, p99: 7, max: 7 });
   });
 
-  test('are told to three digits, the longest as it was', () => {
+  test('are rounded to three digits, except the maximum', () => {
     const figures = { p50: 123_000, p95: 123_000, p99: 123_000, max: 123_456.7 };
     expect(latencyFigures([123_456.7])).toEqual(figures);
     expect(latencyFigures([0, 0.04, 0.26])).toEqual({ p50: 0, p95: 0.3, p99: 0.3, max: 0.3 });
   });
 
-  test('of nothing there are none', () => {
+  test('are undefined without latencies', () => {
     expect(latencyFigures([])).toBeUndefined();
   });
 });
 
 describe('buckets', () => {
-  test('are of widths that people read without effort, few enough, and not too thin', () => {
+  test('have round widths, and are neither too many nor too sparse', () => {
     const minute = { startUs: 0, endUs: 60e6 };
     expect(bucketWidthUs(minute, 100_000)).toBe(500_000);
     expect(bucketWidthUs(minute, 600)).toBe(2_000_000);

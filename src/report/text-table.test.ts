@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { textOfFact, textOfValue, textTable } from './text-table.ts';
 
-describe('the texts of a report', () => {
-  test('are held once each; the empty one comes first', () => {
+describe('the string table of a report', () => {
+  test('stores each string once, with the empty one first', () => {
     const { place, texts } = textTable();
     expect([place('a'), place(''), place('b'), place('a')]).toEqual([1, 0, 2, 1]);
     expect(texts).toEqual(['', 'a', 'b']);
   });
 
-  test('are bounded in sum; what is left out says where it is', () => {
+  test('is bounded in total size, and omitted strings point to the history', () => {
     const { place, texts } = textTable();
     for (let i = 0; i < 70_000; i++) place(`${i}`.padEnd(100, '.'));
     expect(texts.join('').length).toBeLessThan(6_100_000);
@@ -17,7 +17,7 @@ describe('the texts of a report', () => {
 });
 
 describe('a value as text', () => {
-  test('is JSON; nothing is the empty text, null is not nothing', () => {
+  test('is JSON; undefined is empty, and null is not', () => {
     expect([textOfValue('a'), textOfValue(undefined), textOfValue(null)]).toEqual([
       '"a"',
       '',
@@ -29,7 +29,7 @@ describe('a value as text', () => {
     expect(textOfValue('\u202e\u009b\n')).toBe('"\\u{202e}\\u{9b}\\n"');
   });
 
-  test('is short, even of a long list', () => {
+  test('is short, even for a long list', () => {
     expect(
       textOfValue(
         Array.from({ length: 100_000 }, (_, i) => i),

@@ -36,7 +36,7 @@ test.each(['', '<!doctype html>\n<h1>mine</h1>'])('keeps a foreign index.html: %
   expect(written()).toBe(text);
 });
 
-test('does not believe a page whose data was changed', () => {
+test('ignores cached data that was tampered with', () => {
   newRun();
   writeFileSync(join(out, 'index.html'), written().replace('"unfinished"', '"valid"'));
   expect(verdicts()).toEqual(['unfinished']);

@@ -19,7 +19,7 @@ beforeEach(() => {
   return () => folder[Symbol.dispose]();
 });
 
-test('data files arrive as they were; links and pages do not travel', async () => {
+test('data files survive a round trip; links and HTML pages are dropped', async () => {
   writeFileSync(join(from, 'report.html'), '');
   symlinkSync('dsp.log', join(from, 'link.log'));
   symlinkSync('nodes', join(from, 'linked'));

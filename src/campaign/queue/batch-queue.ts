@@ -19,7 +19,7 @@ export interface BatchQueue extends AsyncDisposable {
   remove(jobs: readonly string[]): Promise<unknown>;
 }
 
-export type BatchResult = { readonly answer: string } | { readonly failure: string };
+export type BatchResult = { readonly returnValue: string } | { readonly failure: string };
 
 /** Renews the offer until it is disposed of, and then withdraws it. */
 export function openBatchQueue(server: QueueServer, id: string, offer: Offer): BatchQueue {
@@ -73,8 +73,8 @@ async function finishedJobs(queue: Queue, redis: Redis): Promise<Map<string, Bat
   };
   const resultOf = async (job: string, size: number): Promise<BatchResult> => {
     if (size > messageBytesMax) return { failure: 'its result is too large' };
-    const [answer, failure] = await redis.hmget(queue.toKey(job), ...resultFields);
-    if (answer) return { answer };
+    const [returnValue, failure] = await redis.hmget(queue.toKey(job), ...resultFields);
+    if (returnValue) return { returnValue };
     if (failure?.includes('stalled')) return { failure: 'two workers were lost while on it' };
     return { failure: failure ?? 'its result is lost' };
   };

@@ -35,7 +35,7 @@ async function received(seeds: number, resultOf: (batch: Batch) => BatchResult) 
 }
 
 const answerWith = (...made: readonly object[]): BatchResult => ({
-  answer: JSON.stringify({ worker: 'w', made }),
+  returnValue: JSON.stringify({ worker: 'w', made }),
 });
 const answerTo = (batch: Batch): BatchResult =>
   answerWith(
@@ -64,12 +64,12 @@ test('a run that fails every batch is the only error', async () => {
 });
 
 test.each([
-  [{ answer: '{' }, 'is not JSON'],
+  [{ returnValue: '{' }, 'is not JSON'],
   [answerWith({ row: null }), 'must be an object'],
   [answerWith({ row: rowWith({ seed: '2' }) }), 'not of its batch'],
   [answerWith({ row: rowWith() }, { row: rowWith() }), 'not of its batch'],
   [answerWith({ row: rowWith(), archive: '*' }), 'a UUID'],
-])('bad answer %# is an error and no verdict', async (result, why) => {
+])('invalid result %# is an error, not a verdict', async (result, why) => {
   const { rows } = await received(1, () => result);
   expect(rows).toMatchObject([{ verdict: 'error', summary: expect.stringContaining(why) }]);
 });

@@ -52,7 +52,7 @@ export function openReceiver(
     if ('failure' in result) return fail(batch, result.failure);
     let parsed: ReturnType<typeof parseAnswer>;
     try {
-      parsed = parseAnswer(result.answer, batch, campaign);
+      parsed = parseAnswer(result.returnValue, batch, campaign);
     } catch (thrown) {
       return fail(batch, messageOf(thrown));
     }

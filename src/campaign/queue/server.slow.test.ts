@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { queueAddress } from './address.ts';
 import { connect } from './server.ts';
 
-/** The notes and the server's answer, or all that the error holds. */
+/** The notes and the server's reply, or all that the error holds. */
 async function attempt(...address: Parameters<typeof queueAddress>): Promise<string> {
   const notes: string[] = [];
   try {

@@ -27,19 +27,19 @@ describe('delta debugging', () => {
     },
   );
 
-  test('keeps all where nothing can be spared, and asks of nothing twice in a row', async () => {
+  test('keeps everything if every item is needed, and never tests a list twice in a row', async () => {
     const asked: string[] = [];
     const kept = await ddmin(upTo(8), async (items) => (asked.push(items.join()), false));
     expect(kept).toEqual(upTo(8));
     expect(asked.length).toBeLessThanOrEqual(16);
   });
 
-  test('keeps nothing where nothing is needed', async () => {
+  test('keeps nothing if no item is needed', async () => {
     expect(await ddmin(upTo(9), async () => true)).toEqual([]);
     expect(await ddmin([], async () => true)).toEqual([]);
   });
 
-  test('one item of a thousand takes some dozens of runs', async () => {
+  test('finds one item among a thousand in a few dozen runs', async () => {
     let asked = 0;
     await ddmin(upTo(1000), async (items) => (asked++, items.includes(700)));
     expect(asked).toBeLessThan(60);

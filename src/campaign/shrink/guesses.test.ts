@@ -27,7 +27,7 @@ const plan = { ...simPlan({}), schedule: { calm: true, operations } };
 const around = (...timesNs: number[]) =>
   guesses(plan, { timesNs, keys: new Set([0]) }).map(({ schedule }) => schedule);
 
-test('the first guess is the evidence with the faults in force, moved to the beginning', () => {
+test('the first guess is the evidence with the active faults, moved to the start', () => {
   expect(around(11e9, 12e9)[0]).toMatchObject({
     calm: false,
     operations: [fault(0, 'start', 'pause'), fault(0.3, 'start'), { atNs: 1.3e9 }, { atNs: 2.3e9 }],
@@ -57,7 +57,7 @@ test('guesses keep the phases after the load if `once` or an invariant has found
   ]);
 });
 
-test('a later fault gets a guess of its own if the failure showed only after the load', () => {
+test('a later fault gets a separate guess if the failure showed only after the load', () => {
   const hasPauseAlone = (isInspected: boolean): boolean =>
     guesses(plan, { timesNs: [3e9], keys: new Set([0]), isInspected }).some(
       ({ schedule }) =>

@@ -60,7 +60,7 @@ const has = ({ schedule }: ScheduledPlan, value: number): boolean =>
   schedule.operations.some((each) => each.value === value);
 
 describe('shrinking', () => {
-  test('comes down to what the failure needs: a write, a fault, a later read', async () => {
+  test('reduces a run to what the failure needs: a write, a fault, a later read', async () => {
     const fails = (plan: ScheduledPlan) => {
       const { operations } = plan.schedule;
       const fault = operations.findIndex(({ f }) => f === 'start');
@@ -87,13 +87,13 @@ describe('shrinking', () => {
     expect(size).toMatchObject({ operations: 1, faults: 0, nodes: 3 });
   });
 
-  test('returns what it began with, where everything is needed', async () => {
+  test('returns the original plan if everything is needed', async () => {
     const { smallest, isSmaller } = await shrunk(() => false);
     expect(smallest).toEqual(busyPlan());
     expect(isSmaller).toBe(false);
   });
 
-  test('never asks for the same twice', async () => {
+  test('never tries the same candidate twice', async () => {
     const { passed } = await shrunk((plan) => has(plan, 3) && has(plan, 77) && plan.nodes === 5);
     const texts = passed.map((plan) => JSON.stringify(plan));
     expect(new Set(texts).size).toBe(texts.length);
@@ -117,7 +117,7 @@ describe('a cluster of fewer nodes', () => {
   const plan = busyPlan();
   const smaller = withNodes(plan, [1, 2, 4]);
 
-  test('has its nodes named anew wherever a fault names them', () => {
+  test('has its nodes renamed wherever a fault names them', () => {
     const fault = smaller.schedule.operations.find(({ f }) => f === 'start')!;
     expect(fault.value).toEqual({ order: ['n1', 'n2', 'n3'], n: 5 });
     const alone = {
@@ -131,7 +131,7 @@ describe('a cluster of fewer nodes', () => {
     expect(renamed!.value).toEqual({ node: 'n3', also: 'n1', deep: [['n2']] });
   });
 
-  test('leaves every client thread of a node that remains with it, and loses no operation', () => {
+  test('keeps each client thread on its node, and loses no operation', () => {
     const nodeBefore = (thread: number) => `n${(thread % 5) + 1}`;
     const nodeAfter = (thread: number) => ['n2', 'n3', 'n5'][thread % 3]!;
     expect(smaller).toMatchObject({ nodes: 3 });

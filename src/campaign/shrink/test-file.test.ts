@@ -12,14 +12,14 @@ const found = {
   trials: 3,
 };
 
-test('what a node said does not leave its comment', () => {
+test('a node’s output cannot break out of its comment', () => {
   const text = testFile(found);
   const comment = text.slice(0, text.indexOf('*/'));
   expect(comment).toContain('a node said * / process.exit(1) /*\\nand more');
   expect(text.slice(comment.length)).not.toContain('process.exit');
 });
 
-test('under other runtimes than the simulator it runs as often as a candidate was tried, and says why', () => {
+test('outside the simulator the test repeats as often as a candidate was tried, and says why', () => {
   expect(testFile(found)).not.toContain('repeats');
   const text = testFile({ ...found, plan: { ...found.plan, runtime: 'process' } });
   expect(text).toContain(', repeats: 2 }');

@@ -19,7 +19,7 @@ const simulate = (plan: Plan): Task => ({ mode: 'simulate', plan, secondsMax: 60
 const open = () => openWorker({ memoryMegabytes: 512 });
 
 describe('a worker', () => {
-  test('makes one run after the other, and says the same of the same plan', async () => {
+  test('executes runs in sequence, with the same result for the same plan', async () => {
     await using worker = open();
     const first = await worker.run(simulate(simPlan()));
     expect(first).toMatchObject({
@@ -31,7 +31,7 @@ describe('a worker', () => {
     });
   });
 
-  test('leaves a folder of a run where it is asked to, and nowhere else', async () => {
+  test('leaves a run folder only where it is asked to', async () => {
     await using worker = open();
     const task = { ...simulate(simPlan()), mode: 'run', outFolder: folder } as const;
     const outcome = await worker.run(task);
@@ -43,7 +43,7 @@ describe('a worker', () => {
     expect(readdirSync(folder)).toEqual(before);
   });
 
-  test('that cannot begin a task says why, and takes the next', async () => {
+  test('reports why a task cannot start, and takes the next', async () => {
     await using worker = open();
     const unknownName = { ...simPlan(), system: 'nowhere' };
     expect(await worker.run(simulate(unknownName))).toMatchObject({
@@ -53,7 +53,7 @@ describe('a worker', () => {
     expect(await worker.run(simulate(simPlan()))).toMatchObject({ how: 'judged' });
   });
 
-  test('that is out of time or out of memory is lost alone, and the next task has another', async () => {
+  test('is replaced for the next task after it runs out of time or memory', async () => {
     await using worker = open();
     const long = { ...simulate(simPlan({ timeLimit: 3600 })), secondsMax: 1 };
     expect(await worker.run(long)).toMatchObject({ how: 'hung' });
@@ -64,7 +64,7 @@ describe('a worker', () => {
     });
   });
 
-  test('gives a simulated run up as soon as it is stopped', async () => {
+  test('abandons a simulated run as soon as it is stopped', async () => {
     await using worker = open();
     const stop = new AbortController();
     setTimeout(() => stop.abort(), 300);
@@ -73,7 +73,7 @@ describe('a worker', () => {
     expect(await worker.run(simulate(simPlan()), stop.signal)).toMatchObject({ how: 'stopped' });
   });
 
-  test('that is disposed of starts nothing any more', async () => {
+  test('starts nothing after it is disposed of', async () => {
     const worker = open();
     await worker[Symbol.asyncDispose]();
     expect(await worker.run(simulate(simPlan()))).toMatchObject({ how: 'stopped', wallSeconds: 0 });

@@ -29,7 +29,7 @@ describe('the disk', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test('fails where no folder can be made, and names the flag for another', async () => {
+  test('fails if no folder can be created, and suggests --out', async () => {
     const file = join(folder, 'file');
     writeFileSync(file, '');
     expect(await run(probeDisk, join(file, 'results'))).toEqual({
@@ -80,7 +80,7 @@ describe('programs', () => {
     });
   });
 
-  test('a missing Toxiproxy is no warning, because one is embedded', async () => {
+  test('a missing Toxiproxy is not a warning, because one is embedded', async () => {
     expect(await run(probeToxiproxy)).toMatchObject({
       status: 'ok',
       description: expect.stringContaining('embedded'),

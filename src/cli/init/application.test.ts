@@ -31,7 +31,7 @@ test.each<[Files, string[]]>([
   expect(configOf(files).match(/(postgres|mysql|redis)(?=\()/g) ?? []).toEqual(roles);
 });
 
-test('a migration is a job with a database role, and left to the user without', () => {
+test('a migration becomes a job if there is a database role, and a FILL IN otherwise', () => {
   const open = /FILL IN: .*manage.py migrate/;
   expect(configOf(django)).toMatch(open);
   const text = configOf({ ...django, Pipfile: 'psycopg = "*"' });

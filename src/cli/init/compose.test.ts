@@ -63,7 +63,7 @@ test('a server that the Compose file lacks is added as a role', () => {
   expect(text).toContain('ports: { client: 3000 }');
 });
 
-test('a service whose port only its .env has gets that', () => {
+test('a service gets its port from .env if nothing else names one', () => {
   const files = { Dockerfile: 'FROM node\nCMD ["node", "a.js"]', '.env': 'PORT=4000' };
   expect(initialized('  api: { build: . }\n', files).text).toContain('ports: { client: 4000 }');
 });
@@ -112,7 +112,7 @@ test('two instances of a web service get actions, at their HTTP port', () => {
   expect(text).not.toContain('which of these');
 });
 
-test('in doubt the candidates are listed, unless the user has chosen', async () => {
+test('ambiguous candidates are listed, unless the user has chosen one', async () => {
   const services = '  orders: { image: a, ports: [80] }\n  users: { image: b, ports: [81] }\n';
   expect(initialized(services).text).toMatch(/FILL IN: which.*\n.*orders \(a, port 80\)\n.*users /);
   const candidates = candidatesIn(

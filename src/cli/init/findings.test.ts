@@ -7,7 +7,7 @@ describe('package.json', () => {
   const found = (manifest: object) =>
     packageFindings(JSON.stringify(manifest), (file) => file === 'lib/server.js');
 
-  test('says the name, the command and its port', () => {
+  test('gives the name, the command and its port', () => {
     expect(found({ name: 'kv', scripts: { start: 'node server.js --port 9000' } })).toEqual({
       name: { value: 'kv', from: 'package.json' },
       command: {
@@ -32,7 +32,7 @@ describe('package.json', () => {
     ]);
   });
 
-  test('without a script, the main file is what is started', () => {
+  test('falls back to the main file without a start script', () => {
     expect(found({ main: 'lib/server.js' }).command).toEqual({
       value: ['node', 'lib/server.js'],
       from: 'package.json (main)',
@@ -40,7 +40,7 @@ describe('package.json', () => {
     expect(found({ main: 'index.js' })).toEqual({});
   });
 
-  test('with neither, a file with the usual name of a server', () => {
+  test('falls back to a common entry file name without either', () => {
     const exists = (file: string): boolean => ['index.ts', 'server.mjs', 'util.js'].includes(file);
     expect(packageFindings('{"main":"index.js"}', exists).command).toEqual({
       value: ['node', 'server.mjs'],
@@ -79,7 +79,7 @@ describe('the program of a Node.js server', () => {
 describe('Dockerfile', () => {
   const found = (...lines: string[]) => dockerfileFindings(lines.join('\n'), 'kv');
 
-  test('says which ports, once each, and which folder', () => {
+  test('gives the ports, without duplicates, and the data folder', () => {
     expect(
       found('FROM node:24', 'EXPOSE 8080 8081/tcp \\', '  8080', 'expose 9', 'VOLUME ["/data"]'),
     ).toEqual({
@@ -89,7 +89,7 @@ describe('Dockerfile', () => {
     });
   });
 
-  test('not ports that are none, or not of TCP, or a variable', () => {
+  test('ignores ports that are invalid, not TCP, or a variable', () => {
     expect(found('EXPOSE $PORT 53/udp 70000', '# EXPOSE 8080')).not.toHaveProperty('ports');
   });
 });

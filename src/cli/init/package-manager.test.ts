@@ -76,7 +76,7 @@ test.each<[string[], string, string]>([
   });
 });
 
-test('Yarn is told if only the root of the workspace has dsp', () => {
+test('Yarn gets --top-level if only the root of the workspace has dsp', () => {
   const dependent = { workspaces: ['apps/*'], devDependencies: { 'dsp-harness': '*' } };
   const files = { ...berryLock, ...member, 'package.json': dependent };
   expect(found(files, 'apps/api').dsp).toBe('yarn run --top-level dsp');
@@ -85,7 +85,7 @@ test('Yarn is told if only the root of the workspace has dsp', () => {
   );
 });
 
-test('npx is kept in a folder below a member of a workspace', () => {
+test('npx stays in a subfolder of a workspace member', () => {
   expect(found(root(['apps/*']), 'apps/api').dsp).toBe('npx --no -- dsp');
   expect(found(root(['apps/*']), 'apps/api/faults').dsp).toBe('npx --no --no-workspaces -- dsp');
 });

@@ -102,7 +102,7 @@ describe('dsp init', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test('a script of the example that is there already is left, and nothing else is written', () => {
+  test('an existing script of the example is kept, and nothing else is written', () => {
     const { folder, begin } = initIn({ 'valkey.sh': 'mine' }, 'redis');
     expect(begin).toThrow(`${join(folder, 'valkey.sh')} already exists and is left unchanged`);
     expect(readdirSync(folder)).toEqual(['valkey.sh']);

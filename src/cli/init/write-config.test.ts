@@ -26,8 +26,8 @@ const written = (files: Readonly<Record<string, string>>, name?: string) => {
   return { file: basename(path), text: readFileSync(path, 'utf8'), survey: surveyed };
 };
 
-describe('what is written', () => {
-  test('has what was found, with where it was found', () => {
+describe('the generated configuration', () => {
+  test('has the detected values with their sources', () => {
     const { text } = written({
       'package.json': '{"name":"@acme/kv","scripts":{"start":"node kv.js"}}',
       Dockerfile: 'EXPOSE 80 81\nVOLUME /var/kv',
@@ -90,7 +90,7 @@ describe('what is written', () => {
     expect(text).toContain("runtime: 'docker',");
   });
 
-  test('no text that was found gets out of its place', () => {
+  test('escapes every detected string', () => {
     const name = "k'); process.exit(1); //\n v";
     const { text } = written({
       'package.json': JSON.stringify({ name, main: "a'b\n.js" }),
@@ -117,7 +117,7 @@ describe('what is written', () => {
   });
 });
 
-describe('nothing is written over anything', () => {
+describe('no file is overwritten', () => {
   test.each(configFileNames)('where %s is there already', (name) => {
     const folder = folderOf({ [name]: 'mine' });
     expect(() => writeConfig(folder, survey(folder, []))).toThrow(
@@ -130,7 +130,7 @@ describe('nothing is written over anything', () => {
     expect(readFileSync(join(folder, name), 'utf8')).toBe('mine');
   });
 
-  test('nor where there is no folder', () => {
+  test('a missing folder is rejected', () => {
     const folder = folderOf({ file: '' });
     for (const path of [join(folder, 'nowhere'), join(folder, 'file')])
       expect(() => writeConfig(path, survey(path, []))).toThrow(

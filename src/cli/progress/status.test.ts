@@ -11,21 +11,21 @@ const at = (elapsedSeconds: number, operations: number, more = {}): RunSnapshot 
 });
 
 describe('the status of a run', () => {
-  test('the rate is that since the earlier sight, not since the beginning', () => {
+  test('the rate is measured since the earlier snapshot, not since the start', () => {
     expect(statusLine(at(10, 1000), at(12, 1100))).toBe(
       '12 s · load · 50 ops/s · 80 ok 3 fail 2 info · no fault',
     );
   });
 
-  test('the first sight has the rate since the beginning', () => {
+  test('the first snapshot has the rate since the start', () => {
     expect(statusLine(undefined, at(2, 100))).toContain('50 ops/s');
   });
 
-  test('two sights at the same time have no rate, rather than an infinite one', () => {
+  test('two simultaneous snapshots do not give an infinite rate', () => {
     expect(statusLine(at(2, 50), at(2, 100))).toContain(' 0 ops/s');
   });
 
-  test('names the faults in force, an uncertain one with a question mark, and the leader', () => {
+  test('names the active faults, an uncertain one with a question mark, and the leader', () => {
     const faults = {
       partition: { value: 1, sinceNs: 0, certain: true },
       kill: { value: 1, sinceNs: 0, certain: false },
@@ -34,7 +34,7 @@ describe('the status of a run', () => {
     expect(statusLine(undefined, now)).toContain('fault: partition, kill? · leader n3');
   });
 
-  test('before there are operations, the step, with the time once it lasts', () => {
+  test('shows only the step before any operation, and adds the time if it takes long', () => {
     const now = { ...at(1, 0), step: 'set-up', progress: undefined } as const;
     expect(statusLine(undefined, now)).toBe('set-up');
     expect(statusLine(now, { ...now, elapsedSeconds: 6 })).toBe('6 s · set-up');

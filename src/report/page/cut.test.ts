@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cut } from './cut.ts';
 
-test('a text is cut where it says something, and else left out', () => {
+test('a label is truncated if enough of it remains, and dropped otherwise', () => {
   expect(cut('append', 100)).toBe('append');
   expect(cut('generation-entered', 61)).toBe('generatio…');
   expect(cut('generation-entered', 20)).toBe('');

@@ -2,7 +2,7 @@ import { fc, test as propertyTest } from '@fast-check/vitest';
 import { afterEach, describe, expect, test } from 'vitest';
 import { bytes, counted, duration, moment, tellTimeBy, ticks } from './format.ts';
 
-describe('numbers as people read them', () => {
+describe('number formatting', () => {
   test.each([
     [0, '0 µs'],
     [850, '850 µs'],
@@ -13,7 +13,7 @@ describe('numbers as people read them', () => {
     expect(duration(us)).toBe(text);
   });
 
-  test('a moment is as fine as it must be', () => {
+  test('a time has the requested precision', () => {
     expect([moment(4_128_711, 1), moment(4_128_711), moment(4e6, 1e6), moment(4e6, 5e6)]).toEqual([
       '4.128711 s',
       '4.129 s',
@@ -22,7 +22,7 @@ describe('numbers as people read them', () => {
     ]);
   });
 
-  describe('where a history tells no times', () => {
+  describe('in a history without times', () => {
     afterEach(() => tellTimeBy('time'));
 
     test('are entries', () => {
@@ -32,7 +32,7 @@ describe('numbers as people read them', () => {
     });
   });
 
-  test('one is not many', () => {
+  test('one entry is singular', () => {
     expect([counted(1, 'operation'), counted(1200, 'operation')]).toEqual([
       '1 operation',
       '1,200 operations',

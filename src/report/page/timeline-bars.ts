@@ -28,7 +28,7 @@ export function drawBars(ground: Ground, operations: Operations, emphasis: Empha
   pen.globalAlpha = emphasis.named.size > 0 ? 0.35 : 1;
   for (const [lane, indexes] of operations.byLane.entries()) {
     const top = geometry.lanesTop + lane * geometry.laneHeight + 1;
-    drawLane(ground, operations, { places: indexes, top, style, isShown: emphasis.isShown });
+    drawLane(ground, operations, { indexes, top, style, isShown: emphasis.isShown });
   }
   pen.globalAlpha = 1;
   for (const index of emphasis.named) emphasise(ground, operations, style, index);
@@ -62,7 +62,7 @@ function barStyle({ pen, theme, geometry }: Ground): BarStyle {
 }
 
 interface Lane {
-  readonly places: readonly number[];
+  readonly indexes: readonly number[];
   readonly top: number;
   readonly style: BarStyle;
   readonly isShown: (index: number) => boolean;
@@ -72,9 +72,9 @@ function drawLane(ground: Ground, operations: Operations, lane: Lane): void {
   const { geometry } = ground;
   const busy = new Float32Array(Math.ceil(geometry.width) + 1);
   const notOk: number[] = [];
-  const first = firstEndingAfter(lane.places, operations.endUs, geometry.window.startUs);
-  for (let i = first; i < lane.places.length; i++) {
-    const index = lane.places[i]!;
+  const first = firstEndingAfter(lane.indexes, operations.endUs, geometry.window.startUs);
+  for (let i = first; i < lane.indexes.length; i++) {
+    const index = lane.indexes[i]!;
     if (operations.callUs[index]! > geometry.window.endUs) break;
     if (!lane.isShown(index)) continue;
     const from = geometry.x(operations.callUs[index]!);

@@ -28,7 +28,7 @@ describe('the window', () => {
     expect(panned({ startUs: 0, endUs: 100 }, 30)).toEqual({ startUs: 30, endUs: 130 });
   });
 
-  test('around spans there is air; around nothing there is no window', () => {
+  test('a window around spans has a margin, and there is none without spans', () => {
     expect(
       around([
         { startUs: 10_000, endUs: 20_000 },

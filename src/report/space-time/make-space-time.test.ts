@@ -58,12 +58,12 @@ describe('the diagram of a finding', () => {
     expect(made.leftOut).toBe(0);
   });
 
-  test('is none where no message is near it', () => {
+  test('is undefined if no message is near it', () => {
     expect(make([message(1000), message(2000)])).toBeUndefined();
     expect(make([])).toBeUndefined();
   });
 
-  test('has what nodes traced meanwhile, in the run’s time, and nothing of before', () => {
+  test('has the trace events of that period, in the run’s time, and no earlier ones', () => {
     const { events } = make([message(9000), message(11_000)], {
       trace: traceOf([moved(10_200), moved(2000)]),
     })!;
@@ -79,7 +79,7 @@ describe('the diagram of a finding', () => {
     ]);
   });
 
-  test('has a line for a node that exited unexpectedly, and none for the Node.js that the run tells of', () => {
+  test('has a line for a node that exited unexpectedly, and none for the run’s Node.js version', () => {
     const told = (f: string, value: object): Entry => ({
       index: 0,
       timeNs: 10_000_000,
@@ -97,7 +97,7 @@ describe('the diagram of a finding', () => {
     expect(events.map(({ event, node }) => [event, node])).toEqual([['node-exited', 'n2']]);
   });
 
-  test('tells what the finding rests on once, and as that', () => {
+  test('lists an event of the evidence once, marked as evidence', () => {
     const evidence = {
       timeUs: 10_200,
       node: 'n2',
@@ -118,7 +118,7 @@ describe('the diagram of a finding', () => {
     expect(made.events).toEqual([{ ...evidence, lifeline: 2, evidence: true }]);
   });
 
-  test('has the faults in force, not those that are over, nor those that were skipped', () => {
+  test('has the active faults, but not those that are over or were skipped', () => {
     const faults = [
       fault(0, 5000, 'installed'),
       fault(5000, 20_000, 'installed'),
@@ -127,7 +127,7 @@ describe('the diagram of a finding', () => {
     expect(make([message(9000), message(11_000)], { faults })!.faults).toEqual([1]);
   });
 
-  test('keeps routine apart: last of the kinds, within a limit of its own', () => {
+  test('lists routine kinds last, with a separate limit', () => {
     const beats = Array.from({ length: messagesMax + 5 }, (_, i) =>
       message(9000 + i, { kind: 'beat' }),
     );
@@ -139,7 +139,7 @@ describe('the diagram of a finding', () => {
     expect(made.leftOut).toBe(5);
   });
 
-  test('draws what is nearest of more messages than can be followed, and counts the others', () => {
+  test('keeps the messages nearest to the evidence, and counts the others', () => {
     const many = Array.from({ length: 5000 }, (_, i) => message(7000 + i));
     const made = make(many)!;
     expect(made.messages).toHaveLength(messagesMax);
@@ -147,7 +147,7 @@ describe('the diagram of a finding', () => {
     expect(made.messages[0]!.sentUs).toBe(10_000 - messagesMax / 2);
   });
 
-  test('gives strangers a line up to a limit, their names made visible', () => {
+  test('gives unknown hosts a line up to a limit, with their names escaped', () => {
     const strangers = Array.from({ length: 40 }, (_, i) =>
       message(9000 + i, { from: `evil\u202e${i}` as HostId }),
     );

@@ -34,14 +34,14 @@ const healed = (us: number, family: string): Draft => ({
 });
 const end: Draft = { us: 900, process: 'phase', type: 'info', f: 'done' };
 
-test('a killed node is down until it traces that it started, not since it did so before', () => {
+test('a killed node is down until its next start in the trace, not an earlier one', () => {
   const history = entries(struck(100, 'kill', { n1: 'dead', n2: 'running' }), healed(400, 'kill'));
   expect(outagesOf(history, traceOf([started(1, 20), started(1, 350)]), originNs)).toEqual([
     { node: 'n1', how: 'dead', startUs: 100, endUs: 350 },
   ]);
 });
 
-test('a paused node is so until that is healed, whatever another nemesis heals', () => {
+test('a paused node is down until that pause is healed, whatever another nemesis heals', () => {
   const history = entries(
     struck(100, 'pause', { n3: 'paused' }),
     healed(150, 'kill'),
@@ -76,7 +76,7 @@ test('a node that exited unexpectedly is down to the end', () => {
   ]);
 });
 
-test('other faults, and what a damaged history says, take no node down', () => {
+test('other faults and damaged entries take no node down', () => {
   const strange = { ...struck(10, 'kill', {}), value: { evidence: { after: 'dead' } } };
   const cut = { ...struck(10, 'partition', {}), value: { evidence: { cut: ['n1→n2'] } } };
   expect(outagesOf(entries(strange, cut, end), traceOf([]), originNs)).toEqual([]);

@@ -12,7 +12,7 @@ const everyMs = (from: number, to: number) =>
 describe('the window of a diagram', () => {
   const moments = [90_000, 50_000, 60_000];
 
-  test('holds the evidence with some air', () => {
+  test('covers the evidence with a margin', () => {
     expect(evidenceWindow(moments, everyMs(0, 200))).toEqual(range(46_000, 94_000));
   });
 
@@ -20,7 +20,7 @@ describe('the window of a diagram', () => {
     expect(evidenceWindow(moments, everyMs(55, 80))).toEqual(range(55_000, 80_500));
   });
 
-  test('is none without evidence, without messages, and where they are far apart', () => {
+  test('is undefined without evidence, without messages, or if they are far apart', () => {
     expect(evidenceWindow([], everyMs(0, 9))).toBeUndefined();
     expect(evidenceWindow(moments, [])).toBeUndefined();
     expect(evidenceWindow(moments, everyMs(120, 130))).toBeUndefined();

@@ -28,7 +28,7 @@ describe('junit.xml', () => {
     `);
   });
 
-  test('what is invalid is a failure', () => {
+  test('an invalid check is a failure', () => {
     const xml = junitXml([invalidRun('key 3 is not linearizable')]);
     expect(xml).toContain(
       '<failure type="invalid (safety)" message="key 3 is not linearizable">key 3 is not linearizable\n',
@@ -36,7 +36,7 @@ describe('junit.xml', () => {
     expect(xml).toContain('failures="1" errors="0"');
   });
 
-  test('what is unknown is an error and never skipped, for skipped counts as passed', () => {
+  test('an unknown check is an error and never skipped, because skipped counts as passed', () => {
     const [check] = judgedRun().verdict.checks;
     const checks = [{ ...check!, verdict: unknown('vacuous') }];
     const xml = junitXml([judgedRun({ verdict: 'unknown', reason: 'vacuous', checks })]);
@@ -71,7 +71,7 @@ describe('junit.xml', () => {
     expectWellFormed(junitXml([invalidRun(text, { error: text, replay: text })]));
   });
 
-  test('the check of well-formedness sees what is not', () => {
+  test('the well-formedness check rejects malformed XML', () => {
     expect(() => expectWellFormed('<a b="<"/>')).toThrow('is not well formed');
     expect(() => expectWellFormed('<a></b>')).toThrow('is not well formed');
     expect(() => expectWellFormed('<a>\u0001</a>')).toThrow('is not well formed');

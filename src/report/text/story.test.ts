@@ -49,7 +49,7 @@ test('a run is described line by line: time, client, operation, outcome', () => 
   `);
 });
 
-test('of a phase with very many operations the first are told, and how many more there are', () => {
+test('a long phase lists its first operations, and counts the rest', () => {
   const reads = Array.from({ length: 100 }, (): Unplaced[] => [
     { process: 0, type: 'invoke', f: 'read', value: null },
     { process: 0, type: 'ok', f: 'read', value: 1 },

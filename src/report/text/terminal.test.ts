@@ -10,7 +10,7 @@ const closing = (run: JudgedRun, paint: Paint = plain): string =>
   closingText(run, paint).join('\n');
 
 describe('the last lines of a run', () => {
-  test('say verdict, why, seed, folder and the commands to go on with', () => {
+  test('have the verdict, the reason, the seed, the folder and the next commands', () => {
     expect(closing(invalidRun('key 3 is not linearizable'))).toMatchInlineSnapshot(`
       "invalid (safety): key 3 is not linearizable
         1 of 1 check failed · 3 operations · 2 faults · seed 42
@@ -20,7 +20,7 @@ describe('the last lines of a run', () => {
     `);
   });
 
-  test('say of a valid run what it was judged by, and what is worth knowing', () => {
+  test('name the checks and the notes of a valid run', () => {
     const [check] = judgedRun().verdict.checks;
     const note = { type: 'no-failover', kind: 'note', summary: 'n1 led on', entries: [] } as const;
     const checks = [
@@ -93,7 +93,7 @@ describe('the last lines of a run', () => {
   });
 });
 
-describe('a run shown at length', () => {
+describe('the output of dsp show', () => {
   test('lists every checker with its findings and where they are', () => {
     expect(showText(invalidRun('key 3 is not linearizable'), plain).join('\n')).toContain(
       [

@@ -75,7 +75,7 @@ describe('a body', () => {
     expect(bodyOf(posting(schema), { 'parts/pets.yaml': pets })).toEqual({ kind: 'Cat', age: 2 });
   });
 
-  test('of a schema that contains itself has an end', () => {
+  test('is finite for a recursive schema', () => {
     const self = { $ref: '#/self' };
     const document = {
       ...posting(self),
@@ -251,7 +251,7 @@ test.each([
   expect(evaluated(surveyed).headers === undefined).toBe(first === '/login');
 });
 
-test('text from the file stays text', () => {
+test('strings from the file cannot become code', () => {
   const [first] = Object.values(evaluated(described(awkwardApi)).requests);
   expect(first![1]).toMatch(/^\/a'b%22c%60d\$\S+$/);
   expect(Object.entries(first![2] as object)).toEqual([

@@ -28,16 +28,16 @@ const found: DrawnCounterexample = {
 };
 
 describe('the order shown for an operation', () => {
-  test('is the chosen one where that has it', () => {
+  test('is the chosen one if that contains it', () => {
     expect(longestWith(found, 0, 0)).toBe(0);
     expect(longestWith(found, 0, 2)).toBe(2);
   });
 
-  test('is else the longest that has it', () => {
+  test('is otherwise the longest that contains it', () => {
     expect(longestWith(found, 3, 0)).toBe(2);
   });
 
-  test('is none where none has it', () => {
+  test('is undefined if none contains it', () => {
     expect(longestWith(found, 4, 0)).toBeUndefined();
   });
 });

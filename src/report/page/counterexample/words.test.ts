@@ -17,7 +17,7 @@ test('a small counterexample whose orders have all been tried needs no remark', 
   expect(remarks(found)).toEqual([]);
 });
 
-test('what a budget left undone, and what is not drawn, is said', () => {
+test('notes say what the budget cut short and what is not drawn', () => {
   expect(remarks({ ...found, exhaustive: false, smallest: false, operationsLeftOut: 2 })).toEqual([
     expect.stringContaining('before the smallest contradiction was found'),
     expect.stringContaining('there may be longer ones'),
@@ -25,7 +25,7 @@ test('what a budget left undone, and what is not drawn, is said', () => {
   ]);
 });
 
-test('where no order is known, it is said, and not that there may be longer ones', () => {
+test('without any order, the note says so and does not mention longer ones', () => {
   expect(remarks({ ...found, partials: [], exhaustive: false })).toEqual([
     expect.stringContaining('No order is shown'),
   ]);

@@ -8,7 +8,7 @@ const lines = fc.array(
   { maxLength: 40 },
 );
 
-describe('words in a diagram', () => {
+describe('labels in a diagram', () => {
   propertyTest.prop([lines])('are never on top of each other', (all) => {
     const spots = all.map((each) => spotsAlong(each, ['append generation 3', 'append']));
     const boxes = placeLabels(spots, all).flatMap((spot) => (spot === undefined ? [] : [spot.box]));
@@ -19,7 +19,7 @@ describe('words in a diagram', () => {
         ).toBe(true);
   });
 
-  test('are whole where there is room, fewer where there is less, none where there is none', () => {
+  test('are complete, shortened or omitted, depending on the room', () => {
     const along = (length: number) =>
       placeLabels([spotsAlong(line(0, 50, length, 60), ['append generation 3', 'append'])], [])[0];
     expect(along(300)?.text).toBe('append generation 3');
@@ -32,7 +32,7 @@ describe('words in a diagram', () => {
       expect(Math.abs(spotsAlong(arrow, ['append'])[0]!.turn)).toBeLessThan(90);
   });
 
-  test('keep off other arrows where they can, and stand on them where they cannot', () => {
+  test('avoid other arrows where possible', () => {
     const arrow = line(0, 100, 300, 100);
     const spots = [spotsAlong(arrow, ['append'])];
     const [free] = placeLabels(spots, [arrow]);
@@ -43,7 +43,7 @@ describe('words in a diagram', () => {
     expect(either).toBeDefined();
   });
 
-  test('beside a mark the earlier go first, and the later evade them', () => {
+  test('beside a mark are placed in order, and later ones avoid earlier ones', () => {
     const beside = spotsBeside(10, 50, ['leader-elected'], 200);
     const [first, second] = placeLabels([beside, beside], []);
     expect(first!.y).toBe(50);

@@ -90,7 +90,7 @@ describe('an operation', () => {
     expect(bars[0]!.x + bars[0]!.width).toBeLessThan(xs[0]!);
   });
 
-  test('has a lane of its own while another is under way, and not after it', () => {
+  test('has a separate lane only while another is in progress', () => {
     const calls = [
       call(1, 2000, 4000),
       call(2, 3000, 5000),
@@ -114,7 +114,7 @@ describe('an operation', () => {
   });
 });
 
-test('it is as wide as was asked, or as its lines need', () => {
+test('the diagram is as wide as requested, or as its lines need', () => {
   const one = diagram(message(2000, 2500));
   expect(layOut(one, [], all).width).toBeCloseTo(900);
   expect(layOut(one, [], { ...all, widthMin: 100 }).width).toBeGreaterThan(300);

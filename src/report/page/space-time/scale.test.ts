@@ -24,17 +24,17 @@ describe('elastic time', () => {
     expect(scale.us(scale.y(us))).toBeCloseTo(us, 3);
   });
 
-  test('is to scale where it need not be otherwise', () => {
+  test('is to scale within its limits', () => {
     const { y } = elasticScale(range(0, 3000), [1000, 1800], elasticity);
     expect([y(0), y(1000), y(1400), y(1800), y(3000)]).toEqual([0, 10, 14, 18, 30]);
   });
 
-  test('says what it shortened, and nothing of what it did not', () => {
+  test('reports breaks only where it compressed time', () => {
     const { breaks } = elasticScale(range(0, 100_000), [1000], elasticity);
     expect(breaks).toEqual([{ top: 10, bottom: 50, lengthUs: 99_000 }]);
   });
 
-  test('gives words the room that they need', () => {
+  test('gives labels the room that they need', () => {
     const minimum = { ...range(1000, 1200), height: 20 };
     const { y } = elasticScale(range(0, 3000), [1000, 1100, 1200], elasticity, [minimum]);
     expect(y(1200) - y(1000)).toBe(20);
@@ -42,7 +42,7 @@ describe('elastic time', () => {
   });
 });
 
-test('the axis names round moments, in order, and none within a break', () => {
+test('the axis has round times, in order, and none within a break', () => {
   const tall = { ...elasticity, pixelsPerUs: 0.05, gapMax: 200 };
   const scale = elasticScale(range(1037, 53_977), [1500, 2113, 52_001], tall);
   const ticks = ticksOf(scale, 20);

@@ -72,12 +72,12 @@ describe('a cycle of transactions', () => {
     expect(layOut(cycle([2, 2, 2, 2]), 400).width).toBeLessThanOrEqual(400);
   });
 
-  test('two arrows to and fro are apart', () => {
+  test('two arrows in opposite directions do not overlap', () => {
     const [there, back] = layOut(cycle([1, 1]), 1200).arrows;
     expect(Math.abs(there!.label.y - back!.label.y)).toBeGreaterThan(20);
   });
 
-  test('of many micro-operations those are shown that its arrows are about', () => {
+  test('a long transaction shows the micro-operations that its arrows refer to', () => {
     const drawn = cycle([1, 1]);
     const [first, second] = drawn.transactions;
     const micros = [...Array.from({ length: 12 }, (_, i) => `append 9 ${i}`), 'read 5 → [0]'];
@@ -88,7 +88,7 @@ describe('a cycle of transactions', () => {
   });
 });
 
-test('a micro-operation is of its key, and of no other that begins alike', () => {
+test('a micro-operation matches its key, and not others with the same prefix', () => {
   expect(['append 5 3', 'read 5', 'read 5 → [1]'].map((micro) => isOf(micro, '5'))).toEqual([
     true,
     true,
