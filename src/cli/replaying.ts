@@ -33,7 +33,7 @@ export async function replay(
   const history = readHistory(folder);
   const exact = traitsOf(plan.runtime).isVirtual;
   const { hasPlannedLoad, isExhaustive } = modeTraitsOf(plan);
-  const replayPlan: Plan =
+  const planToRun: Plan =
     exact || !hasPlannedLoad || plan.schedule !== undefined
       ? plan
       : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
@@ -49,7 +49,7 @@ export async function replay(
     checkDeterminism: false,
   };
   if (search) return (await import('./replay-search.ts')).replayWithSearch(run, settings);
-  const status = await runAll(Array<Plan>(times).fill(replayPlan), {
+  const status = await runAll(Array<Plan>(times).fill(planToRun), {
     ...settings,
     onResult: (result) => {
       if (!exact) return;
