@@ -1,4 +1,7 @@
-/** Assertions and failpoints of simulated nodes, which call dsp directly. */
+/**
+ * Collects the assertions of simulated nodes and decides when their failpoints fire. The nodes run
+ * in dsp's process, so `dsp-harness/assert` calls this module directly.
+ */
 import { type Channel, firstTimes, isFiring, simulatorSlot } from '../assert/protocol.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { ActiveFailpoints, Assertions } from '../core/seams/assertions.ts';
@@ -8,16 +11,19 @@ import { Collector } from '../runtimes/assertions/collector.ts';
 import type { VirtualTime } from './clock/virtual-time.ts';
 import { currentProcess } from './process/node-process.ts';
 
-/** The promises of a process that has ended still settle, and may see any state. */
-function channelNow(): Channel | undefined {
+/**
+ * The channel of the node that is running. A dead process has none, because its promises still
+ * settle and may assert on any state.
+ */
+function currentChannel(): Channel | undefined {
   const process = currentProcess();
   return process?.state === 'dead' ? undefined : process?.assertions;
 }
 
 simulatorSlot().channel = {
-  isNew: (kind, message, condition) => channelNow()?.isNew(kind, message, condition) === true,
-  write: (line) => channelNow()?.write(line),
-  fires: (name) => channelNow()?.fires(name) === true,
+  isNew: (kind, message, condition) => currentChannel()?.isNew(kind, message, condition) === true,
+  write: (line) => currentChannel()?.write(line),
+  fires: (name) => currentChannel()?.fires(name) === true,
 };
 
 export interface SimulatedAssertions extends Assertions {
@@ -27,12 +33,15 @@ export interface SimulatedAssertions extends Assertions {
 export function simulatedAssertions(time: VirtualTime, topology: Topology): SimulatedAssertions {
   const collector = new Collector();
   const isNew = firstTimes();
-  const strikable = faultNodes(topology);
+  const eligibleNodes = faultNodes(topology);
   let fault: ActiveFailpoints | undefined;
   let moment = { atNs: -1, calls: 0 };
-  /** It depends on the moment, so that leaving out an operation does not change other calls. */
+  /**
+   * The decision depends on the virtual time, not on a global call count, so removing an operation
+   * from a run does not change the other decisions.
+   */
   const fires = (node: NodeId, name: string): boolean => {
-    if (fault === undefined || !strikable.includes(node)) return false;
+    if (fault === undefined || !eligibleNodes.includes(node)) return false;
     const atNs = Math.round(time.nowMs * nsPerMs);
     if (moment.atNs !== atNs) moment = { atNs, calls: 0 };
     if (!isFiring(fault, name, `${node}/${atNs}/${moment.calls++}`)) return false;
@@ -47,7 +56,7 @@ export function simulatedAssertions(time: VirtualTime, topology: Topology): Simu
     }),
     listen: collector.listen,
     flush: () => collector.damaged,
-    activate: (given) => void (fault = given),
+    activate: (failpoints) => void (fault = failpoints),
     firedCount: () => collector.firedCount,
     deactivate() {
       fault = undefined;

@@ -15,7 +15,7 @@ export interface NetworkConditions {
   readonly latencyMsMax: number;
   /** The share of frames that take up to ten times as long, as if behind a queue. */
   readonly slowShare: number;
-  /** How often a permanently open connection breaks by itself. */
+  /** How often a permanently open connection is reset at random. */
   readonly lossesPerHour: number;
 }
 
@@ -59,9 +59,10 @@ const unreliableNetwork = (random: Random): Partial<NetworkConditions> => ({
   lossesPerHour: Math.round(logUniform(random, 20, 3000)),
 });
 
+/** Whether any condition is worse than on a quiet host. */
 export const areHarsh = (conditions: Conditions): boolean =>
   Object.entries(quietConditions).some(
-    ([name, calm]) => conditions[name as keyof Conditions] > calm,
+    ([name, quietValue]) => conditions[name as keyof Conditions] > quietValue,
   );
 
 /** Three significant digits are precise enough, and short to read. */

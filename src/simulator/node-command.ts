@@ -1,4 +1,4 @@
-/** The command of a server that can be simulated: Node.js with a program. */
+/** Finds out which executable a server's command starts, to decide whether it can be simulated. */
 import { basename } from 'node:path';
 import type { NodeId } from '../core/model/ids.ts';
 import { type Launched, launchSpec, trialPlacement } from '../runtimes/launch-spec.ts';
@@ -7,8 +7,9 @@ export const isNodeJs = (program: string | undefined): boolean =>
   program !== undefined && basename(program) === 'node';
 
 /**
- * The program that the node's command starts, before it has folders. `node` for a command that
- * cannot be known without them: its start decides. Undefined for a role without a command.
+ * The executable in a node's command, computed before the node's folders exist. Returns `node` if
+ * the command cannot be computed without them, which defers the check to startup. Returns undefined
+ * for a role without a command.
  */
 export function programOf(spec: Launched, node: NodeId): string | undefined {
   try {

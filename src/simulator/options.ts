@@ -5,14 +5,14 @@ import type { Limits } from './nodejs/limits.ts';
 
 type Options = Readonly<Record<string, string>>;
 
-const base = 'sim.conditions';
-/** The earlier name of `base`, and the earlier names of its values. */
-const weather = 'sim.weather';
-const earlier: Options = { drawn: 'random', fair: 'calm' };
-const latency = 'sim.latency-ms';
+const conditionsOption = 'sim.conditions';
+/** The deprecated name of `sim.conditions`, and the deprecated names of its values. */
+const weatherOption = 'sim.weather';
+const deprecatedValues: Options = { drawn: 'random', fair: 'calm' };
+const latencyOption = 'sim.latency-ms';
 
 /** Options with a single number, and the condition that each sets. */
-const numbers = {
+const numberOptions = {
   'sim.slow-share': {
     description: 'the share of all frames that take up to ten times as long',
     field: 'slowShare',
@@ -29,79 +29,87 @@ const numbers = {
   { readonly description: string; readonly field: keyof Conditions; readonly max: number }
 >;
 
-const split = 'sim.split-share';
-const hold = 'sim.hold-share';
-const fileDelay = 'sim.file-delay-ms';
-const busy = 'sim.busy-seconds';
-const memory = 'sim.memory-megabytes';
-const usualSplitShare = 0.05;
-const usualHoldShare = 0.05;
-const usualBusySeconds = 10;
+const splitOption = 'sim.split-share';
+const holdOption = 'sim.hold-share';
+const fileDelayOption = 'sim.file-delay-ms';
+const busyOption = 'sim.busy-seconds';
+const memoryOption = 'sim.memory-megabytes';
+const defaultSplitShare = 0.05;
+const defaultHoldShare = 0.05;
+const defaultBusySeconds = 10;
 
 /** Every option with its description. */
 export const simOptions: Options = {
-  [base]:
+  [conditionsOption]:
     'network and disk conditions that no other option sets: random (default, by the seed) or calm, as on a quiet host',
-  [weather]: `the earlier name of ${base}, with drawn for random and fair for calm`,
-  [latency]: `how long a frame takes, least and most (calm: ${quietConditions.latencyMsMin}-${quietConditions.latencyMsMax})`,
+  [weatherOption]: `the earlier name of ${conditionsOption}, with drawn for random and fair for calm`,
+  [latencyOption]: `how long a frame takes, least and most (calm: ${quietConditions.latencyMsMin}-${quietConditions.latencyMsMax})`,
   ...Object.fromEntries(
-    Object.entries(numbers).map(([name, { description, field }]) => [
+    Object.entries(numberOptions).map(([name, { description, field }]) => [
       name,
       `${description} (calm: ${quietConditions[field]})`,
     ]),
   ),
-  [split]: `the share of a Node.js program's reads that get only a part of what has arrived (${usualSplitShare}; calm: 0)`,
-  [hold]: `the share of a database's writes and statements in transactions that are held back for up to 0.2 s (${usualHoldShare}; calm: 0)`,
-  [fileDelay]:
+  [splitOption]: `the share of a Node.js program's reads that get only a part of what has arrived (${defaultSplitShare}; calm: 0)`,
+  [holdOption]: `the share of a database's writes and statements in transactions that are held back for up to 0.2 s (${defaultHoldShare}; calm: 0)`,
+  [fileDelayOption]:
     "the longest random delay of a Node.js program's file calls (0.5); with 0 they keep their order",
-  [busy]: `how long a Node.js program or a database may compute without a pause, in processor time (${usualBusySeconds})`,
-  [memory]: 'how much memory a run of Node.js programs may take (by the limit of the heap)',
+  [busyOption]: `how long a Node.js program or a database may compute without a pause, in processor time (${defaultBusySeconds})`,
+  [memoryOption]: 'how much memory a run of Node.js programs may take (by the limit of the heap)',
 };
 
-export const splitShareOf = (options: Options): number => shareOf(split, options, usualSplitShare);
+export const splitShareOf = (options: Options): number =>
+  shareOf(splitOption, options, defaultSplitShare);
 
-export const holdShareOf = (options: Options): number => shareOf(hold, options, usualHoldShare);
+export const holdShareOf = (options: Options): number =>
+  shareOf(holdOption, options, defaultHoldShare);
 
-export const fileDelayOf = ({ [fileDelay]: text }: Options): number | undefined =>
-  text === undefined ? undefined : numberOf(fileDelay, text, 60_000, 0);
+export const fileDelayOf = ({ [fileDelayOption]: text }: Options): number | undefined =>
+  text === undefined ? undefined : parseNumber(fileDelayOption, text, 60_000, 0);
 
-function shareOf(name: string, options: Options, usual: number): number {
+function shareOf(name: string, options: Options, defaultShare: number): number {
   const text = options[name];
-  if (text !== undefined) return numberOf(name, text, 1, usual);
-  return ['calm', 'fair'].includes(options[base] ?? options[weather] ?? '') ? 0 : usual;
+  if (text !== undefined) return parseNumber(name, text, 1, defaultShare);
+  return ['calm', 'fair'].includes(options[conditionsOption] ?? options[weatherOption] ?? '')
+    ? 0
+    : defaultShare;
 }
 
 export function limitsOf(options: Options): Limits {
-  const given = (name: string, example: number): number | undefined =>
+  const optionValue = (name: string, example: number): number | undefined =>
     options[name] === undefined
       ? undefined
-      : Math.max(1, numberOf(name, options[name], 1_000_000, example));
-  return { busySeconds: given(busy, 60) ?? usualBusySeconds, megabytes: given(memory, 8192) };
+      : Math.max(1, parseNumber(name, options[name], 1_000_000, example));
+  return {
+    busySeconds: optionValue(busyOption, 60) ?? defaultBusySeconds,
+    megabytes: optionValue(memoryOption, 8192),
+  };
 }
 
 /** The conditions of a run with these options; throws a usage error for any invalid value. */
 export function conditionsOf(options: Options, seed: string): Conditions {
+  // Called only to validate their options.
   splitShareOf(options);
   holdShareOf(options);
   fileDelayOf(options);
   limitsOf(options);
-  const given = Object.entries(numbers).flatMap(([name, { field, max }]) =>
+  const overrides = Object.entries(numberOptions).flatMap(([name, { field, max }]) =>
     options[name] === undefined
       ? []
-      : [[field, numberOf(name, options[name], max, quietConditions[field])] as const],
+      : [[field, parseNumber(name, options[name], max, quietConditions[field])] as const],
   );
   return {
-    ...baseConditions(options[base] ?? options[weather], seed),
-    ...latencyOf(options[latency]),
-    ...Object.fromEntries(given),
+    ...baseConditions(options[conditionsOption] ?? options[weatherOption], seed),
+    ...latencyOf(options[latencyOption]),
+    ...Object.fromEntries(overrides),
   };
 }
 
 function baseConditions(text: string | undefined, seed: string): Conditions {
-  const value = text === undefined ? 'random' : (earlier[text] ?? text);
+  const value = text === undefined ? 'random' : (deprecatedValues[text] ?? text);
   if (value === 'random') return drawConditions(seed);
   if (value === 'calm') return quietConditions;
-  throw usageError(`--option ${base} is "${text}": expected random or calm`, 'random');
+  throw usageError(`--option ${conditionsOption} is "${text}": expected random or calm`, 'random');
 }
 
 const latencyMsLimit = 60_000;
@@ -113,13 +121,13 @@ function latencyOf(text: string | undefined): Partial<Conditions> {
   const latencyMsMax = Number(most);
   if (!(latencyMsMin <= latencyMsMax && latencyMsMax <= latencyMsLimit))
     throw usageError(
-      `--option ${latency} is "${text}", not MIN-MAX in milliseconds, at most ${latencyMsLimit}`,
+      `--option ${latencyOption} is "${text}", not MIN-MAX in milliseconds, at most ${latencyMsLimit}`,
       '0.1-0.5',
     );
   return { latencyMsMin, latencyMsMax };
 }
 
-function numberOf(name: string, text: string, max: number, example: number): number {
+function parseNumber(name: string, text: string, max: number, example: number): number {
   const value = Number(text);
   if (text.trim() !== '' && value >= 0 && value <= max) return value;
   throw usageError(`--option ${name} is "${text}", not a number from 0 to ${max}`, `${example}`);

@@ -47,13 +47,13 @@ export function notSimulated(system: System): string | undefined {
     if (system.roles[name]!.stepped !== undefined) continue;
     const program = programOf({ system, topology, seed: '', options: {} }, nodes[0]!);
     if (mayStartNodeJs(program)) continue;
-    const how = program === undefined ? 'has no command' : `is started by ${program}`;
-    return `${nameOfRole(system, name)} ${how}, and ${onlyNodeJs}; --runtime process or docker runs it`;
+    const problem = program === undefined ? 'has no command' : `is started by ${program}`;
+    return `${nameOfRole(system, name)} ${problem}, and ${onlyNodeJs}; --runtime process or docker runs it`;
   }
   return undefined;
 }
 
-/** The programs of a cluster's nodes, and how others talk to them. */
+/** The programs of a cluster's nodes, and how clients and health checks reach them. */
 export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clientAddresses'> {
   readonly program: SimulatedProgram;
   readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
@@ -80,12 +80,12 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
   const time = new VirtualTime();
   let clients: Promise<ClientsHost> | undefined;
   let network: SimulatedNetwork | undefined;
-  // Loaded when they are needed: most simulations have no such programs.
+  // Imported lazily, because most simulations run no Node.js programs.
   const simulated = (): Promise<ClientsHost> =>
     (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
   const programsOf = async (spec: ClusterSpec): Promise<SimulatedNodes> => {
     if (usesEnv(spec.system))
-      return ownPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!);
+      return envPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!);
     const host = await simulated();
     return spec.system.stdio === undefined
       ? (await import('./servers.ts')).servers(spec, host)
@@ -126,7 +126,7 @@ function openBackend(
     options.output ?? outputInFolder(spec.runFolder, spec.topology.nodes, () => clock.now()),
   );
   const conditions = conditionsOf(spec.options, spec.seed);
-  const onExit = new Map<NodeId, (how: string) => void>();
+  const onExit = new Map<NodeId, (status: string) => void>();
   const logs = new Map<NodeId, string[]>();
   const assertions = rulesOf(spec).assertions
     ? simulatedAssertions(time, spec.topology)
@@ -200,18 +200,18 @@ const withLastLines = (output: NodeOutput, logs: Map<NodeId, string[]>): NodeOut
 
 /**
  * With databases, random connection resets happen only under load. Otherwise a migration, or a
- * `once` with hundreds of queries, would fail through no mistake of the user.
+ * `once` with hundreds of queries, would fail although the user's code is correct.
  */
 function withDatabases({ versions }: Databases, network: SimulatedNetwork): WithDatabases {
   network.allowLosses(false);
   return { servers: versions, onLoad: (isRunning) => network.allowLosses(isRunning) };
 }
 
-/** The number of lines in which an error message is looked for. */
+/** How many of the last log lines are kept, to search them for an error message. */
 const logLinesMax = 500;
 
 /** Programs written against Env, whose clients exchange frames with them. */
-function ownPrograms(
+function envPrograms(
   spec: ClusterSpec,
   { program, connect, hasImmutableFrames = false }: SimulatedSystem,
 ): SimulatedNodes {
@@ -239,13 +239,13 @@ function ownPrograms(
 }
 
 /**
- * Starts a node's process, and puts the callback for an exit by itself into `onExit`. `logs` gets
- * the lines of each node's current process: runs in memory have no files to quote from.
+ * Starts a node's process, and registers the callback for an unexpected exit in `onExit`. `logs`
+ * collects the lines of each node's current process, because in-memory runs have no log files.
  */
 const launchIn =
   (
     simulation: Simulation,
-    onExit: Map<NodeId, (how: string) => void>,
+    onExit: Map<NodeId, (status: string) => void>,
     logs: Map<NodeId, string[]>,
   ): Launch =>
   async (node) => {

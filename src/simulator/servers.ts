@@ -54,15 +54,15 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   const rules = rulesOf(spec);
   const splitShare = splitShareOf(spec.options);
   let simulation: Simulation;
-  const place = (): SimulatedPlace => ({
+  const cluster = (): SimulatedPlace => ({
     network: simulation.network,
     members: nodes,
     nodeNamed,
     rules,
     splitShare,
     fileDelayMs: fileDelayOf(spec.options),
-    refuse(what) {
-      const error = refusalError(what, '--runtime sim: ');
+    refuse(feature) {
+      const error = refusalError(feature, '--runtime sim: ');
       lost.abort(error);
       return error;
     },
@@ -71,7 +71,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   const nodeJs = nodeJsProgram(
     (node) => commands.get(node)!,
     (env, process) =>
-      simulatedHost(process, place(), {
+      simulatedHost(process, cluster(), {
         ...env,
         disk: simulation.disk(env.node),
         occupy: (durationMs) => process.occupy(durationMs),
@@ -96,18 +96,18 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       for (const [node, { server }] of databases.byNode)
         simulation.network.databases.set(node, server.protocol);
       if (rules.wireLayer) resources.use(hideEventLoopFrames());
-      clients.join(place());
+      clients.join(cluster());
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
     health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
     members: { listeningPorts: async (node) => simulation.network.listeningPorts(node) },
-    links: linksOf(spec, place),
+    links: linksOf(spec, cluster),
   };
 }
 
 const linksOf = (
   spec: ClusterSpec,
-  place: () => SimulatedPlace,
+  cluster: () => SimulatedPlace,
 ): NonNullable<SimulatedNodes['links']> => ({
   probe: (link, timeoutMs, bytesMin) =>
     probeLink(
@@ -115,10 +115,10 @@ const linksOf = (
       { host: link.to, port: portsOfLink(spec, link)[0]! },
       scriptFor(probeScripts(spec), link, bytesMin),
       timeoutMs,
-      surroundingsAt(place(), link.from),
+      surroundingsAt(cluster(), link.from),
     ),
   closedPorts: async (link) =>
-    portsOfLink(spec, link).filter((port) => !place().network.isListening(link.to, port)),
+    portsOfLink(spec, link).filter((port) => !cluster().network.isListening(link.to, port)),
 });
 
 /** A name of several nodes resolves to each of them in turn, as with round-robin DNS. */
@@ -133,16 +133,16 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
   };
 }
 
-/** The programs of the nodes that are not stepped. */
-async function commandsOf(given: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
-  const { followsImages } = rulesOf(given);
-  const roles = followsImages ? undefined : given.system.legacyRoles?.();
-  const spec = roles ? { ...given, system: { ...given.system, roles } } : given;
+/** The commands of the Node.js nodes, which are all nodes except the stepped databases. */
+async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
+  const { followsImages } = rulesOf(plannedSpec);
+  const roles = followsImages ? undefined : plannedSpec.system.legacyRoles?.();
+  const spec = roles ? { ...plannedSpec, system: { ...plannedSpec.system, roles } } : plannedSpec;
   const { nodes } = spec.topology;
   const mountsOf = (id: NodeId) => (rulesOf(spec).mounts && roleAt(spec, id).mounts?.(id)) || [];
   const shared = followsImages ? sharedFiles(nodes.map(mountsOf)) : undefined;
-  const own = nodes.filter((node) => roleAt(spec, node).stepped === undefined);
-  const commands = own.map(async (id): Promise<[NodeId, NodeCommand]> => {
+  const nodeJsNodes = nodes.filter((node) => roleAt(spec, node).stepped === undefined);
+  const commands = nodeJsNodes.map(async (id): Promise<[NodeId, NodeCommand]> => {
     const { ports, workingFolder = '.' } = roleAt(spec, id);
     const folders = { dataFolder: `/var/lib/${id}`, temporaryFolder: `/tmp/${id}` };
     const { command, environment } = launchSpec(spec, id, {
@@ -166,13 +166,16 @@ async function commandsOf(given: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeC
   return new Map(await Promise.all(commands));
 }
 
-/** Sockets on one host, for probes of its links. Under rules 1, each write is one read. */
-function surroundingsAt(place: SimulatedPlace, from: SimulatedHostId): Surroundings {
-  const { time } = place.network;
+/**
+ * Sockets on one host, for probes of its links. They use rules version 1, under which each write
+ * arrives as one read.
+ */
+function surroundingsAt(cluster: SimulatedPlace, from: SimulatedHostId): Surroundings {
+  const { time } = cluster.network;
   const process = { host: from, isProbe: true, run: (callback: () => void) => callback() };
   const host = simulatedHost(
     process,
-    { ...place, rules: rulesOf({ rules: 1 }), splitShare: 0 },
+    { ...cluster, rules: rulesOf({ rules: 1 }), splitShare: 0 },
     {
       random: seededRandom('probes'),
       wallNow: () => time.nowMs,

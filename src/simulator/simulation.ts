@@ -36,16 +36,16 @@ export interface SimulationOptions {
   readonly seed: number | string;
   readonly program: SimulatedProgram;
   readonly settings: NodeSettings;
-  /** By default those of a quiet host. */
+  /** Defaults to the conditions of a quiet host. */
   readonly conditions?: Partial<Conditions>;
   /** By default a clock that starts at 0. */
   readonly time?: VirtualTime;
   /** By default the simulation's own `trace` and `logs`. */
   readonly output?: NodeOutput;
-  /** Without it, the nodes' assertions and failpoints do nothing. */
+  /** If absent, the nodes' assertions and failpoints do nothing. */
   readonly assertionsOf?: ((node: NodeId) => Channel) | undefined;
-  /** Called for every node that exits by itself, with its status: `exit code 70`. */
-  readonly onExit?: (node: NodeId, how: string) => void;
+  /** Called for every node that exits without being killed, with its status: `exit code 70`. */
+  readonly onExit?: (node: NodeId, status: string) => void;
 }
 
 export class Simulation {
@@ -235,11 +235,11 @@ export class Simulation {
     return this.#hosts.get(node)!;
   }
 
-  /** Ends a process that exits by itself, unless it has already ended. */
-  #exit(process: NodeProcess, how: string): void {
+  /** Ends a process that exits without being killed, unless it has already ended. */
+  #exit(process: NodeProcess, status: string): void {
     if (process.state === 'dead') return;
     this.#end(process);
-    this.#options.onExit?.(process.host, how);
+    this.#options.onExit?.(process.host, status);
   }
 
   #end(process: NodeProcess): void {
@@ -262,11 +262,11 @@ interface Host {
 function forEachLink(
   one: readonly HostId[],
   other: readonly HostId[],
-  act: (from: HostId, to: HostId) => void,
+  visit: (from: HostId, to: HostId) => void,
 ): void {
   for (const a of one)
     for (const b of other) {
-      act(a, b);
-      act(b, a);
+      visit(a, b);
+      visit(b, a);
     }
 }

@@ -1,4 +1,7 @@
-/** Node.js programs that speak on standard input and output, as the nodes of a simulation. */
+/**
+ * Runs Maelstrom-style Node.js programs, which communicate over standard input and output, as the
+ * nodes of a simulation.
+ */
 import type { Env } from '../../nodes/sdk/env.ts';
 import { usageError } from '../core/errors.ts';
 import { rulesOf } from '../core/model/rules.ts';
@@ -20,7 +23,7 @@ import { fileDelayOf, limitsOf } from './options.ts';
 import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
 
-/** About what a pipe and a process's turn take on a real host. */
+/** Roughly the latency of a pipe and of scheduling a process on a real host. */
 const jitterMs = 1;
 
 export async function stdioNodes(
@@ -39,21 +42,21 @@ export async function stdioNodes(
   const { lost, connect, links, ...members } = cluster.members;
   const refused = new AbortController();
   let simulation: Simulation;
-  const place = (): SimulatedPlace => ({
+  const simulatedCluster = (): SimulatedPlace => ({
     network: simulation.network,
     members: spec.topology.nodes,
     nodeNamed: () => undefined,
     rules: rulesOf(spec),
     fileDelayMs: fileDelayOf(spec.options),
-    refuse(what) {
-      refused.abort(refusalError(what, '--runtime sim: '));
+    refuse(feature) {
+      refused.abort(refusalError(feature, '--runtime sim: '));
       return refused.signal.reason as ReturnType<typeof refusalError>;
     },
   });
   const program = nodeJsProgram(
     commandOf,
     (env, process) =>
-      simulatedHost(process, place(), {
+      simulatedHost(process, simulatedCluster(), {
         ...env,
         disk: simulation.disk(env.node),
         occupy: (durationMs) => process.occupy(durationMs),
@@ -94,7 +97,7 @@ const echoing = (env: Env): Env => ({
 async function commandsFor(command: readonly string[]): Promise<(node: NodeId) => NodeCommand> {
   const words = asNodeCall(command);
   if (words === undefined) {
-    // A missing file is the likelier mistake, and has a better message.
+    // Throws for a missing file, which is the likelier error and has a better message.
     executableOf(command);
     throw usageError(
       `--runtime sim: ${command[0]} is not a program for Node.js, and only those can be simulated`,

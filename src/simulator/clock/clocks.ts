@@ -1,4 +1,4 @@
-/** The runtime seam's `Clocks` on simulated hosts. */
+/** Implements clock faults (the runtime's `Clocks` interface) for simulated hosts. */
 import type { Clocks } from '../../core/seams/host-faults.ts';
 import type { Simulation } from '../simulation.ts';
 

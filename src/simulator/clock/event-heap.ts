@@ -2,7 +2,7 @@
  * Scheduled events, earliest first; events of the same moment run in the order in which they were
  * scheduled.
  *
- * A binary heap. Most timers are cancelled before they are due. Each event knows its place, so a
+ * A binary heap. Most timers are cancelled before they are due. Each event stores its index, so a
  * cancelled one is removed at once and the heap stays shallow.
  */
 export interface ScheduledEvent {
@@ -25,11 +25,11 @@ export class EventHeap {
 
   /** Cancels an event; does nothing if it has run or was already cancelled. */
   cancel(event: ScheduledEvent): void {
-    const { place } = event;
-    if (place === nowhere) return;
+    const { place: index } = event;
+    if (index === nowhere) return;
     event.place = nowhere;
     const last = this.#heap.pop()!;
-    if (last !== event) this.#siftUp(last, this.#sinkGap(place));
+    if (last !== event) this.#siftUp(last, this.#sinkGap(index));
   }
 
   first(): ScheduledEvent | undefined {
@@ -43,30 +43,30 @@ export class EventHeap {
   }
 
   /** Moves a gap down to a leaf by filling it with its earlier child, and returns that leaf. */
-  #sinkGap(place: number): number {
+  #sinkGap(index: number): number {
     const heap = this.#heap;
-    for (let child = 2 * place + 1; child < heap.length; child = 2 * place + 1) {
+    for (let child = 2 * index + 1; child < heap.length; child = 2 * index + 1) {
       if (child + 1 < heap.length && isBefore(heap[child + 1]!, heap[child]!)) child++;
-      this.#put(heap[child]!, place);
-      place = child;
+      this.#put(heap[child]!, index);
+      index = child;
     }
-    return place;
+    return index;
   }
 
-  #siftUp(event: ScheduledEvent, place: number): void {
-    while (place > 0) {
-      const above = (place - 1) >> 1;
-      const parent = this.#heap[above]!;
+  #siftUp(event: ScheduledEvent, index: number): void {
+    while (index > 0) {
+      const parentIndex = (index - 1) >> 1;
+      const parent = this.#heap[parentIndex]!;
       if (isBefore(parent, event)) break;
-      this.#put(parent, place);
-      place = above;
+      this.#put(parent, index);
+      index = parentIndex;
     }
-    this.#put(event, place);
+    this.#put(event, index);
   }
 
-  #put(event: ScheduledEvent, place: number): void {
-    this.#heap[place] = event;
-    event.place = place;
+  #put(event: ScheduledEvent, index: number): void {
+    this.#heap[index] = event;
+    event.place = index;
   }
 }
 

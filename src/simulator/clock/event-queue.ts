@@ -7,7 +7,7 @@
 import { EventHeap, isBefore, type ScheduledEvent } from './event-heap.ts';
 
 /** Bounds the cost of an insertion into the list. */
-const listedMax = 24;
+const listLengthMax = 24;
 
 export interface QueuedEvent extends ScheduledEvent {
   /** Its successor in the list. */
@@ -17,22 +17,22 @@ export interface QueuedEvent extends ScheduledEvent {
 export class EventQueue {
   readonly #heap = new EventHeap();
   #head: QueuedEvent | undefined;
-  #listed = 0;
+  #listLength = 0;
 
   insert(event: QueuedEvent): void {
     this.#heap.insert(event);
   }
 
-  /** For an event that is probably due soon. It cannot be cancelled. */
+  /** Inserts an event that is probably due soon. Such an event cannot be cancelled. */
   insertSoon(event: QueuedEvent): void {
-    if (this.#listed === listedMax) return this.insert(event);
+    if (this.#listLength === listLengthMax) return this.insert(event);
     let earlier: QueuedEvent | undefined;
     let later = this.#head;
     for (; later !== undefined && isBefore(later, event); later = later.next) earlier = later;
     event.next = later;
     if (earlier === undefined) this.#head = event;
     else earlier.next = event;
-    this.#listed += 1;
+    this.#listLength += 1;
   }
 
   cancel(event: ScheduledEvent): void {
@@ -51,7 +51,7 @@ export class EventQueue {
     this.#head = head.next;
     // Unlinked, or an event in V8's old generation would retain its successors until a full GC.
     head.next = undefined;
-    this.#listed -= 1;
+    this.#listLength -= 1;
     return head;
   }
 }

@@ -26,7 +26,7 @@ export class VirtualTime {
   /** Set while `start` has run out of events; continues with the next ones scheduled. */
   #wake: (() => void) | undefined;
   #eventsPerTurn = eventsPerTurn;
-  /** The host's work that virtual time waits for, and its last part. */
+  /** How many real promises virtual time is waiting for, and the last one in their chain. */
   #awaited = 0;
   #lastAwaited: Promise<unknown> = Promise.resolve();
 
@@ -64,16 +64,16 @@ export class VirtualTime {
   }
 
   /**
-   * Gives Node's event loop a turn after every event, for programs that use Node's streams: these
-   * go on in `nextTick` callbacks that add others.
+   * Gives Node's event loop a turn after every event. Programs that use Node's streams need this,
+   * because streams continue in chains of `nextTick` callbacks.
    */
   turnAfterEveryEvent(): void {
     this.#eventsPerTurn = 1;
   }
 
   /**
-   * Stops the clock until the host has done this work. Results arrive in the order of the calls,
-   * whichever the host finishes first.
+   * Stops the clock until a real promise has settled. Results are delivered in the order of the
+   * calls, regardless of which promise settles first.
    */
   async await<T>(work: Promise<T>): Promise<T> {
     this.#awaited += 1;
@@ -82,7 +82,7 @@ export class VirtualTime {
     try {
       return await result;
     } finally {
-      // The promises that continue with the result come first.
+      // Lets the callers that await the result run before the clock resumes.
       setImmediate(() => {
         this.#awaited -= 1;
         if (this.#awaited === 0) this.#wake?.();
@@ -135,7 +135,8 @@ export class VirtualTime {
       if (hasRun) queueTurn();
       else this.#wake = wake;
     };
-    // A node may wake the loop, and all later events would count as that node's.
+    // Bound to this async context. Otherwise, if a node wakes the loop, all later events would be
+    // attributed to that node.
     const wake = AsyncResource.bind(queueTurn);
     queueTurn();
     return () => {

@@ -1,4 +1,4 @@
-/** What the command of a simulated server asks of Node.js: its files, arguments and variables. */
+/** Parses the command of a simulated server into its entry file, arguments and environment. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
@@ -16,41 +16,45 @@ export interface ParsedCommand {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** Throws a usage error for a command that cannot be simulated. `who` names the role. */
-export function parseCommand(command: NodeCall, cwd: string, who: string): ParsedCommand {
-  const call = nodeCallOf(command, cwd, who);
-  const { execArgv, rest, envFiles } = nodeOptionsOf(call.words, who);
-  const env = { ...variablesIn(envFiles, cwd, who), ...call.env };
-  const all = nodeOptionsOf([...shellWords(env['NODE_OPTIONS'] ?? ''), ...execArgv], who);
-  const [name, ...given] = rest;
-  const file = name === undefined ? undefined : fileNamed(resolve(cwd, name));
+/** Throws a usage error if the command cannot be simulated. `label` names the role in errors. */
+export function parseCommand(command: NodeCall, cwd: string, label: string): ParsedCommand {
+  const call = nodeCallOf(command, cwd, label);
+  const { execArgv, rest, envFiles } = nodeOptionsOf(call.words, label);
+  const env = { ...readEnvFiles(envFiles, cwd, label), ...call.env };
+  const options = nodeOptionsOf([...shellWords(env['NODE_OPTIONS'] ?? ''), ...execArgv], label);
+  const [name, ...programArgs] = rest;
+  const file = name === undefined ? undefined : resolveEntryFile(resolve(cwd, name));
   if (file === undefined)
-    throw usageError(`--runtime sim: ${who} has no program: ${command.words.join(' ')}`);
+    throw usageError(`--runtime sim: ${label} has no program: ${command.words.join(' ')}`);
   const entry = {
     file,
-    preloads: all.preloads,
-    conditions: all.conditions,
+    preloads: options.preloads,
+    conditions: options.conditions,
     cwd,
     nodePath: (env['NODE_PATH']?.match(/[^:]+/g) ?? []).map((folder) => resolve(cwd, folder)),
-    hasTypeScriptLoader: call.hasTypeScriptLoader === true || all.hasTypeScriptLoader,
+    hasTypeScriptLoader: call.hasTypeScriptLoader === true || options.hasTypeScriptLoader,
   };
-  return { entry, argv: [process.execPath, file, ...given], execArgv, env };
+  return { entry, argv: [process.execPath, file, ...programArgs], execArgv, env };
 }
 
 /** A later file overrides an earlier one. */
-function variablesIn(files: NodeOptions['envFiles'], cwd: string, who: string): NodeJS.ProcessEnv {
+function readEnvFiles(
+  files: NodeOptions['envFiles'],
+  cwd: string,
+  label: string,
+): NodeJS.ProcessEnv {
   const variables = {};
   for (const { path, isOptional } of files) {
     if (existsSync(resolve(cwd, path)))
       Object.assign(variables, parseEnv(readFileSync(resolve(cwd, path), 'utf8')));
     else if (!isOptional)
-      throw usageError(`--runtime sim: ${who} has no file ${path} for --env-file`);
+      throw usageError(`--runtime sim: ${label} has no file ${path} for --env-file`);
   }
   return variables;
 }
 
 /** `node .` and `node dist/main` find their file as `require` does. */
-function fileNamed(path: string): string | undefined {
+function resolveEntryFile(path: string): string | undefined {
   try {
     return createRequire(import.meta.url).resolve(path);
   } catch {

@@ -1,9 +1,9 @@
-/** The command line of Node.js, taken apart: its own options, the program, and its arguments. */
+/** Splits the command line of `node` into Node's options, the program and its arguments. */
 import { usageError } from '../../core/errors.ts';
 import type { Preload } from '../nodejs/program-entry.ts';
 
 export interface NodeOptions {
-  /** As they were given. */
+  /** Node's options, exactly as written. */
   readonly execArgv: readonly string[];
   /** `--require` before `--import`, as Node.js loads them. */
   readonly preloads: readonly Preload[];
@@ -14,9 +14,10 @@ export interface NodeOptions {
   readonly rest: readonly string[];
 }
 
-const understood =
+/** Options that the simulator implements. Each takes a value. */
+const implemented =
   /^(-r|--require|--import|-C|--conditions|--env-file(-if-exists)?|--(experimental-)?loader)$/;
-/** They change nothing that a simulated program could notice. The first kind has a value. */
+/** Options without an effect that a simulated program could notice, with and without a value. */
 const harmlessWithValue =
   /^--(disable-warning|dns-result-order|inspect-port|redirect-warnings|title|watch-path|report-\w*(dir|filename|signal)\w*|heapsnapshot-signal|network-family-autoselection-attempt-timeout)$/;
 const harmless =
@@ -26,46 +27,47 @@ const harmless =
 const typeScriptLoader =
   /^(tsx|ts-node|@swc-node\/register|@oxc-node\/core|esbuild-register|tsconfig-paths|source-map-support)(\/|$)/;
 
-/** Throws a usage error for an option whose effect is not simulated. `who` names the role. */
-export function nodeOptionsOf(words: readonly string[], who: string): NodeOptions {
-  const given: [name: string, value: string][] = [];
-  let at = 0;
-  for (; words[at]?.startsWith('-') === true && words[at] !== '--'; at++) {
-    const [written = '', attached] = words[at]!.split(/=(.*)/s);
+/** Throws a usage error for an option that is not simulated. `label` names the role in errors. */
+export function nodeOptionsOf(words: readonly string[], label: string): NodeOptions {
+  const options: [name: string, value: string][] = [];
+  let index = 0;
+  for (; words[index]?.startsWith('-') === true && words[index] !== '--'; index++) {
+    const [written = '', attached] = words[index]!.split(/=(.*)/s);
     const name = written.replaceAll('_', '-');
-    const takesValue = understood.test(name) || harmlessWithValue.test(name);
-    const value = attached ?? (takesValue ? words[++at] : '') ?? '';
-    if (!isSimulated(name, value)) throw refused(`${written}${value && `=${value}`}`, who);
-    given.push([name, value]);
+    const takesValue = implemented.test(name) || harmlessWithValue.test(name);
+    const value = attached ?? (takesValue ? words[++index] : '') ?? '';
+    if (!isSimulated(name, value))
+      throw unsupportedOptionError(`${written}${value && `=${value}`}`, label);
+    options.push([name, value]);
   }
   const valuesOf = (...names: readonly string[]): string[] =>
-    given.filter(([name]) => names.includes(name)).map(([, value]) => value);
+    options.filter(([name]) => names.includes(name)).map(([, value]) => value);
   const preloads = [
     ...valuesOf('-r', '--require').map((name) => ({ name, isRequired: true })),
     ...valuesOf('--import').map((name) => ({ name, isRequired: false })),
   ];
   return {
-    execArgv: words.slice(0, at),
+    execArgv: words.slice(0, index),
     preloads: preloads.filter(({ name }) => !typeScriptLoader.test(name)),
-    hasTypeScriptLoader: given.some(
+    hasTypeScriptLoader: options.some(
       ([, value]) => typeScriptLoader.test(value) && !value.startsWith('source-map-support'),
     ),
     conditions: valuesOf('-C', '--conditions'),
-    envFiles: given
+    envFiles: options
       .filter(([name]) => name.startsWith('--env-file'))
       .map(([name, path]) => ({ path, isOptional: name !== '--env-file' })),
-    rest: words.slice(words[at] === '--' ? at + 1 : at),
+    rest: words.slice(words[index] === '--' ? index + 1 : index),
   };
 }
 
 function isSimulated(name: string, value: string): boolean {
   if (name.endsWith('loader')) return typeScriptLoader.test(value);
   if (name === '--unhandled-rejections') return value === 'throw' || value === 'strict';
-  return [understood, harmlessWithValue, harmless].some((names) => names.test(name));
+  return [implemented, harmlessWithValue, harmless].some((names) => names.test(name));
 }
 
-const refused = (option: string, who: string): Error =>
+const unsupportedOptionError = (option: string, label: string): Error =>
   usageError(
-    `--runtime sim: ${who} is started with ${option}, an option of Node.js that is not simulated`,
+    `--runtime sim: ${label} is started with ${option}, an option of Node.js that is not simulated`,
     'leave it out for this test; or --runtime process runs the command as it is',
   );

@@ -1,4 +1,4 @@
-/** The runtime seam's `Disks` on simulated hosts. */
+/** Implements disk faults (the runtime's `Disks` interface) for simulated hosts. */
 import { seededRandom } from '../../core/random.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { Disks } from '../../core/seams/host-faults.ts';

@@ -1,4 +1,7 @@
-/** Env's `files` on a simulated disk. Operations run one at a time, as with the host's files. */
+/**
+ * Implements the `files` of a node's Env on a simulated disk. Operations run one at a time, as they
+ * do with real files.
+ */
 import type { Files } from '../../../nodes/sdk/files.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
 import type { NodeProcess } from '../process/node-process.ts';
@@ -7,7 +10,7 @@ import type { SimulatedDisk } from '../../runtimes/disks/model/disk.ts';
 /** Duration of an operation that does not wait for the disk itself. */
 const cachedMs = 0.02;
 
-/** If the process is killed, operations that have not begun never take place. */
+/** If the process is killed, its queued operations never run. */
 export function simulatedFiles(
   disk: SimulatedDisk,
   process: NodeProcess,

@@ -1,4 +1,7 @@
-/** The runtime seam's `Connections` on a simulated network. */
+/**
+ * Implements late messages and half-open connections (the runtime's `Connections` interface) on the
+ * simulated network.
+ */
 import type { Connections } from '../../core/seams/connections.ts';
 import type { SimulatedNetwork } from './network.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Makes connections break by themselves, as a Poisson process.
+ * Resets connections at random times, as a Poisson process.
  *
  * The times must not depend on which other connections exist: otherwise leaving out one operation
  * would change the losses of all others. So each link has numbered slots, each slot has loss times
@@ -17,9 +17,9 @@ import type { SimulatedLink } from './link.ts';
 const msPerHour = 3_600_000;
 
 export class ConnectionLosses {
-  /** The losses until now, without those of probes and of the controller's connections. */
+  /** The resets so far, except those of probes and of the controller's connections. */
   readonly resets: InjectedReset[] = [];
-  /** While it is false, the times of losses pass without one. */
+  /** While this is false, scheduled resets are skipped. */
   isActive = true;
   readonly #time: VirtualTime;
   readonly #random: Random;
@@ -95,17 +95,17 @@ class Slot {
    * Returns a function that breaks the current connection, if it is still open by then. It does not
    * refer to the connection, because most are closed long before and should not stay in memory.
    */
-  loss(breakIt: (connection: SimulatedConnection) => void): () => void {
+  loss(breakConnection: (connection: SimulatedConnection) => void): () => void {
     const use = ++this.#uses;
     return () => {
-      if (use === this.#uses && this.connection !== undefined) breakIt(this.connection);
+      if (use === this.#uses && this.connection !== undefined) breakConnection(this.connection);
     };
   }
 
   /**
-   * The first loss after `nowMs`, which must never go back. Like all events it is at a whole
-   * nanosecond. Otherwise a loss could happen a fraction before its time and be due again at the
-   * same moment for the connection that replaces the lost one, in an endless loop.
+   * The time of the first loss after `nowMs`, which must not decrease between calls. Like all
+   * events, a loss is at a whole nanosecond. Otherwise it could happen a fraction early and be due
+   * again at the same moment for the replacement connection, in an endless loop.
    */
   nextLossMs(nowMs: number): number {
     while (this.#lossMs <= nowMs) {

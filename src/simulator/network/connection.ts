@@ -1,6 +1,10 @@
 /**
  * One simulated connection with its two endpoints. Frames arrive in the order in which they were
  * sent, or not at all.
+ *
+ * A frame is one JSON message, or one write to a byte stream. Faults are applied when it arrives:
+ * first those of the link, then those of the connection's tap, which reads the protocol and may
+ * lose a reply or inject an error.
  */
 import { clientsHost, type HostPair, type Link } from '../../core/model/ids.ts';
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
@@ -71,18 +75,24 @@ export class SimulatedConnection {
     return isOpen && this.isTraffic && this.#tap instanceof Tap ? this.#tap : undefined;
   }
 
-  /** Whether its owner must replace it. A random reset would do that, and hide the bug. */
+  /**
+   * Whether the connection is silently dead or read-only, so that the program must replace it. A
+   * random reset would do that for the program, and hide the bug.
+   */
   get isUseless(): boolean {
     return this.#halfOpen?.mode === 'silent' || this.liveTap?.isReadOnly === true;
   }
 
-  /** Whether the frame, or the close, is a lost reply or follows one. */
+  /**
+   * Passes a frame (undefined for a close) through the tap. Returns true if it must be dropped,
+   * because it is a lost reply or follows one.
+   */
   losesAsReply(sender: Endpoint, frame: Frame | undefined): boolean {
     const tap = this.#tap;
     if (tap === undefined) return false;
     const data = frame && (isStreamPart(frame) ? frame.bytes : frame.kind);
     const isRequest = sender === this.dialler;
-    // The receiver learns that a sender has given up, but not the other way round.
+    // After a lost reply, the client's close still reaches the server, but not the reverse.
     if (data === undefined || data.length === 0) return tap.isBroken && !isRequest;
     if (!isRequest) return !tap.fromReceiver(data);
     const chunk = tap.fromSender(data);
@@ -90,7 +100,7 @@ export class SimulatedConnection {
     return !tap.deliver(chunk);
   }
 
-  /** What the tap makes of a part that has just passed it. Undefined if nothing is left. */
+  /** Applies the tap's edits to a part that has just passed it. Undefined if nothing remains. */
   edited(sender: Endpoint, part: StreamPart): StreamPart | undefined {
     if (!(this.#tap instanceof Tap) || part.bytes.length === 0) return part;
     const chunk = sender === this.dialler ? part.chunk : undefined;
@@ -120,26 +130,30 @@ export class SimulatedConnection {
     );
   }
 
-  /** Closes the host's end without a sign to the other. Returns whether that one is still open. */
+  /**
+   * Closes the endpoint on `host` without notifying its peer. Returns whether this left the
+   * connection half open.
+   */
   abandon(host: SimulatedHostId, mode: HalfOpenMode): boolean {
     const { from, to } = this.forward;
     if (!this.isTraffic || (host !== from && host !== to)) return false;
-    const [own, other] =
+    const [lostEnd, other] =
       host === from ? [this.dialler, this.#acceptor] : [this.#acceptor, this.dialler];
-    if (own?.state === 'closed' || other === undefined || other.state === 'closed') return false;
-    if (own !== undefined) own.state = 'closed';
-    // A dial is repeated until it gets an answer.
+    if (lostEnd?.state === 'closed' || other === undefined || other.state === 'closed')
+      return false;
+    if (lostEnd !== undefined) lostEnd.state = 'closed';
+    // A peer that is still dialling retries until it gets a response, so it will see a reset.
     this.#halfOpen = { lost: host, mode: other.state === 'open' ? mode : 'reset' };
     return true;
   }
 
-  /** Returns whether it stays half open. */
+  /** Handles the return of the vanished host. Returns whether the connection stays half open. */
   reappear(): boolean {
     if (this.#halfOpen?.mode === 'reset') this.break('reset');
     return this.#halfOpen !== undefined && this.#halfOpen.mode !== 'reset';
   }
 
-  /** A frame has found no open end. TCP would send it again until it gets a reset. */
+  /** Handles a frame whose receiver is closed. TCP would retransmit it until it gets a reset. */
   undelivered(link: SimulatedLink): void {
     if (this.#halfOpen === undefined || link.to !== this.#halfOpen.lost) return;
     if (this.#halfOpen.mode === 'silent') return;
@@ -167,9 +181,9 @@ export class SimulatedConnection {
   }
 
   /** Closes both endpoints at once; both processes get the reason. */
-  break(why: string): void {
-    this.dialler.closed(why);
-    this.#acceptor?.closed(why);
+  break(reason: string): void {
+    this.dialler.closed(reason);
+    this.#acceptor?.closed(reason);
   }
 
   /** Closes the process's endpoint, as an operating system does for a process that ends. */
@@ -196,7 +210,7 @@ class Endpoint implements NetworkConnection {
   readonly inFlight: InFlight;
   readonly #connection: SimulatedConnection;
   readonly link: SimulatedLink;
-  /** The bytes delivered while the link has had this fault. */
+  /** The bytes delivered since the link's current `break` fault was installed. */
   #carried: { readonly since: LinkFault | undefined; bytes: number } = nothingCarried;
 
   constructor(
@@ -230,7 +244,9 @@ class Endpoint implements NetworkConnection {
     return true;
   }
 
-  /** A link that slices delivers the slices one by one, as no frame is but any stream may be. */
+  /**
+   * Sends stream bytes. A `slice` fault splits them into several parts; messages are never split.
+   */
   #sendBytes(part: StreamPart): true {
     const { slice } = this.link.faults;
     const { length } = part.bytes;
@@ -251,11 +267,11 @@ class Endpoint implements NetworkConnection {
   }
 
   /** Handles a close by the other endpoint or the network. */
-  closed(why: string): void {
+  closed(reason: string): void {
     if (this.state === 'closed') return;
     this.state = 'closed';
     if (this.#isPeerGone()) this.#connection.network.remove(this.#connection);
-    this.process.run(() => this.events?.closed(why));
+    this.process.run(() => this.events?.closed(reason));
   }
 
   #isPeerGone(): boolean {
@@ -263,38 +279,40 @@ class Endpoint implements NetworkConnection {
   }
 
   /** Delivers a frame, or the close, after everything that was sent earlier. */
-  #transmit(frame: Frame | undefined, before = 0): void {
+  #transmit(frame: Frame | undefined, precedingBytes = 0): void {
     const { network, isTraffic, isBetweenNodes } = this.#connection;
     const sentMs = network.time.nowMs;
     if (isBetweenNodes) network.messages += 1;
     if (network.late.isActive && isTraffic && frame !== undefined)
       this.inFlight.holdFor(network.late.delayMsOf(this.link as HostPair, sentMs));
     const bytes = this.link.needsSizes ? bytesOf(frame) : 0;
-    this.inFlight.send(bytes, () => this.#arrive(frame, sentMs), before);
+    this.inFlight.send(bytes, () => this.#arrive(frame, sentMs), precedingBytes);
   }
 
   #arrive(frame: Frame | undefined, sentMs: number): void {
     const { peer } = this;
     const isOpen = peer !== undefined && peer.state === 'open';
-    const lose = isOpen && this.link.isLossy ? this.#lossOf(frame) : undefined;
-    const arrives = isOpen && lose === undefined && !this.#connection.losesAsReply(this, frame);
+    const applyLoss = isOpen && this.link.isLossy ? this.#lossOf(frame) : undefined;
+    const arrives =
+      isOpen && applyLoss === undefined && !this.#connection.losesAsReply(this, frame);
     if (frame !== undefined) this.#report(frame, sentMs, arrives);
     if (arrives && frame !== undefined && isStreamPart(frame)) {
       const part = this.#connection.edited(this, frame);
       if (part !== undefined) peer.process.run(() => peer.#receive(part));
     } else if (arrives) peer.process.run(() => peer.#receive(frame));
-    else if (isOpen) lose?.();
+    else if (isOpen) applyLoss?.();
     else this.#connection.undelivered(this.link);
   }
 
   #receive(frame: Frame | undefined): void {
     if (this.state !== 'open') return;
-    if (frame !== undefined && isStreamPart(frame) && frame.bytes.length > 0) this.#note(frame);
+    if (frame !== undefined && isStreamPart(frame) && frame.bytes.length > 0)
+      this.#trackUnanswered(frame);
     if (frame === undefined) this.closed('closed by the other end');
     else this.events?.frame(frame);
   }
 
-  #note(received: StreamPart): void {
+  #trackUnanswered(received: StreamPart): void {
     const connection = this.#connection;
     connection.unanswered =
       this === connection.dialler ? undefined : (connection.unanswered ?? received);
@@ -312,17 +330,17 @@ class Endpoint implements NetworkConnection {
     if (limited === undefined) return undefined;
     if (this.#carried.since !== limited) this.#carried = { since: limited, bytes: 0 };
     this.#carried.bytes += bytesOf(frame);
-    const tooMany = this.#carried.bytes - limited.afterBytes;
-    if (tooMany <= 0) return undefined;
+    const excessBytes = this.#carried.bytes - limited.afterBytes;
+    if (excessBytes <= 0) return undefined;
     return () => {
-      if (frame !== undefined && isStreamPart(frame)) this.#deliverStart(frame, tooMany);
+      if (frame !== undefined && isStreamPart(frame)) this.#deliverStart(frame, excessBytes);
       connection.break('reset');
     };
   }
 
-  /** A stream breaks in the middle of a message: what came before the limit still arrives. */
-  #deliverStart(part: StreamPart, lost: number): void {
-    const bytes = part.bytes.subarray(0, Math.max(0, part.bytes.length - lost));
+  /** Delivers the bytes before the limit, when a stream breaks in the middle of a message. */
+  #deliverStart(part: StreamPart, lostBytes: number): void {
+    const bytes = part.bytes.subarray(0, Math.max(0, part.bytes.length - lostBytes));
     const { peer } = this;
     if (bytes.length > 0)
       peer?.process.run(() => peer.events?.frame({ ...part, bytes, isLast: false } as Frame));

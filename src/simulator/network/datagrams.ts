@@ -1,6 +1,6 @@
 /**
- * Datagrams (UDP) of the simulated network. Each takes its own time, so they may arrive in another
- * order, and a fault of the link loses them silently.
+ * UDP on the simulated network. Each datagram has its own latency, so datagrams may be reordered,
+ * and link faults drop them silently.
  */
 import type { LinkFault } from '../../core/seams/runtime.ts';
 import type { SimulatedHostId, SimulatedLink } from './link.ts';
@@ -31,7 +31,7 @@ export class Datagrams {
   readonly #network: Medium;
   /** By host and port. */
   readonly #bound = new Map<string, readonly BoundSocket[]>();
-  /** The bytes that each link has carried while it has had this fault. */
+  /** The bytes that each link has carried since its current `break` fault was installed. */
   readonly #carried = new Map<SimulatedLink, { readonly since: LinkFault; bytes: number }>();
 
   constructor(network: Medium) {
@@ -39,18 +39,18 @@ export class Datagrams {
   }
 
   /**
-   * Receives what arrives at this port, until the returned function is called. Of several sockets
-   * at a port, the last one receives what is sent to the host alone.
+   * Binds a socket to the port and returns a function that unbinds it. If several sockets share a
+   * port, only the last one receives unicast datagrams.
    */
   bind(process: NetworkProcess, port: number, receive: Receive): () => void {
-    const place = placeOf(process.host, port);
+    const key = addressKey(process.host, port);
     const socket = { process, receive };
-    this.#bound.set(place, [...this.#at(place), socket]);
-    return () => this.#remove(place, (each) => each === socket);
+    this.#bound.set(key, [...this.#socketsAt(key), socket]);
+    return () => this.#remove(key, (each) => each === socket);
   }
 
   isBound(host: SimulatedHostId, port: number): boolean {
-    return this.#bound.has(placeOf(host, port));
+    return this.#bound.has(addressKey(host, port));
   }
 
   /** The sender does not learn whether it arrives. */
@@ -68,7 +68,7 @@ export class Datagrams {
       const arrivedMs = isLost ? undefined : time.nowMs;
       this.#network.onDelivery?.({ from: from.host, to: to.host, sentMs, arrivedMs, frame });
       if (isLost) return;
-      const bound = this.#at(placeOf(to.host, to.port));
+      const bound = this.#socketsAt(addressKey(to.host, to.port));
       for (const { process, receive } of group === undefined ? bound.slice(-1) : bound)
         process.run(() => receive(datagram));
     });
@@ -76,17 +76,17 @@ export class Datagrams {
 
   /** Closes the ports of a process that has ended. */
   processEnded(process: NetworkProcess): void {
-    for (const place of this.#bound.keys()) this.#remove(place, (each) => each.process === process);
+    for (const key of this.#bound.keys()) this.#remove(key, (each) => each.process === process);
   }
 
-  #at(place: string): readonly BoundSocket[] {
-    return this.#bound.get(place) ?? [];
+  #socketsAt(key: string): readonly BoundSocket[] {
+    return this.#bound.get(key) ?? [];
   }
 
-  #remove(place: string, isRemoved: (each: BoundSocket) => boolean): void {
-    const left = this.#at(place).filter((each) => !isRemoved(each));
-    if (left.length === 0) this.#bound.delete(place);
-    else this.#bound.set(place, left);
+  #remove(key: string, isRemoved: (each: BoundSocket) => boolean): void {
+    const left = this.#socketsAt(key).filter((each) => !isRemoved(each));
+    if (left.length === 0) this.#bound.delete(key);
+    else this.#bound.set(key, left);
   }
 
   /** Where a connection would break after some bytes, the datagram that exceeds them is lost. */
@@ -104,4 +104,4 @@ export class Datagrams {
   }
 }
 
-const placeOf = (host: SimulatedHostId, port: number): string => `${host}:${port}`;
+const addressKey = (host: SimulatedHostId, port: number): string => `${host}:${port}`;

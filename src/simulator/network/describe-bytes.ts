@@ -10,34 +10,43 @@ import type { StreamPart } from './stream-part.ts';
 const bytesRead = 2000;
 const textCharsMax = 80;
 
-/** For HTTP `POST /orders` or `504 Gateway Timeout` with the body, else text or a size. */
+/**
+ * Describes HTTP by its first line (`POST /orders`, `504 Gateway Timeout`) and body, and other
+ * bytes by their text or size. Private bytes are described without their values.
+ */
 export function describeBytes(part: StreamPart, isPrivate: boolean): FrameDescription {
   const { bytes, isLast } = part;
   const size = `${bytes.length} bytes`;
   if (bytes.length === 0 && isLast) return { kind: 'end', text: '' };
   if (isPrivate) return { kind: 'bytes', text: briefOfChunk(part) || size };
-  const { kind, text } = httpIn(bytes) ?? { kind: 'bytes', text: startOf(bytes).toString() };
-  return { kind: shown(kind), text: isBinary(text, true) ? size : shown(text) };
+  const { kind, text } = parseHttpStart(bytes) ?? {
+    kind: 'bytes',
+    text: startOf(bytes).toString(),
+  };
+  return { kind: redactedSummary(kind), text: isBinary(text, true) ? size : redactedSummary(text) };
 }
 
 /** A request in a few words, without its values. */
 export function requestWords(part: StreamPart): string {
-  const http = httpIn(part.bytes);
+  const http = parseHttpStart(part.bytes);
   return http ? briefOf('http', http.kind) : briefOfChunk(part) || firstWord(part.bytes);
 }
 
-/** For an unknown protocol: the first word of a text, or else the size. */
+/** Describes bytes of an unknown protocol by their first word if they are text, else by size. */
 export const firstWord = (bytes: Uint8Array): string =>
   /^[a-z]{2,20}(?=\s)/i.exec(startOf(bytes).toString('latin1'))?.[0] ?? `${bytes.length} bytes`;
 
 function briefOfChunk({ chunk }: StreamPart): string | undefined {
   const first = chunk?.requests.slice(0, 20) ?? [];
   const briefs = first.map(({ exchange }) => briefOf(exchange.protocol, exchange.text));
-  return short(briefs.join('; ')) || chunk?.brief?.();
+  return truncate(briefs.join('; ')) || chunk?.brief?.();
 }
 
-/** A reader needs the whole connection, and this is one part of it. */
-function httpIn(bytes: Uint8Array): FrameDescription | undefined {
+/**
+ * Parses the start of an HTTP message. The wire layer's reader cannot be used here, because it
+ * needs the whole connection.
+ */
+function parseHttpStart(bytes: Uint8Array): FrameDescription | undefined {
   const start = startOf(bytes);
   const isResponse = start.toString('latin1', 0, 5) === 'HTTP/';
   if (!isResponse && !start.includes(' HTTP/1.')) return undefined;
@@ -63,7 +72,7 @@ function httpIn(bytes: Uint8Array): FrameDescription | undefined {
 
 const startOf = (bytes: Uint8Array): Buffer => Buffer.from(bytes.subarray(0, bytesRead));
 
-const shown = (text: string): string => short(redactor().text(text).trim());
+const redactedSummary = (text: string): string => truncate(redactor().text(text).trim());
 
-const short = (text: string): string =>
+const truncate = (text: string): string =>
   text.length > textCharsMax ? `${text.slice(0, textCharsMax)}…` : text;

@@ -22,12 +22,12 @@ export class InFlight {
 
   /**
    * Calls `arrive` when the link has carried this many bytes, after everything sent earlier.
-   * `before`: the bytes of the same message that were sent just before.
+   * `precedingBytes` counts the earlier slices of the same message.
    */
-  send(bytes: number, arrive: () => void, before = 0): void {
+  send(bytes: number, arrive: () => void, precedingBytes = 0): void {
     const { nowMs } = this.#time;
     const afterMs = this.#lastArrivalMs;
-    const transitMs = this.#link.transitMs(nowMs, before + bytes);
+    const transitMs = this.#link.transitMs(nowMs, precedingBytes + bytes);
     this.#lastArrivalMs = Math.max(afterMs, nowMs + transitMs) + this.#link.sendingMs(bytes);
     const delayMs = this.#lastArrivalMs - nowMs;
     if (this.#link.isSlow) this.#holdBack(delayMs, afterMs, arrive);

@@ -15,16 +15,16 @@ function copy(value: unknown): unknown {
   return undefined;
 }
 
-/** Holes and values that JSON cannot express become null in an array … */
+/** Holes and values that JSON cannot express become null. */
 function copyArray(values: readonly unknown[]): unknown[] {
-  // An array that grows by `push` reserves 17 places, and most have one.
+  // An array that grows by `push` reserves 17 slots, and most arrays here have one element.
   // oxlint-disable-next-line unicorn/no-new-array
   const copied = new Array<unknown>(values.length);
   for (let i = 0; i < values.length; i++) copied[i] = copy(values[i]) ?? null;
   return copied;
 }
 
-/** … and are left out of an object. */
+/** Fields whose values JSON cannot express are left out. */
 function copyObject(value: object): unknown {
   if ((value as { toJSON?: unknown }).toJSON !== undefined) {
     const text = JSON.stringify(value) as string | undefined;

@@ -1,6 +1,7 @@
 /**
- * Holds and lost replies under rules 8 and lower, which match patterns against a summary of each
- * request. Recorded runs replay only if every decision stays the same, so do not fix anything here.
+ * Request holds and lost replies for plans with `rules` version 8 or lower, which predate the wire
+ * layer. They match patterns against a summary of each request. Recorded runs replay only if every
+ * decision stays the same, so do not fix anything here.
  */
 import type { Link } from '../../core/model/ids.ts';
 import type { Random } from '../../core/random.ts';
@@ -16,17 +17,20 @@ const commit = /(?:^|[;,] )(?:COMMIT|EXEC)\b/i;
 
 const noRequests: Chunk = { requests: [], holdMs: 0, brief: undefined };
 
-/** Returns how long to hold each part of one connection, and notes its summary. */
+/**
+ * Returns a function for one connection that says how many milliseconds to hold a part, and
+ * attaches the part's summary to it.
+ */
 export function legacyHolds(random: Random, share: number) {
   const describe = requestDescriber();
   let isInTransaction = false;
   return (part: StreamPart, nowMs: number): number => {
-    const words = part.bytes.length === 0 ? undefined : describe(part.bytes);
-    if (words === undefined) return 0;
-    part.chunk = { ...noRequests, brief: () => words };
-    const isExposed = isInTransaction || writing.test(words);
-    isInTransaction = (isInTransaction || opening.test(words)) && !closing.test(words);
-    const fraction = isExposed ? random.fractionAt(Math.round(nowMs * 1000)) : 1;
+    const summary = part.bytes.length === 0 ? undefined : describe(part.bytes);
+    if (summary === undefined) return 0;
+    part.chunk = { ...noRequests, brief: () => summary };
+    const isWriteOrInTransaction = isInTransaction || writing.test(summary);
+    isInTransaction = (isInTransaction || opening.test(summary)) && !closing.test(summary);
+    const fraction = isWriteOrInTransaction ? random.fractionAt(Math.round(nowMs * 1000)) : 1;
     return fraction >= share ? 0 : 2 * 100 ** (fraction / share);
   };
 }
@@ -44,9 +48,12 @@ export function legacyTap(dropper: ReplyDropper, link: Link, reset: () => void):
     deliver: () => !tap.isBroken,
     fromReceiver() {
       if (tap.isBroken || request === undefined) return !tap.isBroken;
-      const words = typeof request === 'string' ? request : describe(request);
+      const summary = typeof request === 'string' ? request : describe(request);
       request = undefined;
-      tap.isBroken = dropper.loses({ link, reset, brief: () => words }, commit.test(words ?? ''));
+      tap.isBroken = dropper.loses(
+        { link, reset, brief: () => summary },
+        commit.test(summary ?? ''),
+      );
       return !tap.isBroken;
     },
   };
@@ -55,26 +62,33 @@ export function legacyTap(dropper: ReplyDropper, link: Link, reset: () => void):
 
 /** Enough for the statements of one round trip. */
 const bytesDescribedMax = 4096;
-const wordsCharsMax = 80;
+const summaryCharsMax = 80;
 
-/** For all requests of one connection, because it remembers prepared statements. */
+/**
+ * Returns a function that summarizes requests. It remembers prepared statements, so each connection
+ * needs its own.
+ */
 export function requestDescriber(): (bytes: Uint8Array) => string | undefined {
   const prepared = new Map<string, string>();
   return (sent) => {
     const length = Math.min(sent.length, bytesDescribedMax);
     const bytes = Buffer.from(sent.buffer, sent.byteOffset, length);
-    const words = http(bytes) ?? redis(bytes) ?? mysql(bytes) ?? postgres(bytes, prepared);
-    return words ? short(words) : undefined;
+    const summary =
+      summarizeHttp(bytes) ??
+      summarizeRedis(bytes) ??
+      summarizeMysql(bytes) ??
+      summarizePostgres(bytes, prepared);
+    return summary ? truncate(summary) : undefined;
   };
 }
 
-function short(words: string): string {
-  const line = words.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
-  return line.length > wordsCharsMax ? `${line.slice(0, wordsCharsMax).toWellFormed()}…` : line;
+function truncate(summary: string): string {
+  const line = summary.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
+  return line.length > summaryCharsMax ? `${line.slice(0, summaryCharsMax).toWellFormed()}…` : line;
 }
 
 /** A request to a proxy names the whole URL, which may have a password. */
-function http(bytes: Buffer): string | undefined {
+function summarizeHttp(bytes: Buffer): string | undefined {
   const line = /^([A-Z]+) (?:\w+:\/\/[^/\s]*)?([^\s?]*)\S* HTTP\/1\.\d\r\n/;
   const [, method, path] = line.exec(bytes.toString('latin1')) ?? [];
   return method && `${method} ${path}`;
@@ -84,14 +98,15 @@ function http(bytes: Buffer): string | undefined {
 const withoutKey = /^(?:AUTH|HELLO|MIGRATE|EVAL.*|ECHO|PING)$/;
 
 /** Each command with its first argument: `MULTI, INCR visits, EXEC`. */
-function redis(bytes: Buffer): string | undefined {
+function summarizeRedis(bytes: Buffer): string | undefined {
   const text = bytes.toString('latin1');
   const commands: string[] = [];
-  let at = 0;
+  let offset = 0;
   const lengthAfter = (sign: string): number | undefined => {
-    const [whole, given, digits] = /^([*$])(\d+)\r\n/.exec(text.slice(at, at + 16)) ?? [];
-    if (whole === undefined || given !== sign) return undefined;
-    at += whole.length;
+    const [whole, foundSign, digits] =
+      /^([*$])(\d+)\r\n/.exec(text.slice(offset, offset + 16)) ?? [];
+    if (whole === undefined || foundSign !== sign) return undefined;
+    offset += whole.length;
     return Number(digits);
   };
   for (let count = lengthAfter('*'); count !== undefined; count = lengthAfter('*')) {
@@ -99,8 +114,8 @@ function redis(bytes: Buffer): string | undefined {
     for (let i = 0; i < count; i++) {
       const length = lengthAfter('$');
       if (length === undefined) break;
-      if (i < 2) words.push(bytes.toString('utf8', at, at + length));
-      at += length + 2;
+      if (i < 2) words.push(bytes.toString('utf8', offset, offset + length));
+      offset += length + 2;
     }
     const [name = '', key = ''] = words;
     const command = name.toUpperCase();
@@ -111,29 +126,31 @@ function redis(bytes: Buffer): string | undefined {
 
 const preparedMax = 1000;
 
-/** A message has a type, and a length that counts itself; the first of a connection has no type. */
-function postgres(bytes: Buffer, prepared: Map<string, string>): string | undefined {
+/** A message has a type byte and a length that includes itself. The startup message has no type. */
+function summarizePostgres(bytes: Buffer, prepared: Map<string, string>): string | undefined {
   if (bytes.length >= 8 && bytes.readUInt32BE(0) === bytes.length && bytes.readUInt16BE(4) === 3)
     return 'login';
-  const run: string[] = [];
+  const statements: string[] = [];
   let parsed: string | undefined;
-  for (let at = 0; at + 5 <= bytes.length;) {
-    const type = String.fromCodePoint(bytes[at]!);
-    const length = bytes.readUInt32BE(at + 1);
+  for (let offset = 0; offset + 5 <= bytes.length;) {
+    const type = String.fromCodePoint(bytes[offset]!);
+    const length = bytes.readUInt32BE(offset + 1);
     if (!'QPBDECHSp'.includes(type) || length < 4 || length >= 2 ** 24) break;
-    if (at + 1 + length > bytes.length && bytes.length < bytesDescribedMax) break;
+    if (offset + 1 + length > bytes.length && bytes.length < bytesDescribedMax) break;
     if (type === 'p') return 'login';
-    const [first = '', second = ''] = bytes.toString('utf8', at + 5, at + 1 + length).split('\0');
-    if (type === 'Q') run.push(withoutLiterals(first, postgresLiteral));
-    if (type === 'B') run.push(prepared.get(second) ?? 'a prepared statement');
+    const [first = '', second = ''] = bytes
+      .toString('utf8', offset + 5, offset + 1 + length)
+      .split('\0');
+    if (type === 'Q') statements.push(withoutLiterals(first, postgresLiteral));
+    if (type === 'B') statements.push(prepared.get(second) ?? 'a prepared statement');
     if (type === 'P') {
       parsed = withoutLiterals(second, postgresLiteral);
       if (prepared.size >= preparedMax) prepared.clear();
-      prepared.set(first, short(parsed));
+      prepared.set(first, truncate(parsed));
     }
-    at += 1 + length;
+    offset += 1 + length;
   }
-  return run.length > 0 ? run.join('; ') : parsed && `PREPARE ${parsed}`;
+  return statements.length > 0 ? statements.join('; ') : parsed && `PREPARE ${parsed}`;
 }
 
 const comQuery = 0x03;
@@ -141,7 +158,7 @@ const comPrepare = 0x16;
 const comExecute = 0x17;
 
 /** A packet has a length of three bytes and a sequence number, which is 0 for a command. */
-function mysql(bytes: Buffer): string | undefined {
+function summarizeMysql(bytes: Buffer): string | undefined {
   if (bytes.length < 5 || bytes[3] !== 0) return undefined;
   const end = 4 + bytes.readUIntLE(0, 3);
   if (Math.min(end, bytesDescribedMax) !== bytes.length) return undefined;
@@ -157,7 +174,7 @@ function mysql(bytes: Buffer): string | undefined {
 const postgresLiteral = /\be'(?:[^'\\]|\\.|'')*'?|'(?:[^']|'')*'?|(\$(?!\d)\w*\$).*?(?:\1|$)/gis;
 const mysqlLiteral = /#[^\n]*|'(?:[^'\\]|\\.|'')*'?|"(?:[^"\\]|\\.|"")*"?/gs;
 
-/** Comments go too: a quote in one would turn the literals after it inside out. */
+/** Also removes comments, because a quote in a comment would be read as the start of a literal. */
 function withoutLiterals(sql: string, literal: RegExp): string {
   const commentOrLiteral = new RegExp(`--[^\\n]*|/\\*.*?(?:\\*/|$)|${literal.source}`, 'gis');
   return sql.replace(commentOrLiteral, (found) => (/^[-/#]/.test(found) ? ' ' : '?')).trim();

@@ -42,7 +42,7 @@ export class SimulatedLink {
   /** Whether anything but a probe has dialled over it or sent a datagram. */
   wasUsed = false;
   readonly #conditions: NetworkConditions;
-  readonly #usual: Random;
+  readonly #latency: Random;
   readonly #slow: Random;
   readonly #jitter: Random;
   readonly #replies: Random;
@@ -58,14 +58,14 @@ export class SimulatedLink {
     this.from = from;
     this.to = to;
     this.#conditions = conditions;
-    const own = random.fork(`${from}→${to}`);
-    this.#usual = own.fork('usual');
-    this.#slow = own.fork('slow');
-    this.#jitter = own.fork('jitter');
-    this.#replies = own.fork('replies');
+    const linkRandom = random.fork(`${from}→${to}`);
+    this.#latency = linkRandom.fork('usual');
+    this.#slow = linkRandom.fork('slow');
+    this.#jitter = linkRandom.fork('jitter');
+    this.#replies = linkRandom.fork('replies');
   }
 
-  /** The faults in force; at most one of each kind. */
+  /** The active faults; at most one of each kind. */
   get faults(): FaultsByKind {
     return this.#faults;
   }
@@ -121,16 +121,16 @@ export class SimulatedLink {
     return limit === undefined ? 0 : bytes / limit.kilobytesPerSec;
   }
 
-  /** Decides whether a reply that arrives at `nowMs` is lost. */
+  /** The random fraction that decides whether a reply that arrives at `nowMs` is lost. */
   replyFraction(nowMs: number): number {
     return this.#replies.fractionAt(Math.round(nowMs * usPerMs));
   }
 
   #latencyMs(nowUs: number): number {
     const { latencyMsMin, latencyMsMax, slowShare } = this.#conditions;
-    const usual = latencyMsMin + this.#usual.fractionAt(nowUs) * (latencyMsMax - latencyMsMin);
+    const baseMs = latencyMsMin + this.#latency.fractionAt(nowUs) * (latencyMsMax - latencyMsMin);
     const slow = slowShare === 0 ? 1 : this.#slow.fractionAt(nowUs);
     // Among slow frames `slow / slowShare` is uniform again.
-    return slow < slowShare ? usual * (1 + (slow / slowShare) * (slowFactor - 1)) : usual;
+    return slow < slowShare ? baseMs * (1 + (slow / slowShare) * (slowFactor - 1)) : baseMs;
   }
 }

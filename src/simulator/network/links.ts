@@ -1,4 +1,4 @@
-/** The runtime seam's `Links` on a simulated network. */
+/** Implements link faults and probes (the runtime's `Links` interface) on the simulated network. */
 import type { Link } from '../../core/model/ids.ts';
 import type { LinkProbe, Links, ProbeResult } from '../../core/seams/runtime.ts';
 import { probeAnswerFrame, probeFrame } from '../../../nodes/sdk/wire.ts';
@@ -22,7 +22,7 @@ export function simulatedLinks(simulation: Simulation, all: readonly Link[]): Li
 
 /**
  * Opens a connection over the link, waits for the welcome, then sends a probe and waits for its
- * answer, each for at most `timeoutMs`, like `src/network/links/probe.ts`.
+ * reply, each for at most `timeoutMs`, like `src/network/links/probe.ts`.
  */
 function probe(
   simulation: Simulation,
@@ -33,13 +33,13 @@ function probe(
   const prober = simulation.clientEnv(link.to, link.from, true);
   return new Promise((resolve) => {
     let isWelcomed = false;
-    let askedMs = 0;
-    const finish = (failure: ProbeResult, isAnswered = false): void => {
+    let probeSentMs = 0;
+    const finish = (failure: ProbeResult, hasReply = false): void => {
       cancel();
       connection.close();
-      const forward = isAnswered ? 'open' : failure;
-      const backward = isAnswered || isWelcomed ? 'open' : failure;
-      const roundTrip = isAnswered ? { roundTripMs: simulation.time.nowMs - askedMs } : {};
+      const forward = hasReply ? 'open' : failure;
+      const backward = hasReply || isWelcomed ? 'open' : failure;
+      const roundTrip = hasReply ? { roundTripMs: simulation.time.nowMs - probeSentMs } : {};
       resolve({ link, forward, backward, ...roundTrip });
     };
     const timedOut = (): void => finish('silent');
@@ -50,7 +50,7 @@ function probe(
         if (kind === probeAnswerFrame.kind) return finish('open', true);
         if (isWelcomed) return;
         isWelcomed = true;
-        askedMs = simulation.time.nowMs;
+        probeSentMs = simulation.time.nowMs;
         connection.send({ ...probeFrame, ...paddingOf(bytesMin) });
         cancel();
         cancel = prober.after(timeoutMs, timedOut);

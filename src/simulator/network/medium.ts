@@ -1,4 +1,7 @@
-/** The simulated network as its connections, datagrams and processes see it. */
+/**
+ * The interfaces through which connections, datagrams and processes use the simulated network. They
+ * are separate from `network.ts` to avoid an import cycle.
+ */
 import type { Connection, ConnectionEvents } from '../../../nodes/sdk/network.ts';
 import type { Link } from '../../core/model/ids.ts';
 import type { Chunk, Tap, TapObserver } from '../../network/wire/tap.ts';
@@ -31,7 +34,10 @@ export interface NetworkConnection extends Connection {
   readonly process: NetworkProcess;
   /** Carries the frames sent from this end. */
   readonly link: SimulatedLink;
-  /** At the dialling end: a tap has passed on so many bytes less of a chunk, or else of a reply. */
+  /**
+   * Called on the dialling end when a tap has removed bytes from a request (`chunk` is set) or from
+   * a reply.
+   */
   onTapped?: (removedBytes: number, chunk?: Chunk) => void;
 }
 

@@ -39,9 +39,9 @@ export class SimulatedNetwork {
   sharesFrames = false;
   /** Present in runs that lose replies. */
   dropper: ReplyDropper | undefined;
-  /** For new connections. */
+  /** The wire policies that new connections get. */
   readonly policies: Policy[] = [];
-  /** Their connections are always read, for the holds. */
+  /** The protocol of each database host. Their connections always get a tap, to hold requests. */
   readonly databases = new Map<SimulatedHostId, Protocol>();
   hasWireLayer = true;
   readonly late = new LateMessages();
@@ -74,12 +74,12 @@ export class SimulatedNetwork {
     return this.#dialled;
   }
 
-  /** The faults that its conditions have caused until now. */
+  /** The faults that the network conditions, rather than a nemesis, have caused so far. */
   get injected(): Injected {
     return { slowShare: this.#conditions.slowShare, resets: this.#losses.resets };
   }
 
-  /** Whether connections break by themselves, if the conditions say so. */
+  /** Turns the random connection resets of the network conditions on or off. */
   allowLosses(isAllowed: boolean): void {
     this.#losses.isActive = isAllowed;
   }
@@ -103,7 +103,7 @@ export class SimulatedNetwork {
     return new Tap({ link, connection: this.#dialled, protocol, policies, nowNs, reset });
   }
 
-  /** Programs that use frames have one port; others choose theirs. */
+  /** Programs that exchange frames use the default port. Other programs choose their own. */
   listen(
     process: NetworkProcess,
     accept: Listener['accept'],
@@ -171,14 +171,14 @@ export class SimulatedNetwork {
   heal(from: SimulatedHostId, to: SimulatedHostId, kinds?: readonly LinkFaultKind[]): void {
     const link = this.link(from, to);
     const wasSlow = link.isSlow;
-    const wasSilent = link.faults.blackhole !== undefined;
+    const wasBlackholed = link.faults.blackhole !== undefined;
     for (const kind of kinds ?? link.faultKinds) link.heal(kind);
     const isReleased = wasSlow && !link.isSlow;
-    const isAudible = wasSilent && link.faults.blackhole === undefined;
-    if (!isReleased && !isAudible) return;
+    const isBlackholeHealed = wasBlackholed && link.faults.blackhole === undefined;
+    if (!isReleased && !isBlackholeHealed) return;
     for (const connection of this.#connections) {
       if (isReleased) connection.release(link);
-      if (isAudible && connection.hasDroppedOn(link)) connection.break('reset');
+      if (isBlackholeHealed && connection.hasDroppedOn(link)) connection.break('reset');
     }
   }
 
@@ -210,6 +210,6 @@ export class SimulatedNetwork {
 /** The only port of programs that use frames. */
 const framesPort = 0;
 
-/** The first of the ports that diallers get, and how many there are. */
+/** The range of local ports for outgoing connections: its first port and its size. */
 const ephemeralPort = 32_768;
 const ephemeralPorts = 28_232;

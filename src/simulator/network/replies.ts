@@ -7,7 +7,7 @@ import { ReplyDropper } from '../../network/wire/dropper.ts';
 import { errorPolicy } from '../../network/wire/error-policy.ts';
 import type { SimulatedNetwork } from './network.ts';
 
-/** From now on the network follows the requests and replies of new connections. */
+/** After this call, the network tracks the requests and replies of new connections. */
 export function simulatedReplies(network: SimulatedNetwork): Replies {
   const dropper = new ReplyDropper({
     nowNs: () => Math.round(network.time.nowMs * nsPerMs),

@@ -1,6 +1,6 @@
 /**
- * Byte streams over simulated connections, for programs with protocols of their own. Each write of
- * a program is one frame.
+ * Byte streams over simulated connections, for programs that speak their own protocols. Each write
+ * of a program is one frame.
  */
 import type { ConnectionEvents, Frame } from '../../../nodes/sdk/network.ts';
 import type { Chunk } from '../../network/wire/tap.ts';
@@ -14,14 +14,14 @@ export interface StreamPart extends Frame {
   /** Whether this end has aborted the connection, as with a TCP RST. */
   readonly isReset?: boolean;
   readonly sender?: StreamSender;
-  /** Its requests, once it has arrived on a connection with a tap. */
+  /** The requests in these bytes. Set on arrival, if the connection has a tap. */
   chunk?: Chunk;
 }
 
-/** What TCP's acknowledgements tell both ends, without frames of their own. */
+/** Flow control between the two ends. It replaces TCP's acknowledgements, without extra frames. */
 export interface StreamSender {
   readonly sentBytes: number;
-  /** The receiving program has taken this many more. */
+  /** Reports that the receiving program has read this many more bytes. */
   wasRead(bytes: number): void;
 }
 

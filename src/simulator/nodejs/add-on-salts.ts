@@ -1,6 +1,9 @@
-/** Seeded salts for the add-ons of `@node-rs`, which would draw them from the kernel. */
+/**
+ * Gives the `@node-rs` password-hashing add-ons salts from the run's seed. They would otherwise
+ * draw them from the kernel, and the run would not replay.
+ */
 
-export type NativeCall = (...given: unknown[]) => unknown;
+export type NativeCall = (...args: unknown[]) => unknown;
 export type Binding = Readonly<Record<string, NativeCall>>;
 
 export function seededBcrypt(real: Binding, newSalt: () => Buffer): Binding {
@@ -8,25 +11,25 @@ export function seededBcrypt(real: Binding, newSalt: () => Buffer): Binding {
     ...replace(real, 'hash', (hash, [password, cost, salt, ...rest]) =>
       hash(password, cost, salt ?? newSalt(), ...rest),
     ),
-    ...replace(real, 'genSalt', (generate, given) => {
+    ...replace(real, 'genSalt', (generate, args) => {
       const salt = base64(newSalt()).replaceAll(
         /./g,
         (c) => bcryptDigits[base64Digits.indexOf(c)]!,
       );
-      return mapResult(generate(...given), (result) => result.replace(/[^$]{22}/, salt));
+      return mapResult(generate(...args), (result) => result.replace(/[^$]{22}/, salt));
     }),
   };
 }
 
 export function seededArgon2(real: Binding, newSalt: () => Buffer): Binding {
-  const salted = (given: unknown): { readonly salt: Uint8Array } => {
-    const options = Object(given) as { readonly salt?: Uint8Array };
+  const withSalt = (userOptions: unknown): { readonly salt: Uint8Array } => {
+    const options = Object(userOptions) as { readonly salt?: Uint8Array };
     return Object.create(options, { salt: { value: options.salt ?? newSalt() } });
   };
   return {
-    ...replace(real, 'hashRaw', (hash, [password, options]) => hash(password, salted(options))),
-    ...replace(real, 'hash', (hash, [password, given]) => {
-      const options = salted(given);
+    ...replace(real, 'hashRaw', (hash, [password, options]) => hash(password, withSalt(options))),
+    ...replace(real, 'hash', (hash, [password, userOptions]) => {
+      const options = withSalt(userOptions);
       return mapResult(hash(password, options), (result) => {
         const fields = result.split('$');
         const salt = base64(options.salt);
@@ -43,10 +46,10 @@ export function seededArgon2(real: Binding, newSalt: () => Buffer): Binding {
 const replace = (
   real: Binding,
   name: string,
-  call: (original: NativeCall, given: unknown[]) => unknown,
+  call: (original: NativeCall, args: unknown[]) => unknown,
 ): Binding =>
   Object.fromEntries(
-    [name, `${name}Sync`].map((each) => [each, (...given: unknown[]) => call(real[each]!, given)]),
+    [name, `${name}Sync`].map((each) => [each, (...args: unknown[]) => call(real[each]!, args)]),
   );
 
 const mapResult = (result: unknown, map: (result: string) => string): unknown =>

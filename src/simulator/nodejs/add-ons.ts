@@ -11,7 +11,10 @@ import type { NodeJsHost } from './host.ts';
 import { wayAround } from './refusal-error.ts';
 import { userPlace } from './stack-traces.ts';
 
-/** By package: the functions to replace. The first two get their salts from `node:crypto`. */
+/**
+ * The functions to replace, by package. `bcrypt` and `argon2` need none, because they get their
+ * salts from the simulated `node:crypto`.
+ */
 const supported = new Map<string, (real: Binding, salt: () => Buffer) => Binding>([
   ['bcrypt', () => ({})],
   ['argon2', () => ({})],
@@ -28,20 +31,25 @@ const refused = new WeakMap<NodeJsHost['network'], Set<string>>();
 /** Descriptions of the add-ons that this program has failed to load. */
 export const refusedAddOns = (host: NodeJsHost): string[] => [...(refused.get(host.network) ?? [])];
 
-/** The clients' code is loaded before the rules are known. */
+/**
+ * Clients may always load add-ons, because their code is loaded before the plan's rules are known.
+ */
 export const loadsAddOns = (host: NodeJsHost): boolean =>
   host.rules.addOns || host.id === clientsHost;
 
-/** The exports of a `.node` file. Many packages catch the error, and fall back to JavaScript. */
+/**
+ * Loads a `.node` file, or throws if it is unsupported. Many packages catch that error and fall
+ * back to JavaScript.
+ */
 export function loadAddOn(host: NodeJsHost, file: string): unknown {
   const replacements = supported.get(packageOf(file));
   const isEnabled = loadsAddOns(host);
   if (replacements === undefined || !isEnabled) {
-    const place = userPlace().replace(/^ in [^,]+(, called)?/, '');
-    const what = `${describeAddOn(file)}${place && `, loaded${place},`}`;
-    refused.set(host.network, new Set([...refusedAddOns(host), what]));
+    const location = userPlace().replace(/^ in [^,]+(, called)?/, '');
+    const description = `${describeAddOn(file)}${location && `, loaded${location},`}`;
+    refused.set(host.network, new Set([...refusedAddOns(host), description]));
     // A framework may log only this message, and exit.
-    const message = `${what} is not simulated${isEnabled ? `: ${wayAround(what)}` : ''}`;
+    const message = `${description} is not simulated${isEnabled ? `: ${wayAround(description)}` : ''}`;
     throw Object.assign(new Error(message), { code: 'ERR_DLOPEN_FAILED' });
   }
   const real = createRequire(file)(file) as Binding;
@@ -52,7 +60,10 @@ export function loadAddOn(host: NodeJsHost, file: string): unknown {
 
 export const describeAddOn = (file: string): string => `the native add-on of ${packageOf(file)}`;
 
-/** Without the suffix of a package for one platform. The folder's name may be an alias. */
+/**
+ * The name of the file's package, without a platform suffix. It is read from package.json, because
+ * the folder name may be an alias.
+ */
 function packageOf(file: string): string {
   const [folder, alias] = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file) ?? [];
   if (alias === undefined) return file;
@@ -62,13 +73,14 @@ function packageOf(file: string): string {
   return name.replace(/-(linux|darwin).*/, '');
 }
 
+/** Wraps an add-on's functions so that their asynchronous results arrive deterministically. */
 function inVirtualTime(host: NodeJsHost, binding: Binding): object {
   const deliver = host.id === clientsHost ? inCallOrder(host) : asEvents(host);
   const wrap =
     (call: NativeCall): NativeCall =>
-    (...given) => {
-      // Whether an abort comes in time would depend on real threads, so it is always too late.
-      const values = given.map((value) => ('aborted' in Object(value) ? undefined : value));
+    (...args) => {
+      // Abort signals are dropped: whether an abort came in time would depend on real threads.
+      const values = args.map((value) => ('aborted' in Object(value) ? undefined : value));
       const callback = values.at(-1);
       if (typeof callback !== 'function') {
         const result = call(...values);

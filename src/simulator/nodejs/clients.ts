@@ -1,6 +1,6 @@
 /**
- * The simulated host of a user's clients: the code of a `dsp.config.ts` lives there, with virtual
- * time and simulated connections, but with the real files and environment variables.
+ * The simulated host on which the user's clients run. The code of `dsp.config.ts` gets virtual time
+ * and simulated connections there, but real files and environment variables.
  */
 import { AsyncResource } from 'node:async_hooks';
 import { createRequire } from 'node:module';
@@ -30,25 +30,25 @@ export interface ClientsHost {
   /** Disposing of it undoes what programs have changed in built-in objects. */
   guard(): Disposable;
   /** Connects the clients to the cluster's network. */
-  join(place: SimulatedPlace): void;
+  join(cluster: SimulatedPlace): void;
 }
 
 /** The name by which the controller reaches a node without the clients' link. */
-export const directName = (node: NodeId): string => `${node}${directly}`;
+export const directName = (node: NodeId): string => `${node}${directSuffix}`;
 
-const directly = '.direct';
+const directSuffix = '.direct';
 
 export function clientsHostIn(time: VirtualTime): ClientsHost {
-  let joined: SimulatedPlace | undefined;
+  let cluster: SimulatedPlace | undefined;
   let hasTimers = false;
-  const plain = hostOn(time, () => joined);
+  const plain = createHost(time, () => cluster);
   const timed = withCpuTime(plain);
   // The rules of the run are known only when the configuration has been loaded.
-  const current = (): NodeJsHost => (joined?.rules.eventLoop === true ? timed : plain);
+  const current = (): NodeJsHost => (cluster?.rules.eventLoop === true ? timed : plain);
   const host: NodeJsHost = {
     ...plain,
     get rules() {
-      return (joined ?? plain).rules;
+      return (cluster ?? plain).rules;
     },
     wallNow: () => current().wallNow(),
     monotonicNow: () => current().monotonicNow(),
@@ -60,11 +60,11 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
   };
   const signals = abortSignalOf(timersOf(host).timers);
   return {
-    join: (place) => void (joined = place),
+    join: (joinedCluster) => void (cluster = joinedCluster),
     guard: () => guardBuiltIns(time),
     async load(file) {
       time.turnAfterEveryEvent();
-      return unlessStuck(
+      return failIfAwaitingTimer(
         nodeJsOn(host, { process, console }, await ProgramCode.of({ file }, 'clients')).start(),
         () => hasTimers,
       );
@@ -85,7 +85,10 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
 const loadMsMax = 20_000;
 
 /** Virtual time starts after the configuration is loaded, so no timer can fire before that. */
-async function unlessStuck(loading: Promise<object>, hasTimers: () => boolean): Promise<object> {
+async function failIfAwaitingTimer(
+  loading: Promise<object>,
+  hasTimers: () => boolean,
+): Promise<object> {
   const stuck = Promise.withResolvers<never>();
   using _ = setTimeout(() => {
     if (hasTimers())
@@ -96,10 +99,13 @@ async function unlessStuck(loading: Promise<object>, hasTimers: () => boolean): 
   return await Promise.race([loading, stuck.promise]);
 }
 
-function hostOn(time: VirtualTime, joined: () => SimulatedPlace | undefined): NodeJsHost {
-  const from = (host: SimulatedHostId): NetworkProcess => ({ host, run: inThisContext() });
-  const refuse = (what: string): never => {
-    throw refusalError(what);
+function createHost(
+  time: VirtualTime,
+  currentCluster: () => SimulatedPlace | undefined,
+): NodeJsHost {
+  const processOn = (host: SimulatedHostId): NetworkProcess => ({ host, run: inThisContext() });
+  const refuse = (feature: string): never => {
+    throw refusalError(feature);
   };
   return {
     id: clientsHost,
@@ -118,29 +124,35 @@ function hostOn(time: VirtualTime, joined: () => SimulatedPlace | undefined): No
         return refuse('a UDP socket of the clients');
       },
       get splitShare() {
-        return joined()?.splitShare ?? 0;
+        return currentCluster()?.splitShare ?? 0;
       },
       listen: () => refuse('a server of the clients'),
       isListening: () => false,
       resolve(name) {
-        const node = name.endsWith(directly) ? name.slice(0, -directly.length) : name;
-        const found = joined()?.members.find((member) => member === node);
+        const node = name.endsWith(directSuffix) ? name.slice(0, -directSuffix.length) : name;
+        const found = currentCluster()?.members.find((member) => member === node);
         return found && (name as SimulatedHostId);
       },
       addressOf: (id) => id,
       dial(to, port, events) {
-        const { network } = joined()!;
-        return to.endsWith(directly)
-          ? network.dial(from('controller'), to.slice(0, -directly.length) as NodeId, events, port)
-          : network.dial(from(clientsHost), to, events, port);
+        const { network } = currentCluster()!;
+        return to.endsWith(directSuffix)
+          ? network.dial(
+              processOn('controller'),
+              to.slice(0, -directSuffix.length) as NodeId,
+              events,
+              port,
+            )
+          : network.dial(processOn(clientsHost), to, events, port);
       },
     },
   };
 }
 
 /**
- * Runs callbacks in the context of the code that creates this, which decides whose uncaught errors
- * are. They are thrown outside of the simulation's loop, which must go on.
+ * Returns a function that runs callbacks in the current async context, which decides to whom their
+ * uncaught errors are attributed. Errors are rethrown on the next tick, so that the simulation's
+ * loop continues.
  */
 function inThisContext(): (callback: () => void) => void {
   const context = new AsyncResource('Client');

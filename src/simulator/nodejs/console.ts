@@ -7,12 +7,12 @@ import type { NodeJsHost } from './host.ts';
 /** A stream that writes whole lines to the log. */
 export function lineWriter(log: (line: string) => void, fd: number): Writable {
   const decoder = new StringDecoder();
-  let rest = '';
+  let partialLine = '';
   const stream = new Writable({
     decodeStrings: false,
     write(chunk: string | Buffer, _encoding, done) {
-      const lines = (rest + decoder.write(chunk)).split('\n');
-      rest = lines.pop()!;
+      const lines = (partialLine + decoder.write(chunk)).split('\n');
+      partialLine = lines.pop()!;
       for (const line of lines) log(line);
       done();
     },
@@ -20,22 +20,28 @@ export function lineWriter(log: (line: string) => void, fd: number): Writable {
   return Object.assign(stream, { fd });
 }
 
-/** Its timers measure virtual time. */
+/** A `console` that writes to these streams, and whose `time` methods measure virtual time. */
 export function consoleOf(host: NodeJsHost, stdout: Writable, stderr: Writable): object {
-  const own = new Console({ stdout, stderr, colorMode: false });
-  const began = new Map<string, number>();
+  const nodeConsole = new Console({ stdout, stderr, colorMode: false });
+  const startTimes = new Map<string, number>();
   const timeLog = (label = 'default', ...more: readonly unknown[]): void => {
-    const beganMs = began.get(label);
-    if (beganMs !== undefined)
-      own.log('%s: %sms', label, Number((host.monotonicNow() - beganMs).toFixed(3)), ...more);
+    const startMs = startTimes.get(label);
+    if (startMs !== undefined)
+      nodeConsole.log(
+        '%s: %sms',
+        label,
+        Number((host.monotonicNow() - startMs).toFixed(3)),
+        ...more,
+      );
   };
-  return Object.assign(own, {
+  return Object.assign(nodeConsole, {
     Console,
-    time: (label = 'default') => void began.set(label, began.get(label) ?? host.monotonicNow()),
+    time: (label = 'default') =>
+      void startTimes.set(label, startTimes.get(label) ?? host.monotonicNow()),
     timeLog,
     timeEnd(label = 'default') {
       timeLog(label);
-      began.delete(label);
+      startTimes.delete(label);
     },
     profile() {},
     profileEnd() {},

@@ -1,14 +1,18 @@
 /**
- * The time that a program spends without waiting. Computing takes none, so a program that polls the
- * clock, or yields in a loop until something happens, would wait forever. Both cost time once they
- * are repeated more often than ordinary code does.
+ * Charges simulated programs virtual time for busy loops. Computing takes no virtual time, so a
+ * program that polls the clock, or yields in a loop until something happens, would wait forever.
+ * Clock reads and event loop turns therefore cost time once they are repeated more often than in
+ * ordinary code.
  */
 import type { NodeJsHost } from './host.ts';
 
 const freeReadsMax = 1000;
 const readMs = 0.001;
 
-/** Turns of the event loop in a row. The cost grows, so that an endless loop takes few events. */
+/**
+ * The cost of an event loop turn after `turns` consecutive ones. It grows, so that an endless loop
+ * needs few events.
+ */
 function turnMs(turns: number): number {
   if (turns < 1000) return 0;
   if (turns < 10_000) return 0.01;
@@ -30,7 +34,7 @@ export function withCpuTime(host: NodeJsHost): NodeJsHost {
     host.occupy?.(durationMs);
   };
   const aheadAt = (nowMs: number): number => Math.max(0, busyUntilMs - nowMs);
-  const read = (nowMs: number): number => {
+  const chargeClockRead = (nowMs: number): number => {
     reads = nowMs === readAtMs ? reads + 1 : 0;
     readAtMs = nowMs;
     if (reads > freeReadsMax) occupy(readMs);
@@ -40,21 +44,21 @@ export function withCpuTime(host: NodeJsHost): NodeJsHost {
     ...host,
     occupy,
     isBusy: () => aheadAt(host.monotonicNow()) > busyMsMin,
-    wallNow: () => host.wallNow() + read(host.monotonicNow()),
+    wallNow: () => host.wallNow() + chargeClockRead(host.monotonicNow()),
     monotonicNow() {
       const nowMs = host.monotonicNow();
-      return nowMs + read(nowMs);
+      return nowMs + chargeClockRead(nowMs);
     },
     after(delayMs, callback, owner) {
       const nowMs = host.monotonicNow();
       if (delayMs > 0) return host.after(aheadAt(nowMs) + delayMs, callback, owner);
       const turn = nowMs === turnAtMs ? turns + 1 : 0;
-      const take = (): void => {
+      const runTurn = (): void => {
         turnAtMs = host.monotonicNow();
         turns = turn;
         callback();
       };
-      return host.after(aheadAt(nowMs) + turnMs(turn), take, owner);
+      return host.after(aheadAt(nowMs) + turnMs(turn), runTurn, owner);
     },
   };
 }

@@ -1,4 +1,7 @@
-/** Keys from the seed. OpenSSL has its own randomness, so they are made here and then imported. */
+/**
+ * Generates keys from the run's seed. OpenSSL's randomness cannot be seeded, so the key material is
+ * computed here and then imported.
+ */
 import crypto, { type KeyObject, type webcrypto } from 'node:crypto';
 import type { NodeJsHost } from './host.ts';
 
@@ -14,7 +17,7 @@ interface PairOptions {
   readonly privateKeyEncoding?: object;
 }
 
-/** The last number of each type's object identifier in RFC 8410, and the bytes of its keys. */
+/** For each key type: the last number of its object identifier in RFC 8410, and its key size. */
 const edwards: Readonly<Record<string, readonly [number, number]>> = {
   x25519: [110, 32],
   x448: [111, 56],
@@ -22,7 +25,7 @@ const edwards: Readonly<Record<string, readonly [number, number]>> = {
   ed448: [113, 57],
 };
 
-/** The names in JSON Web Keys and in OpenSSL. */
+/** The name of each curve in JSON Web Keys and in OpenSSL. */
 const curves = [
   ['P-256', 'prime256v1'],
   ['P-384', 'secp384r1'],
@@ -44,6 +47,7 @@ function privateKeyOf(source: KeySource, type: string, options: PairOptions): Ke
   if (type === 'rsa') return fromJson(rsaKey(source, options));
   if (type === 'ec') return fromJson(curveKey(source, options.namedCurve));
   const [identifier, size] = edwards[type] ?? source.refuse(`generating a key of type ${type}`);
+  // The DER encoding of a PKCS #8 private key, up to the key's bytes.
   const head = [
     0x30,
     size + 14,
@@ -69,7 +73,9 @@ function privateKeyOf(source: KeySource, type: string, options: PairOptions): Ke
 const fromJson = (key: webcrypto.JsonWebKey): KeyObject =>
   crypto.createPrivateKey({ key, format: 'jwk' } as never);
 
-/** Two bytes fewer than a coordinate, so that it is below the order of the curve. */
+/**
+ * Sets a seeded key that is one byte shorter than a coordinate, so it is below the curve's order.
+ */
 export function setPrivateKey(source: KeySource, pair: crypto.ECDH): void {
   const size = (crypto.ECDH.prototype.generateKeys as () => Buffer).call(pair).length >> 1;
   pair.setPrivateKey(Buffer.concat([Buffer.from([1]), source.bytes(size - 2)]));
@@ -77,15 +83,15 @@ export function setPrivateKey(source: KeySource, pair: crypto.ECDH): void {
 
 function curveKey(source: KeySource, name = ''): webcrypto.JsonWebKey {
   const found = curves.find((names) => names.some((each) => each === name));
-  const [crv, known] = found ?? source.refuse(`generating a key on the curve ${name}`);
-  const pair = crypto.createECDH(known);
+  const [crv, opensslName] = found ?? source.refuse(`generating a key on the curve ${name}`);
+  const pair = crypto.createECDH(opensslName);
   setPrivateKey(source, pair);
   const point = pair.getPublicKey().subarray(1);
   const x = point.subarray(0, point.length / 2);
   const y = point.subarray(point.length / 2);
   const d = Buffer.concat([Buffer.alloc(1), pair.getPrivateKey()]);
-  const text = (bytes: Buffer): string => bytes.toString('base64url');
-  return { kty: 'EC', crv, x: text(x), y: text(y), d: text(d) };
+  const base64url = (bytes: Buffer): string => bytes.toString('base64url');
+  return { kty: 'EC', crv, x: base64url(x), y: base64url(y), d: base64url(d) };
 }
 
 function rsaKey(source: KeySource, options: PairOptions): webcrypto.JsonWebKey {
@@ -106,22 +112,22 @@ function rsaKey(source: KeySource, options: PairOptions): webcrypto.JsonWebKey {
   const q = prime(modulusLength >> 1);
   const d = inverse(e, (p - 1n) * (q - 1n));
   const numbers = { n: p * q, e, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: inverse(q, p) };
-  const texts = Object.entries(numbers).map(([name, number]) => {
+  const encodedFields = Object.entries(numbers).map(([name, number]) => {
     const hex = number.toString(16);
     return [name, Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, 'hex').toString('base64url')];
   });
-  return { kty: 'RSA', ...Object.fromEntries(texts) } as webcrypto.JsonWebKey;
+  return { kty: 'RSA', ...Object.fromEntries(encodedFields) } as webcrypto.JsonWebKey;
 }
 
-/** By the extended Euclidean algorithm. */
+/** The modular inverse, by the extended Euclidean algorithm. */
 function inverse(number: bigint, modulus: bigint): bigint {
-  let rest = modulus;
-  let nextRest = number % modulus;
+  let remainder = modulus;
+  let nextRemainder = number % modulus;
   let factor = 0n;
   let nextFactor = 1n;
-  while (nextRest !== 0n) {
-    const quotient = rest / nextRest;
-    [rest, nextRest] = [nextRest, rest - quotient * nextRest];
+  while (nextRemainder !== 0n) {
+    const quotient = remainder / nextRemainder;
+    [remainder, nextRemainder] = [nextRemainder, remainder - quotient * nextRemainder];
     [factor, nextFactor] = [nextFactor, factor - quotient * nextFactor];
   }
   return (factor + modulus) % modulus;
@@ -129,7 +135,10 @@ function inverse(number: bigint, modulus: bigint): bigint {
 
 type Generated = webcrypto.CryptoKey | webcrypto.CryptoKeyPair;
 
-/** A key of Web Crypto with the algorithm and usages of `real`, which has checked the arguments. */
+/**
+ * A seeded Web Crypto key with the algorithm and usages of `real`. Generating `real` has already
+ * validated the program's arguments.
+ */
 export function likeGenerated(source: KeySource, real: Generated): Generated {
   const like = (key: KeyObject, { algorithm, extractable, usages }: webcrypto.CryptoKey) =>
     key.toCryptoKey(algorithm, extractable, usages);

@@ -1,6 +1,6 @@
 /**
- * `node:crypto` with the host's randomness. What it computes on threads is waited for, so that it
- * takes no virtual time.
+ * `node:crypto` with seeded randomness. Virtual time stops while Node's thread pool computes, so
+ * that work takes no virtual time and finishes in a deterministic order.
  */
 import crypto from 'node:crypto';
 import { promisify } from 'node:util';
@@ -12,19 +12,22 @@ import { refusing } from './refusing.ts';
 import { codedError } from './system-error.ts';
 
 type Callback = (error: Error | null, ...values: unknown[]) => void;
-type AnyFunction = (...given: unknown[]) => unknown;
+type AnyFunction = (...args: unknown[]) => unknown;
 
 const real = crypto as unknown as Readonly<Record<string, AnyFunction | undefined>>;
 
-const passing =
+/** Deterministic exports, which programs get unchanged. */
+const passedThrough =
   `argon2Sync Certificate checkPrimeSync Cipheriv createCipheriv createDecipheriv createHash
   createHmac createPrivateKey createPublicKey createSecretKey createSign createVerify Decipheriv ECDH
   getCipherInfo getCiphers getCurves getFips getHashes hash Hash hkdfSync Hmac KeyObject pbkdf2Sync
   privateDecrypt privateEncrypt publicDecrypt publicEncrypt scryptSync Sign timingSafeEqual Verify
   X509Certificate`.replaceAll(/\s+/g, ' ');
 
-/** They compute on a thread if they get a callback. */
-const onThreads = 'argon2 checkPrime diffieHellman hkdf pbkdf2 scrypt sign verify'.split(' ');
+/** These functions use the thread pool when they get a callback. */
+const threadPoolFunctions = 'argon2 checkPrime diffieHellman hkdf pbkdf2 scrypt sign verify'.split(
+  ' ',
+);
 
 export function cryptoOf(host: NodeJsHost): Readonly<Record<string, unknown>> {
   const random = randomnessOf(host);
@@ -36,12 +39,12 @@ export function cryptoOf(host: NodeJsHost): Readonly<Record<string, unknown>> {
     generateKey: (key) => likeGenerated(source, key as never),
   });
   const { getRandomValues, randomUUID } = random;
-  const threaded = onThreads.flatMap((name) => {
+  const threaded = threadPoolFunctions.flatMap((name) => {
     const work = real[name];
     return work === undefined ? [] : [[name, withCallback(host, work)] as const];
   });
   return {
-    ...refusing(host, 'crypto', crypto, passing),
+    ...refusing(host, 'crypto', crypto, passedThrough),
     ...random,
     ...keysOf(host, source),
     ...Object.fromEntries(threaded),
@@ -50,19 +53,22 @@ export function cryptoOf(host: NodeJsHost): Readonly<Record<string, unknown>> {
   };
 }
 
-/** No event runs during that, so a top-level `await bcrypt.hash(…)` would never get its salt. */
+/**
+ * No event runs while the configuration loads. If random bytes waited for an event then, a
+ * top-level `await bcrypt.hash(…)` would never get its salt.
+ */
 const isLoadingConfig = (host: NodeJsHost): boolean =>
   host.id === clientsHost && !host.rules.eventLoop && host.monotonicNow() === 0;
 
 function randomnessOf(host: NodeJsHost) {
-  const later = <T>(value: T, callback: Callback | undefined): T | undefined => {
+  const returnOrCallBack = <T>(value: T, callback: Callback | undefined): T | undefined => {
     if (callback === undefined) return value;
     if (isLoadingConfig(host)) process.nextTick(callback, null, value);
     else host.after(0, () => callback(null, value));
     return undefined;
   };
   const randomBytes = (size: number, callback?: Callback): Buffer | undefined =>
-    later(filled(host.random, Buffer.alloc(size)), callback);
+    returnOrCallBack(fillRandomly(host.random, Buffer.alloc(size)), callback);
   const randomFillSync = <T extends ArrayBufferView | ArrayBuffer>(
     view: T,
     offset = 0,
@@ -79,16 +85,16 @@ function randomnessOf(host: NodeJsHost) {
         'ERR_OUT_OF_RANGE',
         'The value of "size + offset" is out of range.',
       );
-    filled(host.random, bytes.subarray(offset * width, end));
+    fillRandomly(host.random, bytes.subarray(offset * width, end));
     return view;
   };
   return {
     randomBytes,
     pseudoRandomBytes: randomBytes,
     randomFillSync,
-    randomFill(view: ArrayBufferView, ...given: readonly unknown[]) {
-      const place = given.slice(0, -1) as [number?, number?];
-      later(randomFillSync(view, ...place), given.at(-1) as Callback);
+    randomFill(view: ArrayBufferView, ...args: readonly unknown[]) {
+      const range = args.slice(0, -1) as [number?, number?];
+      returnOrCallBack(randomFillSync(view, ...range), args.at(-1) as Callback);
     },
     getRandomValues: (view: Uint8Array<ArrayBuffer>): Uint8Array => {
       if (!ArrayBuffer.isView(view) || !/Int|Uint/.test(view[Symbol.toStringTag]))
@@ -100,12 +106,13 @@ function randomnessOf(host: NodeJsHost) {
         throw new DOMException('The requested length exceeds 65,536 bytes', 'QuotaExceededError');
       return randomFillSync(view);
     },
-    randomInt(...given: readonly unknown[]): number | undefined {
-      const callback = given.find((each): each is Callback => typeof each === 'function');
-      const numbers = given.filter((each) => each !== callback) as [number, number?];
+    randomInt(...args: readonly unknown[]): number | undefined {
+      const callback = args.find((each): each is Callback => typeof each === 'function');
+      const numbers = args.filter((each) => each !== callback) as [number, number?];
+      // Called only to validate the arguments.
       real['randomInt']!(...numbers);
       const [min, max] = numbers[1] === undefined ? [0, numbers[0]] : [numbers[0], numbers[1]];
-      return later(min + (randomBytes(6)!.readUIntBE(0, 6) % (max - min)), callback);
+      return returnOrCallBack(min + (randomBytes(6)!.readUIntBE(0, 6) % (max - min)), callback);
     },
     randomUUID: (): string => uuidOf(randomBytes(16)!, 4),
     ...('randomUUIDv7' in crypto && {
@@ -122,9 +129,9 @@ function keysOf(host: NodeJsHost, source: KeySource): object {
   const generateKeySync = (type: 'aes', options: { length: number }): crypto.KeyObject =>
     crypto.createSecretKey(source.bytes(crypto.generateKeySync(type, options).symmetricKeySize!));
   const pair = (type: string, options?: object) => generateKeyPair(source, type, options);
-  const pairLater = (type: string, ...given: readonly unknown[]): void => {
-    const { publicKey, privateKey } = pair(type, given.length > 1 ? (given[0] as object) : {});
-    host.after(0, () => (given.at(-1) as Callback)(null, publicKey, privateKey));
+  const pairLater = (type: string, ...args: readonly unknown[]): void => {
+    const { publicKey, privateKey } = pair(type, args.length > 1 ? (args[0] as object) : {});
+    host.after(0, () => (args.at(-1) as Callback)(null, publicKey, privateKey));
   };
   return {
     generateKeySync,
@@ -137,29 +144,32 @@ function keysOf(host: NodeJsHost, source: KeySource): object {
       [promisify.custom]: async (type: string, options?: object) => pair(type, options),
     }),
     createECDH(curve: string): crypto.ECDH {
-      const made = crypto.createECDH(curve);
-      const generateKeys = (...given: []): Buffer => {
-        setPrivateKey(source, made);
-        return made.getPublicKey(...given);
+      const ecdh = crypto.createECDH(curve);
+      const generateKeys = (...args: []): Buffer => {
+        setPrivateKey(source, ecdh);
+        return ecdh.getPublicKey(...args);
       };
-      return Object.assign(made, { generateKeys });
+      return Object.assign(ecdh, { generateKeys });
     },
   };
 }
 
-/** The same function. If it gets a callback, that is called when virtual time goes on. */
+/** Wraps a function that takes a callback, so that virtual time stops until it calls back. */
 export const withCallback =
   (host: Pick<NodeJsHost, 'await'>, work: (...given: never[]) => unknown) =>
-  (...given: readonly unknown[]): unknown => {
-    const callback = given.at(-1);
-    if (typeof callback !== 'function') return Reflect.apply(work, undefined, given);
+  (...args: readonly unknown[]): unknown => {
+    const callback = args.at(-1);
+    if (typeof callback !== 'function') return Reflect.apply(work, undefined, args);
     const { promise, resolve } = Promise.withResolvers<unknown[]>();
-    Reflect.apply(work, undefined, [...given.slice(0, -1), (...all: unknown[]) => resolve(all)]);
-    void host.await(promise).then((answered) => process.nextTick(callback, ...answered));
+    Reflect.apply(work, undefined, [...args.slice(0, -1), (...all: unknown[]) => resolve(all)]);
+    void host.await(promise).then((results) => process.nextTick(callback, ...results));
     return undefined;
   };
 
-/** The object's methods, each waited for. `changes` replace the results of some. */
+/**
+ * Wraps an object's async methods, so that virtual time stops until each call settles. `changes`
+ * transforms the results of some methods.
+ */
 export function waitedFor<T extends object>(
   host: Pick<NodeJsHost, 'await'>,
   methods: T,
@@ -169,15 +179,15 @@ export function waitedFor<T extends object>(
     get(target, name) {
       const method: unknown = Reflect.get(target, name);
       if (typeof method !== 'function' || name in Object.prototype) return method;
-      return (...given: unknown[]) => {
-        const result = host.await(Promise.resolve(Reflect.apply(method, target, given)));
+      return (...args: unknown[]) => {
+        const result = host.await(Promise.resolve(Reflect.apply(method, target, args)));
         return name in changes ? result.then(changes[name]) : result;
       };
     },
   });
 }
 
-function filled(random: Random, bytes: Buffer): Buffer {
+function fillRandomly(random: Random, bytes: Buffer): Buffer {
   for (let i = 0; i < bytes.length; i++) bytes[i] = random.integer(0, 255);
   return bytes;
 }

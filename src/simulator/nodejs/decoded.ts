@@ -1,4 +1,4 @@
-/** The body of an answer without its content encodings, as `fetch` gives it to a program. */
+/** Decompresses a response body according to its `content-encoding`, as `fetch` does. */
 import type { IncomingMessage } from 'node:http';
 import { pipeline, type Readable, type Transform } from 'node:stream';
 import type Zlib from 'node:zlib';
@@ -7,7 +7,7 @@ import { zlibOf } from './zlib.ts';
 
 const zlib = zlibOf() as typeof Zlib;
 
-/** A body that ends too early still gives what it had. */
+/** A truncated body still yields the bytes that it has. */
 const lenient = { flush: constants.Z_SYNC_FLUSH, finishFlush: constants.Z_SYNC_FLUSH };
 
 const decoders: Readonly<Record<string, () => Transform>> = {
@@ -23,7 +23,7 @@ export function decoded(message: IncomingMessage): Readable {
   if (encodings === undefined) return message;
   const names = encodings.split(',').map((name) => name.trim().toLowerCase());
   if (!names.every((name) => Object.hasOwn(decoders, name))) return message;
-  // The last encoding was applied last.
+  // Encodings are listed in the order of their application, so they are undone in reverse.
   const streams = names.toReversed().map((name) => decoders[name]!());
   // An error reaches the reader through the last stream.
   return pipeline([message, ...streams], () => undefined) as unknown as Readable;

@@ -19,19 +19,19 @@ interface SocketOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Larger ones do not fit into an IPv4 packet. */
+/** A larger datagram does not fit into an IPv4 packet. */
 const bytesMax = 65_507;
 
-/** The first port that a socket gets when it asks for any. */
+/** The first port that is tried for a socket that binds to port 0. */
 const firstFreePort = 50_000;
 
 export function dgramOf(host: NodeJsHost): object {
-  const Socket = function (options: SocketOptions | dgram.SocketType, received?: () => void) {
-    return new SimulatedDatagramSocket(host, options, received);
+  const Socket = function (options: SocketOptions | dgram.SocketType, onMessage?: () => void) {
+    return new SimulatedDatagramSocket(host, options, onMessage);
   };
   Socket.prototype = SimulatedDatagramSocket.prototype;
-  const createSocket = (options: SocketOptions | dgram.SocketType, received?: () => void) =>
-    new SimulatedDatagramSocket(host, options, received);
+  const createSocket = (options: SocketOptions | dgram.SocketType, onMessage?: () => void) =>
+    new SimulatedDatagramSocket(host, options, onMessage);
   return { ...refusing(host, 'dgram', dgram), Socket, createSocket };
 }
 
@@ -48,7 +48,7 @@ class SimulatedDatagramSocket extends EventEmitter {
   constructor(
     host: NodeJsHost,
     options: SocketOptions | dgram.SocketType,
-    received?: (bytes: Buffer, from: dgram.RemoteInfo) => void,
+    onMessage?: (bytes: Buffer, from: dgram.RemoteInfo) => void,
   ) {
     super();
     const { type, signal, reuseAddr, reusePort }: SocketOptions =
@@ -56,25 +56,25 @@ class SimulatedDatagramSocket extends EventEmitter {
     this.type = type;
     this.#isShared = reuseAddr === true || reusePort === true;
     this.#host = host;
-    if (received !== undefined) this.on('message', received);
+    if (onMessage !== undefined) this.on('message', onMessage);
     signal?.addEventListener('abort', () => this.#isClosed || this.close(), { once: true });
   }
 
   /** `bind()`, `bind(port, address?, callback?)` or `bind({ port, address }, callback?)`. */
-  bind(...given: readonly unknown[]): this {
-    const [first] = given;
-    const callback = given.find((each): each is () => void => typeof each === 'function');
+  bind(...args: readonly unknown[]): this {
+    const [first] = args;
+    const callback = args.find((each): each is () => void => typeof each === 'function');
     if (this.#port !== undefined) throw dgramError('ERR_SOCKET_ALREADY_BOUND', 'already bound');
     if (callback !== undefined) this.once('listening', callback);
     const isObject = typeof first === 'object' && first !== null;
-    const asked = isObject ? (first as { port?: number }).port : first;
-    this.#bindTo(typeof asked === 'function' ? 0 : Number(asked ?? 0));
+    const requestedPort = isObject ? (first as { port?: number }).port : first;
+    this.#bindTo(typeof requestedPort === 'function' ? 0 : Number(requestedPort ?? 0));
     return this;
   }
 
-  connect(port: number, ...given: readonly unknown[]): void {
-    const callback = given.find((each): each is () => void => typeof each === 'function');
-    const address = typeof given[0] === 'string' ? given[0] : '127.0.0.1';
+  connect(port: number, ...args: readonly unknown[]): void {
+    const callback = args.find((each): each is () => void => typeof each === 'function');
+    const address = typeof args[0] === 'string' ? args[0] : '127.0.0.1';
     if (this.#remote !== undefined) throw dgramError('ERR_SOCKET_DGRAM_IS_CONNECTED', 'connected');
     if (callback !== undefined) this.once('connect', callback);
     this.#remote = { address, port };
@@ -99,15 +99,15 @@ class SimulatedDatagramSocket extends EventEmitter {
   }
 
   /** `send(message, offset?, length?, port?, address?, callback?)`. */
-  send(message: string | NodeJS.ArrayBufferView | readonly unknown[], ...given: unknown[]): void {
+  send(message: string | NodeJS.ArrayBufferView | readonly unknown[], ...args: unknown[]): void {
     if (this.#isClosed) throw dgramError('ERR_SOCKET_DGRAM_NOT_RUNNING', 'not running');
-    const callback = given.find((each): each is Done => typeof each === 'function');
-    const rest = given.filter((each) => typeof each !== 'function');
-    const isPart =
+    const callback = args.find((each): each is Done => typeof each === 'function');
+    const rest = args.filter((each) => typeof each !== 'function');
+    const hasRange =
       this.#remote === undefined
         ? typeof rest[1] === 'number'
         : typeof rest[0] === 'number' && typeof rest[1] === 'number';
-    const [offset, length] = isPart ? (rest.splice(0, 2) as [number, number]) : [0, undefined];
+    const [offset, length] = hasRange ? (rest.splice(0, 2) as [number, number]) : [0, undefined];
     const whole = bytesOf(message);
     const bytes = whole.subarray(offset, length === undefined ? undefined : offset + length);
     const [port, name] = rest as [unknown, string?];
@@ -174,9 +174,9 @@ class SimulatedDatagramSocket extends EventEmitter {
     return this;
   }
 
-  #bindTo(asked: number): void {
+  #bindTo(requestedPort: number): void {
     const { datagrams } = this.#host.network;
-    const port = asked === 0 ? freePort(this.#host) : asked;
+    const port = requestedPort === 0 ? freePort(this.#host) : requestedPort;
     if (datagrams.isBound(port) && !this.#isShared) {
       const error = systemError('EADDRINUSE', 'bind', { address: '0.0.0.0', port });
       return process.nextTick(() => this.emit('error', error));

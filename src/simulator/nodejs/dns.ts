@@ -1,4 +1,4 @@
-/** `node:dns` on a simulated host: it knows the members of the cluster, by their IPv4 addresses. */
+/** `node:dns` on a simulated host. It resolves only the cluster's nodes, to IPv4 addresses. */
 import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
@@ -7,26 +7,26 @@ import { refusing } from './refusing.ts';
 import { systemError, withoutTrace } from './system-error.ts';
 
 type Callback = (error: Error | null, address?: unknown, family?: number) => void;
-type Ask = (name: string, options?: never) => Promise<unknown>;
+type Query = (name: string, options?: never) => Promise<unknown>;
 
 /** `resolve4`, `resolveSrv` and the others. */
-const queries = Object.keys(dns.promises).filter((name) => /^(resolve.|reverse$)/.test(name));
+const queryNames = Object.keys(dns.promises).filter((name) => /^(resolve.|reverse$)/.test(name));
 
 export function dnsOf(host: NodeJsHost): object {
-  const asks = asksOf(host);
-  const { lookup, ...resolving } = asks;
-  const withCallbacks = (all: Readonly<Record<string, Ask>>): object =>
-    Object.fromEntries(Object.entries(all).map(([name, ask]) => [name, withCallback(ask)]));
+  const queries = queriesOf(host);
+  const { lookup, ...resolving } = queries;
+  const withCallbacks = (all: Readonly<Record<string, Query>>): object =>
+    Object.fromEntries(Object.entries(all).map(([name, query]) => [name, withCallback(query)]));
   let order = 'verbatim';
   const settings = {
     ...serverList(),
     getDefaultResultOrder: () => order,
-    setDefaultResultOrder: (given: string) => void (order = given),
+    setDefaultResultOrder: (newOrder: string) => void (order = newOrder),
   };
   const promises = {
     ...refusing(host, 'dns.promises', dns.promises),
     ...settings,
-    ...asks,
+    ...queries,
     Resolver: resolverWith(resolving),
   };
   return {
@@ -38,7 +38,7 @@ export function dnsOf(host: NodeJsHost): object {
   };
 }
 
-function asksOf({ network, rules }: NodeJsHost): Readonly<Record<string, Ask>> {
+function queriesOf({ network, rules }: NodeJsHost): Readonly<Record<string, Query>> {
   const addressOf = (name: string, syscall: string): string => {
     if (isIP(name) !== 0) return name;
     if (name === 'localhost' && rules.tcpSemantics) return '127.0.0.1';
@@ -50,14 +50,16 @@ function asksOf({ network, rules }: NodeJsHost): Readonly<Record<string, Ask>> {
     const address = addressOf(name, 'queryA');
     return [options?.ttl === true ? { address, ttl: 60 } : address];
   };
-  const nothing = (syscall: string) => async (name: string) => {
+  const noData = (syscall: string) => async (name: string) => {
     addressOf(name, syscall);
     throw dnsError('ENODATA', syscall, name);
   };
   return {
-    ...Object.fromEntries(queries.map((name) => [name, nothing(name.replace('resolve', 'query'))])),
+    ...Object.fromEntries(
+      queryNames.map((name) => [name, noData(name.replace('resolve', 'query'))]),
+    ),
     resolve4,
-    resolve: (name, type = 'A' as never) => (type === 'A' ? resolve4 : nothing('query'))(name),
+    resolve: (name, type = 'A' as never) => (type === 'A' ? resolve4 : noData('query'))(name),
     async lookup(name, options?: { all?: boolean }) {
       const address = addressOf(name, 'getaddrinfo');
       const found = { address, family: isIP(address) };
@@ -72,10 +74,10 @@ const dnsError = (code: string, syscall: string, hostname: string): Error =>
     { errno: systemError('ENOENT', syscall).errno, code, syscall, hostname },
   );
 
-function withCallback(ask: Ask): object {
-  const call = (name: string, ...given: readonly unknown[]): void => {
-    const callback = given.at(-1) as Callback;
-    ask(name, (given.length > 1 ? given[0] : undefined) as never).then(
+function withCallback(query: Query): object {
+  const call = (name: string, ...args: readonly unknown[]): void => {
+    const callback = args.at(-1) as Callback;
+    query(name, (args.length > 1 ? args[0] : undefined) as never).then(
       (found) => {
         const { address, family } = found as { address?: string; family?: number };
         process.nextTick(callback, null, address ?? found, family);
@@ -83,15 +85,15 @@ function withCallback(ask: Ask): object {
       (error: unknown) => process.nextTick(callback, error),
     );
   };
-  return Object.assign(call, { [promisify.custom]: ask });
+  return Object.assign(call, { [promisify.custom]: query });
 }
 
-/** The servers are kept, and never asked. */
+/** The list of servers can be set and read, but it is never used. */
 function serverList(): object {
   let servers: readonly string[] = ['127.0.0.11'];
   return {
     getServers: () => [...servers],
-    setServers: (given: readonly string[]) => void (servers = [...given]),
+    setServers: (newServers: readonly string[]) => void (servers = [...newServers]),
   };
 }
 

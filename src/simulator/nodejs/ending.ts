@@ -1,5 +1,5 @@
 /**
- * How a simulated program ends: by `process.exit`, or by an error that nothing catches. The
+ * Implements the ways in which a simulated program ends: `process.exit`, and uncaught errors. The
  * listeners of `process` are called as Node.js calls them.
  */
 import type { EventEmitter } from 'node:events';
@@ -20,13 +20,13 @@ interface EndingSpec {
   readonly log: (line: string) => void;
   /** Ends the node. */
   readonly exit: (status: number) => void;
-  /** Ends the run. */
-  readonly refuse: (what: string) => void;
+  /** Ends the run, because the program needs a feature that is not simulated. */
+  readonly refuse: (feature: string) => void;
   readonly refusedAddOns: () => readonly string[];
 }
 
 /** The status of a program whose `uncaughtException` listener throws. */
-const listenerFailed = 7;
+const listenerFailedStatus = 7;
 const causesMax = 10;
 
 /** The run or the node has already ended with this error, so the program cannot handle it. */
@@ -51,18 +51,21 @@ export function endingOf(process: EndingProcess, spec: EndingSpec) {
   const handle: OnUncaught = (thrown, rejected) => {
     if (isFinal(thrown)) return;
     // Loaders wrap the error, as a cause or in their own message.
-    const addOn = refusedAddOns().find((what) =>
-      inspect(thrown, { depth: causesMax }).includes(`${what} is not simulated`),
+    const addOn = refusedAddOns().find((description) =>
+      inspect(thrown, { depth: causesMax }).includes(`${description} is not simulated`),
     );
     if (addOn !== undefined) return refuse(addOn);
     try {
       if (rejected !== undefined && process.emit('unhandledRejection', thrown, rejected)) return;
       const origin = rejected === undefined ? 'uncaughtException' : 'unhandledRejection';
-      const error = rejected === undefined || thrown instanceof Error ? thrown : wrapped(thrown);
+      const error =
+        rejected === undefined || thrown instanceof Error
+          ? thrown
+          : unhandledRejectionError(thrown);
       process.emit('uncaughtExceptionMonitor', error, origin);
       if (!process.emit('uncaughtException', error, origin)) fail(error, 1);
     } catch (error) {
-      if (!isFinal(error)) fail(error, listenerFailed);
+      if (!isFinal(error)) fail(error, listenerFailedStatus);
     }
   };
   // This runs in dsp's own listener for uncaught errors, where an exception would end dsp.
@@ -70,7 +73,7 @@ export function endingOf(process: EndingProcess, spec: EndingSpec) {
     try {
       handle(thrown, rejected);
     } catch (error) {
-      if (!isFinal(error)) exit(listenerFailed);
+      if (!isFinal(error)) exit(listenerFailedStatus);
     }
   };
   return {
@@ -82,8 +85,8 @@ export function endingOf(process: EndingProcess, spec: EndingSpec) {
   };
 }
 
-/** Node.js reports a rejection's reason that is not an error in this way. */
-const wrapped = (reason: unknown): Error =>
+/** Wraps a rejection reason that is not an `Error`, as Node.js does. */
+const unhandledRejectionError = (reason: unknown): Error =>
   Object.assign(
     new Error(`a promise was rejected with ${inspect(reason)}, and nothing handles that`),
     { code: 'ERR_UNHANDLED_REJECTION' },

@@ -1,5 +1,5 @@
 /**
- * `fetch` over the simulated `node:http`. The global one has sockets and timers of its own.
+ * `fetch` over the simulated `node:http`. The global `fetch` would use real sockets and timers.
  *
  * A response's body is read from the message directly: web streams would take most of the time of a
  * small request.
@@ -11,17 +11,17 @@ import { decoded } from './decoded.ts';
 import type { SimulatedHttp } from './http.ts';
 import { withoutTrace } from './system-error.ts';
 
-// Programs replace these globals.
+// Saved at load time, because programs replace these globals.
 const { fetch: realFetch, Headers, Request, Response } = globalThis;
 
 const redirectsMax = 20;
 const redirects: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
-/** Statuses for which a `Response` may have no body. */
+/** Statuses whose `Response` must not have a body. */
 const withoutBody: ReadonlySet<number> = new Set([204, 205, 304]);
 
 type Fetch = typeof globalThis.fetch;
 
-/** By their names in lower case. `Headers` is several times as slow. */
+/** Headers by lower-case name. A `Map` is several times faster than `Headers`. */
 type HeaderMap = Map<string, string>;
 
 interface Outgoing {
@@ -40,17 +40,17 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
     if (hostname !== undefined && host.network.resolve(hostname) === undefined)
       host.refuse(outside(hostname));
   };
-  const send = (asked: Outgoing, followed: number): Promise<Response> =>
+  const send = (fetchRequest: Outgoing, redirectCount: number): Promise<Response> =>
     new Promise((resolve, reject) => {
-      const { url, method, headers, body, signal, redirect } = asked;
+      const { url, method, headers, body, signal, redirect } = fetchRequest;
       if (signal?.aborted === true) return reject(signal.reason as Error);
-      // Options, because Node.js would take a URL apart again.
+      // Passes options instead of the URL, which Node.js would parse again.
       const request: ClientRequest = http.request({
         host: url.hostname,
         port: url.port === '' ? 80 : Number(url.port),
         path: url.pathname + url.search,
         method,
-        headers: inOrder(headers, url.host),
+        headers: sortedHeaders(headers, url.host),
       });
       let message: IncomingMessage | undefined;
       const abort = (): void => {
@@ -65,27 +65,28 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
       );
       request.on('response', (received) => {
         message = received;
-        const { statusCode: status = 0, headers: answered } = received;
-        const next = redirects.has(status) && redirect !== 'manual' ? answered.location : undefined;
-        if (next === undefined)
-          return resolve(new SimulatedResponse(received, url, followed > 0, host) as never);
+        const { statusCode: status = 0, headers: responseHeaders } = received;
+        const location =
+          redirects.has(status) && redirect !== 'manual' ? responseHeaders.location : undefined;
+        if (location === undefined)
+          return resolve(new SimulatedResponse(received, url, redirectCount > 0, host) as never);
         received.resume();
-        if (redirect === 'error' || followed === redirectsMax)
+        if (redirect === 'error' || redirectCount === redirectsMax)
           return reject(new TypeError('fetch failed', { cause: new Error('unexpected redirect') }));
-        resolve(send(redirected(asked, new URL(next, url), status), followed + 1));
+        resolve(send(redirected(fetchRequest, new URL(location, url), status), redirectCount + 1));
       });
       request.end(body);
     });
   return (input, init) => {
-    // Here, because the stack does not show the caller later.
+    // Checked synchronously, while the caller is still on the stack for the error message.
     const url = input instanceof Request ? input.url : String(input);
     if (url.startsWith('data:')) return host.await(realFetch(url));
     refuseOutside(url);
-    return outgoing(input, init).then((asked) => send(asked, 0));
+    return outgoing(input, init).then((fetchRequest) => send(fetchRequest, 0));
   };
 }
 
-/** `fetch` has an error of its own for a connection that is closed before the answer. */
+/** `fetch` has a specific error for a connection that closes before the response. */
 const causeOf = (error: Error): Error =>
   error.message === 'socket hang up' ? closedError() : error;
 
@@ -100,14 +101,14 @@ async function outgoing(input: string | URL | Request, init: RequestInit = {}): 
   const { method = 'GET', body, signal, redirect = 'follow' } = init;
   const isSimple = body === undefined || body === null || typeof body === 'string';
   // An invalid URL or a GET with a body goes through `Request`, which throws Node's error.
-  const isSound = URL.canParse(input as string) && !(body && /^(GET|HEAD)$/i.test(method));
-  if (!(input instanceof Request) && isSimple && isSound) {
+  const isValid = URL.canParse(input as string) && !(body && /^(GET|HEAD)$/i.test(method));
+  if (!(input instanceof Request) && isSimple && isValid) {
     const headers = headerMapOf(init.headers);
     if (typeof body === 'string' && !headers.has('content-type'))
       headers.set('content-type', 'text/plain;charset=UTF-8');
     const url = new URL(input);
     const sent = body ?? undefined;
-    setUsual(headers, sent === undefined ? undefined : Buffer.byteLength(sent), method);
+    addDefaultHeaders(headers, sent === undefined ? undefined : Buffer.byteLength(sent), method);
     const verb = method.toUpperCase();
     return { url, method: verb, headers, body: sent, signal: signal ?? undefined, redirect };
   }
@@ -117,7 +118,7 @@ async function outgoing(input: string | URL | Request, init: RequestInit = {}): 
   });
   const bytes = request.body === null ? undefined : new Uint8Array(await request.arrayBuffer());
   const headers = new Map(request.headers);
-  setUsual(headers, bytes?.length, request.method);
+  addDefaultHeaders(headers, bytes?.length, request.method);
   return {
     url: new URL(request.url),
     method: request.method,
@@ -132,20 +133,20 @@ async function outgoing(input: string | URL | Request, init: RequestInit = {}): 
 const isPlain = ([name, value]: readonly [string, unknown]): boolean =>
   /^[a-z\d-]+$/.test(name) && typeof value === 'string' && /^[!-~](?:[ -~]*[!-~])?$/.test(value);
 
-function headerMapOf(given: RequestInit['headers'] = {}): HeaderMap {
+function headerMapOf(headers: RequestInit['headers'] = {}): HeaderMap {
   const entries =
-    given?.constructor === Object ? Object.entries(given as Record<string, string>) : undefined;
-  return new Map(entries?.every(isPlain) === true ? entries : new Headers(given));
+    headers?.constructor === Object ? Object.entries(headers as Record<string, string>) : undefined;
+  return new Map(entries?.every(isPlain) === true ? entries : new Headers(headers));
 }
 
-function inOrder(headers: HeaderMap, host: string): Record<string, string> {
+function sortedHeaders(headers: HeaderMap, host: string): Record<string, string> {
   const sorted: Record<string, string> = {};
   for (const name of [...headers.keys()].toSorted()) sorted[name] = headers.get(name)!;
   sorted['host'] = host;
   return sorted;
 }
 
-function setUsual(headers: HeaderMap, length: number | undefined, method: string): void {
+function addDefaultHeaders(headers: HeaderMap, length: number | undefined, method: string): void {
   if (!headers.has('accept')) headers.set('accept', '*/*');
   if (!headers.has('accept-encoding')) headers.set('accept-encoding', 'gzip, deflate');
   if (!headers.has('user-agent')) headers.set('user-agent', 'node');
@@ -154,15 +155,15 @@ function setUsual(headers: HeaderMap, length: number | undefined, method: string
 }
 
 /** As browsers do, a 303 and a POST that is redirected by 301 or 302 become a GET. */
-function redirected(asked: Outgoing, url: URL, status: number): Outgoing {
+function redirected(request: Outgoing, url: URL, status: number): Outgoing {
   const becomesGet =
-    status === 303 ? asked.method !== 'HEAD' : status < 303 && asked.method === 'POST';
-  const headers = new Map(asked.headers);
-  if (url.origin !== asked.url.origin)
+    status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST';
+  const headers = new Map(request.headers);
+  if (url.origin !== request.url.origin)
     for (const name of ['authorization', 'proxy-authorization', 'cookie']) headers.delete(name);
-  if (!becomesGet) return { ...asked, url, headers };
+  if (!becomesGet) return { ...request, url, headers };
   for (const name of ['content-length', 'content-type']) headers.delete(name);
-  return { ...asked, url, headers, method: 'GET', body: undefined };
+  return { ...request, url, headers, method: 'GET', body: undefined };
 }
 
 /** The type of `Response` has properties where this class has accessors and methods. */
@@ -175,7 +176,7 @@ class SimulatedResponse extends Base {
   readonly #message: Readable;
   readonly #url: URL;
   readonly #isRedirected: boolean;
-  readonly #causeOf: typeof tornCauseOf;
+  readonly #causeOf: typeof truncatedBodyCause;
   readonly #rawHeaders: readonly string[];
   #headers: Headers | undefined;
   #isUsed = false;
@@ -188,7 +189,7 @@ class SimulatedResponse extends Base {
     this.#message = withoutBody.has(status) ? message : decoded(message);
     this.#url = url;
     this.#isRedirected = isRedirected;
-    this.#causeOf = rules.httpSemantics ? tornCauseOf : (error) => error;
+    this.#causeOf = rules.httpSemantics ? truncatedBodyCause : (error) => error;
     // Without this, an error that arrives before the body is read would be uncaught.
     this.#message.on('error', () => undefined);
   }
@@ -262,14 +263,15 @@ class SimulatedResponse extends Base {
       return Promise.reject(new TypeError('Body is unusable: Body has already been read'));
     this.#isUsed = true;
     return this.#stream === undefined
-      ? collected(this.#message, this.#causeOf)
-      : collectedWeb(this.#stream);
+      ? readAll(this.#message, this.#causeOf)
+      : readAllFromWebStream(this.#stream);
   }
 }
 
-const tornCauseOf = (error: Error): Error => (error.message === 'aborted' ? closedError() : error);
+const truncatedBodyCause = (error: Error): Error =>
+  error.message === 'aborted' ? closedError() : error;
 
-const collected = (message: Readable, translate: typeof tornCauseOf): Promise<Buffer> =>
+const readAll = (message: Readable, translate: typeof truncatedBodyCause): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     const fail = (cause: Error): void => {
@@ -282,7 +284,7 @@ const collected = (message: Readable, translate: typeof tornCauseOf): Promise<Bu
     message.on('error', fail);
   });
 
-async function collectedWeb(stream: ReadableStream<Uint8Array>): Promise<Buffer> {
+async function readAllFromWebStream(stream: ReadableStream<Uint8Array>): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   for await (const chunk of stream) chunks.push(chunk);
   return Buffer.concat(chunks);

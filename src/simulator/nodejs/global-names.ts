@@ -1,4 +1,4 @@
-/** The globals that a simulated program has of its own. */
+/** The globals that the simulator replaces for each program. */
 export const globalNames = [
   'setTimeout',
   'setInterval',

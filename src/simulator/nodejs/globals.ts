@@ -1,6 +1,6 @@
 /**
- * The globals that depend on time, randomness or the network, on a simulated host. They are
- * variables around the program's code, and so hide the global ones there.
+ * Simulated versions of the globals that depend on time, randomness or threads. The loader declares
+ * them as variables around the program's code, where they shadow the real globals.
  */
 import type { Random } from '../../core/random.ts';
 import type { NodeJsHost } from './host.ts';
@@ -10,10 +10,10 @@ import type { Timers } from './timers.ts';
 /** `Date` with the host's clock. Its objects are ordinary dates. */
 export function dateOf(host: NodeJsHost): DateConstructor {
   const now = (): number => Math.floor(host.wallNow());
-  function SimulatedDate(this: unknown, ...given: readonly number[]): unknown {
+  function SimulatedDate(this: unknown, ...args: readonly number[]): unknown {
     if (new.target === undefined) return new Date(now()).toString();
-    const made = new.target === SimulatedDate ? Date : new.target;
-    return Reflect.construct(Date, given.length === 0 ? [now()] : given, made);
+    const newTarget = new.target === SimulatedDate ? Date : new.target;
+    return Reflect.construct(Date, args.length === 0 ? [now()] : args, newTarget);
   }
   Object.defineProperties(SimulatedDate, { name: { value: 'Date' }, length: { value: 7 } });
   return Object.assign(SimulatedDate, {
@@ -33,7 +33,7 @@ export const mathOf = ({ random }: NodeJsHost): Math =>
     },
   ) as Math;
 
-/** Programs make ids of `Math.random()`, which would collide with fewer bits. */
+/** Programs derive ids from `Math.random()`, and these would collide with fewer bits. */
 const fractionOf53Bits = (random: Random): number =>
   (random.integer(0, 2 ** 26 - 1) * 2 ** 27 + random.integer(0, 2 ** 27 - 1)) / 2 ** 53;
 
@@ -48,28 +48,28 @@ export function abortSignalOf({ setTimeout }: Timers): typeof AbortSignal {
     any: (signals: AbortSignal[]) => AbortSignal.any(signals),
     timeout(ms: number) {
       const controller = new AbortController();
-      const late = 'The operation was aborted due to timeout';
-      const reason = (): Error => withoutTrace(() => new DOMException(late, 'TimeoutError'));
+      const message = 'The operation was aborted due to timeout';
+      const reason = (): Error => withoutTrace(() => new DOMException(message, 'TimeoutError'));
       setTimeout(() => controller.abort(reason()), ms).unref();
       return controller.signal;
     },
   }) as unknown as typeof AbortSignal;
 }
 
-type Compile = (...given: unknown[]) => Promise<unknown>;
+type Compile = (...args: unknown[]) => Promise<unknown>;
 
 const { WebAssembly: real } = globalThis as unknown as {
   readonly WebAssembly: Readonly<Record<'compile' | 'instantiate', Compile>>;
 };
 
-/** `WebAssembly`, which compiles on threads. */
+/** `WebAssembly` that stops virtual time while it compiles on real threads. */
 export const webAssemblyOf = (host: NodeJsHost): object =>
   Object.defineProperties(
     {},
     {
       ...Object.getOwnPropertyDescriptors(real),
-      compile: { value: (...given: unknown[]) => host.await(real.compile(...given)) },
-      instantiate: { value: (...given: unknown[]) => host.await(real.instantiate(...given)) },
+      compile: { value: (...args: unknown[]) => host.await(real.compile(...args)) },
+      instantiate: { value: (...args: unknown[]) => host.await(real.instantiate(...args)) },
     },
   );
 

@@ -1,4 +1,7 @@
-/** What keeps a simulated program alive, as libuv counts it: timers, sockets and pending calls. */
+/**
+ * Tracks the handles that keep a simulated program alive, as libuv does: timers, sockets and
+ * pending calls.
+ */
 
 export class Handles {
   /** Called whenever the last handle that keeps the program alive is gone. */

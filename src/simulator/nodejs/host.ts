@@ -1,8 +1,10 @@
 /**
- * The host of an unmodified Node.js program in the simulator: everything outside itself that the
- * program can reach. Its own `node:net`, `node:http`, timers, `Date` and so on are built on this.
+ * The interface between an unmodified Node.js program and the simulator: the clock, randomness,
+ * network and disk of its host. The simulated `node:net`, `node:http`, timers, `Date` and so on are
+ * built on it.
  *
- * Programs of the cluster's nodes and the clients' code of a `dsp.config.ts` run on such hosts.
+ * The programs of the cluster's nodes run on such hosts, and so does the client code of a
+ * `dsp.config.ts`.
  */
 import type { DialEvents } from '../../../nodes/sdk/network.ts';
 import type { Random } from '../../core/random.ts';
@@ -29,11 +31,11 @@ export interface NodeJsHost {
   monotonicNow(): number;
   /** Calls back once, never before it returns. `owner` is the timer or socket that waits. */
   after(delayMs: number, callback: () => void, owner?: object): Cancel;
-  /** Absent for code that does not end by itself, such as that of clients. */
+  /** Absent for code that does not exit when it is idle, such as that of clients. */
   readonly handles?: Handles;
   /** Delays everything else in the program by this time: for synchronous calls that take long. */
   occupy?(durationMs: number): void;
-  /** Whether such time has yet to pass. */
+  /** Whether time that was charged with `occupy` has yet to pass. */
   isBusy?(): boolean;
   /**
    * Stops virtual time until the promise settles: for work of Node.js that real threads do. Results
@@ -41,10 +43,9 @@ export interface NodeJsHost {
    */
   await<T>(work: Promise<T>): Promise<T>;
   /**
-   * Ends the run, because the program calls something that is not simulated, and throws: `what`
-   * names the call.
+   * Ends the run and throws, because the program uses a feature that is not simulated.
    */
-  refuse(what: string): never;
+  refuse(feature: string): never;
 }
 
 export interface HostNetwork {
@@ -63,7 +64,7 @@ export interface HostNetwork {
   addressOf(host: SimulatedHostId): string;
 }
 
-/** What a program is refused that connects to a host which is not in the simulation. */
+/** Describes a connection to a host outside the simulation, as the argument of `refuse`. */
 export const outside = (name: string): string => `a connection out of the cluster, to ${name},`;
 
 export interface HostDatagrams {

@@ -1,4 +1,4 @@
-/** Node's parser of HTTP messages, which an open connection has. */
+/** Frees the native HTTP parser of a connection whose simulated process has ended. */
 // Not the global one, whose calls by a node are reported as a bypass of Env.
 import { setImmediate } from 'node:timers';
 
@@ -7,9 +7,9 @@ export interface WithParser {
 }
 
 /**
- * Node.js frees a parser when its connection is closed, which never happens to connections of a
- * process that is gone. Later, because the parser may be what runs at this moment. A connection
- * that is closed until then has given its parser back, and another one may have it.
+ * Node.js frees a parser when its connection closes, which never happens in a dead process. This is
+ * deferred, because the parser may be running right now. It reads `socket.parser` only then: a
+ * connection that closes in between returns its parser to the pool, for another one to use.
  */
 export function freeParser(socket: WithParser): void {
   setImmediate(() => {

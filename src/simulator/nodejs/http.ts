@@ -10,11 +10,11 @@ import { listenOn } from './servers.ts';
 import { SimulatedSocket } from './socket.ts';
 
 export interface SimulatedHttp {
-  request(...given: readonly unknown[]): ClientRequest;
+  request(...args: readonly unknown[]): ClientRequest;
   readonly globalAgent: http.Agent;
 }
 
-/** All programs share them. */
+/** The real classes, which all simulated programs share. */
 export const messageClasses = {
   ClientRequest: http.ClientRequest,
   IncomingMessage: http.IncomingMessage,
@@ -22,7 +22,8 @@ export const messageClasses = {
   ServerResponse: http.ServerResponse,
 };
 
-const passing =
+/** Exports that programs get unchanged. */
+const passedThrough =
   '_connectionListener IncomingMessage maxHeaderSize OutgoingMessage ServerResponse STATUS_CODES validateHeaderName validateHeaderValue';
 
 export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string, unknown>> {
@@ -33,27 +34,28 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
   }
   const Server = serverOf(host);
   /** A function, because older code derives from it without `class`. */
-  function ClientRequest(this: unknown, ...given: readonly unknown[]): unknown {
-    const { place, options, callback } = requestArguments(given);
+  function ClientRequest(this: unknown, ...args: readonly unknown[]): unknown {
+    const { url, options, callback } = requestArguments(args);
     noteFrames();
-    const own = { _defaultAgent: module.globalAgent, ...options } as RequestOptions;
-    const all = place === undefined ? [own, callback] : [place, own, callback];
-    if (this instanceof http.ClientRequest) return Reflect.apply(http.ClientRequest, this, all);
-    return Reflect.construct(http.ClientRequest, all);
+    const withAgent = { _defaultAgent: module.globalAgent, ...options } as RequestOptions;
+    const realArgs = url === undefined ? [withAgent, callback] : [url, withAgent, callback];
+    if (this instanceof http.ClientRequest)
+      return Reflect.apply(http.ClientRequest, this, realArgs);
+    return Reflect.construct(http.ClientRequest, realArgs);
   }
   ClientRequest.prototype = http.ClientRequest.prototype;
-  const request = (...given: readonly unknown[]) => ClientRequest(...given) as ClientRequest;
+  const request = (...args: readonly unknown[]) => ClientRequest(...args) as ClientRequest;
   const module = {
-    ...refusing(host, 'http', http, passing),
+    ...refusing(host, 'http', http, passedThrough),
     Agent: callable(Agent),
     Server: callable(Server),
     ClientRequest,
     // As in Node.js, connections are kept for a while.
     globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 }),
-    createServer: (...given: readonly unknown[]) => Reflect.construct(Server, given) as unknown,
+    createServer: (...args: readonly unknown[]) => Reflect.construct(Server, args) as unknown,
     setMaxIdleHTTPParsers() {},
     request,
-    get: (...given: readonly unknown[]) => request(...given).end(),
+    get: (...args: readonly unknown[]) => request(...args).end(),
   };
   return module;
 }
@@ -69,20 +71,23 @@ function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMess
     server.on('listening', () => stopRealTimer(server));
   };
   return class Server extends http.Server {
-    constructor(...given: readonly unknown[]) {
-      super(...(given as [object]));
+    constructor(...args: readonly unknown[]) {
+      super(...(args as [object]));
       setUp(this);
     }
 
-    override listen(...given: readonly unknown[]): this {
+    override listen(...args: readonly unknown[]): this {
       setUp(this);
-      listenOn(host, this, given);
+      listenOn(host, this, args);
       return this;
     }
 
-    /** Not a listener, because libraries count, remove and reorder those. */
-    override emit(event: string, ...given: unknown[]): boolean {
-      const [request, response] = given as [http.IncomingMessage, http.ServerResponse];
+    /**
+     * Hooks into requests here instead of in a listener, because libraries count, remove and
+     * reorder listeners.
+     */
+    override emit(event: string, ...args: unknown[]): boolean {
+      const [request, response] = args as [http.IncomingMessage, http.ServerResponse];
       if (response instanceof http.ServerResponse) {
         // Node.js would write the real date.
         if (!host.rules.httpSemantics) response.sendDate = false;
@@ -90,27 +95,30 @@ function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMess
         watches.get(this)?.(request);
         enterRequest(request);
       }
-      return super.emit(event, ...given);
+      return super.emit(event, ...args);
     }
   };
 }
 
 type StoreHeader = (this: http.ServerResponse, firstLine: string, headers?: object) => void;
 
-/** Node's private function that writes the head of a response, with the host's date. */
+/** Wraps Node's private `_storeHeader`, so that the `Date` header has the simulated date. */
 function datedHeaders(host: NodeJsHost): StoreHeader {
   let second = Number.NaN;
   let line = '';
   return function (firstLine, headers) {
     const { sendDate } = this;
     const now = Math.floor(host.wallNow() / 1000);
-    if (now !== second) [second, line] = [now, `Date: ${new Date(now * 1000).toUTCString()}\r\n`];
-    const isDue = sendDate && !hasDate(headers);
+    if (now !== second) {
+      second = now;
+      line = `Date: ${new Date(now * 1000).toUTCString()}\r\n`;
+    }
+    const needsDate = sendDate && !hasDate(headers);
     const { _storeHeader: store } = http.ServerResponse.prototype as unknown as {
       _storeHeader: StoreHeader;
     };
     this.sendDate = false;
-    store.call(this, isDue ? firstLine + line : firstLine, headers);
+    store.call(this, needsDate ? firstLine + line : firstLine, headers);
     this.sendDate = sendDate;
   };
 }
@@ -124,16 +132,16 @@ function hasDate(headers: object | undefined): boolean {
 type Callback = (response: http.IncomingMessage) => void;
 
 /** `request` accepts a URL, options, or both, and a callback. */
-function requestArguments(given: readonly unknown[]): {
-  readonly place: string | URL | undefined;
+function requestArguments(args: readonly unknown[]): {
+  readonly url: string | URL | undefined;
   readonly options: object;
   readonly callback: Callback | undefined;
 } {
-  const [first, ...others] = given;
-  const hasPlace = typeof first === 'string' || first instanceof URL;
-  const rest = hasPlace ? others : given;
+  const [first, ...others] = args;
+  const hasUrl = typeof first === 'string' || first instanceof URL;
+  const rest = hasUrl ? others : args;
   return {
-    place: hasPlace ? first : undefined,
+    url: hasUrl ? first : undefined,
     options: rest.find((each): each is object => typeof each === 'object' && each !== null) ?? {},
     callback: rest.find((each): each is Callback => typeof each === 'function'),
   };

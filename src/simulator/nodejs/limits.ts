@@ -1,8 +1,9 @@
 /**
- * Ends dsp when a simulated program computes without end or takes all memory, and names its line.
+ * Ends dsp when a simulated program loops forever or uses too much memory, and reports its line.
  *
- * Such a program never returns to the event loop. So another thread watches, and interrupts this
- * one through the inspector. Its code is a string of plain JavaScript, as in `orphan-watch.ts`.
+ * Such a program never returns to the event loop. So a worker thread watches a heartbeat in shared
+ * memory, and interrupts the main thread through the inspector. The worker's code is a string of
+ * plain JavaScript, as in `orphan-watch.ts`.
  */
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
@@ -20,28 +21,34 @@ export interface Limits {
 }
 
 const megabyte = 2 ** 20;
-/** A busy program cannot handle signals. After this time they end the process, as by default. */
-const deafSecondsMax = 2;
+/**
+ * A busy program blocks dsp's signal handlers. After this time they are removed, so that a signal
+ * ends the process.
+ */
+const blockedSecondsMax = 2;
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-/** Most interrupts find the program's line. Others hit Node.js or dsp, at work for the program. */
+/**
+ * How often to interrupt in search of the program's line. Some interrupts land in Node.js or dsp.
+ */
 const interruptsMax = 100;
 
-const beats = 0;
-const bytesMax = 1;
+// Indexes into `state`, which the worker shares. A memory limit of 0 turns the worker off.
+const heartbeatIndex = 0;
+const bytesMaxIndex = 1;
 const state = new Float64Array(new SharedArrayBuffer(16));
 const hook = Symbol.for('dsp.limits');
 let watcher: Worker | undefined;
 
-const watch = `
+const workerSource = `
   const { workerData: state } = require('node:worker_threads');
   const { Session } = require('node:inspector');
   const seconds = ({ user, system }) => (user + system) / 1e6;
   let [seen, since] = [0, 0];
   setInterval(() => {
     const now = seconds(process.cpuUsage());
-    if (state[${beats}] !== seen || state[${bytesMax}] === 0) [seen, since] = [state[${beats}], now];
-    const bytes = state[${bytesMax}] === 0 ? 0 : process.memoryUsage.rss();
-    if (now - since < 0.5 && bytes <= state[${bytesMax}]) return;
+    if (state[${heartbeatIndex}] !== seen || state[${bytesMaxIndex}] === 0) [seen, since] = [state[${heartbeatIndex}], now];
+    const bytes = state[${bytesMaxIndex}] === 0 ? 0 : process.memoryUsage.rss();
+    if (now - since < 0.5 && bytes <= state[${bytesMaxIndex}]) return;
     const session = new Session();
     session.connectToMainThread();
     const expression = \`globalThis[Symbol.for('dsp.limits')]?.(\${now - since}, \${bytes})\`;
@@ -51,57 +58,57 @@ const watch = `
 `;
 
 /** Starts the count of busy seconds again. */
-export const noteProgress = (): void => void (state[beats]! += 1);
+export const noteProgress = (): void => void (state[heartbeatIndex]! += 1);
 
-/** Watches until it is disposed of. */
+/** Enforces the limits until the result is disposed of. */
 export function enforceLimits(limits: Limits): Disposable {
-  watcher ??= new Worker(watch, { eval: true, workerData: state, execArgv: [] })
+  watcher ??= new Worker(workerSource, { eval: true, workerData: state, execArgv: [] })
     // If Node.js has no inspector, the run continues without limits.
     .on('error', () => {});
   watcher.unref();
-  const limit = limits.megabytes ?? usualMegabytes();
-  let listenAgain: (() => void) | undefined;
+  const limit = limits.megabytes ?? defaultMegabytes();
+  let restoreSignalListeners: (() => void) | undefined;
   let interrupts = 0;
   const beat = (): void => {
     noteProgress();
-    listenAgain?.();
-    listenAgain = undefined;
+    restoreSignalListeners?.();
+    restoreSignalListeners = undefined;
   };
   const interrupted = (busySeconds: number, bytes: number): void => {
     const node = currentProcess()?.host;
-    const place = userPlace();
+    const location = userPlace();
     const isOver = busySeconds >= limits.busySeconds || bytes > limit * megabyte;
-    if (node === undefined && place === '') return;
-    if (busySeconds >= deafSecondsMax) listenAgain ??= stopListening();
-    if (!isOver || (place === '' && ++interrupts < interruptsMax)) return;
-    const who = node ?? 'the code of the clients';
+    if (node === undefined && location === '') return;
+    if (busySeconds >= blockedSecondsMax) restoreSignalListeners ??= removeSignalListeners();
+    if (!isOver || (location === '' && ++interrupts < interruptsMax)) return;
+    const culprit = node ?? 'the code of the clients';
     exitImmediately(
       bytes > limit * megabyte
         ? usageError(
-            `--runtime sim: the run has taken ${limit} MB of memory; ${who} was running${place}`,
+            `--runtime sim: the run has taken ${limit} MB of memory; ${culprit} was running${location}`,
             'look there for memory that only grows, or raise --option sim.memory-megabytes',
           )
         : usageError(
-            `--runtime sim: ${who} has computed for ${limits.busySeconds} s without a pause${place}`,
+            `--runtime sim: ${culprit} has computed for ${limits.busySeconds} s without a pause${location}`,
             'look there for an endless loop, or raise --option sim.busy-seconds',
           ),
     );
   };
   Reflect.set(globalThis, hook, interrupted);
-  state[bytesMax] = limit * megabyte;
+  state[bytesMaxIndex] = limit * megabyte;
   const timer = setInterval(beat, 100).unref();
   return {
     [Symbol.dispose]() {
       clearInterval(timer);
       beat();
-      state[bytesMax] = 0;
+      state[bytesMaxIndex] = 0;
       Reflect.deleteProperty(globalThis, hook);
     },
   };
 }
 
 /** The default limit: low enough to trigger before V8 or the kernel kills the process. */
-function usualMegabytes(): number {
+function defaultMegabytes(): number {
   const host = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const bytes = Math.min(
     process.memoryUsage.rss() + 0.7 * getHeapStatistics().heap_size_limit,
@@ -111,10 +118,10 @@ function usualMegabytes(): number {
 }
 
 /** Returns a function that restores the listeners. */
-function stopListening(): () => void {
-  const all = signals.map((signal) => [signal, process.listeners(signal)] as const);
+function removeSignalListeners(): () => void {
+  const saved = signals.map((signal) => [signal, process.listeners(signal)] as const);
   for (const signal of signals) process.removeAllListeners(signal);
   return () => {
-    for (const [signal, listeners] of all) for (const each of listeners) process.on(signal, each);
+    for (const [signal, listeners] of saved) for (const each of listeners) process.on(signal, each);
   };
 }

@@ -1,10 +1,11 @@
 /**
- * Message channels within one program. The real ones would deliver in real time, and to all nodes.
+ * `MessageChannel` and `BroadcastChannel` within one simulated program. The real ones would deliver
+ * in real time, and broadcast to all nodes.
  */
 import { EventEmitter } from 'node:events';
 import type { NodeJsHost } from './host.ts';
 
-/** Receives in both styles: `on('message')` gets the value, and a listener of the web an event. */
+/** Supports both listener styles: `on('message')` gets the value, `addEventListener` an event. */
 class Receiver extends EventTarget {
   readonly #host: NodeJsHost;
   readonly #emitter = new EventEmitter();
@@ -28,13 +29,13 @@ class Receiver extends EventTarget {
     this.start();
   }
 
-  override addEventListener(...given: Parameters<EventTarget['addEventListener']>): void {
-    super.addEventListener(...given);
-    if (given[0] === 'message') this.start();
+  override addEventListener(...args: Parameters<EventTarget['addEventListener']>): void {
+    super.addEventListener(...args);
+    if (args[0] === 'message') this.start();
   }
 
-  on(name: string, listener: (value: unknown) => void, how: 'on' | 'once' = 'on'): this {
-    this.#emitter[how](name, listener);
+  on(name: string, listener: (value: unknown) => void, method: 'on' | 'once' = 'on'): this {
+    this.#emitter[method](name, listener);
     if (name === 'message') this.start();
     return this;
   }
@@ -74,7 +75,7 @@ class Receiver extends EventTarget {
     if (this.#isStarted) this.#host.after(0, () => this.#deliver());
   }
 
-  /** Undefined if no message waits. */
+  /** Removes the next message from the inbox. Undefined if the inbox is empty. */
   take(): { readonly message: unknown } | undefined {
     return this.#inbox.length === 0 ? undefined : { message: this.#inbox.shift() };
   }
@@ -152,7 +153,7 @@ export function messagesOf(
   return { BroadcastChannel, MessageChannel, MessagePort };
 }
 
-/** What `node:worker_threads` has in a program that starts no thread. */
+/** The exports of `node:worker_threads` for a program that starts no threads. */
 export function mainThread(): object {
   const data = new Map<unknown, unknown>();
   return {

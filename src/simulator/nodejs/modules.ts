@@ -1,6 +1,7 @@
 /**
- * The modules and globals of Node.js for one simulated program. A module that reaches out of the
- * program is replaced or refused; pure ones are shared. Each is made when it is first imported.
+ * Assembles the built-in modules and globals of Node.js for one simulated program. A module that
+ * does I/O is replaced by a simulated one or refused; pure modules are shared. Each is created when
+ * it is first imported.
  */
 import webStreams from 'node:stream/web';
 import type { NodeProcess } from '../process/node-process.ts';
@@ -35,23 +36,27 @@ export interface SimulatedNodeJs {
   readonly start: (process?: NodeProcess) => Promise<object>;
 }
 
-/** `process` and `console` are the program's own, and clients have the real ones. */
-type Own = Readonly<Record<'process' | 'console', object>>;
+/** A node's program has its own `process` and `console`. Clients get the real ones. */
+type ProcessGlobals = Readonly<Record<'process' | 'console', object>>;
 
-export function nodeJsOn(host: NodeJsHost, own: Own, code: ProgramCode): SimulatedNodeJs {
-  const made = new Map<string, unknown>();
+export function nodeJsOn(
+  host: NodeJsHost,
+  processGlobals: ProcessGlobals,
+  code: ProgramCode,
+): SimulatedNodeJs {
+  const cache = new Map<string, unknown>();
   const load = (name: string): unknown => {
-    if (!made.has(name)) made.set(name, makers.get(name)?.() ?? notSimulated(host, name));
-    return made.get(name);
+    if (!cache.has(name)) cache.set(name, factories.get(name)?.() ?? notSimulated(host, name));
+    return cache.get(name);
   };
-  const { globals, makers } = partsOf(host, own, load);
+  const { globals, factories } = partsOf(host, processGlobals, load);
   const scope = globalScopeWith(globals);
   const onMain = (mainModule: object): void => {
-    if (own.process !== process) Object.assign(own.process, { mainModule });
+    if (processGlobals.process !== process) Object.assign(processGlobals.process, { mainModule });
   };
   const loader = new Loader({ host, code, scope, builtin: load, onMain });
   const evaluate = (source: string): unknown => loader.evaluate(source);
-  makers.set('module', () => loader.commonJs.Module).set('vm', () => vmOf(host, evaluate));
+  factories.set('module', () => loader.commonJs.Module).set('vm', () => vmOf(host, evaluate));
   return {
     module: load,
     start: (process) =>
@@ -61,14 +66,18 @@ export function nodeJsOn(host: NodeJsHost, own: Own, code: ProgramCode): Simulat
   };
 }
 
-function partsOf(host: NodeJsHost, { process, console }: Own, load: (name: string) => unknown) {
+function partsOf(
+  host: NodeJsHost,
+  { process, console }: ProcessGlobals,
+  load: (name: string) => unknown,
+) {
   const { timers, promises } = timersOf(host);
   const http = httpOf(host);
   const crypto = cryptoOf(host);
   const performance = performanceOf(host);
   const messages = messagesOf(host);
   const promisesOf = (name: string) => () => (load(name) as { promises: object }).promises;
-  const makers: Readonly<Record<string, () => unknown>> = {
+  const factories: Readonly<Record<string, () => unknown>> = {
     console: () => console,
     crypto: () => crypto,
     dgram: () => dgramOf(host),
@@ -105,9 +114,9 @@ function partsOf(host: NodeJsHost, { process, console }: Own, load: (name: strin
     crypto: crypto['webcrypto'],
     navigator: simulatedNavigator(),
     WebAssembly: webAssemblyOf(host),
-    // Programs may look whether it exists.
+    // Defined, because programs may check that it exists.
     WebSocket: refusal(host, 'the global WebSocket'),
     fetch: fetchOf(http, host),
   };
-  return { globals, makers: new Map(Object.entries(makers)) };
+  return { globals, factories: new Map(Object.entries(factories)) };
 }

@@ -6,40 +6,41 @@ import { listenOn } from './servers.ts';
 import type { SocketOptions } from './socket-arguments.ts';
 import { SimulatedSocket } from './socket.ts';
 
-const passing =
+/** Exports that programs get unchanged. */
+const passedThrough =
   '_normalizeArgs BlockList SocketAddress isIP isIPv4 isIPv6 getDefaultAutoSelectFamily getDefaultAutoSelectFamilyAttemptTimeout';
 
 export function netOf(host: NodeJsHost): object {
   /** A function, because older code calls it without `new`. */
   function Socket(this: unknown, options: SocketOptions = {}): object {
-    const made = new.target ?? Socket;
-    return Reflect.construct(SimulatedSocket, [host, options], made) as object;
+    const newTarget = new.target ?? Socket;
+    return Reflect.construct(SimulatedSocket, [host, options], newTarget) as object;
   }
   Socket.prototype = SimulatedSocket.prototype;
   class Server extends net.Server {
-    override listen(...given: readonly unknown[]): this {
-      listenOn(host, this, given);
+    override listen(...args: readonly unknown[]): this {
+      listenOn(host, this, args);
       return this;
     }
 
-    /** HTTP servers are derived from the real class. */
+    /** HTTP servers derive from the real class, and must count as instances of this one too. */
     static override [Symbol.hasInstance](value: unknown): boolean {
       const base = this === Server || this === callableServer ? net.Server : this;
       return Object.prototype.isPrototypeOf.call(base.prototype, value as object);
     }
   }
   const callableServer = callable(Server);
-  const connect = (...given: readonly unknown[]): SimulatedSocket => {
-    const [options] = given;
+  const connect = (...args: readonly unknown[]): SimulatedSocket => {
+    const [options] = args;
     const isObject = typeof options === 'object' && options !== null;
-    return new SimulatedSocket(host, isObject ? options : {}).connect(...given);
+    return new SimulatedSocket(host, isObject ? options : {}).connect(...args);
   };
   return {
-    ...refusing(host, 'net', net, passing),
+    ...refusing(host, 'net', net, passedThrough),
     Socket,
     Stream: Socket,
     Server: callableServer,
-    createServer: (...given: readonly unknown[]) => Reflect.construct(Server, given) as unknown,
+    createServer: (...args: readonly unknown[]) => Reflect.construct(Server, args) as unknown,
     connect,
     createConnection: connect,
     // Each host has one address.
@@ -49,13 +50,13 @@ export function netOf(host: NodeJsHost): object {
 }
 
 /**
- * The class, which may also be called as a function like those of Node.js: `http.Server(app)`, or
- * `http.Agent.call(this)` in a constructor of the older style.
+ * Makes a class callable as a function, like Node's own: `http.Server(app)`, or
+ * `http.Agent.call(this)` in an ES5-style constructor.
  */
-export const callable = <T extends new (...given: never[]) => object>(made: T): T =>
-  new Proxy(made, {
-    apply: (target, self: unknown, given): unknown =>
+export const callable = <T extends new (...args: never[]) => object>(Class: T): T =>
+  new Proxy(Class, {
+    apply: (target, self: unknown, args): unknown =>
       Object.prototype.isPrototypeOf.call(target.prototype, self as object)
-        ? Reflect.apply(Object.getPrototypeOf(target) as () => void, self, given)
-        : Reflect.construct(target, given),
+        ? Reflect.apply(Object.getPrototypeOf(target) as () => void, self, args)
+        : Reflect.construct(target, args),
   });

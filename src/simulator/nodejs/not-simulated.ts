@@ -1,6 +1,6 @@
 /**
- * The modules of Node.js that have no simulated version. Only what is listed here is the real
- * thing. Calling anything else ends the run; importing it does not.
+ * The modules of Node.js that have no simulated version. Programs get the real implementation only
+ * of what is listed here. Calling anything else ends the run; importing it does not.
  */
 import { EventEmitter } from 'node:events';
 import https from 'node:https';
@@ -20,7 +20,7 @@ const pureModules: ReadonlySet<string> = new Set(
 );
 
 /** By module, the functions and classes that only compute. */
-const passing: Readonly<Record<string, string>> = {
+const pureExports: Readonly<Record<string, string>> = {
   http2:
     'getDefaultSettings getPackedSettings getUnpackedSettings Http2ServerRequest Http2ServerResponse',
   inspector: 'url',
@@ -37,7 +37,7 @@ const neverLoaded: Readonly<Record<string, readonly string[]>> = {
   repl: ['REPLServer', 'start'],
 };
 
-/** What libraries call when they are imported, or to describe their process. */
+/** Stand-ins for functions that libraries call on import, or to describe their process. */
 const substitutes: Readonly<Record<string, (host: NodeJsHost) => object>> = {
   https: httpsAgents,
   tls: (host) => ({ TLSSocket: tlsSocketOf(host) }),
@@ -71,10 +71,10 @@ export function notSimulated(host: NodeJsHost, name: string): object {
   const real = realRequire(`node:${name}`) as object;
   if (pureModules.has(name)) return real;
   if (name === 'cluster') return clusterOf(host);
-  return { ...refusing(host, name, real, passing[name]), ...substitutes[name]?.(host) };
+  return { ...refusing(host, name, real, pureExports[name]), ...substitutes[name]?.(host) };
 }
 
-/** Each node is a primary that cannot fork. dsp's own process may be anything. */
+/** `node:cluster`: each node is a primary that cannot fork, even if dsp itself is a worker. */
 const clusterOf = (host: NodeJsHost): object =>
   Object.assign(new EventEmitter(), {
     isPrimary: true,
@@ -92,7 +92,7 @@ const clusterOf = (host: NodeJsHost): object =>
     Worker: refusal(host, 'cluster.Worker'),
   });
 
-/** HTTP clients make an agent for HTTPS when they are imported, and may never use it. */
+/** HTTP clients create an HTTPS agent when they are imported, and may never use it. */
 function httpsAgents(host: NodeJsHost): object {
   class Agent extends https.Agent {
     override createConnection(): never {
@@ -102,7 +102,7 @@ function httpsAgents(host: NodeJsHost): object {
   return { Agent, globalAgent: new Agent() };
 }
 
-/** `http2-wrapper`, which `got` imports, makes one only to find a private class of Node.js. */
+/** `http2-wrapper`, which `got` imports, creates a `TLSSocket` just to find a private class. */
 function tlsSocketOf(host: NodeJsHost): object {
   const refuse = (): never => host.refuse('tls.TLSSocket');
   return class TLSSocket extends Duplex {

@@ -1,4 +1,4 @@
-/** The option `onread` of a socket: its data goes into the program's buffer, and not the stream. */
+/** Implements a socket's `onread` option: data goes into the program's buffer, not the stream. */
 import type { OnReadOpts } from 'node:net';
 import type { Duplex } from 'node:stream';
 
@@ -16,8 +16,8 @@ export function readInto(socket: Duplex, onread: OnReadOpts): void {
       const target = typeof buffer === 'function' ? buffer() : buffer;
       const count = bytes.copy(target);
       if (count < bytes.length) unread.unshift(bytes.subarray(count));
-      const goesOn: unknown = onread.callback.call(socket, count, target);
-      if (goesOn === false) isPaused = true;
+      const result: unknown = onread.callback.call(socket, count, target);
+      if (result === false) isPaused = true;
     }
   };
   socket.push = (bytes: Buffer | null) => {

@@ -1,4 +1,4 @@
-/** `node:os` on a simulated host: the same on every real machine. */
+/** `node:os` on a simulated host. Its values are fixed, so that a run repeats on other machines. */
 import os from 'node:os';
 import type { NodeJsHost } from './host.ts';
 import { refusing } from './refusing.ts';

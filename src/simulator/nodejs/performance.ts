@@ -11,11 +11,11 @@ interface Entry {
   readonly detail: unknown;
 }
 
-type Moment = string | number | undefined;
+type MarkOrTime = string | number | undefined;
 
 interface MeasureOptions {
-  readonly start?: Moment;
-  readonly end?: Moment;
+  readonly start?: MarkOrTime;
+  readonly end?: MarkOrTime;
   readonly duration?: number;
   readonly detail?: unknown;
 }
@@ -28,9 +28,9 @@ const listOf = (entries: () => readonly Entry[]) => ({
 });
 
 export function performanceOf(host: NodeJsHost) {
-  const beganMs = host.monotonicNow();
+  const startMs = host.monotonicNow();
   const timeOrigin = host.wallNow();
-  const now = (): number => host.monotonicNow() - beganMs;
+  const now = (): number => host.monotonicNow() - startMs;
   const observers = new Set<(entry: Entry) => void>();
   let entries: Entry[] = [];
   const add = (entry: Entry): Entry => {
@@ -43,11 +43,13 @@ export function performanceOf(host: NodeJsHost) {
       (each) => each.entryType !== type || each.name !== (name ?? each.name),
     );
   };
-  const timeOf = (moment: Moment): number | undefined => {
-    if (typeof moment !== 'string') return moment;
-    const mark = entries.findLast(({ name, entryType }) => entryType === 'mark' && name === moment);
+  const timeOf = (markOrTime: MarkOrTime): number | undefined => {
+    if (typeof markOrTime !== 'string') return markOrTime;
+    const mark = entries.findLast(
+      ({ name, entryType }) => entryType === 'mark' && name === markOrTime,
+    );
     if (mark !== undefined) return mark.startTime;
-    throw new DOMException(`The "${moment}" performance mark has not been set`, 'SyntaxError');
+    throw new DOMException(`The "${markOrTime}" performance mark has not been set`, 'SyntaxError');
   };
   const performance = {
     timeOrigin,
@@ -78,7 +80,7 @@ export function performanceOf(host: NodeJsHost) {
   return { performance, PerformanceObserver: observerOf(host, observers) };
 }
 
-/** It sees marks and measures. There are no entries about garbage collection or HTTP. */
+/** The observer sees only marks and measures, and no entries for garbage collection or HTTP. */
 const observerOf = (host: NodeJsHost, observers: Set<(entry: Entry) => void>): object =>
   class PerformanceObserver {
     static readonly supportedEntryTypes = ['mark', 'measure'];
@@ -92,11 +94,11 @@ const observerOf = (host: NodeJsHost, observers: Set<(entry: Entry) => void>): o
 
     observe({ type, entryTypes }: { type?: string; entryTypes?: readonly string[] }): void {
       for (const each of entryTypes ?? [type]) this.#types.add(each);
-      observers.add(this.#note);
+      observers.add(this.#enqueue);
     }
 
     disconnect(): void {
-      observers.delete(this.#note);
+      observers.delete(this.#enqueue);
       this.takeRecords();
     }
 
@@ -104,7 +106,7 @@ const observerOf = (host: NodeJsHost, observers: Set<(entry: Entry) => void>): o
       return this.#waiting.splice(0);
     }
 
-    readonly #note = (entry: Entry): void => {
+    readonly #enqueue = (entry: Entry): void => {
       if (!this.#types.has(entry.entryType) || this.#waiting.push(entry) > 1) return;
       host.after(0, () => {
         const entries = this.takeRecords();
@@ -117,14 +119,14 @@ const observerOf = (host: NodeJsHost, observers: Set<(entry: Entry) => void>): o
     };
   };
 
-export function perfHooksOf(host: NodeJsHost, own: ReturnType<typeof performanceOf>): object {
-  const { timerify, eventLoopUtilization } = own.performance;
-  // Metrics libraries start it at once. The event loop is never late.
+export function perfHooksOf(host: NodeJsHost, simulated: ReturnType<typeof performanceOf>): object {
+  const { timerify, eventLoopUtilization } = simulated.performance;
+  // Metrics libraries call this during startup. The simulated event loop has no delay.
   const monitorEventLoopDelay = (): object =>
     Object.assign(perfHooks.createHistogram(), { enable: () => true, disable: () => true });
   return {
     ...refusing(host, 'perf_hooks', perfHooks, 'createHistogram'),
-    ...own,
+    ...simulated,
     timerify,
     eventLoopUtilization,
     monitorEventLoopDelay,

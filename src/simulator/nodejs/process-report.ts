@@ -18,11 +18,11 @@ export const processReportOf = (host: NodeJsHost): object => ({
 });
 
 function libcReport(): Report {
-  const before: unknown = Reflect.get(process.report, 'excludeNetwork');
+  const previous: unknown = Reflect.get(process.report, 'excludeNetwork');
   // Otherwise Node.js looks up the host name of each open socket.
   Reflect.set(process.report, 'excludeNetwork', true);
   const { header, sharedObjects } = process.report.getReport() as Report;
-  Reflect.set(process.report, 'excludeNetwork', before);
+  Reflect.set(process.report, 'excludeNetwork', previous);
   return {
     header: { glibcVersionRuntime: header.glibcVersionRuntime },
     sharedObjects: sharedObjects.filter((path) => /(libc\.|ld-)musl-/.test(path)),

@@ -22,7 +22,7 @@ export interface ProcessSpec {
   readonly cwd: string;
   /** Writes one line to the node's log. */
   readonly log: (line: string) => void;
-  /** Takes the lines of standard output in place of the log. Standard input then stays open. */
+  /** Receives standard output instead of the log. If it is set, standard input stays open. */
   readonly output?: ((line: string) => void) | undefined;
   /** Ends the node. */
   readonly exit: (status: number) => void;
@@ -40,10 +40,10 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
   const stderr = lineWriter(log, 2);
   const env = environmentOf(spec.env);
   const refused = refusedNames.map((name) => [name, refusal(host, `process.${name}`)] as const);
-  const own = Object.assign(
+  const simulated = Object.assign(
     new EventEmitter(),
     Object.fromEntries(refused),
-    facts,
+    constantMembers,
     clocksOf(host),
     {
       [Symbol.toStringTag]: 'process',
@@ -53,13 +53,13 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
       env,
       stdout,
       stderr,
-      // As if it were /dev/null, unless the caller writes to it.
+      // Behaves like /dev/null, unless the caller writes to it.
       stdin: Object.assign(
-        new Readable({ read: () => void (spec.output ?? own.stdin.push(null)) }),
+        new Readable({ read: () => void (spec.output ?? simulated.stdin.push(null)) }),
         { fd: 0 },
       ),
       cwd: () => cwd,
-      nextTick: (callback: (...given: unknown[]) => void, ...given: unknown[]) =>
+      nextTick: (callback: (...args: unknown[]) => void, ...given: unknown[]) =>
         process.nextTick(callback, ...given),
       getBuiltinModule: module,
       loadEnvFile(path: string | URL | Buffer = '.env'): void {
@@ -67,9 +67,9 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
         const text = fs.readFileSync(typeof path === 'string' ? resolve(cwd, path) : path, 'utf8');
         for (const [name, value] of Object.entries(parseEnv(text))) env[name] ??= value;
       },
-      emitWarning: (...given: Parameters<typeof warningOf>): void => {
-        const warning = warningOf(...given);
-        process.nextTick(() => own.emit('warning', warning));
+      emitWarning: (...args: Parameters<typeof warningOf>): void => {
+        const warning = warningOf(...args);
+        process.nextTick(() => simulated.emit('warning', warning));
       },
       kill: killOf(host, raise),
       exit: (status?: unknown): never => ending.exit(status),
@@ -78,14 +78,18 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
       ...(host.rules.addOns && { report: processReportOf(host) }),
     },
   ) as unknown as SimulatedProcess;
-  own.on('warning', ({ name, message }: Error) => log(`${name}: ${message}`));
-  const ending = endingOf(own, {
+  simulated.on('warning', ({ name, message }: Error) => log(`${name}: ${message}`));
+  const ending = endingOf(simulated, {
     log,
     exit,
-    refuse: (what) => host.refuse(what),
+    refuse: (feature) => host.refuse(feature),
     refusedAddOns: () => refusedAddOns(host),
   });
-  return { process: own, console: consoleOf(host, stdout, stderr), uncaught: ending.uncaught };
+  return {
+    process: simulated,
+    console: consoleOf(host, stdout, stderr),
+    uncaught: ending.uncaught,
+  };
 }
 
 /** No listener is called, neither for `exit` nor for the signal. */
@@ -106,7 +110,7 @@ const { version, versions, arch, platform, release, features, config, execPath }
 const memory = { rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBuffers: 1e5 };
 
 /** Constants, except for the fields that describe the Node.js build. */
-const facts = {
+const constantMembers = {
   version,
   versions,
   arch,
@@ -143,7 +147,10 @@ const facts = {
   unref: (handle?: { unref?: () => void }) => handle?.unref?.(),
 };
 
-/** Libraries test for `binding` and other private functions, and must not find them. */
+/**
+ * The functions of `process` that end the run unless they are replaced. Private ones such as
+ * `binding` are left out, because libraries test for them and must not find them.
+ */
 const refusedNames = Object.keys(process).filter(
   (name) =>
     typeof Object.getOwnPropertyDescriptor(process, name)?.value === 'function' &&
@@ -152,21 +159,24 @@ const refusedNames = Object.keys(process).filter(
 );
 
 function clocksOf(host: NodeJsHost): object {
-  const beganMs = host.monotonicNow();
+  const startMs = host.monotonicNow();
   const nanoseconds = (): bigint => BigInt(Math.round(host.monotonicNow() * 1e6));
-  const hrtime = ([seconds, rest]: readonly [number, number] = [0, 0]): [number, number] => {
-    const passed = nanoseconds() - BigInt(seconds) * 1_000_000_000n - BigInt(rest);
-    return [Number(passed / 1_000_000_000n), Number(passed % 1_000_000_000n)];
+  const hrtime = ([seconds, nanos]: readonly [number, number] = [0, 0]): [number, number] => {
+    const elapsed = nanoseconds() - BigInt(seconds) * 1_000_000_000n - BigInt(nanos);
+    return [Number(elapsed / 1_000_000_000n), Number(elapsed % 1_000_000_000n)];
   };
   return {
     hrtime: Object.assign(hrtime, { bigint: nanoseconds }),
-    uptime: () => (host.monotonicNow() - beganMs) / 1000,
+    uptime: () => (host.monotonicNow() - startMs) / 1000,
   };
 }
 
-/** Whatever is assigned becomes a string. */
-const environmentOf = (given: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
-  new Proxy({ ...given }, { set: (own, name, value) => Reflect.set(own, name, String(value)) });
+/** As with the real `process.env`, assigned values become strings. */
+const environmentOf = (variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
+  new Proxy(
+    { ...variables },
+    { set: (target, name, value) => Reflect.set(target, name, String(value)) },
+  );
 
 interface WarningOptions {
   readonly type?: string | undefined;
@@ -181,7 +191,7 @@ function warningOf(warning: string | Error, kind?: string | WarningOptions, code
   return Object.assign(new Error(warning), { name, ...more });
 }
 
-/** Shutdown hooks, such as those of NestJS, end by sending themselves the signal again. */
+/** `process.kill` for the program itself. Shutdown hooks such as NestJS's re-send their signal. */
 const killOf =
   (host: NodeJsHost, raise: ProcessSpec['raise']) =>
   (target: unknown, signal: unknown = 'SIGTERM'): true => {

@@ -3,7 +3,7 @@
 export interface Entry {
   /** The program's first file. */
   readonly file: string;
-  /** Modules that are evaluated before it, named as in `cwd`. */
+  /** Modules that are evaluated before it. Their names are resolved from `cwd`. */
   readonly preloads?: readonly Preload[];
   readonly cwd?: string;
   /** More conditions for the `exports` of packages. */

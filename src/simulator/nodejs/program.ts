@@ -1,8 +1,8 @@
 /**
  * Runs an unmodified Node.js program as the process of a simulated node.
  *
- * It is a `NodeProgram` on Env like dsp's own: it has Env's clocks, timers and randomness, and its
- * connections carry bytes instead of frames.
+ * The result is a `NodeProgram` like dsp's own demo nodes. It uses the clocks, timers and
+ * randomness of their `Env` interface, but its connections carry bytes instead of frames.
  */
 import { isBuiltin } from 'node:module';
 import type { Readable } from 'node:stream';
@@ -30,12 +30,15 @@ export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'en
 }
 
 /** The status of a program that ends while a top-level `await` is pending. */
-const unsettled = 13;
+const unsettledAwaitStatus = 13;
 
-/** Is given what writes to the program's standard input, and returns what takes its output. */
+/**
+ * Connects standard input and output. It gets a function that writes to the program's input, and
+ * returns the function that receives the program's output lines.
+ */
 type Pipes = (process: NodeProcess, input: (text: string) => void) => (line: string) => void;
 
-/** `hostOf` completes Env with what only simulated hosts have. */
+/** `hostOf` extends the node's Env with a network, a disk and the rest of a `NodeJsHost`. */
 export const nodeJsProgram =
   (
     commandOf: (node: NodeId) => NodeCommand,
@@ -70,11 +73,12 @@ export const nodeJsProgram =
     const nodeJs = nodeJsOn(host, program, code);
     let isEvaluated = !host.rules.idleExit;
     const ending = Object.create(program.process, {
-      exit: { value: () => program.process.exit(isEvaluated ? undefined : unsettled) },
+      exit: { value: () => program.process.exit(isEvaluated ? undefined : unsettledAwaitStatus) },
     }) as typeof program.process;
     const watchForEnd = exitWhenIdle(ending, host.handles, env, host.rules.idleExit);
     process.onUncaught = uncaught;
-    // Many handlers only close the server. Without `idleExit`, only a signal starts the watch.
+    // Many signal handlers only close the server, and rely on the exit when idle. Without the
+    // `idleExit` rule, only a signal starts the idle check.
     process.onSignal = signalHandler(program.process, watchForEnd);
     if (host.rules.idleExit) host.handles.onIdle = watchForEnd;
     const running = nodeJs.start(process);
@@ -83,7 +87,7 @@ export const nodeJsProgram =
     isEvaluated = true;
   };
 
-/** An open pipe keeps a program alive from when it begins to read. */
+/** An open standard input keeps a program alive once it starts to read. */
 function holdWhileRead(stdin: Readable, handles: Handles): void {
   stdin.on(
     'newListener',

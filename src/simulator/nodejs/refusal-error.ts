@@ -1,10 +1,10 @@
-/** The error for something that is not simulated: what, where, and the way around it. */
+/** The error for a feature that is not simulated, with its call site and a workaround. */
 import { type DspError, usageError } from '../../core/errors.ts';
 import { userPlace } from './stack-traces.ts';
 
 const insteadHint = '--runtime process runs the same programs with everything that Node.js has';
 
-const waysAround: readonly (readonly [RegExp, string])[] = [
+const workarounds: readonly (readonly [RegExp, string])[] = [
   [/^cluster\./, 'start the worker directly, and raise the number of nodes'],
   [/sqlite/i, "node:sqlite works with ':memory:', and node:fs on the simulated disk"],
   [/add-on of (libpq|pg-native)\b/, 'use pg without pg.native'],
@@ -30,12 +30,12 @@ const waysAround: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-export const wayAround = (what: string): string | undefined =>
-  waysAround.find(([pattern]) => pattern.test(what))?.[1];
+export const wayAround = (feature: string): string | undefined =>
+  workarounds.find(([pattern]) => pattern.test(feature))?.[1];
 
-/** To be called while the refused call is on the stack. */
-export function refusalError(what: string, prefix = ''): DspError {
-  const way = wayAround(what);
-  const hint = way === undefined ? insteadHint : `${way}; or ${insteadHint}`;
-  return usageError(`${prefix}${what} is not simulated${userPlace()}`, hint);
+/** Call this while the refused call is on the stack, because the message names its location. */
+export function refusalError(feature: string, prefix = ''): DspError {
+  const workaround = wayAround(feature);
+  const hint = workaround === undefined ? insteadHint : `${workaround}; or ${insteadHint}`;
+  return usageError(`${prefix}${feature} is not simulated${userPlace()}`, hint);
 }

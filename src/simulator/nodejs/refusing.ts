@@ -2,24 +2,25 @@
 import type { NodeJsHost } from './host.ts';
 
 type Refuses = Pick<NodeJsHost, 'refuse'>;
-type AnyFunction = (...given: unknown[]) => unknown;
+type AnyFunction = (...args: unknown[]) => unknown;
 
 /**
- * A module with the exports of the real one. Those in `passing` are the real ones, and so are
- * constants. All other functions are refused, also those that a later Node.js adds.
+ * Returns a module with the same exports as the real one. Constants, and the space-separated names
+ * in `passedThrough`, are the real values. All other functions are refused, including those that a
+ * later Node.js adds.
  */
-export function refusing(host: Refuses, name: string, real: object, passing = ''): object {
-  const passes = new Set(['constants', ...passing.split(' ')]);
+export function refusing(host: Refuses, name: string, real: object, passedThrough = ''): object {
+  const realNames = new Set(['constants', ...passedThrough.split(' ')]);
   const module: Record<string, unknown> = {};
   for (const [key, property] of Object.entries(Object.getOwnPropertyDescriptors(real))) {
     if (property.enumerable !== true) continue;
-    const what = `${name}.${key}`;
+    const feature = `${name}.${key}`;
     // Getters load more of Node.js, or warn that they are deprecated.
-    const isLazy = property.get !== undefined && !passes.has(key) && !/^[A-Z_\d]+$/.test(key);
-    const value: unknown = isLazy ? refusal(host, what) : Reflect.get(real, key);
-    if (passes.has(key) || isLazy) module[key] = value;
-    else if (typeof value === 'function') module[key] = refusal(host, what, value);
-    else module[key] = isPlainData(value) ? value : refusing(host, what, value as object);
+    const isLazy = property.get !== undefined && !realNames.has(key) && !/^[A-Z_\d]+$/.test(key);
+    const value: unknown = isLazy ? refusal(host, feature) : Reflect.get(real, key);
+    if (realNames.has(key) || isLazy) module[key] = value;
+    else if (typeof value === 'function') module[key] = refusal(host, feature, value);
+    else module[key] = isPlainData(value) ? value : refusing(host, feature, value as object);
   }
   return module;
 }
@@ -27,10 +28,13 @@ export function refusing(host: Refuses, name: string, real: object, passing = ''
 const isPlainData = (value: unknown): boolean =>
   typeof value !== 'object' || value === null || Array.isArray(value);
 
-/** Programs extend classes and use `instanceof`, but must not reach the original's methods. */
-export function refusal(host: Refuses, what: string, original?: object): AnyFunction {
+/**
+ * A function that ends the run when it is called. It has the original's prototype methods, all
+ * refused too, so that programs can extend it and use `instanceof`.
+ */
+export function refusal(host: Refuses, feature: string, original?: object): AnyFunction {
   const refuse = function (): never {
-    return host.refuse(what);
+    return host.refuse(feature);
   };
   const { prototype } = (original ?? {}) as { readonly prototype?: object };
   if (prototype === undefined) return refuse;

@@ -8,14 +8,16 @@ import { codedError } from './system-error.ts';
 
 /** The message that a connection is receiving, or has received last. */
 interface Receiving {
-  beganMs: number;
+  startMs: number;
   /** Undefined until its headers are complete. */
   request: http.IncomingMessage | undefined;
 }
 
 type CheckedServer = http.Server & { readonly connectionsCheckingInterval: number };
 
-/** Returns a function that notes a request whose headers have arrived. */
+/**
+ * Enforces the timeouts on a server. Returns a function to call when a request's headers arrive.
+ */
 export function watchRequestTimes(
   host: NodeJsHost,
   server: CheckedServer,
@@ -27,14 +29,14 @@ export function watchRequestTimes(
       if (isLate(receiving)) expire(socket as SimulatedSocket);
     if (server.listening) host.after(server.connectionsCheckingInterval, check, timer);
   };
-  const isLate = ({ beganMs, request }: Receiving): boolean => {
+  const isLate = ({ startMs, request }: Receiving): boolean => {
     const limits = [server.requestTimeout, request === undefined ? server.headersTimeout : 0];
-    const passedMs = host.monotonicNow() - beganMs;
-    return request?.complete !== true && limits.some((ms) => ms > 0 && passedMs > ms);
+    const elapsedMs = host.monotonicNow() - startMs;
+    return request?.complete !== true && limits.some((ms) => ms > 0 && elapsedMs > ms);
   };
   const expire = (socket: SimulatedSocket & { readonly parser?: object | null }): void => {
     open.delete(socket);
-    // After an upgrade it has no parser. The server's own listener answers 408.
+    // An upgraded socket has no parser. The server's own error listener responds with 408.
     if (socket.parser)
       socket.emit('error', codedError(Error, 'ERR_HTTP_REQUEST_TIMEOUT', 'Request timeout'));
   };
@@ -44,12 +46,12 @@ export function watchRequestTimes(
   });
   server.on('connection', (accepted) => {
     const socket = accepted as unknown as SimulatedSocket;
-    const receiving: Receiving = { beganMs: host.monotonicNow(), request: undefined };
+    const receiving: Receiving = { startMs: host.monotonicNow(), request: undefined };
     open.set(socket, receiving);
     socket.once('close', () => open.delete(socket));
     socket._beforeData = () => {
       if (receiving.request?.complete !== true) return;
-      receiving.beganMs = host.monotonicNow();
+      receiving.startMs = host.monotonicNow();
       receiving.request = undefined;
     };
   });

@@ -1,6 +1,6 @@
 /**
- * The reads of a stream. TCP keeps no message boundaries: what is sent together may be read in
- * parts, and what is sent apart may be read at once.
+ * Splits and merges the reads of a simulated stream. TCP keeps no message boundaries: one write may
+ * be read in parts, and several writes may be read at once.
  */
 import type { Frame } from '../../../nodes/sdk/network.ts';
 import type { Cancel } from '../../core/time.ts';
@@ -9,7 +9,7 @@ import type { NodeJsHost } from './host.ts';
 
 /** The size of the buffer that libuv reads into. */
 const readBytesMax = 65_536;
-/** How often data waits for more that is under way, and for how long at the most. */
+/** How often received data waits for more that is in transit, and the longest wait. */
 const mergeShare = 0.5;
 const mergeMsMax = 2;
 
@@ -34,14 +34,14 @@ export class Segments {
     const held = this.#held;
     this.#receivedBytes += part.bytes.length;
     this.#held = held ? { ...part, bytes: Buffer.concat([held.bytes, part.bytes]) } : part;
-    const isFollowed = (part.sender?.sentBytes ?? 0) > this.#receivedBytes;
-    if (isFollowed && this.#held.bytes.length < readBytesMax && this.#draw(0) < mergeShare)
-      this.#cancel ??= this.#host.after(mergeMsMax, this.#next);
-    else this.#next();
+    const isMoreInTransit = (part.sender?.sentBytes ?? 0) > this.#receivedBytes;
+    if (isMoreInTransit && this.#held.bytes.length < readBytesMax && this.#draw(0) < mergeShare)
+      this.#cancel ??= this.#host.after(mergeMsMax, this.#readNext);
+    else this.#readNext();
   }
 
-  closed(why: string): void {
-    this.#afterReads(() => this.#events.closed(why));
+  closed(reason: string): void {
+    this.#afterReads(() => this.#events.closed(reason));
   }
 
   #afterReads(end: () => void): void {
@@ -50,7 +50,7 @@ export class Segments {
   }
 
   /** Each read is an event, so that the program's promises settle between two. */
-  readonly #next = (): void => {
+  readonly #readNext = (): void => {
     const part = this.#held;
     const length = part?.bytes.length ?? 0;
     const isSplit = length > 1 && this.#draw(1) < this.#host.network.splitShare;
@@ -62,7 +62,7 @@ export class Segments {
     this.#held = part && size < length ? { ...part, bytes: part.bytes.subarray(size) } : undefined;
     this.#cancel?.();
     this.#cancel =
-      this.#held || this.#ends.length > 0 ? this.#host.after(0, this.#next) : undefined;
+      this.#held || this.#ends.length > 0 ? this.#host.after(0, this.#readNext) : undefined;
     if (part === undefined) end?.();
     else
       this.#events.frame(
@@ -70,12 +70,15 @@ export class Segments {
       );
   };
 
-  /** Depends on no other traffic, so that a run keeps its reads when it is shrunk. */
-  #draw(which: number): number {
+  /**
+   * A random fraction that depends on no other traffic, so that shrinking a run keeps its reads.
+   * `decision` (0 to 2) separates the draws of one moment.
+   */
+  #draw(decision: number): number {
     const host = this.#host;
-    const left = this.#held?.bytes.length ?? 0;
+    const heldBytes = this.#held?.bytes.length ?? 0;
     return host.random.fractionAt(
-      3 * (Math.round(host.monotonicNow() * 1000) + this.#receivedBytes + left) + which,
+      3 * (Math.round(host.monotonicNow() * 1000) + this.#receivedBytes + heldBytes) + decision,
     );
   }
 }

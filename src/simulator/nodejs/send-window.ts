@@ -1,4 +1,4 @@
-/** The bytes that one end of a stream may send before the other end has read them. */
+/** TCP flow control: limits how many bytes one end may send before the other has read them. */
 import type { StreamSender } from '../network/stream-part.ts';
 
 /** About what Linux buffers for a connection, at both ends together. */

@@ -10,7 +10,7 @@ import { validPort } from './socket-arguments.ts';
 import { SimulatedSocket } from './socket.ts';
 import { codedError, systemError } from './system-error.ts';
 
-interface ServerInside extends Omit<Server, 'listen'> {
+interface ServerInternals extends Omit<Server, 'listen'> {
   _handle: object | null;
   _connections: number;
   /** `unref` was called before it listened. */
@@ -20,13 +20,13 @@ interface ServerInside extends Omit<Server, 'listen'> {
   readonly pauseOnConnect?: boolean;
 }
 
-/** The first port that a server gets when it asks for any. */
+/** The first port that is tried for a server that listens on port 0. */
 const firstFreePort = 40_000;
 
-/** `server.listen(…given)`. */
-export function listenOn(host: NodeJsHost, target: Server, given: readonly unknown[]): void {
-  const server = target as unknown as ServerInside;
-  const { port: asked, address, callback, signal } = listenArguments(given);
+/** Implements `server.listen(...args)`. */
+export function listenOn(host: NodeJsHost, target: Server, args: readonly unknown[]): void {
+  const server = target as unknown as ServerInternals;
+  const { port: requestedPort, address, callback, signal } = listenArguments(args);
   if (server._handle)
     throw codedError(
       Error,
@@ -35,8 +35,8 @@ export function listenOn(host: NodeJsHost, target: Server, given: readonly unkno
     );
   if (callback !== undefined) target.once('listening', callback);
   signal?.addEventListener('abort', () => target.close(), { once: true });
-  if (typeof asked === 'string') host.refuse(`a server at a Unix socket, ${asked}`);
-  const port = asked === 0 ? freePort(host) : validPort(asked);
+  if (typeof requestedPort === 'string') host.refuse(`a server at a Unix socket, ${requestedPort}`);
+  const port = requestedPort === 0 ? freePort(host) : validPort(requestedPort);
   if (host.network.isListening(port)) {
     const taken = systemError('EADDRINUSE', 'listen', { address, port });
     return process.nextTick(() => target.emit('error', taken));
@@ -62,7 +62,7 @@ export function listenOn(host: NodeJsHost, target: Server, given: readonly unkno
 }
 
 /** Connections are served in the async context of the call of `listen`. */
-function acceptor(host: NodeJsHost, server: ServerInside, port: number): Listener['accept'] {
+function acceptor(host: NodeJsHost, server: ServerInternals, port: number): Listener['accept'] {
   const context = new AsyncResource('TCPServer');
   const accept: Listener['accept'] = (connection, from) => {
     const socket = new SimulatedSocket(host, { allowHalfOpen: server.allowHalfOpen });
@@ -85,7 +85,7 @@ function acceptor(host: NodeJsHost, server: ServerInside, port: number): Listene
 
 const lastFreePorts = new WeakMap<NodeJsHost, number>();
 
-/** A port is not given again soon, or clients would reuse connections to its last server. */
+/** Ports are not reused soon, because clients would reuse their connections to the old server. */
 function freePort(host: NodeJsHost): number {
   const last = host.rules.tcpSemantics ? (lastFreePorts.get(host) ?? -1) : -1;
   let port = firstFreePort + ((last + 1) % 20_000);
@@ -102,9 +102,9 @@ interface Listening {
   readonly signal?: AbortSignal | undefined;
 }
 
-function listenArguments(given: readonly unknown[]): Listening {
-  const callback = given.find((each): each is () => void => typeof each === 'function');
-  const [first] = given;
+function listenArguments(args: readonly unknown[]): Listening {
+  const callback = args.find((each): each is () => void => typeof each === 'function');
+  const [first] = args;
   if (typeof first === 'object' && first !== null) {
     const { port, host, path, signal } = first as {
       readonly port?: unknown;
@@ -114,7 +114,7 @@ function listenArguments(given: readonly unknown[]): Listening {
     };
     return { port: path ?? Number(port ?? 0), address: addressOf(host), callback, signal };
   }
-  const address = addressOf(given[1]);
+  const address = addressOf(args[1]);
   if (typeof first === 'string' && !/^\d+$/.test(first)) return { port: first, address, callback };
   return { port: typeof first === 'function' ? 0 : Number(first ?? 0), address, callback };
 }

@@ -28,8 +28,8 @@ export const signalHandler =
   };
 
 /**
- * Returns a function that begins to look whether the program is idle, until it exits. With
- * `stopsWhenBusy` it looks only until the program has work again.
+ * Returns a function that starts polling whether the program is idle, and exits it after two idle
+ * checks in a row. With `stopsWhenBusy`, polling stops as soon as the program has work again.
  */
 export function exitWhenIdle(
   process: SignalledProcess,
@@ -46,7 +46,7 @@ export function exitWhenIdle(
       hasWorked = false;
       isWatching = isIdle || !stopsWhenBusy;
       if (isWatching) watch(isIdle);
-      // Its listeners may begin more work.
+      // Listeners of `beforeExit` may start more work.
       if (isIdle) process.emit('beforeExit', process.exitCode ?? 0);
     });
   return () => {

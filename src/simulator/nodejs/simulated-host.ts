@@ -1,4 +1,4 @@
-/** The hosts of Node.js programs in a simulation: the nodes', and the one of all clients. */
+/** Builds the `NodeJsHost` of a program from the simulated network and the cluster's settings. */
 import { isIPv4 } from 'node:net';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { DspError } from '../../core/errors.ts';
@@ -14,26 +14,29 @@ export interface SimulatedPlace extends Pick<NodeJsHost, 'rules' | 'fileDelayMs'
   /** Resolves the names of roles and their aliases too. */
   readonly nodeNamed?: (name: string) => NodeId | undefined;
   readonly splitShare?: number;
-  /** Ends the run with this error. */
-  readonly refuse: (what: string) => DspError;
+  /** Ends the run because of a feature that is not simulated, and returns the error. */
+  readonly refuse: (feature: string) => DspError;
 }
 
-type Own = Pick<NodeJsHost, 'random' | 'wallNow' | 'monotonicNow' | 'after' | 'disk' | 'occupy'>;
+type HostResources = Pick<
+  NodeJsHost,
+  'random' | 'wallNow' | 'monotonicNow' | 'after' | 'disk' | 'occupy'
+>;
 
 export function simulatedHost(
   process: NetworkProcess,
   { network, members, nodeNamed, rules, fileDelayMs, splitShare = 0, refuse }: SimulatedPlace,
-  own: Own,
+  resources: HostResources,
 ): NodeJsHost {
   return {
-    ...own,
+    ...resources,
     id: process.host,
     rules,
     fileDelayMs,
     network: { ...networkOf(process, network, members, nodeNamed), splitShare },
     await: (work) => network.time.await(work),
-    refuse(what) {
-      throw refuse(what);
+    refuse(feature) {
+      throw refuse(feature);
     },
   };
 }
@@ -65,7 +68,7 @@ export function networkOf(
     dial: (to, port, events) => network.dial(process, to, events, port),
     isListening: (port) => network.isListening(host, port),
     resolve(name) {
-      if (isOwnName(name)) return host;
+      if (isLocalName(name)) return host;
       if (isIPv4(name)) return members.find((_, i) => ipAddressAt(i) === name);
       return members.find((member) => member === name) ?? nodeNamed?.(name);
     },
@@ -76,7 +79,7 @@ export function networkOf(
 const isMember = (members: readonly NodeId[], id: SimulatedHostId): id is NodeId =>
   members.includes(id as NodeId);
 
-const isOwnName = (name: string): boolean =>
+const isLocalName = (name: string): boolean =>
   name === 'localhost' || name.startsWith('127.') || ['0.0.0.0', '::', '::1'].includes(name);
 
 export const ipAddressAt = (index: number): string => `10.0.0.${index + 1}`;

@@ -1,4 +1,4 @@
-/** The arguments of sockets, as Node.js accepts them. */
+/** Parses the arguments of socket calls, in all the forms that Node.js accepts. */
 import type { OnReadOpts } from 'node:net';
 import { codedError } from './system-error.ts';
 
@@ -20,12 +20,12 @@ export interface ConnectOptions extends SocketOptions {
 }
 
 /** `connect` accepts options, or a port and a host, each with a callback. */
-export function connectArguments(given: readonly unknown[]): {
+export function connectArguments(args: readonly unknown[]): {
   readonly options: ConnectOptions;
   readonly callback: (() => void) | undefined;
 } {
-  const [first, second] = given;
-  const callback = given.find((each): each is () => void => typeof each === 'function');
+  const [first, second] = args;
+  const callback = args.find((each): each is () => void => typeof each === 'function');
   if (Array.isArray(first)) return connectArguments(first);
   if (typeof first === 'object' && first !== null) return { options: first, callback };
   if (typeof first === 'string' && !/^\d+$/.test(first))
@@ -34,10 +34,10 @@ export function connectArguments(given: readonly unknown[]): {
   return { options: { port: Number(first), host }, callback };
 }
 
-export function validPort(given: unknown): number {
-  const port = Number(given);
+export function validPort(value: unknown): number {
+  const port = Number(value);
   if (Number.isInteger(port) && port >= 0 && port < 65_536) return port;
-  const message = `Port should be >= 0 and < 65536. Received ${String(given)}.`;
+  const message = `Port should be >= 0 and < 65536. Received ${String(value)}.`;
   throw codedError(RangeError, 'ERR_SOCKET_BAD_PORT', message);
 }
 
@@ -46,7 +46,7 @@ export interface Part {
   readonly encoding: BufferEncoding;
 }
 
-/** A copy, because a write's callback is called before the bytes have arrived. */
+/** Joins written chunks into a copy, because the program may reuse its buffer before delivery. */
 export const bytesOf = (parts: readonly Part[]): Buffer =>
   parts.length === 1
     ? copied(parts[0]!)

@@ -12,7 +12,7 @@ export class Attempt {
   /** Only while calls are traced. */
   watch: SocketWatch | undefined;
   peer: StreamSender | undefined;
-  /** Received, while the program did not want more. */
+  /** Bytes that arrived while the program's stream was full, and are not yet reported as read. */
   unreadBytes = 0;
   /** The kernel's receive buffer, while a socket that started paused has not begun to read. */
   backlog: StreamPart[] | undefined;
@@ -20,7 +20,7 @@ export class Attempt {
   isPeerGone = false;
   /** A write that waits for the connection to open, or for room in the window. */
   blocked: (() => void) | undefined;
-  /** What the program has done to the connection while it was busy. */
+  /** Sends and closes that wait until the program's busy time is over. */
   readonly outbox: (() => void)[] = [];
 }
 
@@ -30,6 +30,7 @@ export function unblock(attempt: Attempt): void {
   blocked?.();
 }
 
+/** Frees room in the peer's send window for the bytes that the program has taken. */
 export function reportRead(attempt: Attempt): void {
   attempt.peer?.wasRead(attempt.unreadBytes);
   attempt.unreadBytes = 0;

@@ -1,4 +1,9 @@
-/** `net.Socket` on a simulated host: a Duplex over a simulated connection. */
+/**
+ * `net.Socket` on a simulated host: a Duplex over a simulated connection.
+ *
+ * The state of the current connection is an `Attempt`, because a closed socket may connect again.
+ * Checks of `host.rules` keep the behaviour with which older runs were recorded.
+ */
 import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { ConnectionEvents, DialEvents, Frame } from '../../../nodes/sdk/network.ts';
@@ -25,7 +30,7 @@ type Done = (error?: Error | null) => void;
 
 const noBytes = Buffer.alloc(0);
 
-/** The server whose connection this is; Node.js counts them there. */
+/** The server that accepted a socket. Node.js counts the open connections there. */
 interface CountingServer {
   _connections: number;
   _emitCloseIfDrained(): void;
@@ -76,12 +81,12 @@ export class SimulatedSocket extends Duplex {
     return this.#eventsOf(
       attempt,
       () => {},
-      (why) => this.#closed(attempt, why),
+      (reason) => this.#closed(attempt, reason),
     );
   }
 
-  connect(...given: readonly unknown[]): this {
-    const { options, callback } = connectArguments(given);
+  connect(...args: readonly unknown[]): this {
+    const { options, callback } = connectArguments(args);
     const host: NodeJsHost = this.#host;
     if (typeof options.path === 'string') host.refuse(`a Unix socket, ${options.path}`);
     const name = options.host || 'localhost';
@@ -102,8 +107,8 @@ export class SimulatedSocket extends Duplex {
       this.emit('ready');
       if (this.isPaused()) this._deferReading();
     };
-    const closed = (why: string): void => {
-      if (!this.connecting || this.#attempt !== attempt) return this.#closed(attempt, why);
+    const closed = (reason: string): void => {
+      if (!this.connecting || this.#attempt !== attempt) return this.#closed(attempt, reason);
       this.connecting = false;
       this.destroy(systemError('ECONNREFUSED', 'connect', { address, port }));
     };
@@ -175,15 +180,15 @@ export class SimulatedSocket extends Duplex {
   }
 
   resetAndDestroy(): this {
-    if (this.#host.rules.tcpSemantics) this.#signal({ isLast: false, isReset: true });
+    if (this.#host.rules.tcpSemantics) this.#sendFlags({ isLast: false, isReset: true });
     return this.destroy();
   }
 
-  override write(...given: readonly unknown[]): boolean {
+  override write(...args: readonly unknown[]): boolean {
     const isEnded = this.writableEnded && this.readableEnded && !this.allowHalfOpen;
-    if (!isEnded || !this.#host.rules.tcpSemantics) return super.write(...(given as [unknown]));
+    if (!isEnded || !this.#host.rules.tcpSemantics) return super.write(...(args as [unknown]));
     const error = codedError(Error, 'EPIPE', 'This socket has been ended by the other party');
-    const callback = given.find((each) => typeof each === 'function');
+    const callback = args.find((each) => typeof each === 'function');
     if (callback !== undefined) process.nextTick(callback, error);
     this.destroy(error);
     return false;
@@ -216,7 +221,7 @@ export class SimulatedSocket extends Duplex {
 
   override _final(done: Done): void {
     if (this.connecting) return void (this.#attempt!.blocked = () => this._final(done));
-    this.#signal({ isLast: true });
+    this.#sendFlags({ isLast: true });
     done();
   }
 
@@ -232,7 +237,7 @@ export class SimulatedSocket extends Duplex {
       this._server._emitCloseIfDrained();
     }
     done(error);
-    // After the error's own event.
+    // `close` must follow the `error` event.
     process.nextTick(() => this.emit('close', error !== null));
   }
 
@@ -246,24 +251,26 @@ export class SimulatedSocket extends Duplex {
     return this.#attempt === attempt && !this.destroyed;
   }
 
-  /** They run in the async context in which the connection began. */
-  #eventsOf(attempt: Attempt, opened: () => void, closed: (why: string) => void) {
+  /**
+   * The handlers of a connection's events. They run in the async context in which it was opened.
+   */
+  #eventsOf(attempt: Attempt, opened: () => void, closed: (reason: string) => void) {
     const { context, watch } = attempt;
     const frame = (part: Frame): void => this.#received(attempt, part);
-    const own = { opened, closed, frame, released: () => freeParser(this as WithParser) };
-    const watched = watch?.around(own) ?? own;
+    const handlers = { opened, closed, frame, released: () => freeParser(this as WithParser) };
+    const watched = watch?.around(handlers) ?? handlers;
     const events: DialEvents & StreamEvents = {
-      released: own.released,
+      released: handlers.released,
       opened: () => context.runInAsyncScope(watched.opened),
       frame: (part) => context.runInAsyncScope(watched.frame, undefined, part),
-      closed: (why) => context.runInAsyncScope(watched.closed, undefined, why),
+      closed: (reason) => context.runInAsyncScope(watched.closed, undefined, reason),
     };
     if (!this.#host.rules.tcpSemantics) return events;
     const segments = new Segments(this.#host, events);
     return {
       ...events,
       frame: (part: Frame) => segments.frame(part),
-      closed: (why: string) => segments.closed(why),
+      closed: (reason: string) => segments.closed(reason),
     };
   }
 
@@ -272,7 +279,7 @@ export class SimulatedSocket extends Duplex {
     if (part.isReset === true) return this.#closed(attempt, 'reset');
     if (attempt.backlog !== undefined) return void attempt.backlog.push(part);
     const { length } = part.bytes;
-    this.#active();
+    this.#touch();
     this.bytesRead += length;
     if (length > 0) {
       attempt.peer = part.sender;
@@ -297,22 +304,22 @@ export class SimulatedSocket extends Duplex {
   }
 
   /** The other end has closed or died, or the network has reset the connection. */
-  #closed(attempt: Attempt, why: string): void {
+  #closed(attempt: Attempt, reason: string): void {
     this.#readBacklog(attempt);
     if (!this.#isCurrent(attempt)) return;
     attempt.isPeerGone = true;
     // An operating system resets a connection that is closed with unread data.
-    const isUnread =
+    const hasUnreadData =
       attempt.window.unreadBytes > 0 && !attempt.hasPeerEnded && this.#host.rules.tcpSemantics;
-    if (why === 'reset' || isUnread) this.destroy(systemError('ECONNRESET', 'read'));
+    if (reason === 'reset' || hasUnreadData) this.destroy(systemError('ECONNRESET', 'read'));
     else if (!this.readableEnded) this.#ended(attempt);
     unblock(attempt);
   }
 
-  /** Nothing leaves before the program's busy time is over. */
-  #whenFree({ outbox }: Attempt, act: () => void): void {
-    if (outbox.length === 0 && this.#host.isBusy?.() !== true) return act();
-    outbox.push(act);
+  /** Runs a send or close, but not before the program's busy time is over. */
+  #whenFree({ outbox }: Attempt, action: () => void): void {
+    if (outbox.length === 0 && this.#host.isBusy?.() !== true) return action();
+    outbox.push(action);
     this.#host.after(0, () => outbox.shift()!());
   }
 
@@ -321,7 +328,7 @@ export class SimulatedSocket extends Duplex {
     const { window: sender, context, connection } = attempt;
     const fits = !this.#host.rules.tcpSemantics || all.length <= sender.freeBytes;
     const bytes = fits ? all : all.subarray(0, sender.freeBytes);
-    this.#active();
+    this.#touch();
     sender.sentBytes += bytes.length;
     const part = { kind: 'bytes', bytes, isLast: false, sender } as StreamPart;
     if (fits || bytes.length > 0) this.#whenFree(attempt, () => connection.send(part));
@@ -331,15 +338,16 @@ export class SimulatedSocket extends Duplex {
       context.runInAsyncScope(() => this.#host.after(0, () => unblock(attempt)));
   }
 
-  #signal(flags: Pick<StreamPart, 'isLast' | 'isReset'>): void {
+  #sendFlags(flags: Pick<StreamPart, 'isLast' | 'isReset'>): void {
     const attempt = this.#attempt;
     const part = { kind: 'bytes', bytes: noBytes, ...flags } as StreamPart;
     if (attempt !== undefined) this.#whenFree(attempt, () => attempt.connection.send(part));
   }
 
-  #addressOf(remote: SimulatedHostId, of = remote): string {
+  /** The address of `host`, as seen on a connection with `remote`. */
+  #addressOf(remote: SimulatedHostId, host = remote): string {
     const { network, id, rules } = this.#host;
-    return remote === id && rules.tcpSemantics ? '127.0.0.1' : network.addressOf(of);
+    return remote === id && rules.tcpSemantics ? '127.0.0.1' : network.addressOf(host);
   }
 
   #setAddresses(remote: SimulatedHostId, remotePort: number, localPort: number): void {
@@ -350,15 +358,15 @@ export class SimulatedSocket extends Duplex {
     this.remoteFamily = this.localFamily = 'IPv4';
   }
 
-  /** After a timeout, traffic begins the next one. */
-  #active(): void {
+  /** Records traffic for the idle timeout, and restarts the timer if it has already fired. */
+  #touch(): void {
     if (!this.timeout) return;
     this.#activeMs = this.#host.monotonicNow();
     if (this.#cancelTimeout === undefined && this.#host.rules.tcpSemantics)
       this.#watchTimeout(this.timeout);
   }
 
-  /** One timer serves all changes: when it fires too early, it is set again. */
+  /** Traffic does not reset the timer. Instead, it is set again if it fires too early. */
   #watchTimeout(afterMs: number): void {
     this.#cancelTimeout?.();
     this.#cancelTimeout = this.#host.after(afterMs, this.#timedOut, this);

@@ -1,4 +1,4 @@
-/** `node:sqlite`, with databases in memory only: those in files would be on the real disk. */
+/** `node:sqlite`, restricted to in-memory databases, because files would be on the real disk. */
 import { createRequire } from 'node:module';
 import type * as Sqlite from 'node:sqlite';
 import type { NodeJsHost } from './host.ts';
@@ -24,12 +24,15 @@ export function sqliteOf(host: Pick<NodeJsHost, 'refuse'>): object {
       this.setAuthorizer(null);
     }
 
-    /** `VACUUM INTO` attaches its target too, and a plain `VACUUM` a database without a name. */
-    override setAuthorizer(own: Authorizer | null): void {
+    /**
+     * Refuses to attach files. `VACUUM INTO` attaches its target too, and a plain `VACUUM` attaches
+     * an unnamed database.
+     */
+    override setAuthorizer(authorizer: Authorizer | null): void {
       super.setAuthorizer((action, file, ...more) => {
         if (action === SQLITE_ATTACH && file !== '' && file !== ':memory:')
           host.refuse('a database file of node:sqlite');
-        return own === null ? SQLITE_OK : own(action, file, ...more);
+        return authorizer === null ? SQLITE_OK : authorizer(action, file, ...more);
       });
     }
   }

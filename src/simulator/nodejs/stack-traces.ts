@@ -5,6 +5,7 @@ import { getCallSites } from 'node:util';
 import { isDspFile } from '../../core/host/origin.ts';
 import { columnBefore, type Insertion } from '../../runtimes/coverage/positions.ts';
 
+/** How the loader changed a file when it compiled it. */
 interface Changes {
   /** The source map of compiled TypeScript. It is JSON until a trace needs it. */
   map: SourceMap | string | undefined;
@@ -14,9 +15,9 @@ interface Changes {
 /** By file. */
 const changes = new Map<string, Changes>();
 
-export function mapStackTraces(path: string, made: Changes): void {
+export function mapStackTraces(path: string, fileChanges: Changes): void {
   if (changes.size === 0) install();
-  changes.set(path, made);
+  changes.set(path, fileChanges);
 }
 
 /** Node.js maps only modules that it loads itself. */
@@ -25,7 +26,7 @@ function install(): void {
     headOf(error) +
     frames
       .filter(isShown)
-      .map((frame) => `\n    at ${textOf(frame)}`)
+      .map((frame) => `\n    at ${formatFrame(frame)}`)
       .join('');
 }
 
@@ -53,7 +54,7 @@ function headOf(error: Error): string {
   }
 }
 
-function textOf(frame: NodeJS.CallSite & { toString(): string }): string {
+function formatFrame(frame: NodeJS.CallSite & { toString(): string }): string {
   const script = frame.getFileName() ?? '';
   if (!changes.has(script)) return frame.toString();
   const line = frame.getLineNumber()!;
@@ -62,17 +63,17 @@ function textOf(frame: NodeJS.CallSite & { toString(): string }): string {
   return frame.toString().replace(`${script}:${line}:${column}`, () => origin);
 }
 
-/** The file, line and column that a position in compiled code comes from. Both count from 1. */
+/** Maps a position in compiled code to its file, line and column in the source, counted from 1. */
 export function originOf(path: string, line: number, column: number): [string, number, number] {
-  const made = changes.get(path);
-  if (made === undefined) return [path, line, column];
-  const unmoved = columnBefore(made.insertions, line, column - 1) + 1;
-  if (typeof made.map === 'string')
-    made.map = new SourceMap(JSON.parse(made.map) as SourceMapPayload);
-  const origin = made.map?.findOrigin(line, unmoved);
+  const fileChanges = changes.get(path);
+  if (fileChanges === undefined) return [path, line, column];
+  const originalColumn = columnBefore(fileChanges.insertions, line, column - 1) + 1;
+  if (typeof fileChanges.map === 'string')
+    fileChanges.map = new SourceMap(JSON.parse(fileChanges.map) as SourceMapPayload);
+  const origin = fileChanges.map?.findOrigin(line, originalColumn);
   return origin && 'fileName' in origin
     ? [path, origin.lineNumber, origin.columnNumber]
-    : [path, line, unmoved];
+    : [path, line, originalColumn];
 }
 
 const framesMax = 100;
@@ -91,12 +92,12 @@ export function userPlace(): string {
     .map((site) => originOf(site.scriptName, site.lineNumber, site.columnNumber))
     // Line 0 is the loader's wrapper.
     .filter(([path, line]) => line > 0 && path.startsWith('/') && !isDspFile(path));
-  const ownAt = frames.findIndex(([path]) => !path.includes('/node_modules/'));
+  const userIndex = frames.findIndex(([path]) => !path.includes('/node_modules/'));
   // The outermost package is the one that the user knows.
-  const [inPackage] = (ownAt === -1 ? frames : frames.slice(0, ownAt)).at(-1) ?? [];
+  const [inPackage] = (userIndex === -1 ? frames : frames.slice(0, userIndex)).at(-1) ?? [];
   const name = inPackage && /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(inPackage)![1];
-  const own = frames[ownAt];
-  const at = own && `at ${relative(process.cwd(), own[0])}:${own[1]}`;
-  if (name === undefined) return at === undefined ? '' : ` ${at}`;
-  return at === undefined ? ` in ${name}` : ` in ${name}, called ${at}`;
+  const userFrame = frames[userIndex];
+  const location = userFrame && `at ${relative(process.cwd(), userFrame[0])}:${userFrame[1]}`;
+  if (name === undefined) return location === undefined ? '' : ` ${location}`;
+  return location === undefined ? ` in ${name}` : ` in ${name}, called ${location}`;
 }

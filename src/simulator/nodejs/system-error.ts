@@ -19,11 +19,12 @@ export function systemError(
 ): NodeJS.ErrnoException {
   const { address, port } = fields;
   const errno = -constants.errno[code];
-  // Node.js describes only errors of its own ports.
-  const described = isOfOwnPort(syscall) ? `: ${getSystemErrorMap().get(errno)![1]}` : '';
-  const place = address === undefined ? '' : ` ${address}${port === undefined ? '' : `:${port}`}`;
+  // Node.js adds a description only to errors of `listen` and `bind`.
+  const described = isListenOrBind(syscall) ? `: ${getSystemErrorMap().get(errno)![1]}` : '';
+  const endpoint =
+    address === undefined ? '' : ` ${address}${port === undefined ? '' : `:${port}`}`;
   return Object.assign(
-    withoutTrace(() => new Error(`${syscall} ${code}${described}${place}`)),
+    withoutTrace(() => new Error(`${syscall} ${code}${described}${endpoint}`)),
     {
       errno,
       code,
@@ -33,16 +34,16 @@ export function systemError(
   );
 }
 
-const isOfOwnPort = (syscall: string): boolean => syscall === 'listen' || syscall === 'bind';
+const isListenOrBind = (syscall: string): boolean => syscall === 'listen' || syscall === 'bind';
 
 /**
- * Makes an error without a stack trace. Such errors come from outside of the program, so a trace
+ * Creates an error without a stack trace. Such errors come from outside the program, so a trace
  * would only cost time.
  */
-export function withoutTrace<T>(make: () => T): T {
+export function withoutTrace<T>(create: () => T): T {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;
-  const error = make();
+  const error = create();
   Error.stackTraceLimit = stackTraceLimit;
   return error;
 }
@@ -57,9 +58,9 @@ export function fileError(
   const errno = -constants.errno[code];
   const [, description] = getSystemErrorMap().get(errno)!;
   const paths = [path, dest].filter((each) => each !== undefined).map((each) => `'${each}'`);
-  const place = paths.length === 0 ? '' : ` ${paths.join(' -> ')}`;
+  const pathList = paths.length === 0 ? '' : ` ${paths.join(' -> ')}`;
   return Object.assign(
-    withoutTrace(() => new Error(`${code}: ${description}, ${syscall}${place}`)),
+    withoutTrace(() => new Error(`${code}: ${description}, ${syscall}${pathList}`)),
     {
       errno,
       code,

@@ -5,10 +5,10 @@ import type { Cancel } from '../../core/time.ts';
 import type { NodeJsHost } from './host.ts';
 import { abortError } from './system-error.ts';
 
-/** Longer delays are 1 ms in Node.js. */
+/** Node.js treats a longer delay as 1 ms. */
 const delayMsMax = 2 ** 31 - 1;
 
-type Callback = (...given: unknown[]) => void;
+type Callback = (...args: unknown[]) => void;
 
 interface TimerSpec {
   readonly host: NodeJsHost;
@@ -84,9 +84,9 @@ class Timer {
 }
 
 export interface Timers {
-  readonly setTimeout: (callback: Callback, delayMs?: unknown, ...given: unknown[]) => Timer;
-  readonly setInterval: (callback: Callback, delayMs?: unknown, ...given: unknown[]) => Timer;
-  readonly setImmediate: (callback: Callback, ...given: unknown[]) => Timer;
+  readonly setTimeout: (callback: Callback, delayMs?: unknown, ...args: unknown[]) => Timer;
+  readonly setInterval: (callback: Callback, delayMs?: unknown, ...args: unknown[]) => Timer;
+  readonly setImmediate: (callback: Callback, ...args: unknown[]) => Timer;
   readonly clearTimeout: (timer: unknown) => void;
   readonly clearInterval: (timer: unknown) => void;
   readonly clearImmediate: (timer: unknown) => void;
@@ -99,16 +99,16 @@ export function timersOf(host: NodeJsHost): { readonly timers: Timers; readonly 
     callback: Callback,
     delayMs: number,
     repeats: boolean,
-    given: readonly unknown[],
+    args: readonly unknown[],
   ): Timer => {
     if (typeof callback !== 'function')
       throw Object.assign(new TypeError('The "callback" argument must be of type function'), {
         code: 'ERR_INVALID_ARG_TYPE',
       });
     number += 1;
-    // Programs keep the request that they serve in AsyncLocalStorage, whose `snapshot` is slow.
+    // Keeps the caller's AsyncLocalStorage context. `AsyncLocalStorage.snapshot` would be slower.
     const context = new AsyncResource('Timer');
-    const call = (): void => context.runInAsyncScope(callback, timer, ...given);
+    const call = (): void => context.runInAsyncScope(callback, timer, ...args);
     const timer = new Timer({ host, delayMs, repeats, callback: call, number, byNumber });
     return timer;
   };
@@ -116,12 +116,12 @@ export function timersOf(host: NodeJsHost): { readonly timers: Timers; readonly 
     if (timer instanceof Timer) timer.close();
     else if (timer !== undefined && timer !== null) byNumber.get(Number(timer))?.close();
   };
-  const setTimeout: Timers['setTimeout'] = (callback, delayMs, ...given) =>
-    start(callback, delayOf(delayMs), false, given);
-  const setInterval: Timers['setInterval'] = (callback, delayMs, ...given) =>
-    start(callback, delayOf(delayMs), true, given);
-  const setImmediate: Timers['setImmediate'] = (callback, ...given) =>
-    start(callback, 0, false, given);
+  const setTimeout: Timers['setTimeout'] = (callback, delayMs, ...args) =>
+    start(callback, delayOf(delayMs), false, args);
+  const setInterval: Timers['setInterval'] = (callback, delayMs, ...args) =>
+    start(callback, delayOf(delayMs), true, args);
+  const setImmediate: Timers['setImmediate'] = (callback, ...args) =>
+    start(callback, 0, false, args);
   const waits = waitsOf(setTimeout, setInterval, setImmediate);
   Object.assign(setTimeout, { [promisify.custom]: waits.setTimeout });
   Object.assign(setImmediate, { [promisify.custom]: waits.setImmediate });
@@ -138,9 +138,9 @@ export function timersOf(host: NodeJsHost): { readonly timers: Timers; readonly 
   };
 }
 
-/** Node.js waits at least 1 ms, also for `undefined`, texts that are no numbers, and too much. */
-const delayOf = (given: unknown): number => {
-  const ms = Math.trunc(Number(given));
+/** As in Node.js, a delay that is missing, not a number or out of range is 1 ms. */
+const delayOf = (delay: unknown): number => {
+  const ms = Math.trunc(Number(delay));
   return ms >= 1 && ms <= delayMsMax ? ms : 1;
 };
 

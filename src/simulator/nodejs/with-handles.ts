@@ -4,8 +4,8 @@ import { Handles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 
 /**
- * The host, with a count of its handles. Each pending `after` is one, and calls back in the async
- * context of its caller, unless it has an owner with a context of its own.
+ * Adds handle counting to a host. Each pending `after` is a handle. It calls back in its caller's
+ * async context, unless it has an owner, which then supplies the context.
  */
 export function withHandles(host: NodeJsHost): NodeJsHost & { readonly handles: Handles } {
   const handles = new Handles();

@@ -1,19 +1,19 @@
 /**
- * `node:zlib` without threads: they would finish in an order that differs from run to run. Streams
- * compress each chunk at once, and go on in the next tick as if a thread had done it.
+ * `node:zlib` without threads, which would finish in a different order in every run. Streams
+ * compress each chunk synchronously, and continue on the next tick as if a thread had done it.
  */
 import { Duplex } from 'node:stream';
 import zlib from 'node:zlib';
 import { codedError } from './system-error.ts';
 
 type Callback = (error: Error | null, result?: Buffer) => void;
-type AnyFunction = (...given: unknown[]) => unknown;
+type AnyFunction = (...args: unknown[]) => unknown;
 
-/** What a stream of Node.js uses to compress. `writeSync` is the same as `write` on this thread. */
+/** The native handle of a zlib stream. `writeSync` does the work of `write` on this thread. */
 interface Handle {
-  write(...given: unknown[]): void;
-  writeSync(...given: unknown[]): void;
-  init(...given: unknown[]): void;
+  write(...args: unknown[]): void;
+  writeSync(...args: unknown[]): void;
+  init(...args: unknown[]): void;
 }
 
 type ZlibStream = { readonly _handle: Handle | null };
@@ -24,15 +24,15 @@ export function zlibOf(): object {
   const real = zlib as unknown as Readonly<Record<string, AnyFunction>>;
   const streams = classes.flatMap((name) => [
     [name, withoutThreads(real[name]!)],
-    [`create${name}`, (...given: unknown[]) => onThisThread(real[`create${name}`]!(...given))],
+    [`create${name}`, (...args: unknown[]) => onThisThread(real[`create${name}`]!(...args))],
   ]);
   const calls = Object.keys(zlib)
     .filter((name) => Object.hasOwn(zlib, `${name}Sync`))
     .map((name) => [name, withCallback(real[`${name}Sync`]!)]);
-  const passing = Object.getOwnPropertyNames(zlib)
+  const passedThrough = Object.getOwnPropertyNames(zlib)
     .filter((name) => typeof real[name] !== 'function' || /Sync$|^crc32$/.test(name))
     .map((name) => [name, real[name]]);
-  return Object.fromEntries([...passing, ...streams, ...calls]) as object;
+  return Object.fromEntries([...passedThrough, ...streams, ...calls]) as object;
 }
 
 const formats: Readonly<Record<string, readonly [compress: string, decompress: string]>> = {
@@ -59,21 +59,21 @@ export const compressionStreams = {
   DecompressionStream: webStreamOf(1),
 };
 
-/** The same class; programs may call it with and without `new`, or extend it. */
-const withoutThreads = (of: AnyFunction): AnyFunction =>
-  new Proxy(of, {
-    apply: (target, self, given) => onThisThread(Reflect.apply(target, self, given)),
-    construct: (target, given, made) =>
-      onThisThread(Reflect.construct(target, given, made)) as object,
+/** Wraps a stream class. Programs may call it with or without `new`, or extend it. */
+const withoutThreads = (streamClass: AnyFunction): AnyFunction =>
+  new Proxy(streamClass, {
+    apply: (target, self, args) => onThisThread(Reflect.apply(target, self, args)),
+    construct: (target, args, newTarget) =>
+      onThisThread(Reflect.construct(target, args, newTarget)) as object,
   });
 
 const withCallback =
   (work: AnyFunction) =>
-  (...given: readonly unknown[]): void => {
-    const callback = given.at(-1) as Callback;
+  (...args: readonly unknown[]): void => {
+    const callback = args.at(-1) as Callback;
     let result: Parameters<Callback>;
     try {
-      result = [null, work(...given.slice(0, -1)) as Buffer];
+      result = [null, work(...args.slice(0, -1)) as Buffer];
     } catch (error) {
       result = [error as Error];
     }
@@ -84,30 +84,33 @@ function onThisThread(stream: unknown): unknown {
   const handle = (stream as ZlibStream)._handle;
   if (handle === null) return stream;
   const written = writtenCallback();
-  handle.write = (...given) => {
-    handle.writeSync(...given);
+  handle.write = (...args) => {
+    handle.writeSync(...args);
     process.nextTick(() => written.call(handle));
   };
   return stream;
 }
 
-let known: AnyFunction | undefined;
+let cachedCallback: AnyFunction | undefined;
 
-/** Node.js's own function that is called when a thread has finished; all handles have the same. */
+/**
+ * Node's internal callback for a finished write, which all handles share. It is private, so it is
+ * captured from the arguments of `init`.
+ */
 function writtenCallback(): AnyFunction {
-  if (known !== undefined) return known;
+  if (cachedCallback !== undefined) return cachedCallback;
   const { _handle: sample } = zlib.createGzip() as unknown as ZlibStream;
   const prototype = Object.getPrototypeOf(sample) as Handle;
   const original = Object.getOwnPropertyDescriptor(prototype, 'init')!;
   const init = original.value as Handle['init'];
-  prototype.init = function (this: Handle, ...given) {
-    known = given.find((each): each is AnyFunction => typeof each === 'function');
-    init.apply(this, given);
+  prototype.init = function (this: Handle, ...args) {
+    cachedCallback = args.find((each): each is AnyFunction => typeof each === 'function');
+    init.apply(this, args);
   };
   try {
     zlib.createGzip().close();
   } finally {
     Object.defineProperty(prototype, 'init', original);
   }
-  return known!;
+  return cachedCallback!;
 }

@@ -10,7 +10,7 @@ import { currentProcess } from './node-process.ts';
 export interface EnvBypass {
   /** The function that was called: `Math.random`. */
   readonly call: string;
-  /** `nodes/replicated-log/node.ts:12`, or a general phrase if the stack has no such place. */
+  /** The call site, `nodes/replicated-log/node.ts:12`, or a general phrase if it is unknown. */
   readonly place: string;
 }
 
@@ -44,18 +44,21 @@ export function watchForEnvBypass(onBypass: OnBypass): Disposable {
 
 type Patchable = Record<string, (...args: unknown[]) => unknown>;
 
-function watchCall(of: Patchable, call: string, name: string, onBypass: OnBypass): () => void {
-  const original = of[call]!;
-  const descriptor = Object.getOwnPropertyDescriptor(of, call);
+function watchCall(target: Patchable, call: string, name: string, onBypass: OnBypass): () => void {
+  const original = target[call]!;
+  const descriptor = Object.getOwnPropertyDescriptor(target, call);
   const watching = function (this: unknown, ...args: unknown[]): unknown {
     reportCall(name, onBypass);
     return original.apply(this, args);
   };
   // Copies properties of the function itself, such as `process.hrtime.bigint`.
-  Object.defineProperty(of, call, { value: Object.assign(watching, original), configurable: true });
+  Object.defineProperty(target, call, {
+    value: Object.assign(watching, original),
+    configurable: true,
+  });
   return () => {
-    if (descriptor === undefined) delete of[call];
-    else Object.defineProperty(of, call, descriptor);
+    if (descriptor === undefined) delete target[call];
+    else Object.defineProperty(target, call, descriptor);
   };
 }
 
@@ -72,9 +75,10 @@ function watchDate(onBypass: OnBypass): () => void {
 }
 
 function reportCall(call: string, onBypass: OnBypass): void {
-  if (currentProcess() !== undefined) onBypass({ call, place: placeOf(new Error().stack ?? '') });
+  if (currentProcess() !== undefined)
+    onBypass({ call, place: callSiteIn(new Error().stack ?? '') });
 }
 
 /** The innermost stack frame in node code. */
-const placeOf = (stack: string): string =>
+const callSiteIn = (stack: string): string =>
   /\b(nodes\/(?!sdk\/host\/)[\w./-]+:\d+)/.exec(stack)?.[1] ?? 'code of a node';

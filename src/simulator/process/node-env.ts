@@ -1,4 +1,7 @@
-/** The Env of a simulated process, with the clocks, timers, connections and files of its host. */
+/**
+ * Builds the Env of a simulated process. Env (`nodes/sdk`) is the interface through which dsp's own
+ * node programs use clocks, timers, connections and files.
+ */
 import type { Env } from '../../../nodes/sdk/env.ts';
 import type { NodeClock } from '../../../nodes/sdk/node-clock.ts';
 import type { SimulatedDisk } from '../../runtimes/disks/model/disk.ts';

@@ -36,7 +36,7 @@ export type OnUncaught = (error: unknown, rejected?: Promise<unknown>) => void;
 export class NodeProcess implements NetworkProcess {
   /** Set by programs that handle these errors themselves. */
   onUncaught: OnUncaught;
-  /** Set by programs that may handle signals. False if this one has no handler. */
+  /** Set by programs that may handle signals. Returns false if the signal has no handler. */
   onSignal: (name: string) => boolean = () => false;
   /** Set by programs that hold something outside of the simulation. */
   onEnd: (() => void) | undefined;
@@ -50,7 +50,7 @@ export class NodeProcess implements NetworkProcess {
    */
   readonly #asCurrent: AsyncResource;
   #state: NodeState = 'running';
-  /** Until then it runs no other callback. */
+  /** No callback runs before this time. */
   #busyUntilMs = 0;
   /** Callbacks that were due while the process was paused or busy. */
   #waiting: (() => void)[] = [];
@@ -86,7 +86,7 @@ export class NodeProcess implements NetworkProcess {
     if (this.#state !== 'dead') this.onUncaught(error, rejected);
   }
 
-  /** Runs the signal's handler in an event of its own. A process without one ends. */
+  /** Runs the signal's handler in a separate event. Without a handler, the process ends. */
   signal(name: string): void {
     this.#time.after(0, () => this.run(() => this.onSignal(name) || this.endBySignal(name)));
   }
@@ -124,10 +124,10 @@ export class NodeProcess implements NetworkProcess {
 
   #runNow(callback: () => void): void {
     noteRun(this);
-    this.#asCurrent.runInAsyncScope(this.#attempt, undefined, callback);
+    this.#asCurrent.runInAsyncScope(this.#runCatching, undefined, callback);
   }
 
-  readonly #attempt = (callback: () => void): void => {
+  readonly #runCatching = (callback: () => void): void => {
     try {
       callback();
     } catch (error) {

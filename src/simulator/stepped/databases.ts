@@ -1,4 +1,9 @@
-/** The stepped servers of one simulated cluster: their folders, conductors and programs. */
+/**
+ * Prepares the real databases of a simulated cluster: their data folders and conductors.
+ *
+ * Such a database is a *stepped* server: it runs only when the simulation gives it a step. Its
+ * *conductor* is the helper process that schedules its threads (`../stepping`).
+ */
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type DspError, usageError } from '../../core/errors.ts';
@@ -37,9 +42,9 @@ export async function openDatabases(
   const byNode = new Map<NodeId, Database>();
   const versions: Record<string, string> = {};
   const { busySeconds } = limitsOf(spec.options);
-  const holdsBy = rulesOf(spec).wireLayer ? holdsOf : legacyHolds;
+  const createHolds = rulesOf(spec).wireLayer ? holdsOf : legacyHolds;
   const share = holdShareOf(spec.options);
-  const holds: Database['holds'] = (random) => holdsBy(random, share);
+  const holds: Database['holds'] = (random) => createHolds(random, share);
   for (const node of nodes) {
     const server = roleAt(spec, node).stepped!;
     const { version, template } = server.prepared(spec.options);
@@ -73,7 +78,10 @@ export async function openDatabases(
   return { byNode, versions, [Symbol.asyncDispose]: () => resources.disposeAsync() };
 }
 
-/** The network's tap has read the requests. A hold begins when the server could have read them. */
+/**
+ * Decides how long to hold the requests that the network's tap has parsed. A hold starts when the
+ * server could have read them.
+ */
 function holdsOf(random: Random, share: number): ReturnType<Database['holds']> {
   const policy = holdPolicy(random, share);
   return ({ chunk }, nowMs) => {
@@ -86,7 +94,7 @@ function holdsOf(random: Random, share: number): ReturnType<Database['holds']> {
   };
 }
 
-/** The server gets none of dsp's variables, because they differ between runs. */
+/** The server gets none of dsp's environment variables, because they differ between runs. */
 function launchOf(spec: ClusterSpec, node: NodeId) {
   const { command = [], environment } = launchSpec(spec, node, {
     runtime: 'sim',
@@ -110,7 +118,7 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
   };
 }
 
-/** The command with the path of its program. */
+/** Replaces the command's program name with its absolute path. */
 function withProgramPath([program = '', ...words]: readonly string[]): readonly string[] {
   const [path] = program.includes('/') ? [resolve(program)] : installedPaths(program);
   if (path !== undefined && existsSync(path)) return [path, ...words];

@@ -1,7 +1,6 @@
 /**
- * Reads lock waits off the steps of a server, while calls are traced. A statement that has no
- * result at the end of its step is waiting, and the connection whose step lets it finish has held
- * the lock.
+ * Infers lock waits from the steps of a database, while calls are traced. A statement that has no
+ * result at the end of its step is waiting. The connection whose step lets it finish held the lock.
  */
 import { briefOf } from '../../core/wire/brief.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
@@ -10,13 +9,13 @@ import type { Call, Conversation } from '../nodejs/calls/conversation.ts';
 export class LockWaits {
   /** By the server's numbers for its connections. */
   readonly conversations = new Map<number, Conversation>();
-  /** What has happened in the current step. */
-  #begun = new Set<Call>();
+  /** The calls that started and ended in the current step, and the first closed connection. */
+  #started = new Set<Call>();
   #ended: Call[] = [];
   #closed: Conversation | undefined;
 
   received(id: number, length: number, heldMs: number): void {
-    this.#begun = new Set(this.conversations.get(id)?.arrived(length, heldMs));
+    this.#started = new Set(this.conversations.get(id)?.arrived(length, heldMs));
   }
 
   sent(id: number, bytes: Uint8Array): void {
@@ -28,11 +27,14 @@ export class LockWaits {
     this.conversations.delete(id);
   }
 
-  /** Without an `id`, a timeout has ended the holder's statement or its connection. */
+  /**
+   * Ends a step, and records what its finished calls waited for. `id` is the connection that caused
+   * the step. Without one, a timeout has ended the lock holder's statement or connection.
+   */
   stepped(id: number | undefined): void {
-    const input = this.conversations.get(id ?? -1)?.number;
+    const steppedConnection = this.conversations.get(id ?? -1)?.number;
     const release = this.#ended.findLast(({ exchange }) =>
-      id === undefined ? exchange.isError : exchange.connection === input,
+      id === undefined ? exchange.isError : exchange.connection === steppedConnection,
     )?.exchange;
     const holder = release?.connection ?? this.#closed?.number;
     for (const call of this.#ended) {
@@ -40,16 +42,17 @@ export class LockWaits {
       const blocker =
         blockedBy && this.conversations.values().find(({ tap }) => tap.session === blockedBy);
       if (blocker) exchange.waitedFor = { connection: blocker.number, until: 'deadlock' };
-      else if (holder !== undefined && holder !== exchange.connection && !this.#begun.has(call))
-        exchange.waitedFor = { connection: holder, until: nameOf(release) };
+      else if (holder !== undefined && holder !== exchange.connection && !this.#started.has(call))
+        exchange.waitedFor = { connection: holder, until: describeRelease(release) };
     }
-    this.#begun = new Set();
+    this.#started = new Set();
     this.#ended = [];
     this.#closed = undefined;
   }
 }
 
-function nameOf(release: Exchange | undefined): string {
+/** Names the event that released the lock, such as `COMMIT`. */
+function describeRelease(release: Exchange | undefined): string {
   if (release === undefined) return 'disconnection';
   const { protocol, text, isError } = release;
   const [verb = ''] = /\w+/.exec(protocol ? briefOf(protocol, text) : text) ?? [];

@@ -1,6 +1,7 @@
 /**
- * A real server as the process of a simulated node. Each thing that reaches it, bytes, a signal or
- * one of its own deadlines, is one step of its conductor.
+ * Runs a real database server as the process of a simulated node. Every input (received bytes, a
+ * signal, or one of the server's own deadlines) becomes one step of its conductor, the helper
+ * process that runs the server until all of its threads wait again.
  */
 import { constants } from 'node:os';
 import type { Env } from '../../../nodes/sdk/env.ts';
@@ -33,7 +34,7 @@ export interface Database {
   readonly emptyDisk: () => boolean;
 }
 
-/** Servers take a monotonic time of 0 for "never", so their host has been up for a while. */
+/** A simulated uptime. It is needed because servers treat a monotonic time of 0 as "never". */
 const uptimeUs = 1e9;
 
 export class ServerProcess {
@@ -67,13 +68,13 @@ export class ServerProcess {
     this.#step({ kind: 'start', argument, address: this.#network.addressOf(this.#env.node) });
   }
 
-  #accept(port: number, end: NetworkConnection, from: SimulatedHostId): ConnectionEvents {
+  #accept(port: number, endpoint: NetworkConnection, from: SimulatedHostId): ConnectionEvents {
     const connection = ++this.#accepted;
     const address = this.#network.addressOf(from);
-    const clientPort = end.diallerPort;
+    const clientPort = endpoint.diallerPort;
     const holdMsOf = this.#database.holds(this.#env.random);
     const inOrder = heldQueue(this.#env);
-    this.#connections.set(connection, end);
+    this.#connections.set(connection, endpoint);
     const traced = this.#tracer?.conversations.get(clientPort);
     if (traced !== undefined) this.#waits!.conversations.set(connection, traced);
     this.#step({ kind: 'open', connection, argument: port, address, clientPort });
@@ -149,33 +150,33 @@ export class ServerProcess {
       this.#connections.delete(value);
       this.#waits?.closed(value);
     } else if (kind === 'listening')
-      this.#network.listen(value, (end, from) => this.#accept(value, end, from));
+      this.#network.listen(value, (endpoint, from) => this.#accept(value, endpoint, from));
     else if (kind === 'logged') this.#log(bytes.toString());
     else if (kind === 'exited') this.#env.exit(value);
     else if (kind === 'killed') this.#process.endBySignal(signalName(value));
-    else throw this.#refusal(kind === 'busy' ? undefined : bytes.toString(), request);
+    else throw this.#refusalError(kind === 'busy' ? undefined : bytes.toString(), request);
   }
 
   #log(text: string): void {
-    const all = this.#unfinishedLine + text;
-    const end = all.lastIndexOf('\n');
-    this.#unfinishedLine = all.slice(end + 1);
+    const buffered = this.#unfinishedLine + text;
+    const end = buffered.lastIndexOf('\n');
+    this.#unfinishedLine = buffered.slice(end + 1);
     if (end === -1) return;
-    for (const line of all.slice(0, end).split('\n')) this.#env.log(line);
+    for (const line of buffered.slice(0, end).split('\n')) this.#env.log(line);
   }
 
-  /** `what` continues "the server …"; without it the server has computed for too long. */
-  #refusal(what: string | undefined, { kind }: Request): DspError {
+  /** `action` completes the sentence "the server …". If it is undefined, the step ran too long. */
+  #refusalError(action: string | undefined, { kind }: Request): DspError {
     const { version, busySeconds } = this.#database;
     const server = `--runtime sim: ${this.#env.node} (${version})`;
     const during =
       kind === 'data' && this.#lastRequest ? `, for ${requestWords(this.#lastRequest)}` : '';
-    return what === undefined
+    return action === undefined
       ? usageError(
           `${server} has computed for ${busySeconds} s without a pause${during}`,
           `no timeout ends a query here, because computing takes no virtual time; raise --option sim.busy-seconds, or ${wayOut}`,
         )
-      : usageError(`${server} ${what}${during}, which is not simulated`, wayOut);
+      : usageError(`${server} ${action}${during}, which is not simulated`, wayOut);
   }
 }
 

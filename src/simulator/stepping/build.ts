@@ -1,4 +1,7 @@
-/** Compiles the C programs that step a server, once for each version of their source. */
+/**
+ * Compiles the C code that runs a real database step by step in virtual time: the preloaded library
+ * and the conductor. The result is cached for each version of the sources.
+ */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +30,7 @@ const libraryFlags = ['-shared', '-fPIC', '-fvisibility=hidden', '-pthread', '-l
 
 let sourceDigest: string | undefined;
 
-/** Throws an error of the environment if this host cannot build them. */
+/** Throws an environment error if this host cannot build the tools. */
 export async function steppingTools(): Promise<SteppingTools> {
   const { platform, arch } = process;
   if (platform !== 'linux')

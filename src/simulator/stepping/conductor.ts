@@ -1,6 +1,7 @@
 /**
- * dsp's end of the channel to a conductor (conductor/conductor.h). A step is synchronous, so it is
- * one event of a simulation, however many processes and threads of the server take turns in it.
+ * The client of a conductor: the helper process that schedules the threads of a real database. The
+ * binary protocol is defined in `conductor/conductor.h`. A step is synchronous, so it is one event
+ * of the simulation, however many of the server's processes and threads run in it.
  */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -69,7 +70,7 @@ export interface ConductorSpec {
   /** The first word is a path. */
   readonly command: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Starts the conductor: the prefix that changes its user. */
+  /** A command prefix that starts the conductor as another user. */
   readonly launcher?: readonly string[];
   /** The processor time that one step may take. */
   readonly busySeconds: number;
@@ -87,13 +88,13 @@ export class Conductor implements AsyncDisposable {
   readonly #requests: number;
   readonly #replies: number;
   #buffer = Buffer.allocUnsafe(65_536);
-  #isOver = false;
+  #isClosed = false;
 
   static async open(spec: ConductorSpec): Promise<Conductor> {
     const { tools, folder, command, environment, launcher = [], busySeconds } = spec;
-    const own = [tools.conductor, folder, tools.library, String(busySeconds)];
-    const [program, ...words] = [...launcher, ...own, ...command];
-    // In a session of its own, so that it outlives Ctrl-C and a kill of dsp's group, and cleans up.
+    const conductorCommand = [tools.conductor, folder, tools.library, String(busySeconds)];
+    const [program, ...words] = [...launcher, ...conductorCommand, ...command];
+    // Detached, so that it survives Ctrl-C and a kill of dsp's process group, and can clean up.
     const child = spawn(program!, words, { env: environment, detached: true });
     let errors = '';
     child.stderr.on('data', (text: Buffer) => (errors += text.toString()));
@@ -120,29 +121,33 @@ export class Conductor implements AsyncDisposable {
 
   /** Returns when all of the server's tasks wait again. */
   step(request: Request, moment: Moment): Step {
-    if (this.#isOver) return { events: [], deadlineUs: undefined };
-    const message = encoded(request, moment);
+    if (this.#isClosed) return { events: [], deadlineUs: undefined };
+    const message = encodeRequest(request, moment);
     try {
       for (let sent = 0; sent < message.length;) sent += writeSync(this.#requests, message, sent);
     } catch {
-      this.#lose();
+      this.#throwLost();
     }
     const events: ServerEvent[] = [];
-    for (let [at, length] = [0, 0]; ;) {
-      length = this.#readUpTo(at + eventBytes, length);
-      const kind = eventKinds[this.#buffer.readUInt32LE(at)]!;
-      const end = at + eventBytes + this.#buffer.readUInt32LE(at + 4);
-      const value = this.#buffer.readDoubleLE(at + 8);
+    for (let [offset, length] = [0, 0]; ;) {
+      length = this.#readUpTo(offset + eventBytes, length);
+      const kind = eventKinds[this.#buffer.readUInt32LE(offset)]!;
+      const end = offset + eventBytes + this.#buffer.readUInt32LE(offset + 4);
+      const value = this.#buffer.readDoubleLE(offset + 8);
       if (kind === 'idle') return { events, deadlineUs: value < 0 ? undefined : value };
       length = this.#readUpTo(end, length);
-      events.push({ kind, value, bytes: Buffer.from(this.#buffer.subarray(at + eventBytes, end)) });
-      at = end;
+      events.push({
+        kind,
+        value,
+        bytes: Buffer.from(this.#buffer.subarray(offset + eventBytes, end)),
+      });
+      offset = end;
     }
   }
 
   /** Resolves when the server has ended and its folder is removed. */
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#isOver = true;
+    this.#isClosed = true;
     closeSync(this.#requests);
     closeSync(this.#replies);
     this.#child.stdin.end();
@@ -150,19 +155,19 @@ export class Conductor implements AsyncDisposable {
   }
 
   /** Reads until the buffer has `wanted` bytes, and returns how many it has. */
-  #readUpTo(wanted: number, present: number): number {
+  #readUpTo(wanted: number, bufferedBytes: number): number {
     if (wanted > this.#buffer.length)
       this.#buffer = Buffer.concat([this.#buffer], Math.max(wanted, 2 * this.#buffer.length));
-    let length = present;
+    let length = bufferedBytes;
     while (length < wanted) {
       const room = this.#buffer.length - length;
-      length += readSync(this.#replies, this.#buffer, length, room, null) || this.#lose();
+      length += readSync(this.#replies, this.#buffer, length, room, null) || this.#throwLost();
     }
     return length;
   }
 
-  #lose(): never {
-    this.#isOver = true;
+  #throwLost(): never {
+    this.#isClosed = true;
     throw environmentError(
       '--runtime sim: the process that steps a database has ended',
       `it needs Linux 5.3 or later, and may have been killed for lack of memory; ${wayOut}`,
@@ -170,7 +175,7 @@ export class Conductor implements AsyncDisposable {
   }
 }
 
-function encoded(request: Request, { wallUs, monotonicUs, chance }: Moment): Buffer {
+function encodeRequest(request: Request, { wallUs, monotonicUs, chance }: Moment): Buffer {
   const { kind, connection = 0, argument = 0, address, clientPort = 0, bytes } = request;
   const length = bytes?.length ?? 0;
   const message = Buffer.allocUnsafe(requestBytes + length).fill(0, 0, requestBytes);

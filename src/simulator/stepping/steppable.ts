@@ -1,4 +1,7 @@
-/** Whether a program can be stepped: only glibc's dynamic linker preloads the library. */
+/**
+ * Checks that a database's executable can run step by step in the simulator. That needs a preloaded
+ * library, and so glibc's dynamic linker.
+ */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { basename } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
@@ -10,10 +13,10 @@ const headerBytes = 56;
 const interpreterType = 3;
 
 export function refuseUnsteppable(program: string): void {
-  const why = whyUnsteppable(program);
-  if (why !== undefined)
+  const reason = whyUnsteppable(program);
+  if (reason !== undefined)
     throw environmentError(
-      `--runtime sim cannot step ${program}, because ${why}`,
+      `--runtime sim cannot step ${program}, because ${reason}`,
       `install Debian's or conda-forge's build; or ${wayOut}`,
     );
 }
@@ -23,12 +26,12 @@ export function whyUnsteppable(program: string): string | undefined {
   if (head.toString('latin1', 0, 2) === '#!') return 'it is a script';
   if (head.toString('latin1', 0, 6) !== '\x7fELF\x02\x01')
     return 'it is not a 64-bit Linux program';
-  const first = head.readUInt32LE(32);
+  const headersOffset = head.readUInt32LE(32);
   const count = head.readUInt16LE(56);
-  const headers = bytesAt(program, first, Math.min(headerBytes * count, headBytes));
-  for (let at = 0; at + headerBytes <= headers.length; at += headerBytes) {
-    if (headers.readUInt32LE(at) !== interpreterType) continue;
-    const [path] = bytesAt(program, headers.readUInt32LE(at + 8), headBytes)
+  const headers = bytesAt(program, headersOffset, Math.min(headerBytes * count, headBytes));
+  for (let offset = 0; offset + headerBytes <= headers.length; offset += headerBytes) {
+    if (headers.readUInt32LE(offset) !== interpreterType) continue;
+    const [path] = bytesAt(program, headers.readUInt32LE(offset + 8), headBytes)
       .toString()
       .split('\0');
     return basename(path!).startsWith('ld-musl') ? 'it uses musl instead of glibc' : undefined;
@@ -36,7 +39,7 @@ export function whyUnsteppable(program: string): string | undefined {
   return 'it is linked statically';
 }
 
-/** Zeros stand for what lies past the end. */
+/** Reads bytes of a file, padded with zeros past its end. */
 function bytesAt(path: string, position: number, length: number): Buffer {
   const bytes = Buffer.alloc(length);
   const fd = openSync(path, 'r');

@@ -1,8 +1,9 @@
 /**
- * The action for which a program's code runs, and the application's frames that led there.
+ * Tracks which action a program's code is running for, and which of the application's stack frames
+ * led there. Together these are the `Cause`.
  *
- * Both travel in the async context. A library usually writes to its socket long after those frames
- * have left the stack, so they are noted whenever the application creates a promise.
+ * The cause travels in the async context. A library usually writes to its socket long after those
+ * frames have left the stack, so they are captured whenever the application creates a promise.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Conversation, Owner, Recording, Reply } from './conversation.ts';
@@ -10,12 +11,12 @@ import type { ApplicationFrames } from './frames.ts';
 
 /** The state of one traced simulation. */
 export interface Tracer extends Recording {
-  /** Stacks are slow, so only these actions get frames. */
+  /** Capturing a stack is slow, so only these actions get frames. */
   readonly wanted: Set<number>;
-  /** While this is positive, each new action becomes a wanted one. */
+  /** The remaining budget of stack captures. While it is positive, new actions join `wanted`. */
   spareStacks: number;
   readonly frames: ApplicationFrames;
-  /** By the port of the end that dialled. */
+  /** The traced connections, by the port of the end that dialled. */
   readonly conversations: Map<number, Conversation>;
 }
 
@@ -28,7 +29,7 @@ export interface Cause extends Owner {
 /** Empty unless calls are traced. */
 export const causes = new AsyncLocalStorage<Cause>();
 
-/** Passes the application's frames on the stack, if any, to all that is started from here on. */
+/** Stores the application's current frames, if any, in the async context, and returns the cause. */
 export function noteFrames(): Cause | undefined {
   const cause = causes.getStore();
   const frames = cause && framesOnStack(cause);

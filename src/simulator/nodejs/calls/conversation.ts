@@ -1,9 +1,10 @@
 /**
- * One traced connection, seen from both ends. A tap reads its exchanges. This adds what only the
- * simulator knows: whose code sent each, and whether its reply got back.
+ * One traced connection, seen from both ends. A tap parses its bytes into exchanges (a request and
+ * its reply). This module adds what only the simulator knows: which action's code sent each
+ * request, and whether the reply reached the sender.
  *
- * In a protocol without a reader, each write of the end that dialled is a request, and each write
- * of the other end replies to the oldest open one.
+ * If dsp cannot parse the protocol, each write of the end that dialled counts as a request, and
+ * each write of the other end as the reply to the oldest open request.
  */
 import type { Writable } from '../../../core/data/writable.ts';
 import type { Link } from '../../../core/model/ids.ts';
@@ -14,10 +15,10 @@ import { firstWord } from '../../network/describe-bytes.ts';
 
 export interface Recording {
   nowNs: () => number;
-  /** In the order of their arrival. */
+  /** In the order in which they reached their receivers. */
   readonly calls: Call[];
   readonly unread: UnreadLink[];
-  /** How many of each the run has created. */
+  /** How many promises and connections the run has created so far. */
   promises: number;
   connections: number;
 }
@@ -28,7 +29,7 @@ export interface Owner {
 }
 
 export interface Writer extends Owner {
-  /** The frames were on the stack of the write, so no promise knows them better. */
+  /** True if the frames were on the stack of the write itself, which is the most exact source. */
   readonly isOnStack?: boolean;
 }
 
@@ -37,16 +38,16 @@ export interface Call {
   readonly request?: OpenExchange;
   readonly endOffset: number;
   readonly writer: Writer;
-  /** The count of promises when it was sent. */
+  /** How many promises the run had created when the request was sent. */
   readonly promises: number;
   /** The session that the server has named in a deadlock. */
   blockedBy?: number | undefined;
   reply?: Reply;
-  /** As the network's tap has read it, which knows of injected errors. */
+  /** The same exchange as read by the network's tap, which records injected errors. */
   tapped?: Exchange | undefined;
 }
 
-/** What ends some calls for their sender: one write of the receiver, or a closed connection. */
+/** The event that completes calls for their sender: a write of the receiver, or a close. */
 export interface Reply {
   readonly calls: readonly Call[];
   readonly endOffset: number;
@@ -64,12 +65,12 @@ export class Conversation {
   readonly #link: Link;
   readonly #bytes = { sent: 0, arrived: 0, answered: 0, received: 0 };
   readonly #writes: { readonly endOffset: number; readonly action: number | undefined }[] = [];
-  /** A call moves through these three. */
-  readonly #underWay: Call[] = [];
+  /** Calls that are in transit, being handled, and waiting for the sender to read the reply. */
+  readonly #inTransit: Call[] = [];
   readonly #running = new Map<Exchange, Call>();
   readonly #replies: Reply[] = [];
   readonly #ended: Call[] = [];
-  #isUnread = false;
+  #isUnknownProtocol = false;
 
   constructor(recording: Recording, link: Link) {
     this.#recording = recording;
@@ -83,7 +84,7 @@ export class Conversation {
       reset() {},
       ended: ({ exchange }, result) => result && this.#end(exchange, result.blockedBy),
       unread: (unread) => {
-        this.#isUnread = true;
+        this.#isUnknownProtocol = true;
         if ((link.from as string) !== 'controller') recording.unread.push(unread);
       },
     });
@@ -94,11 +95,11 @@ export class Conversation {
     const endOffset = (this.#bytes.sent += bytes.length);
     const origin = { writer, promises: this.#recording.promises };
     this.#writes.push({ endOffset, action: requests[0]?.exchange.action ?? writer.action });
-    for (const request of requests) this.#underWay.push({ ...request, request, ...origin });
-    if (!this.#isUnread || bytes.length === 0) return;
+    for (const request of requests) this.#inTransit.push({ ...request, request, ...origin });
+    if (!this.#isUnknownProtocol || bytes.length === 0) return;
     const sent = { text: firstWord(bytes), parameters: [], arrivedNs: 0 };
     const exchange = { ...this.#link, connection: this.number, ...sent };
-    this.#underWay.push({ exchange, endOffset, ...origin });
+    this.#inTransit.push({ exchange, endOffset, ...origin });
   }
 
   /** Keeps the offsets of both ends in step while the network injects errors. */
@@ -106,7 +107,7 @@ export class Conversation {
     this.#bytes[chunk ? 'arrived' : 'received'] += removedBytes;
     if (chunk === undefined || chunk.requests.length === 0) return;
     const byOffset = new Map(chunk.requests.map((each) => [each.endOffset, each.exchange]));
-    for (const call of this.#underWay) {
+    for (const call of this.#inTransit) {
       if (call.endOffset > chunk.requests.at(-1)!.endOffset) break;
       call.tapped ??= byOffset.get(call.endOffset);
     }
@@ -120,7 +121,7 @@ export class Conversation {
     if (length > 0) this.serving = this.#writes[0]?.action;
     this.#bytes.arrived += length;
     takeUpTo(this.#writes, this.#bytes.arrived);
-    const calls = takeUpTo(this.#underWay, this.#bytes.arrived);
+    const calls = takeUpTo(this.#inTransit, this.#bytes.arrived);
     for (const call of calls) {
       call.exchange.arrivedNs = call.exchange.endedNs ?? this.#recording.nowNs();
       if (call.exchange.endedNs === undefined) this.#running.set(call.exchange, call);
@@ -135,7 +136,7 @@ export class Conversation {
   answered(bytes: Uint8Array): readonly Call[] {
     this.tap.fromReceiver(bytes);
     const [oldest] = this.#running.values();
-    if (this.#isUnread && oldest !== undefined) {
+    if (this.#isUnknownProtocol && oldest !== undefined) {
       oldest.exchange.endedNs = this.#recording.nowNs();
       oldest.exchange.result = `${bytes.length} bytes`;
       this.#end(oldest.exchange);
@@ -158,10 +159,10 @@ export class Conversation {
     return first === undefined || isMerged ? undefined : this.#read(first);
   }
 
-  /** The sender sees the end. Its requests may still arrive, and be answered in vain. */
+  /** The sender sees the connection close. Its requests may still arrive and be handled. */
   closed(): Reply | undefined {
     const lost = this.#replies.flatMap(({ calls }) => calls);
-    const calls = [...lost, ...this.#running.values(), ...this.#underWay];
+    const calls = [...lost, ...this.#running.values(), ...this.#inTransit];
     return calls.length === 0 ? undefined : this.#read({ calls, endOffset: 0, settled: [] });
   }
 
@@ -177,6 +178,7 @@ export class Conversation {
   }
 }
 
+/** Removes and returns the leading elements that end at or before `offset`. */
 function takeUpTo<T extends { readonly endOffset: number }>(queue: T[], offset: number): T[] {
   const count = queue.findIndex(({ endOffset }) => endOffset > offset);
   return queue.splice(0, count === -1 ? queue.length : count);

@@ -1,9 +1,10 @@
 /**
- * The application's frames on the current stack, as lines of its sources.
+ * Finds the application's frames on the current stack, and maps them to source lines.
  *
  * The application is all code outside `node_modules`, the package of a program's entry file, and
- * packages that depend on a web framework or an ORM, as Vendure and Unleash do. Drivers, pools and
- * job queues do not, and plugins have them as peer dependencies.
+ * packages that depend on a web framework or an ORM, as Vendure and Unleash do. This excludes
+ * drivers, pools and job queues, which have no such dependency, and plugins, which have it only as
+ * a peer dependency.
  */
 import { relative, resolve } from 'node:path';
 import { originalPositionFor } from '@jridgewell/trace-mapping';
@@ -21,8 +22,8 @@ const orm =
 const web =
   /^(?:express|fastify|koa|hono|restify|sails|next|@(?:nestjs|hapi|fastify|feathersjs|loopback|adonisjs|apollo)\/.*)$/;
 const isFramework = (name: string): boolean => orm.test(name) || web.test(name);
-/** Most packages in the scopes above are helpers, which any library may use. */
-const core = /^[^@]|\/(?:core|hapi|feathers|server)$|^@prisma\/client$/;
+/** Matches a framework's main package. Most others in its scope are helpers for any library. */
+const mainPackage = /^[^@]|\/(?:core|hapi|feathers|server)$|^@prisma\/client$/;
 
 const packageOf = (path: string): string | undefined =>
   /.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0];
@@ -32,7 +33,7 @@ const afterNodeModules = (path: string): string => path.split('/node_modules/').
 export class ApplicationFrames {
   /** The entry files of the programs. */
   readonly entries = new Set<string>();
-  /** By script and offset. */
+  /** Caches source lines by script and offset. */
   readonly #lines = memoize(() => new Map<number, string | undefined>());
   readonly #mapOf = memoize((path: string) => mapOf(path, textOf(path) ?? '') ?? null);
 
@@ -84,11 +85,13 @@ export class ApplicationFrames {
     (folder: string): boolean =>
       !isFramework(afterNodeModules(folder)) &&
       (this.entries.values().some((entry) => packageOf(entry) === folder) ||
-        dependenciesOf(folder).some((name) => isFramework(name) && core.test(name))),
+        dependenciesOf(folder).some((name) => isFramework(name) && mainPackage.test(name))),
   );
 }
 
-/** A method of an ORM that the application has replaced would be a frame of every query. */
+/**
+ * Detects an ORM method that the application has replaced. It would appear in every query's stack.
+ */
 function isOrmPatch(site: NodeJS.CallSite, caller: NodeJS.CallSite | undefined): boolean {
   const type = site.getTypeName() ?? 'Object';
   if (type === 'Object' || caller?.getTypeName() !== type) return false;

@@ -1,9 +1,9 @@
 /**
  * Records the exchanges of a simulated run, each with the action that it belongs to.
  *
- * That is the action in whose async context it is written. A pool breaks this rule: it writes a
- * waiting query in the context of the action that has just released a connection. The reply
- * corrects it, because it settles a promise that the right action has created.
+ * A request belongs to the action in whose async context it is written. A connection pool breaks
+ * this rule: it writes a waiting query in the context of the action that has just released a
+ * connection. The reply corrects that, because it settles a promise that the right action created.
  */
 import { promiseHooks } from 'node:v8';
 import { present } from '../../../core/data/present.ts';
@@ -17,11 +17,11 @@ interface Traced<T> {
   /** Not redacted. */
   readonly exchanges: readonly Exchange[];
   readonly unread: readonly UnreadLink[];
-  /** The actions that were asked for, and the run's first ones. */
+  /** The actions that have stack frames: the requested ones, and the first ones of the run. */
   readonly withFrames: ReadonlySet<number>;
 }
 
-/** They take about a second, which is less than another replay for an action without frames. */
+/** This many stack captures take about a second, which is cheaper than replaying the run again. */
 const spareStacks = 50_000;
 
 /** `run` passes the simulation's clock to `useClock` before it starts. */
@@ -78,14 +78,17 @@ function exchangeOf(call: Call): Exchange {
     Object.assign(exchange, present({ injectedBy, replacedStatus, result, isError, endedNs }));
   }
   const { action, frames } = ownerOf(call) ?? writer;
-  const isWritersOwn = action === writer.action && (writer.isOnStack || frames === undefined);
-  return { ...present({ action, frames: isWritersOwn ? writer.frames : frames }), ...exchange };
+  const keepsWriterFrames = action === writer.action && (writer.isOnStack || frames === undefined);
+  return {
+    ...present({ action, frames: keepsWriterFrames ? writer.frames : frames }),
+    ...exchange,
+  };
 }
 
 /**
- * A driver that batches the commands of several actions settles one promise for each, in their
- * order. Otherwise the last one decides: a pool hands its connection on before it passes on the
- * result.
+ * Finds a call's owner from the promises that its reply settled. A driver that batches the commands
+ * of several actions settles one promise per command, in order. Otherwise the last promise decides,
+ * because a pool hands its connection on before it delivers the result.
  */
 function ownerOf(call: Call): Owner | undefined {
   const { calls = [], settled = [] } = call.reply ?? {};

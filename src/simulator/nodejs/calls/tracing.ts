@@ -11,7 +11,7 @@ import { type Cause, causes, framesOnStack } from './cause.ts';
 import { Conversation, type Reply, type Writer } from './conversation.ts';
 
 export interface SocketWatch {
-  /** The same events, run in the context of the action that they belong to. */
+  /** Wraps a socket's event handlers so that they run in the context of the right action. */
   around<Events extends StreamEvents & Partial<DialEvents>>(events: Events): Events;
   wrote(bytes: Buffer): void;
   dialled?(connection: NetworkConnection): void;
@@ -20,15 +20,15 @@ export interface SocketWatch {
 
 const lengthOf = (frame: Frame): number => (isStreamPart(frame) ? frame.bytes.length : 0);
 
-/** For a socket that connects. */
+/** Watches an outgoing socket. Undefined unless calls are traced. */
 export function watchDialled(host: string): SocketWatch | undefined {
   const tracer = causes.getStore()?.tracer;
   if (tracer === undefined) return undefined;
   let conversation: Conversation | undefined;
   // The replies to a login or a `PREPARE` end no call, and continue the work of the last writer.
-  let last = writerNow();
+  let lastWriter = currentWriter();
   const handle = (handling: Reply | undefined, run: () => void): void => {
-    const { action, frames } = handling?.calls[0]!.writer ?? last;
+    const { action, frames } = handling?.calls[0]!.writer ?? lastWriter;
     if (host === clientsHost) run();
     else causes.run({ tracer, action, frames, handling }, run);
   };
@@ -48,13 +48,14 @@ export function watchDialled(host: string): SocketWatch | undefined {
         const reply = length > 0 ? conversation?.received(length) : conversation?.closed();
         handle(reply, () => events.frame(frame));
       },
-      closed: (why: string) => handle(conversation?.closed(), () => events.closed(why)),
+      closed: (reason: string) => handle(conversation?.closed(), () => events.closed(reason)),
     }),
-    wrote: (bytes) => conversation?.sent(bytes, (last = host === clientsHost ? {} : writerNow())),
+    wrote: (bytes) =>
+      conversation?.sent(bytes, (lastWriter = host === clientsHost ? {} : currentWriter())),
   };
 }
 
-function writerNow(): Writer {
+function currentWriter(): Writer {
   const cause = causes.getStore();
   const frames = cause && framesOnStack(cause);
   return {
@@ -64,15 +65,15 @@ function writerNow(): Writer {
   };
 }
 
-const served = new WeakMap<object, () => Cause>();
+const causeOfSocket = new WeakMap<object, () => Cause>();
 
-/** For a socket that a server has accepted: it works for the action whose request it reads. */
+/** Watches an accepted socket. Its handlers run for the action whose request it is reading. */
 export function watchAccepted(socket: object, diallerPort: number): SocketWatch | undefined {
   const tracer = causes.getStore()?.tracer;
   if (tracer === undefined) return undefined;
   const conversation = tracer.conversations.get(diallerPort);
   const cause = (): Cause => ({ tracer, action: conversation?.serving });
-  served.set(socket, cause);
+  causeOfSocket.set(socket, cause);
   return {
     around: (events) => ({
       ...events,
@@ -86,15 +87,18 @@ export function watchAccepted(socket: object, diallerPort: number): SocketWatch 
   };
 }
 
-/** Node's HTTP parser calls back in the context of the connection, not in that of a request. */
+/**
+ * Enters the context of a request's action. This is needed because Node's HTTP parser calls back in
+ * the context of the connection.
+ */
 export function enterRequest(request: EventEmitter & { readonly socket: object }): void {
-  const cause = served.get(request.socket)?.();
+  const cause = causeOfSocket.get(request.socket)?.();
   if (cause === undefined) return;
   causes.enterWith(cause);
   // Frameworks replace a request's prototype, so its method is looked up at each call.
-  const emit = (event: string, ...given: unknown[]): unknown =>
+  const emit = (event: string, ...args: unknown[]): unknown =>
     causes.run(cause, () =>
-      (Object.getPrototypeOf(request) as EventEmitter).emit.call(request, event, ...given),
+      (Object.getPrototypeOf(request) as EventEmitter).emit.call(request, event, ...args),
     );
   Object.defineProperty(request, 'emit', { value: emit, configurable: true, writable: true });
 }

@@ -1,16 +1,16 @@
-/** Arguments of `node:fs`, checked as Node.js does. */
+/** Parses and validates the arguments of `node:fs` calls, with the same errors as Node.js. */
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
-/** A path as the program gave it, for error messages. */
-export function pathOf(given: unknown): string {
-  if (typeof given === 'string' && !given.includes('\0')) return given;
-  if (given instanceof URL) return fileURLToPath(given);
-  if (given instanceof Uint8Array) return Buffer.from(given).toString();
+/** Converts a path argument to a string. It is not resolved, because errors show it as written. */
+export function pathOf(path: unknown): string {
+  if (typeof path === 'string' && !path.includes('\0')) return path;
+  if (path instanceof URL) return fileURLToPath(path);
+  if (path instanceof Uint8Array) return Buffer.from(path).toString();
   // Node.js throws its own error for anything else.
-  fs.accessSync(given as string);
-  throw invalidType('path', 'of type string', given);
+  fs.accessSync(path as string);
+  throw invalidType('path', 'of type string', path);
 }
 
 export interface Options {
@@ -29,9 +29,9 @@ export interface Options {
 }
 
 /** Options may be given as an encoding alone. */
-export function optionsOf(given: unknown): Options {
-  if (typeof given === 'string') return { encoding: given as BufferEncoding };
-  return typeof given === 'object' && given !== null ? given : {};
+export function optionsOf(options: unknown): Options {
+  if (typeof options === 'string') return { encoding: options as BufferEncoding };
+  return typeof options === 'object' && options !== null ? options : {};
 }
 
 export function bytesOf(data: unknown, encoding: unknown = 'utf8'): Buffer {
@@ -45,31 +45,31 @@ export const textOrBytes = (bytes: Buffer, { encoding }: Options): string | Buff
   typeof encoding === 'string' && encoding !== 'buffer' ? bytes.toString(encoding) : bytes;
 
 /** The permissions of a new file: `0o644` or `'644'`. */
-export const modeOf = (given: unknown, otherwise: number): number =>
-  ((typeof given === 'string' ? Number.parseInt(given, 8) : ((given as number) ?? otherwise)) &
-    0o7777 &
-    ~umask) >>>
-  0;
+export function modeOf(mode: unknown, defaultMode: number): number {
+  const bits =
+    typeof mode === 'string' ? Number.parseInt(mode, 8) : ((mode as number) ?? defaultMode);
+  return (bits & 0o7777 & ~umask) >>> 0;
+}
 
 const umask = 0o022;
 
-/** Milliseconds of a date, or of seconds since 1970. */
-export const millisecondsOf = (given: unknown): number =>
-  given instanceof Date ? given.getTime() : Number(given) * 1000;
+/** Converts a `Date`, or seconds since 1970, to milliseconds. */
+export const millisecondsOf = (time: unknown): number =>
+  time instanceof Date ? time.getTime() : Number(time) * 1000;
 
-export function invalidType(name: string, expected: string, given: unknown): TypeError {
-  const isObject = typeof given === 'object' && given !== null;
-  const received = isObject
-    ? `an instance of ${given.constructor?.name ?? 'Object'}`
-    : typeof given === 'function'
-      ? `function ${given.name}`
-      : given === undefined || given === null
-        ? String(given)
-        : `type ${typeof given} (${inspect(given)})`;
+export function invalidType(name: string, expected: string, value: unknown): TypeError {
+  const received = describeValue(value);
   return withCode(
     new TypeError(`The "${name}" argument must be ${expected}. Received ${received}`),
     'ERR_INVALID_ARG_TYPE',
   );
+}
+
+function describeValue(value: unknown): string {
+  if (value === undefined || value === null) return String(value);
+  if (typeof value === 'object') return `an instance of ${value.constructor?.name ?? 'Object'}`;
+  if (typeof value === 'function') return `function ${value.name}`;
+  return `type ${typeof value} (${inspect(value)})`;
 }
 
 export const withCode = <T extends Error>(error: T, code: string): T =>
@@ -77,27 +77,27 @@ export const withCode = <T extends Error>(error: T, code: string): T =>
 
 const flags: Readonly<Record<string, number>> = (() => {
   const { O_RDONLY, O_RDWR, O_WRONLY, O_CREAT, O_TRUNC, O_APPEND, O_EXCL, O_SYNC } = fs.constants;
-  const written = O_WRONLY | O_CREAT;
-  const both = O_RDWR | O_CREAT;
+  const writeOnly = O_WRONLY | O_CREAT;
+  const readWrite = O_RDWR | O_CREAT;
   return {
     r: O_RDONLY,
     rs: O_RDONLY | O_SYNC,
     'r+': O_RDWR,
     'rs+': O_RDWR | O_SYNC,
-    w: written | O_TRUNC,
-    wx: written | O_TRUNC | O_EXCL,
-    'w+': both | O_TRUNC,
-    'wx+': both | O_TRUNC | O_EXCL,
-    a: written | O_APPEND,
-    ax: written | O_APPEND | O_EXCL,
-    as: written | O_APPEND | O_SYNC,
-    'a+': both | O_APPEND,
-    'ax+': both | O_APPEND | O_EXCL,
-    'as+': both | O_APPEND | O_SYNC,
+    w: writeOnly | O_TRUNC,
+    wx: writeOnly | O_TRUNC | O_EXCL,
+    'w+': readWrite | O_TRUNC,
+    'wx+': readWrite | O_TRUNC | O_EXCL,
+    a: writeOnly | O_APPEND,
+    ax: writeOnly | O_APPEND | O_EXCL,
+    as: writeOnly | O_APPEND | O_SYNC,
+    'a+': readWrite | O_APPEND,
+    'ax+': readWrite | O_APPEND | O_EXCL,
+    'as+': readWrite | O_APPEND | O_SYNC,
   };
 })();
 
-const sameFlags: Readonly<Record<string, string>> = {
+const flagAliases: Readonly<Record<string, string>> = {
   sr: 'rs',
   'sr+': 'rs+',
   xw: 'wx',
@@ -108,12 +108,12 @@ const sameFlags: Readonly<Record<string, string>> = {
   'sa+': 'as+',
 };
 
-/** How to open a file, as bits of `fs.constants`. */
-export function flagsOf(given: unknown): number {
-  if (typeof given === 'number') return given;
-  const name = given ?? 'r';
-  const found = typeof name === 'string' ? flags[sameFlags[name] ?? name] : undefined;
+/** Converts flags such as `'a+'` to bits of `fs.constants`. */
+export function flagsOf(flag: unknown): number {
+  if (typeof flag === 'number') return flag;
+  const name = flag ?? 'r';
+  const found = typeof name === 'string' ? flags[flagAliases[name] ?? name] : undefined;
   if (found !== undefined) return found;
-  const message = `The argument 'flags' is invalid. Received ${inspect(given)}`;
+  const message = `The argument 'flags' is invalid. Received ${inspect(flag)}`;
   throw withCode(new TypeError(message), 'ERR_INVALID_ARG_VALUE');
 }

@@ -7,8 +7,8 @@ import { positionOf, slotOf } from './slots.ts';
 type Buffers = readonly NodeJS.ArrayBufferView[];
 
 export const bufferCalls = (files: OpenFiles) => ({
-  *read(fd: unknown, ...given: readonly unknown[]): Operation<number> {
-    const { bytes, position } = slotOf(given);
+  *read(fd: unknown, ...args: readonly unknown[]): Operation<number> {
+    const { bytes, position } = slotOf(args);
     return yield* files.read(fd, bytes, position);
   },
   *readv(fd: unknown, buffers: Buffers, position?: unknown): Operation<number> {
@@ -23,10 +23,10 @@ export const bufferCalls = (files: OpenFiles) => ({
     return length;
   },
   /** `fd, buffer, offset, length, position` or `fd, text, position, encoding`. */
-  *write(fd: unknown, data: unknown, ...given: readonly unknown[]): Operation<number> {
+  *write(fd: unknown, data: unknown, ...args: readonly unknown[]): Operation<number> {
     if (typeof data === 'string')
-      return yield* files.write(fd, bytesOf(data, given[1]), positionOf(given[0]));
-    const { bytes, position } = slotOf([bytesOf(data), ...given]);
+      return yield* files.write(fd, bytesOf(data, args[1]), positionOf(args[0]));
+    const { bytes, position } = slotOf([bytesOf(data), ...args]);
     return yield* files.write(fd, bytes, position);
   },
   writev: (fd: unknown, buffers: Buffers, position?: unknown) =>

@@ -34,7 +34,7 @@ function* copy(
   yield cached;
   const { inode } = places.existing(from, { syscall: 'lstat', path: from });
   if (inode.kind === 'folder') {
-    if (!recursive) throw refusal('EISDIR', `${from} is a directory (not copied)`);
+    if (!recursive) throw copyError('EISDIR', `${from} is a directory (not copied)`);
     yield* steps.mkdir(to, { recursive: true });
     for (const name of disk.tree.names(inode))
       yield* copy(storage, steps, join(from, name), join(to, name), options);
@@ -43,8 +43,8 @@ function* copy(
   yield* steps.mkdir(join(to, '..'), { recursive: true });
   const isNew = places.find(to, { syscall: 'lstat', path: to }).inode === undefined;
   if (isNew || force) yield* steps.copyFile(from, to);
-  else if (errorOnExist) throw refusal('CP_EEXIST', `${to} already exists`);
+  else if (errorOnExist) throw copyError('CP_EEXIST', `${to} already exists`);
 }
 
-const refusal = (code: string, message: string): Error =>
+const copyError = (code: string, message: string): Error =>
   Object.assign(new Error(message), { code: `ERR_FS_${code}` });

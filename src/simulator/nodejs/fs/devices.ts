@@ -3,9 +3,9 @@ import type { Random } from '../../../core/random.ts';
 import { failed } from './places.ts';
 
 export interface Device {
-  /** Fills the buffer. Without it, a read finds the end of the file. */
+  /** Fills the buffer. If this is absent, reads return end of file. */
   readonly read?: (bytes: Buffer) => void;
-  /** Without it, writes are discarded. */
+  /** If this is absent, writes are discarded. */
   readonly write?: (bytes: Buffer) => void;
 }
 

@@ -7,9 +7,9 @@ import type { ReadableStream } from 'node:stream/web';
 import { withCode } from './arguments.ts';
 import type { Streams } from './streams.ts';
 
-/** Functions with promises; those of open files take its number first. */
+/** Promise-style `fs` functions by name. Those for open files take the descriptor first. */
 export type PromiseCalls = Readonly<
-  Record<string, (...given: readonly unknown[]) => Promise<never>>
+  Record<string, (...args: readonly unknown[]) => Promise<never>>
 >;
 
 export class FileHandle extends EventEmitter {
@@ -56,15 +56,15 @@ export class FileHandle extends EventEmitter {
     return Readable.toWeb(this.createReadStream({ autoClose: false }));
   }
 
-  /** The call with this file's number. */
-  async call(name: string, given: readonly unknown[]): Promise<never> {
+  /** Calls the named `fs` function with this file's descriptor. */
+  async call(name: string, args: readonly unknown[]): Promise<never> {
     const syscall = name === 'sync' ? 'fsync' : name;
     if (this.#fd === -1)
       throw Object.assign(withCode(new Error('file closed'), 'EBADF'), { syscall });
-    return this.#calls[name]!(this.#fd, ...given);
+    return this.#calls[name]!(this.#fd, ...args);
   }
 
-  /** A stream closes the file itself, unless it was asked not to. */
+  /** Marks this handle as closed when the stream closes the descriptor. */
   #closedBy<T extends EventEmitter>(stream: T): T {
     stream.once('close', () => (this.#fd = -1));
     return stream;
@@ -91,8 +91,8 @@ const methods = {
 
 for (const [method, call] of Object.entries(methods))
   Object.defineProperty(FileHandle.prototype, method, {
-    value(this: FileHandle, ...given: readonly unknown[]) {
-      return this.call(call, given);
+    value(this: FileHandle, ...args: readonly unknown[]) {
+      return this.call(call, args);
     },
     writable: true,
     configurable: true,

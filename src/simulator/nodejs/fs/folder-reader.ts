@@ -1,4 +1,4 @@
-/** What `fs.opendir` returns: the entries that a folder had when it was opened. */
+/** The simulated `fs.Dir`, which lists the entries that a folder had when it was opened. */
 import type { Dirent } from 'node:fs';
 
 type Callback = (error: null, entry?: Dirent | null) => void;

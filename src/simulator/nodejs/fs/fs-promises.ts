@@ -14,7 +14,7 @@ export interface PromiseParts {
   readonly ofOpenFiles: Calls;
   readonly scheduler: Scheduler;
   readonly streams: Streams;
-  /** See `Rules`. */
+  /** Whether the plan's rules include the newer `fs` behaviour; see `Rules.fileSemantics`. */
   readonly fileSemantics: boolean;
 }
 
@@ -22,7 +22,7 @@ const withBuffer = ['read', 'write', 'readv', 'writev'] as const;
 
 export function promisesOf(parts: PromiseParts): object {
   const { callbacks, ofPaths, ofOpenFiles, scheduler, streams, fileSemantics } = parts;
-  const functions = callbacks as Record<string, (...given: readonly unknown[]) => void>;
+  const functions = callbacks as Record<string, (...args: readonly unknown[]) => void>;
   const byPath = withPromises(ofPaths, scheduler) as PromiseCalls;
   const plain: PromiseCalls = {
     ...byPath,
@@ -30,11 +30,11 @@ export function promisesOf(parts: PromiseParts): object {
     ...Object.fromEntries(withBuffer.map((name) => [name, promisify(functions[name]!)])),
   };
   const calls = fileSemantics ? withIterables(plain) : plain;
-  const open = async (...given: readonly unknown[]): Promise<FileHandle> =>
-    new FileHandle(await calls['open']!(...given), calls, streams);
+  const open = async (...args: readonly unknown[]): Promise<FileHandle> =>
+    new FileHandle(await calls['open']!(...args), calls, streams);
   const writeFile = async (file: unknown, data: unknown, options?: object): Promise<void> => {
     if (fileSemantics || !isIterable(data))
-      return calls['writeFile']!(numberOf(file), data, options);
+      return calls['writeFile']!(unwrapHandle(file), data, options);
     const flag = 'w';
     await using handle = await open(file, { flag, ...options }.flag);
     for await (const part of data) await handle.call('writeFile', [part]);
@@ -44,11 +44,11 @@ export function promisesOf(parts: PromiseParts): object {
     constants,
     open,
     writeFile,
-    readFile: (file: unknown, options?: unknown) => calls['readFile']!(numberOf(file), options),
-    appendFile: (file: unknown, ...given: readonly unknown[]) =>
-      calls['appendFile']!(numberOf(file), ...given),
+    readFile: (file: unknown, options?: unknown) => calls['readFile']!(unwrapHandle(file), options),
+    appendFile: (file: unknown, ...args: readonly unknown[]) =>
+      calls['appendFile']!(unwrapHandle(file), ...args),
   };
 }
 
-/** A file may be given by its handle. */
-const numberOf = (file: unknown): unknown => (file instanceof FileHandle ? file.fd : file);
+/** Replaces a `FileHandle` with its descriptor, and returns anything else unchanged. */
+const unwrapHandle = (file: unknown): unknown => (file instanceof FileHandle ? file.fd : file);

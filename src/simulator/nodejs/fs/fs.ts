@@ -1,4 +1,9 @@
-/** `node:fs` on the disk of a simulated host, in all three styles. */
+/**
+ * Assembles `node:fs` for the disk of a simulated host.
+ *
+ * Each call is written once, as a generator (see `operation.ts`) in one of the `*-calls.ts` files.
+ * `styles.ts` derives its synchronous, callback and promise forms.
+ */
 import fs from 'node:fs';
 import { promisify } from 'node:util';
 import type { SimulatedDisk } from '../../../runtimes/disks/model/disk.ts';
@@ -22,7 +27,7 @@ import { watchFileCalls } from './watch-file.ts';
 import { watchCalls } from './watch.ts';
 import { wholeFileCalls } from './whole-files.ts';
 
-/** What the calls need of the program's `process`. */
+/** The parts of the program's `process` that `fs` needs. */
 export interface ProcessOfFs {
   cwd(): string;
   readonly stdout: { write(text: string): unknown };
@@ -38,16 +43,19 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
   const files = new OpenFiles(storage);
   const ofOpenFiles = openFileCalls(files);
   const ofBuffers = bufferCalls(files);
-  const whole = wholeFileCalls(storage, files);
-  const ofNames = nameCalls(storage, () => lettersOf(host));
+  const ofWholeFiles = wholeFileCalls(storage, files);
+  const ofNames = nameCalls(storage, () => randomSuffix(host));
   const ofPaths = {
-    ...(fileSemantics ? wholeFileCalls(storage, files, throwIfAborted) : whole),
+    ...(fileSemantics ? wholeFileCalls(storage, files, throwIfAborted) : ofWholeFiles),
     ...ofNames,
     ...lookUpCalls(storage),
-    ...copyCalls(storage, { ...whole, ...ofNames }),
+    ...copyCalls(storage, { ...ofWholeFiles, ...ofNames }),
   };
-  const others = { ...ofOpenFiles, ...ofPaths };
-  const callbacks = { ...withCallbacks(others, scheduler), ...withBuffers(ofBuffers, scheduler) };
+  const allButBuffers = { ...ofOpenFiles, ...ofPaths };
+  const callbacks = {
+    ...withCallbacks(allButBuffers, scheduler),
+    ...withBuffers(ofBuffers, scheduler),
+  };
   const streams = streamsBy(callbacks);
   const existsSync = (path: unknown): boolean => {
     try {
@@ -72,7 +80,9 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
     Dirent,
     constants,
     ...withNative({
-      ...synchronous({ ...others, ...whole, ...ofBuffers }, (ms) => host.occupy?.(ms)),
+      ...synchronous({ ...allButBuffers, ...ofWholeFiles, ...ofBuffers }, (ms) =>
+        host.occupy?.(ms),
+      ),
       ...callbacks,
     }),
     ...(fileSemantics && specialCallbacks(callbacks)),
@@ -102,10 +112,10 @@ function storageOf(
   };
 }
 
-/** Its callback has no error, so it has a promise form of its own. */
+/** `fs.exists`. Its callback has no error argument, so it needs a custom promisified form. */
 function existsBy(existsSync: (path: unknown) => boolean, host: HostOfFs): object {
-  const exists = (...all: readonly unknown[]): void => {
-    const [[path], callback] = callbackOf(all);
+  const exists = (...args: readonly unknown[]): void => {
+    const [[path], callback] = callbackOf(args);
     host.after(0, () => callback(existsSync(path)));
   };
   const promised = (path: unknown) => new Promise((resolve) => exists(path, resolve));
@@ -114,6 +124,6 @@ function existsBy(existsSync: (path: unknown) => boolean, host: HostOfFs): objec
 
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'.split('');
 
-/** The end of a temporary folder's name. */
-const lettersOf = ({ random }: HostOfFs): string =>
+/** The random suffix of a temporary folder's name. */
+const randomSuffix = ({ random }: HostOfFs): string =>
   Array.from({ length: 6 }, () => random.pick(letters)).join('');

@@ -1,4 +1,4 @@
-/** The calls of `node:fs` that look at names and their attributes, or change attributes. */
+/** The calls of `node:fs` that list folders, and read or change the attributes of a path. */
 import type { Dirent } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Attributes, FolderInode } from '../../../runtimes/disks/model/inodes.ts';
@@ -19,8 +19,8 @@ export const lookUpCalls = (storage: Storage) => ({
     yield cached;
     storage.places.existing(call.path, call);
   },
-  *readdir(path: unknown, given?: unknown): Operation<readonly unknown[]> {
-    const { withFileTypes, recursive, encoding } = optionsOf(given);
+  *readdir(path: unknown, options?: unknown): Operation<readonly unknown[]> {
+    const { withFileTypes, recursive, encoding } = optionsOf(options);
     const call = { syscall: 'scandir', path: pathOf(path) };
     yield cached;
     const folder = storage.places.folder(call.path, call);
@@ -29,11 +29,11 @@ export const lookUpCalls = (storage: Storage) => ({
     const names = found.map(({ parentPath, name }) => relative(call.path, join(parentPath, name)));
     return encoding === 'buffer' ? names.map((name) => Buffer.from(name)) : names;
   },
-  *opendir(path: unknown, given?: unknown): Operation<FolderReader> {
+  *opendir(path: unknown, options?: unknown): Operation<FolderReader> {
     const call = { syscall: 'opendir', path: pathOf(path) };
     yield cached;
     const folder = storage.places.folder(call.path, call);
-    const isRecursive = optionsOf(given).recursive === true;
+    const isRecursive = optionsOf(options).recursive === true;
     return new FolderReader(call.path, [...entriesOf(storage, folder, call.path, isRecursive)]);
   },
   *realpath(path: unknown): Operation<string> {
@@ -64,14 +64,14 @@ function* stat(
   { places }: Storage,
   syscall: string,
   path: unknown,
-  given: unknown,
+  options: unknown,
 ): Operation<object | undefined> {
-  const { bigint, throwIfNoEntry } = optionsOf(given);
+  const { bigint, throwIfNoEntry } = optionsOf(options);
   const call = { syscall, path: pathOf(path) };
   yield cached;
-  const missing = throwIfNoEntry === false ? (['ENOENT', 'ENOTDIR'] as const) : [];
-  const place = places.existingOr(missing, call.path, call);
-  return place && statsOf(place.inode, bigint);
+  const toleratedCodes = throwIfNoEntry === false ? (['ENOENT', 'ENOTDIR'] as const) : [];
+  const entry = places.existingOr(toleratedCodes, call.path, call);
+  return entry && statsOf(entry.inode, bigint);
 }
 
 function* changeAttributes(
@@ -82,9 +82,9 @@ function* changeAttributes(
 ): Operation<void> {
   const call = { syscall, path: pathOf(path) };
   yield cached;
-  const place = places.existing(call.path, call);
-  change(place.inode.attributes);
-  notifyModified(place.inode, place);
+  const entry = places.existing(call.path, call);
+  change(entry.inode.attributes);
+  notifyModified(entry.inode, entry);
 }
 
 /** The entries of a folder, and then those of the folders in it if `isRecursive`. */

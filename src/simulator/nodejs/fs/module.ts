@@ -11,10 +11,10 @@ export function fsModuleOf(
   process: ProcessOfFs,
 ): object {
   if (host.disk === undefined) return realFsOn(host);
-  const { promises, ...own } = fsOf(host, host.disk, process);
+  const { promises, ...simulated } = fsOf(host, host.disk, process);
   return {
     ...refusing(host, 'fs', fs),
-    ...own,
+    ...simulated,
     promises: { ...refusing(host, 'fs.promises', fs.promises), ...promises },
   };
 }

@@ -1,4 +1,4 @@
-/** Puts a role's mounts into the files of a simulated node, which never change the real ones. */
+/** Adds a role's mounts to the file tree of a simulated node. Writes never reach the real files. */
 import { basename, dirname } from 'node:path';
 import { isWithin } from '../../../core/host/paths.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
@@ -6,7 +6,10 @@ import { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { placesIn } from './places.ts';
 
-/** A tree outlives the restarts of its node, and is replaced when the disk is emptied. */
+/**
+ * The trees that already have their mounts. A tree outlives the restarts of its node, and is
+ * replaced when the disk is emptied.
+ */
 const mounted = new WeakSet<FileTree>();
 
 const call = { syscall: 'mount' };
@@ -14,12 +17,16 @@ const call = { syscall: 'mount' };
 /** Returns the file or folder of a mount for a node's tree, or undefined if it is not shared. */
 export type SharedFiles = (mount: HostMount, tree: FileTree, nowMs: number) => Inode | undefined;
 
-/** The storage of one run. `byNode` has the mounts of each node. */
+/**
+ * Creates the storage for the mounts that several nodes share in one run. `byNode` lists the mounts
+ * of each node.
+ */
 export function sharedFiles(byNode: readonly (readonly HostMount[])[]): SharedFiles {
   const storage = new FileTree();
   storage.root.isShared = true;
   storage.numberFrom(2 ** 32);
   const places = placesIn(storage, () => '/');
+  // Each tree gets its own range of inode numbers, so that shared and private files never clash.
   let ranges = 1;
   return ({ content, source, isShared }, tree, nowMs) => {
     // `./uploads` of one service is a part of the `.` of another.

@@ -1,4 +1,4 @@
-/** The calls of `node:fs` that make, rename and remove names. */
+/** The calls of `node:fs` that create, rename and remove folder entries. */
 import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { modeOf, optionsOf, pathOf } from './arguments.ts';
 import { notifyEntry, notifyMoved } from './file-events.ts';
@@ -9,9 +9,12 @@ import { type Storage, touch } from './storage.ts';
 type Name = Pick<Place, 'folder' | 'name'>;
 type PathCall = Call & { readonly path: string };
 
-export const nameCalls = (storage: Storage, random: () => string) => ({
-  *mkdir(path: unknown, given?: unknown): Operation<string | undefined> {
-    const options = typeof given === 'object' ? optionsOf(given) : { mode: given as number };
+export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
+  *mkdir(path: unknown, optionsOrMode?: unknown): Operation<string | undefined> {
+    const options =
+      typeof optionsOrMode === 'object'
+        ? optionsOf(optionsOrMode)
+        : { mode: optionsOrMode as number };
     const call = { syscall: 'mkdir', path: pathOf(path) };
     const mode = modeOf(options.mode, 0o777);
     yield cached;
@@ -20,7 +23,7 @@ export const nameCalls = (storage: Storage, random: () => string) => ({
     return undefined;
   },
   *mkdtemp(prefix: unknown): Operation<string> {
-    const path = `${pathOf(prefix)}${random()}`;
+    const path = `${pathOf(prefix)}${randomSuffix()}`;
     yield cached;
     makeFolder(storage, { syscall: 'mkdtemp', path }, 0o700);
     return path;
@@ -37,36 +40,40 @@ export const nameCalls = (storage: Storage, random: () => string) => ({
     const target = storage.places.find(call.dest, call);
     if (target.inode !== undefined) throw failed('EEXIST', call);
     if (inode.kind === 'folder') throw failed('EPERM', call);
-    put(storage, target, inode);
+    setEntry(storage, target, inode);
   },
   *unlink(path: unknown): Operation<void> {
     const call = { syscall: 'unlink', path: pathOf(path) };
     yield cached;
-    const place = storage.places.existing(call.path, call);
-    if (place.inode.kind === 'folder') throw failed('EISDIR', call);
-    put(storage, place, undefined);
+    const entry = storage.places.existing(call.path, call);
+    if (entry.inode.kind === 'folder') throw failed('EISDIR', call);
+    setEntry(storage, entry, undefined);
   },
   *rmdir(path: unknown): Operation<void> {
     const call = { syscall: 'rmdir', path: pathOf(path) };
     yield cached;
-    const place = storage.places.existing(call.path, call);
-    if (place.inode.kind === 'file') throw failed('ENOTDIR', call);
-    requireEmpty(storage, place.inode, call);
-    put(storage, place, undefined);
+    const entry = storage.places.existing(call.path, call);
+    if (entry.inode.kind === 'file') throw failed('ENOTDIR', call);
+    requireEmpty(storage, entry.inode, call);
+    setEntry(storage, entry, undefined);
   },
-  *rm(path: unknown, given?: unknown): Operation<void> {
-    const { recursive, force } = optionsOf(given);
+  *rm(path: unknown, options?: unknown): Operation<void> {
+    const { recursive, force } = optionsOf(options);
     const call = { syscall: 'lstat', path: pathOf(path) };
     yield cached;
-    const place = storage.places.existingOr(force === true ? ['ENOENT'] : [], call.path, call);
-    if (place === undefined) return;
-    if (place.inode.kind === 'folder' && recursive !== true) throw folderError(call.path);
-    yield* removeAll(storage, place);
+    const entry = storage.places.existingOr(force === true ? ['ENOENT'] : [], call.path, call);
+    if (entry === undefined) return;
+    if (entry.inode.kind === 'folder' && recursive !== true) throw folderError(call.path);
+    yield* removeAll(storage, entry);
   },
 });
 
-/** Changes one name; undefined removes it. */
-function put({ disk, nowMs }: Storage, { folder, name }: Name, inode: Inode | undefined): void {
+/** Points a folder entry at an inode, or removes the entry if `inode` is undefined. */
+function setEntry(
+  { disk, nowMs }: Storage,
+  { folder, name }: Name,
+  inode: Inode | undefined,
+): void {
   const unlinked = folder.entries.get(name);
   disk.tree.change({ folder, name, inode });
   notifyEntry({ folder, name }, unlinked);
@@ -74,9 +81,9 @@ function put({ disk, nowMs }: Storage, { folder, name }: Name, inode: Inode | un
 }
 
 function makeFolder(storage: Storage, call: PathCall, mode: number): void {
-  const place = storage.places.find(call.path, call);
-  if (place.inode !== undefined) throw failed('EEXIST', call);
-  put(storage, place, storage.disk.tree.newFolder(storage.nowMs(), mode));
+  const entry = storage.places.find(call.path, call);
+  if (entry.inode !== undefined) throw failed('EEXIST', call);
+  setEntry(storage, entry, storage.disk.tree.newFolder(storage.nowMs(), mode));
 }
 
 /** Returns the first folder that did not exist. */
@@ -86,11 +93,11 @@ function makeFolders(storage: Storage, call: PathCall, mode: number): string | u
   let first: string | undefined;
   for (let depth = 1; depth <= names.length; depth++) {
     const path = `/${names.slice(0, depth).join('/')}`;
-    const place = places.find(path, call);
-    if (place.inode?.kind === 'file')
+    const entry = places.find(path, call);
+    if (entry.inode?.kind === 'file')
       throw failed(depth === names.length ? 'EEXIST' : 'ENOTDIR', call);
-    if (place.inode !== undefined) continue;
-    put(storage, place, storage.disk.tree.newFolder(storage.nowMs(), mode));
+    if (entry.inode !== undefined) continue;
+    setEntry(storage, entry, storage.disk.tree.newFolder(storage.nowMs(), mode));
     first ??= path;
   }
   return first;
@@ -121,17 +128,17 @@ function requireEmpty({ disk }: Storage, folder: FolderInode, call: Call): void 
   if (disk.tree.names(folder).length > 0) throw failed('ENOTEMPTY', call);
 }
 
-/** A crash in between leaves a part of the folder. */
-function* removeAll(storage: Storage, place: Name): Operation<void> {
+/** Removes one entry per step, so a crash can leave a folder partly removed. */
+function* removeAll(storage: Storage, entry: Name): Operation<void> {
   const { tree } = storage.disk;
-  const inode = tree.child(place.folder, place.name);
+  const inode = tree.child(entry.folder, entry.name);
   if (inode?.kind === 'folder')
     for (const name of tree.names(inode)) yield* removeAll(storage, { folder: inode, name });
   yield cached;
-  put(storage, place, undefined);
+  setEntry(storage, entry, undefined);
 }
 
-/** Node.js checks this itself, and gives the error fields of its own. */
+/** The error of `rm` for a folder. It comes from Node.js, not the kernel, so its fields differ. */
 function folderError(path: string): Error {
   const info = { code: 'EISDIR', message: 'is a directory', path, syscall: 'rm', errno: 21 };
   const message = `Path is a directory: rm returned EISDIR (is a directory) ${path}`;

@@ -1,4 +1,4 @@
-/** The calls of `node:fs` that take the number of an open file, apart from reads and writes. */
+/** `fs.open`, and the calls that take a file descriptor, except reads and writes. */
 import { millisecondsOf, optionsOf } from './arguments.ts';
 import { notifyModified } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';

@@ -1,4 +1,4 @@
-/** The files that a simulated program has opened, by their numbers. */
+/** The file descriptor table of a simulated program, and the operations on open files. */
 import { constants } from 'node:fs';
 import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
 import type { FileInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
@@ -17,8 +17,8 @@ interface OpenFile {
   position: number;
 }
 
-/** Numbers 0 to 2 are the program's input and output. */
-const firstNumber = 3;
+/** Descriptors 0 to 2 are the standard streams. */
+const firstDescriptor = 3;
 
 export class OpenFiles {
   readonly #storage: Storage;
@@ -28,9 +28,9 @@ export class OpenFiles {
     this.#storage = storage;
   }
 
-  *open(path: unknown, flagsGiven?: unknown, mode?: unknown): Operation<number> {
+  *open(path: unknown, flagsArgument?: unknown, mode?: unknown): Operation<number> {
     const call = { syscall: 'open', path: pathOf(path) };
-    const flags = flagsOf(flagsGiven);
+    const flags = flagsOf(flagsArgument);
     yield cached;
     const { devices, places, disk, nowMs } = this.#storage;
     const device = devices?.get(places.absolute(call.path));
@@ -40,16 +40,16 @@ export class OpenFiles {
     if (inode.kind === 'folder' && isWritable(flags)) throw failed('EISDIR', call);
     if (inode.kind === 'file' && (flags & constants.O_TRUNC) !== 0 && inode.size > 0)
       this.#resize(inode, 0, call);
-    let fd = firstNumber;
+    let fd = firstDescriptor;
     while (this.#files.has(fd)) fd += 1;
     this.#files.set(fd, { inode, device, flags, position: 0 });
     return fd;
   }
 
   *close(fd: unknown): Operation<void> {
-    checkedNumber(fd);
+    validateDescriptor(fd);
     yield cached;
-    this.#at(fd, 'close');
+    this.#fileOf(fd, 'close');
     this.#files.delete(fd as number);
   }
 
@@ -57,7 +57,7 @@ export class OpenFiles {
   *read(fd: unknown, bytes: Buffer, position?: number): Operation<number> {
     const call = { syscall: 'read' };
     yield this.#workOn(fd);
-    const file = this.#at(fd, 'read');
+    const file = this.#fileOf(fd, 'read');
     const { inode, flags } = file;
     if (inode.kind === 'folder') throw failed('EISDIR', call);
     if ((flags & accessMode) === constants.O_WRONLY) throw failed('EBADF', call);
@@ -78,7 +78,7 @@ export class OpenFiles {
       this.#storage.print(fd, bytes.toString());
       return bytes.length;
     }
-    const file = this.#at(fd, 'write');
+    const file = this.#fileOf(fd, 'write');
     const { inode, flags } = file;
     if (inode.kind === 'folder' || !isWritable(flags)) throw failed('EBADF', call);
     if (file.device !== undefined) {
@@ -86,8 +86,8 @@ export class OpenFiles {
       return bytes.length;
     }
     const content = inode.content();
-    const isAtEnd = (flags & constants.O_APPEND) !== 0;
-    const start = isAtEnd ? content.size : (position ?? file.position);
+    const isAppending = (flags & constants.O_APPEND) !== 0;
+    const start = isAppending ? content.size : (position ?? file.position);
     attempt(call, () => this.#storage.disk.write(content, start, bytes));
     touch(inode, this.#storage.nowMs());
     if (position === undefined) file.position = start + bytes.length;
@@ -98,7 +98,7 @@ export class OpenFiles {
   *sync(fd: unknown, syscall = 'fsync'): Operation<void> {
     const { disk } = this.#storage;
     yield { ...this.#workOn(fd), ms: disk.beginSync() };
-    const { inode, device } = this.#at(fd, syscall);
+    const { inode, device } = this.#fileOf(fd, syscall);
     if (device !== undefined) throw failed('EINVAL', { syscall });
     attempt({ syscall }, () =>
       inode.kind === 'file' ? disk.sync(inode.content()) : disk.syncNames(inode),
@@ -108,27 +108,27 @@ export class OpenFiles {
   *resize(fd: unknown, length: number): Operation<void> {
     const call = { syscall: 'ftruncate' };
     yield this.#workOn(fd);
-    const { inode, flags } = this.#at(fd, 'ftruncate');
+    const { inode, flags } = this.#fileOf(fd, 'ftruncate');
     if (inode.kind === 'folder' || !isWritable(flags)) throw failed('EINVAL', call);
     this.#resize(inode, Math.max(0, length), call);
   }
 
   *inode(fd: unknown, syscall: string): Operation<Inode> {
-    checkedNumber(fd);
+    validateDescriptor(fd);
     yield cached;
-    return this.#at(fd, syscall).inode;
+    return this.#fileOf(fd, syscall).inode;
   }
 
   /** The number of bytes from the current position to the end. */
   remaining(fd: unknown): number {
-    const { inode, device, position } = this.#at(fd, 'read');
+    const { inode, device, position } = this.#fileOf(fd, 'read');
     // Node.js reads an endless device until it runs out of memory.
     if (device?.read !== undefined) throw failed('ENOMEM', { syscall: 'read' });
     if (inode.kind === 'folder') throw failed('EISDIR', { syscall: 'read' });
     return Math.max(0, inode.size - position);
   }
 
-  #at(fd: unknown, syscall: string): OpenFile {
+  #fileOf(fd: unknown, syscall: string): OpenFile {
     const file = this.#files.get(fd as number);
     if (file === undefined) throw failed('EBADF', { syscall });
     return file;
@@ -139,8 +139,9 @@ export class OpenFiles {
     touch(inode, this.#storage.nowMs());
   }
 
+  /** The disk work of one step on this descriptor. Steps on the same file run in sequence. */
   #workOn(fd: unknown): { readonly ms: number; readonly file: SimulatedFile | undefined } {
-    const inode = this.#files.get(checkedNumber(fd))?.inode;
+    const inode = this.#files.get(validateDescriptor(fd))?.inode;
     return { ...cached, file: inode?.kind === 'file' ? inode.content() : undefined };
   }
 }
@@ -148,7 +149,7 @@ export class OpenFiles {
 const accessMode = constants.O_RDONLY | constants.O_WRONLY | constants.O_RDWR;
 const isWritable = (flags: number): boolean => (flags & accessMode) !== constants.O_RDONLY;
 
-function checkedNumber(fd: unknown): number {
+function validateDescriptor(fd: unknown): number {
   if (typeof fd === 'number') return fd;
   throw invalidType('fd', 'of type number', fd);
 }
@@ -170,10 +171,10 @@ function inodeFor(
   if (!creates) throw failed('ENOENT', call);
   const { tree } = storage.disk;
   const nowMs = storage.nowMs();
-  const made = tree.newFile(nowMs, mode);
-  tree.change({ folder, name, inode: made });
+  const created = tree.newFile(nowMs, mode);
+  tree.change({ folder, name, inode: created });
   touch(folder, nowMs);
-  rememberEntry(made, { folder, name });
+  rememberEntry(created, { folder, name });
   notifyEntry({ folder, name });
-  return made;
+  return created;
 }

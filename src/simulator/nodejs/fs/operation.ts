@@ -1,7 +1,8 @@
 /**
- * Calls of `node:fs` as generators, so that each is written once for all three styles. A call
- * yields before every step that needs the disk: synchronous calls go on at once, because virtual
- * time cannot pass within them; the others wait for the disk.
+ * Runs the calls of `node:fs`. Each call is a generator, so that one implementation serves the
+ * synchronous, callback and promise styles. A call yields before every step that needs the disk.
+ * Synchronous calls continue at once, because virtual time cannot pass within them; the others wait
+ * for the disk.
  */
 import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
 import type { NodeJsHost } from '../host.ts';
@@ -29,12 +30,14 @@ export function runAtOnce<T>(operation: Operation<T>, spend?: (ms: number) => vo
 }
 
 export interface Scheduler {
-  /** Throws what the operation throws before its first step: complaints about arguments. */
+  /**
+   * Throws synchronously if the operation fails before its first step, as for invalid arguments.
+   */
   readonly start: <T>(operation: Operation<T>, done: Done<T>) => void;
   readonly promise: <T>(operation: Operation<T>) => Promise<T>;
 }
 
-/** Most calls find a free thread at once; some are overtaken by later ones. */
+/** The wait for a pool thread. It is usually near zero, but lets some calls overtake others. */
 const threadDelayMs = (fraction: number, msMax = 0.5): number => fraction ** 4 * msMax;
 
 export type HostOfScheduler = Pick<NodeJsHost, 'monotonicNow' | 'after' | 'random'> &
@@ -43,19 +46,19 @@ export type HostOfScheduler = Pick<NodeJsHost, 'monotonicNow' | 'after' | 'rando
 export function schedulerOn(host: HostOfScheduler): Scheduler {
   const freeAtMs = new WeakMap<SimulatedFile, number>();
   const threads = host.rules?.eventLoop === true ? host.random.fork('file threads') : undefined;
-  const work = ({ ms, file }: Work, next: () => void): void => {
+  const useDisk = ({ ms, file }: Work, next: () => void): void => {
     const nowMs = host.monotonicNow();
     const endMs = Math.max(nowMs, (file && freeAtMs.get(file)) ?? 0) + ms;
     if (file !== undefined) freeAtMs.set(file, endMs);
     host.after(endMs - nowMs, next);
   };
   const wait = (step: Work, next: () => void): void => {
-    if (threads === undefined) return work(step, next);
+    if (threads === undefined) return useDisk(step, next);
     const delayMs = threadDelayMs(threads.fraction(), host.fileDelayMs);
-    if (step.file === undefined) work({ ms: delayMs + step.ms }, next);
-    else host.after(delayMs, () => work(step, next));
+    if (step.file === undefined) useDisk({ ms: delayMs + step.ms }, next);
+    else host.after(delayMs, () => useDisk(step, next));
   };
-  const goOn = <T>(operation: Operation<T>, done: Done<T>): void => {
+  const resume = <T>(operation: Operation<T>, done: Done<T>): void => {
     let step: IteratorResult<Work, T>;
     try {
       step = operation.next();
@@ -63,12 +66,12 @@ export function schedulerOn(host: HostOfScheduler): Scheduler {
       return done(error);
     }
     if (step.done === true) done(null, step.value);
-    else wait(step.value, () => goOn(operation, done));
+    else wait(step.value, () => resume(operation, done));
   };
   const start = <T>(operation: Operation<T>, done: Done<T>): void => {
     const first = operation.next();
     if (first.done === true) host.after(0, () => done(null, first.value));
-    else wait(first.value, () => goOn(operation, done));
+    else wait(first.value, () => resume(operation, done));
   };
   return {
     start,

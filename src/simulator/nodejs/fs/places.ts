@@ -1,10 +1,10 @@
-/** Finds paths in the tree of files of a simulated host. */
+/** Resolves paths in the file tree of a simulated host. */
 import { join, resolve, sep } from 'node:path';
 import type { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { type Code, fileError } from '../system-error.ts';
 
-/** What a path leads to: a name in an existing folder. */
+/** A resolved path: a name in an existing folder, and its inode if the entry exists. */
 export interface Place {
   readonly folder: FolderInode;
   readonly name: string;
@@ -17,7 +17,7 @@ export interface ExistingPlace extends Place {
   readonly inode: Inode;
 }
 
-/** A call and its paths as the program gave them, for the messages of its errors. */
+/** A system call and its paths as the program wrote them, for error messages. */
 export interface Call {
   readonly syscall: string;
   readonly path?: string;
@@ -43,21 +43,21 @@ export function placesIn(tree: FileTree, cwd: () => string): Places {
   const find = (path: string, call: Call): Place => {
     if (path === '') throw failed('ENOENT', call);
     const names = absolute(path).split(sep).filter(Boolean);
-    let place: Place = { folder: tree.root, name: '', inode: tree.root, realPath: '/' };
+    let entry: Place = { folder: tree.root, name: '', inode: tree.root, realPath: '/' };
     for (const name of names) {
-      if (place.inode === undefined) throw failed('ENOENT', call);
-      if (place.inode.kind === 'file') throw failed('ENOTDIR', call);
-      const inode = tree.child(place.inode, name);
-      const realPath = inode?.real ?? join(place.realPath, name);
-      place = { folder: place.inode, name, inode, realPath };
+      if (entry.inode === undefined) throw failed('ENOENT', call);
+      if (entry.inode.kind === 'file') throw failed('ENOTDIR', call);
+      const inode = tree.child(entry.inode, name);
+      const realPath = inode?.real ?? join(entry.realPath, name);
+      entry = { folder: entry.inode, name, inode, realPath };
     }
-    if (path.endsWith(sep) && place.inode?.kind === 'file') throw failed('ENOTDIR', call);
-    return place;
+    if (path.endsWith(sep) && entry.inode?.kind === 'file') throw failed('ENOTDIR', call);
+    return entry;
   };
   const existing = (path: string, call: Call): ExistingPlace => {
-    const { inode, ...place } = find(path, call);
+    const { inode, ...entry } = find(path, call);
     if (inode === undefined) throw failed('ENOENT', call);
-    return { ...place, inode };
+    return { ...entry, inode };
   };
   const existingOr: Places['existingOr'] = (codes, path, call) => {
     try {

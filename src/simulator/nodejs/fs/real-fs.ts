@@ -1,6 +1,6 @@
 /**
  * The real `node:fs` for the clients' code, which may read its own files. Virtual time waits for
- * its asynchronous calls, so that they do not change what happens next.
+ * its asynchronous calls, so that their real duration does not affect the run.
  */
 import fs from 'node:fs';
 import { waitedFor, withCallback } from '../crypto.ts';
@@ -8,7 +8,7 @@ import type { NodeJsHost } from '../host.ts';
 import { streamsBy } from './streams.ts';
 
 export function realFsOn(host: Pick<NodeJsHost, 'await'>): object {
-  const functions = fs as unknown as Record<string, (...given: never[]) => void>;
+  const functions = fs as unknown as Record<string, (...args: never[]) => void>;
   const callbacks = Object.fromEntries(
     Object.keys(fs)
       .filter((name) => `${name}Sync` in fs)

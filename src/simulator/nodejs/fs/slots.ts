@@ -1,10 +1,13 @@
-/** The part of a buffer that a read or write uses, in all ways to say it. */
+/**
+ * Parses the overloads of `fs.read` and `fs.write` into a slot: the part of a buffer to use, and
+ * the position in the file.
+ */
 import { invalidType, withCode } from './arguments.ts';
 
 export interface Slot {
   readonly buffer: ArrayBufferView;
   readonly bytes: Buffer;
-  /** Undefined is the file's current position. */
+  /** Undefined for the file's current position. */
   readonly position: number | undefined;
 }
 
@@ -17,7 +20,10 @@ interface SlotOptions {
 
 const defaultBytes = 16_384;
 
-/** `buffer, offset, length, position`, `buffer, options` or, for reads, `options` or nothing. */
+/**
+ * Accepts `buffer, offset, length, position`, `buffer, options` or, for reads, `options` or
+ * nothing.
+ */
 export function slotOf([first, second, length, position]: readonly unknown[]): Slot {
   const isBuffer = ArrayBuffer.isView(first);
   const options = (isBuffer ? second : first) as SlotOptions | number | null | undefined;
@@ -31,8 +37,8 @@ export function slotOf([first, second, length, position]: readonly unknown[]): S
   const offset = chosen.offset ?? 0;
   const available = buffer.byteLength - offset;
   const used = chosen.length ?? available;
-  inRange('offset', offset, buffer.byteLength);
-  inRange('length', used, available);
+  requireInRange('offset', offset, buffer.byteLength);
+  requireInRange('length', used, available);
   return {
     buffer,
     bytes: Buffer.from(buffer.buffer, buffer.byteOffset + offset, used),
@@ -40,12 +46,12 @@ export function slotOf([first, second, length, position]: readonly unknown[]): S
   };
 }
 
-export const positionOf = (given: unknown): number | undefined =>
-  (typeof given === 'number' || typeof given === 'bigint') && given >= 0
-    ? Number(given)
+export const positionOf = (position: unknown): number | undefined =>
+  (typeof position === 'number' || typeof position === 'bigint') && position >= 0
+    ? Number(position)
     : undefined;
 
-function inRange(name: string, value: number, max: number): void {
+function requireInRange(name: string, value: number, max: number): void {
   if (value >= 0 && value <= max) return;
   const bound = value < 0 ? `>= 0 && <= ${Number.MAX_SAFE_INTEGER}` : `<= ${max}`;
   const message = `The value of "${name}" is out of range. It must be ${bound}. Received ${value}`;

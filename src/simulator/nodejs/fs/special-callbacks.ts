@@ -1,4 +1,7 @@
-/** The functions whose callback style accepts more than their other styles do. */
+/**
+ * Two features that only the callback style of `node:fs` has: `close` without a callback, and
+ * `stat` with an abort signal.
+ */
 import type fs from 'node:fs';
 import { abortError } from '../system-error.ts';
 import { optionsOf } from './arguments.ts';
@@ -8,8 +11,8 @@ export function specialCallbacks(callbacks: object): object {
   const { close, stat } = callbacks as typeof fs;
   return {
     close: (fd: number, callback = rethrow): void => close(fd, callback),
-    stat(...all: readonly unknown[]): void {
-      const [[path, options], callback] = callbackOf(all);
+    stat(...args: readonly unknown[]): void {
+      const [[path, options], callback] = callbackOf(args);
       const { signal } = optionsOf(options);
       if (signal?.aborted === true) callback(abortError(signal));
       else stat(path as string, options as fs.StatOptions, callback);

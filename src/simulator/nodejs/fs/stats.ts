@@ -31,10 +31,10 @@ export function statsOf(inode: Inode, isBigInt = false): object {
     name.replace('Ms', 'Ns'),
     BigInt(Math.round(ms * 1000)) * 1000n,
   ]);
-  const whole = Object.entries(numbers).map(([name, value]) => [name, BigInt(Math.floor(value))]);
+  const bigInts = Object.entries(numbers).map(([name, value]) => [name, BigInt(Math.floor(value))]);
   return Object.assign(
     Object.create(bigIntStats) as object,
-    Object.fromEntries([...whole, ...nanoseconds]),
+    Object.fromEntries([...bigInts, ...nanoseconds]),
   );
 }
 

@@ -1,4 +1,4 @@
-/** What the calls of `node:fs` work on: the disk of a simulated host, and its clock. */
+/** The state that the calls of `node:fs` share: a simulated host's disk, devices and clock. */
 import { DiskError, type SimulatedDisk } from '../../../runtimes/disks/model/disk.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import type { Device } from './devices.ts';
@@ -16,7 +16,7 @@ export interface Storage {
   print(output: 1 | 2, text: string): void;
 }
 
-/** An injected error of the disk becomes the error of this call. */
+/** Runs `work`, and turns an injected disk error into the system error of this call. */
 export function attempt<T>(call: Call, work: () => T): T {
   try {
     return work();

@@ -1,4 +1,4 @@
-/** `fs.ReadStream` and `fs.WriteStream`: Node.js's own, which read and write by other functions. */
+/** Node's own `fs.ReadStream` and `fs.WriteStream`, set up to use other `fs` functions. */
 import fs from 'node:fs';
 
 type Stream = typeof fs.ReadStream | typeof fs.WriteStream;
@@ -21,16 +21,22 @@ export function streamsBy(functions: object) {
   };
 }
 
-/** A function as in Node.js, because packages call it without `new` or derive others from it. */
+/**
+ * Returns a plain function, not a class, because packages call it without `new` or inherit from it
+ * in ES5 style.
+ */
 function streamBy(original: Stream, functions: object): () => void {
-  function OwnStream(this: unknown, path: unknown, given?: unknown): unknown {
-    if (!(this instanceof original)) return Reflect.construct(OwnStream, [path, given]);
-    const options = typeof given === 'string' ? { encoding: given } : (given as object | undefined);
+  function OwnStream(this: unknown, path: unknown, encodingOrOptions?: unknown): unknown {
+    if (!(this instanceof original)) return Reflect.construct(OwnStream, [path, encodingOrOptions]);
+    const options =
+      typeof encodingOrOptions === 'string'
+        ? { encoding: encodingOrOptions }
+        : (encodingOrOptions as object | undefined);
     const { fd } = (options ?? {}) as { readonly fd?: unknown };
-    // Node.js accepts only file handles of its own.
+    // Node.js accepts only its own file handles, so it gets the descriptor of a simulated one.
     const handle = typeof fd === 'object' && fd !== null ? fd : undefined;
-    const number = handle === undefined ? {} : { fd: (handle as { readonly fd: number }).fd };
-    Reflect.apply(original, this, [path, { ...options, ...number, fs: functions }]);
+    const descriptor = handle === undefined ? {} : { fd: (handle as { readonly fd: number }).fd };
+    Reflect.apply(original, this, [path, { ...options, ...descriptor, fs: functions }]);
     return undefined;
   }
   OwnStream.prototype = original.prototype as unknown;

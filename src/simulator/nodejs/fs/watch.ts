@@ -19,7 +19,7 @@ interface WatchOptions extends Options {
 type Report = (type: FileEventType, name?: string) => void;
 
 interface WatchCalls {
-  readonly watch: (file: unknown, ...given: readonly unknown[]) => Watcher;
+  readonly watch: (file: unknown, ...args: readonly unknown[]) => Watcher;
   /** `fs.promises.watch`. */
   readonly iterate: (file: unknown, options?: unknown) => AsyncGenerator<object>;
 }
@@ -33,22 +33,22 @@ export function watchCalls(host: WatcherHost, { places, disk }: Storage): WatchC
       throw Object.assign(error as Error, { filename: path });
     }
   };
-  const watch = (file: unknown, ...given: readonly unknown[]): FSWatcher => {
+  const watch = (file: unknown, ...args: readonly unknown[]): FSWatcher => {
     const path = pathOf(file);
-    const options = optionsOf(given[0]);
+    const options = optionsOf(args[0]);
     const inode = find(path, options);
     const watcher = new FSWatcher(host, basename(path), options, (report) => {
       if (inode === undefined) return () => {};
       return options.recursive ? subscribeTree(disk.tree, inode, report) : subscribe(inode, report);
     });
-    const listener = given.find((each): each is () => void => typeof each === 'function');
+    const listener = args.find((each): each is () => void => typeof each === 'function');
     if (listener !== undefined) watcher.on('change', listener);
     return inode === undefined ? watcher.unref() : watcher;
   };
-  async function* iterate(file: unknown, given?: unknown): AsyncGenerator<object> {
-    const { signal } = optionsOf(given);
+  async function* iterate(file: unknown, options?: unknown): AsyncGenerator<object> {
+    const { signal } = optionsOf(options);
     throwIfAborted(signal);
-    const watcher = watch(file, given);
+    const watcher = watch(file, options);
     try {
       for await (const event of on(watcher, 'change', { signal })) {
         const [eventType, filename] = event as unknown[];
@@ -107,7 +107,10 @@ function matches(name: string, pattern: Pattern): boolean {
   return matchesGlob(pattern.includes('/') ? name : basename(name), pattern);
 }
 
-/** Also follows the folders that appear later. Mounts and symbolic links can form cycles. */
+/**
+ * Subscribes to a folder and all folders below it, including those created later. `visited` stops
+ * the cycles that mounts and symbolic links can form.
+ */
 function subscribeTree(
   tree: FileTree,
   top: Inode,

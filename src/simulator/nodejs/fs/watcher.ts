@@ -1,4 +1,4 @@
-/** The lifetime that the watchers of `fs.watch` and `fs.watchFile` have in common. */
+/** The base class of the watchers of `fs.watch` and `fs.watchFile`: keep-alive and closing. */
 import { AsyncResource } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import type { NodeJsHost } from '../host.ts';

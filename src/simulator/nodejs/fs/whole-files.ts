@@ -14,8 +14,8 @@ type CheckSignal = (signal: AbortSignal | undefined) => void;
 
 /** Without `check`, the option `signal` is ignored, as in the synchronous calls of Node.js. */
 export const wholeFileCalls = (storage: Storage, files: OpenFiles, check?: CheckSignal) => ({
-  readFile(file: unknown, given?: unknown): Operation<string | Buffer> {
-    const options = optionsOf(given);
+  readFile(file: unknown, encodingOrOptions?: unknown): Operation<string | Buffer> {
+    const options = optionsOf(encodingOrOptions);
     return withFile(
       files,
       file,
@@ -74,10 +74,10 @@ function* write(
   files: OpenFiles,
   file: unknown,
   data: unknown,
-  given: unknown,
+  options: unknown,
   { flag: defaultFlag, check }: FileOptions,
 ): Operation<void> {
-  const { flag = defaultFlag, mode, encoding, flush, signal } = optionsOf(given);
+  const { flag = defaultFlag, mode, encoding, flush, signal } = optionsOf(options);
   const bytes = bytesOf(data, encoding);
   yield* withFile(files, file, { flag, mode, signal, check }, function* (fd) {
     if (bytes.length > 0) yield* files.write(fd, bytes);

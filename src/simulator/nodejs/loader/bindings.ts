@@ -1,4 +1,8 @@
-/** What an ES module can import: the exports of other modules, as values that it follows. */
+/**
+ * Live bindings for ES modules. An export is a `Binding`, and each importer follows it with a
+ * setter that updates its local variable. Also makes CommonJS, JSON and built-in modules
+ * importable.
+ */
 
 export type Setter = (value: unknown) => void;
 
@@ -33,7 +37,9 @@ export const newNamespace = (): object =>
     value: 'Module',
   });
 
-/** Getters, because those of CommonJS modules may load more code or warn. */
+/**
+ * Adds exports as getters, because reading an export of a CommonJS module may load code or warn.
+ */
 export function addExports(
   namespace: object,
   names: Iterable<string>,

@@ -42,16 +42,17 @@ interface ModuleClass {
 interface CommonJsSpec {
   readonly host: NodeJsHost;
   readonly code: ProgramCode;
-  /** A module that has no file, or undefined. */
+  /** Returns a module that the simulator provides instead of a file, or undefined. */
   readonly provided: (name: string) => unknown;
   readonly run: (module: CommonJsModule, text: string, file: string) => unknown;
   readonly onMain: (main: CommonJsModule) => void;
 }
 
-const passing =
+/** Exports of `node:module` that programs get unchanged. */
+const passedThrough =
   '_findPath _resolveLookupPaths findPackageJSON findSourceMap getSourceMapsSupport isBuiltin SourceMap stripTypeScriptTypes';
 
-/** Programs call these at their start, and do not depend on the effect. */
+/** No-ops: programs call these during startup, and do not depend on their effect. */
 const ignored = {
   enableCompileCache: () => ({ status: real.constants.compileCacheStatus.DISABLED }),
   getCompileCacheDir() {},
@@ -68,7 +69,7 @@ export class CommonJs {
   constructor(spec: CommonJsSpec) {
     this.#spec = spec;
     const Module = moduleClass(spec);
-    const own = {
+    const simulated = {
       ...ignored,
       Module,
       _cache: Object.create(null) as object,
@@ -78,14 +79,20 @@ export class CommonJs {
       _nodeModulePaths: (folder: string) => [...nodeModulePaths(folder)],
       _resolveFilename: this.#resolve.bind(this),
       globalPaths: [],
-      createRequire: (place: string | URL) => this.#requireOf(this.moduleAt(pathOf(place))),
+      createRequire: (location: string | URL) => this.#requireOf(this.moduleAt(pathOf(location))),
       wrap: (code: string) => real.wrap(code),
     };
-    const others = Object.fromEntries(Object.entries(real).filter(([name]) => !(name in own)));
-    this.Module = Object.assign(Module, refusing(spec.host, 'module', others, passing), own);
+    const others = Object.fromEntries(
+      Object.entries(real).filter(([name]) => !(name in simulated)),
+    );
+    this.Module = Object.assign(
+      Module,
+      refusing(spec.host, 'module', others, passedThrough),
+      simulated,
+    );
   }
 
-  /** A module that is not in the cache. */
+  /** Creates a module object for a file, without adding it to the cache. */
   moduleAt(file: string, isMain = false): CommonJsModule {
     const paths = this.Module._nodeModulePaths(dirname(file));
     const module = Object.assign(new this.Module(file), { filename: file, paths });
@@ -142,10 +149,10 @@ export class CommonJs {
     const { Module } = this;
     const { code, provided } = this.#spec;
     const file = Module._resolveFilename(name, parent, isMain);
-    const given = provided(isBuiltin(file) ? file : name);
-    if (given !== undefined) return given;
-    const known = Module._cache[file];
-    if (known !== undefined) return known.exports;
+    const providedModule = provided(isBuiltin(file) ? file : name);
+    if (providedModule !== undefined) return providedModule;
+    const cached = Module._cache[file];
+    if (cached !== undefined) return cached.exports;
     if (code.isOfDsp(name, file)) return code.moduleOfDsp(file);
     const module = (Module._cache[file] = new Module(file, parent));
     if (isMain) this.#setMain(module);
@@ -158,8 +165,8 @@ export class CommonJs {
   }
 }
 
-function pathOf(place: string | URL): string {
-  const path = String(place).startsWith('file:') ? fileURLToPath(place) : String(place);
+function pathOf(location: string | URL): string {
+  const path = String(location).startsWith('file:') ? fileURLToPath(location) : String(location);
   return path.endsWith('/') ? `${path}noop.js` : path;
 }
 
@@ -205,7 +212,7 @@ function extensionsOf({ host, code }: CommonJsSpec): Extensions {
       }
     },
     '.node': (module, file) => (module.exports = loadAddOn(host, file)),
-    // Tools such as Knex look here whether they need to register a compiler.
+    // Tools such as Knex check this entry to decide whether to register a compiler.
     ...(code.entry.hasTypeScriptLoader === true && { '.ts': compile }),
   };
 }

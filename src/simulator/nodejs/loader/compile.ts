@@ -22,7 +22,10 @@ export interface CompiledFile {
   readonly run: Scoped;
   /** Undefined for CommonJS. */
   readonly shape?: ModuleShape;
-  /** An ES module that `tsx` or `ts-node` would turn into CommonJS, and that has its variables. */
+  /**
+   * Whether it is an ES module that `tsx` or `ts-node` would turn into CommonJS. Such a module also
+   * gets `require` and the other CommonJS variables.
+   */
   readonly isTranspiled?: boolean;
   /** Whether importers get its `module.exports`. */
   readonly hasCommonJsExports: boolean;
@@ -57,7 +60,7 @@ export function compile(path: string, source: string, options: CompileOptions): 
     return asCommonJs(file);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    // As in Node.js, a file of no declared type is an ES module if only that can be parsed.
+    // As in Node.js, a file of undeclared type is an ES module if it cannot be parsed as CommonJS.
     if (!path.endsWith('.cjs'))
       return asModule(file, options.hasTypeScriptLoader || path.endsWith('.cts'));
     throw asSourceError(path, error);
@@ -103,12 +106,12 @@ function asCommonJs(file: JavaScript): CompiledFile {
       edits.overwrite(start, start + importName.length, importName);
   }
   return {
-    run: wrapped(file, `function(${commonJsVariables}){`, edits, '}'),
+    run: compileWrapped(file, `function(${commonJsVariables}){`, edits, '}'),
     hasCommonJsExports: true,
   };
 }
 
-/** `EsModule` calls the resulting function. */
+/** Wraps an ES module in a `ModuleBody` function, which `EsModule` calls to link and run it. */
 function asModule(file: JavaScript, isTranspiled: boolean): CompiledFile {
   const { path, code } = file;
   const { program, errors } = oxc().parseSync(path, code, {
@@ -138,7 +141,7 @@ function asModule(file: JavaScript, isTranspiled: boolean): CompiledFile {
     isTranspiled && shape.exports.size + shape.stars.length === 0 && /\bexports\b/.test(code);
   try {
     return {
-      run: wrapped(file, head.join(''), edits, '})'),
+      run: compileWrapped(file, head.join(''), edits, '})'),
       shape,
       isTranspiled,
       hasCommonJsExports,
@@ -154,7 +157,7 @@ function asSourceError(path: string, { stack = '', message }: SyntaxError): Sour
   return new SourceError(path, line === undefined ? undefined : Number(line), message);
 }
 
-function wrapped(
+function compileWrapped(
   { path, map, isCounted }: JavaScript,
   head: string,
   edits: Edits,
@@ -163,7 +166,7 @@ function wrapped(
   const { code, insertions } = edits.apply();
   const count = (scriptId: string, text: string): void =>
     noteCompiled(scriptId, { path, map, insertions, lineStarts: lineStartsOf(text).slice(1) });
-  // V8 shares one script, and so its counters, between equal texts.
+  // V8 shares one script, and its coverage counters, between identical sources.
   const copy = isCounted ? '/* counted */' : '';
   const run = scoped(`${head}\n${code}\n${tail}${copy}`, path, isCounted ? count : undefined);
   mapStackTraces(path, { map, insertions });

@@ -1,4 +1,7 @@
-/** Changes to source text that keep every line, and record how they move columns. */
+/**
+ * Edits source code without changing line numbers, and records how the edits shift columns, so that
+ * stack traces and coverage can be mapped back.
+ */
 import { type Insertion, lineStartsOf, positionAt } from '../../../runtimes/coverage/positions.ts';
 
 export interface Edited {
@@ -14,7 +17,7 @@ export class Edits {
     this.source = source;
   }
 
-  /** Texts at the same offset appear in the order of the calls. */
+  /** Insertions at the same offset appear in the order of the calls. */
   insert(offset: number, text: string): void {
     this.#edits.push({ start: offset, end: offset, text });
   }

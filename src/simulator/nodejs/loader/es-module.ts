@@ -1,4 +1,10 @@
-/** One ES module of one start of a program: its linking and evaluation (ECMA-262, 16.2.1). */
+/**
+ * Links and evaluates one ES module for one start of a program (ECMA-262, 16.2.1).
+ *
+ * Linking finds the module's dependencies and connects each import to the `Binding` of its export.
+ * Evaluation then runs the dependencies depth first, and the module's body last. It stays
+ * synchronous unless a top-level `await` is pending.
+ */
 import {
   addExports,
   Binding,
@@ -13,8 +19,9 @@ type Pending = Promise<unknown> | undefined;
 type Getters = readonly (() => unknown)[];
 
 /**
- * What `compile` makes of a module. Its first step is to call `link`. A generator then pauses. A
- * module with a top-level `await` is an async function instead, and awaits what `link` returns.
+ * A module as compiled by `compile`. It first calls `link`. An ordinary module is a generator,
+ * which then pauses until it is evaluated. A module with a top-level `await` is an async function
+ * instead, and awaits what `link` returns.
  */
 export type ModuleBody = (
   link: (getters: Getters, setters: readonly Setter[]) => Pending,
@@ -26,7 +33,7 @@ export interface ModuleSpec {
   readonly shape: ModuleShape;
   readonly body: ModuleBody;
   readonly dependency: (name: string) => Importable;
-  /** Compiled TypeScript may name types, which no module exports. */
+  /** Compiled TypeScript may still import types, which do not exist at run time. */
   readonly allowsMissingExports: boolean;
   readonly parallelImports: boolean;
 }
@@ -81,7 +88,7 @@ export class EsModule implements Importable {
     return this.#namespace;
   }
 
-  /** No module runs unless all files and names are found. */
+  /** Links all unlinked modules that this one reaches. None runs unless all imports are found. */
   #link(): void {
     if (this.#state !== 'new') return;
     const unlinked = this.#graph((each) => {
@@ -98,6 +105,7 @@ export class EsModule implements Importable {
     }
   }
 
+  /** Walks the dependencies breadth first, and returns the modules for which `enter` is true. */
   #graph(enter: (module: EsModule) => boolean): EsModule[] {
     const seen = new Set<Importable>([this]);
     const entered = [] as EsModule[];
@@ -155,7 +163,10 @@ export class EsModule implements Importable {
     return after(dependencies(), () => this.#paused!.next());
   }
 
-  /** In a cycle, a module that has started has nothing pending yet, so nothing waits for it. */
+  /**
+   * Evaluates the dependencies from index `first` on. In a cycle, a module that has already started
+   * has no pending promise yet, so the cycle does not deadlock.
+   */
   #evaluateFrom(first: number): Pending {
     const waiting: Promise<unknown>[] = [];
     for (let index = first; index < this.#dependencies.length; index++) {
@@ -174,22 +185,23 @@ export class EsModule implements Importable {
     return this.#graph(() => true).some((each) => each.#dependencies.includes(this));
   }
 
+  /** Resolves an export through re-exports. `path` holds the steps so far, to detect cycles. */
   #export(name: string, path: readonly (readonly [EsModule, string])[]): Binding | undefined {
-    const own = this.#spec.shape.exports.get(name);
-    if (typeof own === 'number') return this.#variables[own];
-    const known = this.#resolved.get(name);
-    if (known !== undefined || path.some((step) => step[0] === this && step[1] === name))
-      return known;
-    const longer = [...path, [this, name] as const];
+    const declared = this.#spec.shape.exports.get(name);
+    if (typeof declared === 'number') return this.#variables[declared];
+    const cached = this.#resolved.get(name);
+    if (cached !== undefined || path.some((step) => step[0] === this && step[1] === name))
+      return cached;
+    const nextPath = [...path, [this, name] as const];
     let found: Binding | undefined;
-    if (own !== undefined) {
-      const from = this.#dependencies[own[0]]!;
-      const original = own[1];
+    if (declared !== undefined) {
+      const from = this.#dependencies[declared[0]]!;
+      const original = declared[1];
       found =
         from instanceof EsModule && original !== undefined
-          ? from.#export(original, longer)
+          ? from.#export(original, nextPath)
           : from.binding(original);
-    } else if (name !== 'default') found = this.#starExport(name, longer);
+    } else if (name !== 'default') found = this.#starExport(name, nextPath);
     if (found !== undefined) this.#resolved.set(name, found);
     return found;
   }
@@ -237,7 +249,7 @@ export class EsModule implements Importable {
   }
 }
 
-/** A module with all that it reaches through `export *`. */
+/** The exports of a module and of all modules that it reaches through `export *`. */
 interface Stars {
   /** The nearest module that has each name. */
   readonly providers: Map<string, EsModule>;

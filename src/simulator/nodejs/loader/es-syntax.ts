@@ -11,9 +11,9 @@ import { importName } from './scoped-code.ts';
 export type Reference = readonly [request: number, name?: string];
 
 export interface ModuleShape {
-  /** The modules that it names, in their order. */
+  /** The specifiers of its static imports and re-exports, in source order. */
   readonly requests: string[];
-  /** By the variable that holds it. */
+  /** Its imports, by the name of the local variable. */
   readonly imports: Map<string, Reference>;
   /** The exported variables, numbered from 0. */
   readonly variables: Map<string, number>;
@@ -129,11 +129,11 @@ class Rewriter {
       this.#edits.overwrite(node.start, node.start + importName.length, importName);
     const around = this.#updateAround(node, parent, isTopLevel);
     if (around?.[0]) this.#edits.insert(node.start, around[0]);
-    const staysOnTop = isTopLevel && !('params' in node);
+    const areChildrenTopLevel = isTopLevel && !('params' in node);
     for (const value of Object.values(node) as unknown[]) {
-      if (isNode(value)) this.#visit(value, node, staysOnTop);
+      if (isNode(value)) this.#visit(value, node, areChildrenTopLevel);
       else if (Array.isArray(value))
-        for (const each of value) if (isNode(each)) this.#visit(each, node, staysOnTop);
+        for (const each of value) if (isNode(each)) this.#visit(each, node, areChildrenTopLevel);
     }
     if (around === undefined) return;
     // Without its semicolon, a next line that begins with `(` or `[` would continue the call.
@@ -147,7 +147,7 @@ class Rewriter {
     return bracket.test(this.#edits.source);
   }
 
-  /** The text before and after a node that assigns to exported variables. */
+  /** If the node assigns to exported variables, returns the code to insert before and after it. */
   #updateAround(
     node: ESTree.Node,
     parent: ESTree.Node,

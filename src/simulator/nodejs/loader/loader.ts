@@ -1,4 +1,11 @@
-/** The module cache of one start of a program, which `require` and `import` share. */
+/**
+ * Loads the modules of a simulated program, for one start of that program.
+ *
+ * Node's own loader cannot give each program separate globals and built-in modules, so this one
+ * replaces it. `ProgramCode` resolves and compiles files, `CommonJs` implements `require`, and
+ * `EsModule` links and runs ES modules. This class connects them and holds the module cache that
+ * `require` and `import` share.
+ */
 import { isBuiltin } from 'node:module';
 import { dirname } from 'node:path';
 import { loadAddOn, loadsAddOns } from '../add-ons.ts';
@@ -19,23 +26,26 @@ interface LoaderSpec {
   readonly host: NodeJsHost;
   readonly code: ProgramCode;
   readonly scope: Scope;
-  /** A module of Node.js, without `node:`. */
+  /** Returns a simulated built-in module by its name without `node:`. */
   readonly builtin: (name: string) => unknown;
   readonly onMain: (main: object) => void;
 }
 
 type Wrapper<Result> = (...variables: unknown[]) => Result;
 
-/** pino's package for worker threads has a stand-in. */
+/** The simulator provides built-in modules, and a stand-in for pino's `thread-stream`. */
 const isProvided = (name: string): boolean => isBuiltin(name) || name === 'thread-stream';
 
-/** Older runs replay only if these fail at once, without the time that their search takes. */
+/**
+ * Packages that search for native add-ons. Under rules without add-ons they must fail at once,
+ * because the time that their search takes would change the replay.
+ */
 const addOnFinder = /^(bindings|node-gyp-build(-optional-packages)?)$/;
 
 export class Loader {
   readonly commonJs: CommonJs;
   readonly #spec: LoaderSpec;
-  /** Both by URL. */
+  /** Both maps are keyed by URL. */
   readonly #modules = new Map<string, EsModule>();
   readonly #foreign = new Map<string, ForeignModule>();
   #threadStream: object | undefined;
@@ -83,7 +93,7 @@ export class Loader {
 
   #importFrom(path: string): Import {
     return async (name) => {
-      // The caller finishes first.
+      // `import()` is asynchronous: the caller continues before the module runs.
       await Promise.resolve();
       const module = this.#dependency(String(name), path, false);
       const pending = module.evaluate();
@@ -102,8 +112,8 @@ export class Loader {
 
   #moduleAt({ url, path }: Resolved, name: string, isRequired: boolean): Importable {
     const { code, host } = this.#spec;
-    const known = this.#modules.get(url);
-    if (known !== undefined) return known;
+    const cached = this.#modules.get(url);
+    if (cached !== undefined) return cached;
     if (isBuiltin(url)) return this.#dependency(url, '', isRequired);
     if (url.startsWith('node:'))
       throw codedError(Error, 'ERR_UNKNOWN_BUILTIN_MODULE', `No such built-in module: ${url}`);

@@ -4,8 +4,8 @@ import type * as experimental from 'rolldown/experimental';
 import type * as utils from 'rolldown/utils';
 
 /**
- * Its allocator reads these when it is loaded. By default it keeps huge pages that are nearly
- * empty, in each worker of a campaign.
+ * Environment variables that Oxc's allocator reads when it is loaded. By default it keeps nearly
+ * empty huge pages, which wastes memory in each worker of a campaign.
  */
 const allocator = { MIMALLOC_ALLOW_THP: '0', MIMALLOC_PURGE_DELAY: '0' };
 

@@ -1,6 +1,7 @@
 /**
- * The files of one program during one run. Compiled code is kept for as long as dsp runs, because a
- * campaign starts a program thousands of times; each run looks once whether a file has changed.
+ * Reads, resolves and compiles the files of one program during one run. Compiled code is cached for
+ * as long as dsp runs, because a campaign starts a program thousands of times. Each run checks once
+ * whether a file has changed.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
@@ -60,8 +61,8 @@ export class ProgramCode {
   }
 
   textOf(path: string): string {
-    const known = this.#texts.get(path);
-    if (known !== undefined) return known;
+    const cached = this.#texts.get(path);
+    if (cached !== undefined) return cached;
     const { ctimeMs, size } = statSync(path);
     const stamp = `${ctimeMs} ${size}`;
     if (sources.get(path)?.stamp !== stamp) {
@@ -74,10 +75,10 @@ export class ProgramCode {
     return text;
   }
 
-  /** A hook in `require.extensions` may pass other text than the file has. */
+  /** A hook in `require.extensions` may pass source code that differs from the file. */
   compiled(path: string, text = this.textOf(path)): CompiledFile {
-    const known = this.#compilations.get(path);
-    if (known?.text === text) return known.file;
+    const cached = this.#compilations.get(path);
+    if (cached?.text === text) return cached.file;
     const file = compile(path, text, this.#options);
     this.#compilations.set(path, { text, file });
     return file;
@@ -90,8 +91,9 @@ export class ProgramCode {
   }
 
   /**
-   * A program gets dsp's own modules as they are, so that both have the same classes. The entry is
-   * an exception, because the mail sink is a program of dsp.
+   * Whether the import is one of dsp's own modules. A program shares these with dsp, so that both
+   * have the same classes. The entry file is an exception, because the mail sink is a program of
+   * dsp.
    */
   isOfDsp(name: string, path: string): boolean {
     return (name === 'dsp-harness' || isDspFile(path)) && path !== this.entry.file;
@@ -106,7 +108,7 @@ export class ProgramCode {
     for (const { name, isRequired } of preloads) {
       if (isBuiltin(name)) continue;
       const found = this.#tryToResolve(name, join(cwd, 'package.json'), isRequired);
-      if (found === undefined) throw notLoaded(file, `its preload ${name} is not found`);
+      if (found === undefined) throw loadError(file, `its preload ${name} is not found`);
       this.preloads.push(found);
     }
   }
@@ -132,7 +134,7 @@ export class ProgramCode {
     try {
       return this.compiled(path);
     } catch (cause) {
-      throw notLoaded(path, messageOf(cause), cause);
+      throw loadError(path, messageOf(cause), cause);
     }
   }
 
@@ -145,7 +147,7 @@ export class ProgramCode {
   }
 }
 
-const notLoaded = (path: string, reason: string, cause?: unknown): Error =>
+const loadError = (path: string, reason: string, cause?: unknown): Error =>
   usageError(
     `${relative(process.cwd(), path)} cannot be loaded: ${reason}`,
     'if Node.js runs it, try --runtime process',

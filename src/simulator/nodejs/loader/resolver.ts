@@ -1,4 +1,7 @@
-/** Asks the resolvers of Node.js which file a name stands for, and remembers their answers. */
+/**
+ * Resolves module names to files with Node's own resolvers, and caches the results. TypeScript
+ * files fall back to a resolver that follows the rules of `tsx`.
+ */
 import Module, { registerHooks } from 'node:module';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -12,7 +15,7 @@ export interface Requirer {
   readonly paths?: readonly string[];
 }
 
-/** Undocumented, but much of npm depends on them. */
+/** These functions are undocumented, but stable, because many npm packages depend on them. */
 const internals = Module as unknown as {
   _nodeModulePaths(folder: string): string[];
   _resolveFilename(name: string, parent: object, isMain: boolean, options: object): string;
@@ -38,7 +41,7 @@ export const resolverFor = ({ conditions, nodePath, hasTypeScriptLoader }: Entry
 
 export const resolvedFile = memoize((path): Resolved => ({ url: pathToFileURL(path).href, path }));
 
-/** Its methods throw the errors of Node.js. */
+/** Its methods throw the same errors as Node.js. */
 export class Resolver {
   readonly #settings: Settings;
   /** By the importing file, and then by name. */
@@ -59,9 +62,11 @@ export class Resolver {
       return internals._resolveFilename(name, parent, false, { ...options, conditions });
     };
     if (!filename || options !== undefined) return resolve();
-    // Packages such as app-module-path add folders.
+    // Packages such as app-module-path add search folders, which then belong in the cache key.
     const key =
-      `${paths.length}${paths[0]}` === usualPaths(filename) ? filename : filename + paths.join();
+      `${paths.length}${paths[0]}` === defaultPathsKey(filename)
+        ? filename
+        : filename + paths.join();
     return cached(this.#required, key, name, () =>
       this.#withTypeScript('require', name, filename, resolve, (path) => path),
     );
@@ -104,20 +109,29 @@ export class Resolver {
 
 const isInPackage = (path: string): boolean => path.includes('/node_modules/');
 
-const usualPaths = memoize((file) => {
+/** A cheap fingerprint of a file's default search folders. */
+const defaultPathsKey = memoize((file) => {
   const paths = nodeModulePaths(dirname(file));
   return `${paths.length}${paths[0]}`;
 });
 
-function cached<T>(all: Map<string, Map<string, T>>, from: string, name: string, find: () => T): T {
-  let known = all.get(from);
-  if (known === undefined) all.set(from, (known = new Map<string, T>()));
-  let found = known.get(name);
-  if (found === undefined) known.set(name, (found = find()));
+function cached<T>(
+  cache: Map<string, Map<string, T>>,
+  from: string,
+  name: string,
+  find: () => T,
+): T {
+  let byName = cache.get(from);
+  if (byName === undefined) cache.set(from, (byName = new Map<string, T>()));
+  let found = byName.get(name);
+  if (found === undefined) byName.set(name, (found = find()));
   return found;
 }
 
-/** Without a flag, only a hook can pass another parent and other conditions to Node's resolver. */
+/**
+ * Without a command-line flag, only a hook can pass a parent and conditions to Node's resolver. So
+ * this registers a hook for a single dummy resolution, and resolves `name` inside it.
+ */
 function resolveImport(name: string, from: string, conditions: string[]): Resolved {
   let outcome!: { readonly url: string } | { readonly error: unknown };
   const hooks = registerHooks({

@@ -5,11 +5,11 @@ import { globalNames, type Globals } from '../global-names.ts';
 
 export interface Scope {
   readonly globals: Globals;
-  /** Without it, the code keeps the globals that it has begun with. */
+  /** Subscribes to changes of the globals. If absent, the code keeps their initial values. */
   readonly follow?: ((changed: (globals: Globals) => void) => void) | undefined;
 }
 
-/** What stands for the keyword in `import()` and `import.meta`. It has the same length. */
+/** Replaces the keyword in `import()` and `import.meta`. It is as long, so columns do not move. */
 export const importName = '$dspIm';
 
 export type Import = (name: unknown) => Promise<object>;
@@ -17,11 +17,11 @@ export type Import = (name: unknown) => Promise<object>;
 /** Evaluates the expression. */
 export type Scoped = (scope: Scope, load: Import) => unknown;
 
-const mention = new RegExp(`\\b(?:${globalNames.join('|')}|eval)\\b`, 'g');
+const globalNamePattern = new RegExp(`\\b(?:${globalNames.join('|')}|eval)\\b`, 'g');
 
 /**
- * The expression's first line is for wrappers: its second line has the number 1. `onCompiled` gets
- * V8's id and text of the script.
+ * Compiles an expression. Its first line is reserved for wrapper code, so its second line is
+ * reported as line 1. `onCompiled` gets the script's V8 id and full source.
  */
 export function scoped(
   expression: string,
@@ -29,9 +29,10 @@ export function scoped(
   onCompiled?: (scriptId: string, text: string) => void,
 ): Scoped {
   // Most files use few globals, and each start of a node pays for every one.
-  const mentioned = new Set(expression.match(mention));
+  const mentioned = new Set(expression.match(globalNamePattern));
   const names = (mentioned.has('eval') ? globalNames : [...mentioned]).join();
   const globals = `let {${names}}=$dsp.globals;$dsp.follow?.(($dsp)=>({${names}}=$dsp));`;
+  // The script's second function puts a frame of this script on the stack, to get its id.
   const text = `[(function($dsp,${importName}){${names && globals}return (${expression}\n)}),(call)=>call()]`;
   const script = new Script(text, {
     filename,

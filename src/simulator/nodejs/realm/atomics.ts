@@ -1,4 +1,4 @@
-/** Waiting by `Atomics`, in virtual time. A simulated program has one thread. */
+/** `Atomics.wait`, `waitAsync` and `notify` in virtual time, for single-threaded programs. */
 import { currentProcess } from '../../process/node-process.ts';
 import type { NodeJsHost } from '../host.ts';
 import { programOf } from './programs.ts';
@@ -7,8 +7,8 @@ type Wait = (array: Int32Array, index: number, value: number, timeoutMs?: number
 
 interface Waiter {
   /** The offset in its buffer. */
-  readonly at: number;
-  readonly wake: (how: 'ok' | 'timed-out') => void;
+  readonly offset: number;
+  readonly wake: (result: 'ok' | 'timed-out') => void;
 }
 
 function nodeHost(): NodeJsHost | undefined {
@@ -22,7 +22,7 @@ const offsetOf = (array: Int32Array, index: number): number =>
 export function simulatedAtomics(): object {
   const { wait, waitAsync, notify } = Atomics as unknown as Record<string, Wait>;
   const waiters = new WeakMap<object, Set<Waiter>>();
-  const own: Record<string, Wait> = {
+  const methods: Record<string, Wait> = {
     wait(array, index, value, timeoutMs = Infinity) {
       const host = nodeHost();
       const result = wait!(array, index, value, host === undefined ? timeoutMs : 0);
@@ -36,12 +36,12 @@ export function simulatedAtomics(): object {
       if (host === undefined || timeoutMs <= 0 || Atomics.load(array, index) !== value)
         return waitAsync!(array, index, value, timeoutMs);
       const { promise, resolve } = Promise.withResolvers<string>();
-      const all = waiters.get(array.buffer) ?? new Set<Waiter>();
+      const bufferWaiters = waiters.get(array.buffer) ?? new Set<Waiter>();
       const waiter: Waiter = {
-        at: offsetOf(array, index),
-        wake: (how) => void (all.delete(waiter) && resolve(how)),
+        offset: offsetOf(array, index),
+        wake: (result) => void (bufferWaiters.delete(waiter) && resolve(result)),
       };
-      waiters.set(array.buffer, all.add(waiter));
+      waiters.set(array.buffer, bufferWaiters.add(waiter));
       // As in Node.js, it does not keep the program alive.
       host.handles?.unref(waiter);
       if (timeoutMs < Infinity) host.after(timeoutMs, () => waiter.wake('timed-out'), waiter);
@@ -50,11 +50,11 @@ export function simulatedAtomics(): object {
     notify(array, index, count = Infinity) {
       const real = notify!(array, index, count) as number;
       const due = [...(waiters.get(array.buffer) ?? [])]
-        .filter(({ at }) => at === offsetOf(array, index))
+        .filter(({ offset }) => offset === offsetOf(array, index))
         .slice(0, count);
       for (const { wake } of due) wake('ok');
       return real + due.length;
     },
   };
-  return own;
+  return methods;
 }

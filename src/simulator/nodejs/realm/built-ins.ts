@@ -1,9 +1,13 @@
 /**
- * Keeps apart what programs change in built-in objects, and undoes it when their run ends.
+ * Isolates each program's changes to built-in objects, and undoes them when the run ends.
  *
- * Libraries add functions such as `Promise.delay`. Such a function has the timers of the program
- * that added it: another node would sleep on that node's clock, and stop when it is killed. And dsp
- * must not record its history with a program's `Array.prototype.toJSON`.
+ * All simulated programs share dsp's JavaScript realm, and libraries add functions such as
+ * `Promise.delay` to it. Such a function uses the timers of the program that added it: another node
+ * would sleep on that node's clock, and hang when it is killed. And dsp must not record its history
+ * with a program's `Array.prototype.toJSON`.
+ *
+ * Changes are found by comparing the objects with a snapshot (`collect`). `SharedObject` then turns
+ * each changed property into one with a value per program.
  */
 import { EventEmitter } from 'node:events';
 import net from 'node:net';
@@ -37,7 +41,7 @@ const streams = { Duplex, EventEmitter, Readable, Writable, Socket: SimulatedSoc
 const classes = { ...language, ...data, ...messageClasses, ...streams, Server: net.Server };
 const namespaces = { Atomics, JSON, Reflect, globalThis, util };
 
-/** Comparing all properties takes as long as several events. */
+/** A full comparison costs as much as several events, so it runs only this often. */
 const eventsPerCollection = 4096;
 
 let shared: ReadonlyMap<unknown, SharedObject> | undefined;
@@ -46,7 +50,7 @@ let runs = 0;
 
 export const sharedObjectOf = (object: unknown): SharedObject | undefined => shared?.get(object);
 
-/** Evaluates the first code of a program. What that changes belongs to the program. */
+/** Runs a program's startup code, and attributes its changes of built-in objects to the program. */
 export function startProgram<T>(program: Program, evaluate: () => T): T {
   if (shared === undefined) watch();
   else collect(nodePrograms());
@@ -85,9 +89,9 @@ function watch(): void {
   undo = new DisposableStack();
   patchBuiltIns(sharedObjectOf);
   const objects = Object.entries(classes)
-    .flatMap(([name, made]): [string, object][] => [
-      [name, made],
-      [`${name}.prototype`, made.prototype as object],
+    .flatMap(([name, constructor]): [string, object][] => [
+      [name, constructor],
+      [`${name}.prototype`, constructor.prototype as object],
     ])
     .concat(Object.entries(namespaces));
   const all = new Map(objects.map(([name, object]) => [object, new SharedObject(name, object)]));
@@ -105,12 +109,13 @@ function collect(owners: readonly Program[]): void {
   for (const each of shared?.values() ?? []) each.collect(owners);
 }
 
+/** Empty objects that inherit from the watched prototypes, so that `for … in` sees additions. */
 const heirs = Object.values(language).map(({ prototype }) => Object.create(prototype) as object);
 
 /** After an event that ran no node, only `Array.prototype` and `Object.prototype` are checked. */
 const heirsOfArray = [Object.create(Array.prototype) as object];
 
-/** An assignment makes an enumerable property, and `for … in` finds none at almost no cost. */
+/** An assignment creates an enumerable property, and an empty `for … in` costs almost nothing. */
 function hasEnumerableAddition(objects: readonly object[]): boolean {
   for (const heir of objects) for (const key in heir) if (key !== '') return true;
   return false;

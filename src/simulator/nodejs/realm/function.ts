@@ -1,4 +1,4 @@
-/** `Function`, whose results see the globals of the node that compiles them. */
+/** Replaces the `Function` constructor, so that compiled code sees its own node's globals. */
 import { currentProcess } from '../../process/node-process.ts';
 import { globalNames } from '../global-names.ts';
 import { programOf } from './programs.ts';
@@ -7,7 +7,7 @@ const usesGlobals = new RegExp(`\\b(?:${globalNames.join('|')}|import)\\b`);
 /** The classic way to find the global object. */
 const returnsThis = /\breturn\s+this\b/;
 
-type Compiled = (...given: unknown[]) => unknown;
+type Compiled = (...args: unknown[]) => unknown;
 
 export function simulatedFunction(): FunctionConstructor {
   const Real = Function;
@@ -18,10 +18,11 @@ export function simulatedFunction(): FunctionConstructor {
     const program = process && derived === undefined ? programOf(process) : undefined;
     if (program === undefined) return compiled;
     const source = String(compiled);
-    const own = usesGlobals.test(source) ? (program.evaluate(source) as Compiled) : compiled;
-    if (parts.length > 1 || !returnsThis.test(source) || source.includes('use strict')) return own;
-    return function anonymous(this: unknown, ...given: unknown[]): unknown {
-      return own.apply(this ?? program.globalObject, given);
+    const scoped = usesGlobals.test(source) ? (program.evaluate(source) as Compiled) : compiled;
+    if (parts.length > 1 || !returnsThis.test(source) || source.includes('use strict'))
+      return scoped;
+    return function anonymous(this: unknown, ...args: unknown[]): unknown {
+      return scoped.apply(this ?? program.globalObject, args);
     };
   };
   return Object.assign(simulated, { prototype: Real.prototype }) as FunctionConstructor;

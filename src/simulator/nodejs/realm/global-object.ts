@@ -1,7 +1,7 @@
 /**
- * `globalThis` of a program. Its own globals are parameters of its code, which follow what it
- * assigns here. Any other name is a property of the real global object, with a value for each
- * program.
+ * The `globalThis` of a simulated program. The simulated globals are variables around its code, and
+ * are updated when the program assigns to them here. Any other name is a property of the real
+ * global object, with a separate value for each program.
  */
 import { globalNames, type Globals } from '../global-names.ts';
 import { sharedObjectOf } from './built-ins.ts';
@@ -9,20 +9,21 @@ import { programOf } from './programs.ts';
 
 export interface GlobalScope {
   readonly globalObject: object;
-  /** Their current values. */
+  /** The current values of the simulated globals. */
   readonly globals: Globals;
   /** Calls back after each change of `globals`. */
   readonly follow: (changed: (globals: Globals) => void) => void;
 }
 
 const real = globalThis as unknown as Readonly<Record<PropertyKey, unknown>>;
-const ownNames: ReadonlySet<PropertyKey> = new Set(globalNames);
+const simulatedNames: ReadonlySet<PropertyKey> = new Set(globalNames);
 
-/** Symbols are not shared: under them are, for example, the connections of all real fetches. */
-const isShared = (key: PropertyKey): boolean => typeof key === 'string' && !ownNames.has(key);
+/** Symbol keys are not shared: Node.js keeps state under them, such as real `fetch` connections. */
+const isShared = (key: PropertyKey): boolean => typeof key === 'string' && !simulatedNames.has(key);
 
 /**
- * Node's other globals are not enumerable, unlike those that the real load of a configuration sets.
+ * The enumerable globals of Node.js that programs may see. Any other enumerable global was set when
+ * the configuration was loaded for real, and is hidden.
  */
 const enumerableInNode = new Set<PropertyKey>([
   'atob',
@@ -38,28 +39,28 @@ function isVisible(key: PropertyKey): boolean {
   return shared?.isAdded(key) !== true && !Object.prototype.propertyIsEnumerable.call(real, key);
 }
 
-export function globalScopeWith(given: Omit<Globals, 'globalThis' | 'global'>): GlobalScope {
-  const globals: Record<PropertyKey, unknown> = { ...given, [Symbol.toStringTag]: 'global' };
+export function globalScopeWith(initial: Omit<Globals, 'globalThis' | 'global'>): GlobalScope {
+  const globals: Record<PropertyKey, unknown> = { ...initial, [Symbol.toStringTag]: 'global' };
   const followers: Parameters<GlobalScope['follow']>[0][] = [];
   const changed = (key: PropertyKey): true => {
     const program = programOf();
-    if (ownNames.has(key)) for (const each of followers) each(globals as Globals);
+    if (simulatedNames.has(key)) for (const each of followers) each(globals as Globals);
     else if (isShared(key) && program !== undefined)
       sharedObjectOf(real)?.define(key, Object.getOwnPropertyDescriptor(globals, key), [program]);
     return true;
   };
   const globalObject = new Proxy(globals, {
-    get: (own, key) => (isVisible(key) ? real[key] : own[key]),
-    has: (own, key) => key in own || isVisible(key),
-    set: (own, key, value) => Reflect.set(own, key, value) && changed(key),
-    defineProperty: (own, key, property) =>
-      Reflect.defineProperty(own, key, property) && changed(key),
-    deleteProperty: (own, key) => Reflect.deleteProperty(own, key) && changed(key),
-    ownKeys: (own) => [
-      ...new Set([...Reflect.ownKeys(real).filter(isVisible), ...Reflect.ownKeys(own)]),
+    get: (target, key) => (isVisible(key) ? real[key] : target[key]),
+    has: (target, key) => key in target || isVisible(key),
+    set: (target, key, value) => Reflect.set(target, key, value) && changed(key),
+    defineProperty: (target, key, property) =>
+      Reflect.defineProperty(target, key, property) && changed(key),
+    deleteProperty: (target, key) => Reflect.deleteProperty(target, key) && changed(key),
+    ownKeys: (target) => [
+      ...new Set([...Reflect.ownKeys(real).filter(isVisible), ...Reflect.ownKeys(target)]),
     ],
-    getOwnPropertyDescriptor(own, key) {
-      if (Object.hasOwn(own, key)) return Reflect.getOwnPropertyDescriptor(own, key);
+    getOwnPropertyDescriptor(target, key) {
+      if (Object.hasOwn(target, key)) return Reflect.getOwnPropertyDescriptor(target, key);
       if (!isVisible(key) || !Object.hasOwn(real, key)) return undefined;
       const enumerable = Object.prototype.propertyIsEnumerable.call(real, key);
       return { value: real[key], enumerable, writable: true, configurable: true };

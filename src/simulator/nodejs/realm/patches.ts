@@ -14,8 +14,8 @@ type Method = (this: unknown, ...given: never[]) => unknown;
 let isPatched = false;
 
 /**
- * Without a running program they do what the originals do. They stay, because each change makes V8
- * discard its optimized code.
+ * Installs the patches once. Outside of simulated programs they behave like the originals. They are
+ * never removed, because each change makes V8 discard its optimized code.
  */
 export function patchBuiltIns(sharedOf: SharedOf): void {
   if (isPatched) return;
@@ -43,13 +43,16 @@ export function patchBuiltIns(sharedOf: SharedOf): void {
  */
 function hideDeprecations(): void {
   const emit = process.emitWarning.bind(process);
-  process.emitWarning = (...given: unknown[]): void => {
-    if (given[1] !== 'DeprecationWarning' || currentProcess() === undefined)
-      Reflect.apply(emit, undefined, given);
+  process.emitWarning = (...args: unknown[]): void => {
+    if (args[1] !== 'DeprecationWarning' || currentProcess() === undefined)
+      Reflect.apply(emit, undefined, args);
   };
 }
 
-/** A property that is not configurable could never be removed again. */
+/**
+ * Wraps `defineProperty`, so that a definition on a shared object applies only to the running
+ * program. A real non-configurable property could never be removed again.
+ */
 const definer = <T>(
   original: (object: object, key: PropertyKey, property: PropertyDescriptor) => T,
   sharedOf: SharedOf,
@@ -76,9 +79,13 @@ function objectFunctions(sharedOf: SharedOf): object {
   };
   return {
     defineProperty,
-    defineProperties(object: object, all: Readonly<Record<PropertyKey, PropertyDescriptor>>) {
-      if (sharedOf(object) === undefined) return defineProperties(object, all);
-      for (const key of Reflect.ownKeys(all)) defineProperty(object, key, all[key]!);
+    defineProperties(
+      object: object,
+      descriptors: Readonly<Record<PropertyKey, PropertyDescriptor>>,
+    ) {
+      if (sharedOf(object) === undefined) return defineProperties(object, descriptors);
+      for (const key of Reflect.ownKeys(descriptors))
+        defineProperty(object, key, descriptors[key]!);
       return object;
     },
     freeze: guarded('freeze'),
@@ -87,7 +94,7 @@ function objectFunctions(sharedOf: SharedOf): object {
   };
 }
 
-/** Without a date, they format the current one. */
+/** Without an argument, `format` and `formatToParts` must use the simulated date. */
 function dateFormats(): object {
   const { format, formatToParts } = Object.getOwnPropertyDescriptors(Intl.DateTimeFormat.prototype);
   const orNow = (date: unknown): unknown =>

@@ -1,4 +1,4 @@
-/** The simulated programs of this process, for code that they all share. */
+/** The registry of simulated programs, with which shared code finds the one that is running. */
 import { currentProcess, type NodeProcess } from '../../process/node-process.ts';
 import type { NodeJsHost } from '../host.ts';
 
@@ -20,7 +20,10 @@ export function addProgram(program: Program): void {
 
 export const forgetPrograms = (): void => byProcess.clear();
 
-/** Outside of all nodes it is that of the clients, also while dsp's own code runs. */
+/**
+ * The program of a node's process. Outside of all nodes it is the clients' program, even while
+ * dsp's own code runs.
+ */
 export const programOf = (process = currentProcess()): Program | undefined =>
   byProcess.get(process);
 

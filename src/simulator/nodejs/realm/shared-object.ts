@@ -9,60 +9,70 @@ const { defineProperty, getOwnPropertyDescriptor } = Object;
 type ByProgram = WeakMap<Program, PropertyDescriptor>;
 
 export class SharedObject {
-  /** `Array.prototype`. */
+  /** For messages, such as `Array.prototype`. */
   readonly name: string;
   readonly #object: object;
-  readonly #before: ReadonlyMap<PropertyKey, PropertyDescriptor>;
-  readonly #apart = new Map<PropertyKey, { values: ByProgram; get: () => unknown }>();
+  readonly #originals: ReadonlyMap<PropertyKey, PropertyDescriptor>;
+  /** The properties that have a value per program, with the getter that was installed for each. */
+  readonly #isolated = new Map<PropertyKey, { values: ByProgram; get: () => unknown }>();
 
   constructor(name: string, object: object) {
     this.name = name;
     this.#object = object;
-    this.#before = new Map(
+    this.#originals = new Map(
       this.#keys().map((key) => [key, getOwnPropertyDescriptor(object, key)!]),
     );
   }
 
-  /** Whether the running program has a value of its own. */
+  /** Whether the running program has its own value for the property. */
   isOwn(key: PropertyKey): boolean {
-    return this.#apart.get(key)?.values.has(programOf()!) === true;
+    return this.#isolated.get(key)?.values.has(programOf()!) === true;
   }
 
   /** Whether it exists only because some program has added it. */
   isAdded(key: PropertyKey): boolean {
-    return this.#apart.has(key) && !this.#before.has(key);
+    return this.#isolated.has(key) && !this.#originals.has(key);
   }
 
-  /** Without a descriptor, the owners have the original again. */
-  define(key: PropertyKey, own: PropertyDescriptor | undefined, owners: readonly Program[]): void {
-    const values = this.#apart.get(key)?.values ?? new WeakMap<Program, PropertyDescriptor>();
+  /**
+   * Sets the property for these programs. An undefined descriptor restores the original for them.
+   */
+  define(
+    key: PropertyKey,
+    descriptor: PropertyDescriptor | undefined,
+    owners: readonly Program[],
+  ): void {
+    const values = this.#isolated.get(key)?.values ?? new WeakMap<Program, PropertyDescriptor>();
     for (const owner of owners) {
-      if (own === undefined) values.delete(owner);
-      else values.set(owner, own);
+      if (descriptor === undefined) values.delete(owner);
+      else values.set(owner, descriptor);
     }
     const { get, set } = this.#accessors(key, values);
-    this.#apart.set(key, { values, get });
+    this.#isolated.set(key, { values, get });
     // An enumerable addition would show in every `for … in` of every program.
-    const enumerable = this.#before.get(key)?.enumerable === true;
+    const enumerable = this.#originals.get(key)?.enumerable === true;
     defineProperty(this.#object, key, { configurable: true, enumerable, get, set });
   }
 
-  /** Gives what has been assigned since the last call to these programs. */
+  /**
+   * Finds the properties that changed since the last call, and isolates them for these programs.
+   */
   collect(owners: readonly Program[]): void {
     for (const key of this.#keys()) {
-      const now = getOwnPropertyDescriptor(this.#object, key)!;
-      if (now.configurable === true && this.#isChanged(key, now)) this.define(key, now, owners);
+      const current = getOwnPropertyDescriptor(this.#object, key)!;
+      if (current.configurable === true && this.#isChanged(key, current))
+        this.define(key, current, owners);
     }
   }
 
   restore(): void {
     for (const key of this.#keys())
-      if (!this.#before.has(key)) Reflect.deleteProperty(this.#object, key);
-    for (const [key, before] of this.#before) {
-      const now = getOwnPropertyDescriptor(this.#object, key);
-      const isReplaced = 'value' in before && !Object.is(now?.value, before.value);
-      if (isReplaced || now === undefined || this.#apart.has(key))
-        defineProperty(this.#object, key, before);
+      if (!this.#originals.has(key)) Reflect.deleteProperty(this.#object, key);
+    for (const [key, original] of this.#originals) {
+      const current = getOwnPropertyDescriptor(this.#object, key);
+      const isReplaced = 'value' in original && !Object.is(current?.value, original.value);
+      if (isReplaced || current === undefined || this.#isolated.has(key))
+        defineProperty(this.#object, key, original);
     }
   }
 
@@ -72,14 +82,16 @@ export class SharedObject {
     return object === globalThis ? Object.getOwnPropertyNames(object) : Reflect.ownKeys(object);
   }
 
-  #isChanged(key: PropertyKey, now: PropertyDescriptor): boolean {
-    const apart = this.#apart.get(key);
+  #isChanged(key: PropertyKey, current: PropertyDescriptor): boolean {
+    const isolated = this.#isolated.get(key);
     // oxlint-disable-next-line typescript/unbound-method -- it is only compared
-    if (apart !== undefined) return now.get !== apart.get;
-    const before = this.#before.get(key);
-    if (before === undefined) return true;
+    if (isolated !== undefined) return current.get !== isolated.get;
+    const original = this.#originals.get(key);
+    if (original === undefined) return true;
     // Node.js replaces its lazy getters with values.
-    return 'value' in before && key !== sharedSetting && !Object.is(now.value, before.value);
+    return (
+      'value' in original && key !== sharedSetting && !Object.is(current.value, original.value)
+    );
   }
 
   #accessors(
@@ -87,7 +99,7 @@ export class SharedObject {
     values: ByProgram,
   ): Record<'get' | 'set', (value?: unknown) => unknown> {
     const object = this.#object;
-    const before = this.#before.get(key);
+    const before = this.#originals.get(key);
     // A lazy getter of Node.js replaces the property when it is called.
     const original = object === globalThis && before ? { value: valueOf(before, object) } : before;
     return {
@@ -99,18 +111,18 @@ export class SharedObject {
       },
       set: function (this: unknown, value: unknown): void {
         const program = programOf();
-        const own = { value, configurable: true, enumerable: true, writable: true };
+        const descriptor = { value, configurable: true, enumerable: true, writable: true };
         const found = values.get(program!);
         if (found?.set !== undefined) found.set.call(this, value);
-        // A subclass or an instance has a property of its own.
-        else if (this !== object) Reflect.defineProperty(Object(this) as object, key, own);
-        else if (program !== undefined) values.set(program, own);
+        // An assignment through a subclass or an instance creates a property on that object.
+        else if (this !== object) Reflect.defineProperty(Object(this) as object, key, descriptor);
+        else if (program !== undefined) values.set(program, descriptor);
       },
     };
   }
 }
 
-/** V8 ignores it if it is a getter, so it stays shared until the run ends. */
+/** V8 ignores this property if it is a getter, so it stays shared until the run ends. */
 export const sharedSetting = 'stackTraceLimit';
 
 const valueOf = (property: PropertyDescriptor, receiver: unknown): unknown =>
