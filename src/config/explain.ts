@@ -12,18 +12,22 @@ import { configKeys, type ConfigKey } from './schema.ts';
 type Issue = z.core.$ZodIssue;
 
 /**
- * `place` returns the setting's name at its source: `--nodes`, `DSP_NODES`, `dsp.config.ts: nodes`.
+ * `nameAtSource` returns a setting's name as the user wrote it: `--nodes`, `DSP_NODES` or
+ * `dsp.config.ts: nodes`.
  */
-export function explain(issue: Issue, place: (key: string) => string): DspError {
+export function explain(issue: Issue, nameAtSource: (key: string) => string): DspError {
   if (issue.code === 'unrecognized_keys' && issue.path.length === 0) {
-    const typed = issue.keys[0] ?? '';
+    const unknownKey = issue.keys[0] ?? '';
     const known = [...configKeys, 'systems', 'workloads', 'nemeses', 'redact'];
-    return usageError(`${place(typed)} is not a setting`, nearestHint(typed, known));
+    return usageError(
+      `${nameAtSource(unknownKey)} is not a setting`,
+      nearestHint(unknownKey, known),
+    );
   }
   const key = issue.path[0] as ConfigKey | undefined;
-  if (key === undefined) return usageError(`${place('')} is not a configuration object`);
+  if (key === undefined) return usageError(`${nameAtSource('')} is not a configuration object`);
   const [problem, hint] = problemOf(narrowed(issue), key);
-  return usageError(`${place(key)} is ${shown(issue.input)}; ${problem}`, hint);
+  return usageError(`${nameAtSource(key)} is ${shown(issue.input)}; ${problem}`, hint);
 }
 
 /**
@@ -32,8 +36,10 @@ export function explain(issue: Issue, place: (key: string) => string): DspError 
  */
 function narrowed(issue: Issue): Issue {
   if (issue.code !== 'invalid_union') return issue;
-  const sizes = issue.errors.flat().find(({ code }) => code === 'too_small' || code === 'too_big');
-  return sizes === undefined ? issue : narrowed(sizes);
+  const sizeIssue = issue.errors
+    .flat()
+    .find(({ code }) => code === 'too_small' || code === 'too_big');
+  return sizeIssue === undefined ? issue : narrowed(sizeIssue);
 }
 
 function problemOf(issue: Issue, key: ConfigKey): readonly [problem: string, hint: string] {

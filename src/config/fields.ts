@@ -64,19 +64,19 @@ export const variableName = (key: string): string =>
   `DSP_${flagName(key).replaceAll('-', '_').toUpperCase()}`;
 
 /** The parsed value. Invalid text is returned unchanged, so that the schema reports it. */
-export function fromText(key: ConfigKey, texts: readonly string[], source: string): unknown {
-  const text = texts[0] ?? '';
+export function fromText(key: ConfigKey, values: readonly string[], source: string): unknown {
+  const text = values[0] ?? '';
   switch (fields[key].kind) {
     case 'text':
       return text;
     case 'number':
       return numberFrom(text);
     case 'list':
-      return items(texts);
+      return parseList(values);
     case 'pairs':
-      return pairs(key, texts, source);
+      return parsePairs(key, values, source);
     case 'range':
-      return range(text);
+      return parseRange(text);
     case 'switch':
       return switches.get(text.toLowerCase()) ?? text;
   }
@@ -89,8 +89,8 @@ const switches = new Map([
   ['0', false],
 ]);
 
-const items = (texts: readonly string[]): string[] =>
-  texts
+const parseList = (values: readonly string[]): string[] =>
+  values
     .flatMap((text) => text.split(','))
     .map((item) => item.trim())
     .filter((item) => item !== '');
@@ -99,18 +99,22 @@ const numberFrom = (text: string): number | string =>
   /^[+-]?(\d+\.?\d*|\.\d+)$/.test(text) ? Number(text) : text;
 
 /** `2-5`, or `3` for exactly three. */
-function range(text: string): unknown {
+function parseRange(text: string): unknown {
   const bounds = text.split(/[-,]/).map(numberFrom);
   return bounds.length === 1 ? [bounds[0], bounds[0]] : bounds;
 }
 
 /**
- * Values may contain commas, so each pair is a separate text. A name without a value is a switch
- * that is on.
+ * Values may contain commas, so each pair is a separate string. A name without a value means
+ * `name=true`.
  */
-function pairs(key: ConfigKey, texts: readonly string[], source: string): Record<string, string> {
+function parsePairs(
+  key: ConfigKey,
+  values: readonly string[],
+  source: string,
+): Record<string, string> {
   const found: Record<string, string> = {};
-  for (const text of texts) {
+  for (const text of values) {
     const equals = text.indexOf('=');
     const [name, value] =
       equals < 0 ? [text, 'true'] : [text.slice(0, equals), text.slice(equals + 1)];

@@ -1,7 +1,7 @@
 /**
- * Imports a user's module, which may never finish: it may loop, await an event that never comes, or
- * await a module that awaits it in turn. Node.js would then hang, or exit with the status of
- * success.
+ * Imports a user's module, and guards against one that never finishes loading: it may loop, await
+ * an event that never comes, or await a module that awaits it in turn. Node.js would then hang, or
+ * exit with status 0.
  */
 import { registerHooks, type ResolveHookSync } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -26,9 +26,9 @@ export async function importModule(url: string, name: string): Promise<Record<st
   const unfinished = Promise.withResolvers<never>();
   const onIdle = (): void => unfinished.reject(neverLoaded(name));
   const secondsMax = loadSecondsMax();
-  using loops = stopLoopAfter(secondsMax * 1000);
+  using loopWatch = stopLoopAfter(secondsMax * 1000);
   const timer = setTimeout(
-    () => unfinished.reject(loadsTooLong(name, secondsMax, loops.stoppedAt())),
+    () => unfinished.reject(loadsTooLong(name, secondsMax, loopWatch.stoppedAt())),
     secondsMax * 1000,
   );
   // An active timer would prevent `beforeExit`.
@@ -48,6 +48,7 @@ export async function importModule(url: string, name: string): Promise<Record<st
 
 const format = 'module-typescript';
 
+/** When dsp runs from its sources, `dsp-harness` must resolve to them and not to the build. */
 const resolveToSources: ResolveHookSync = (specifier, context, next) => {
   const resolved = next(specifier, context);
   if (specifier !== 'dsp-harness') return resolved;

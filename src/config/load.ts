@@ -28,7 +28,7 @@ export interface LoadedConfig {
   readonly systems: unknown;
   readonly workloads: unknown;
   readonly nemeses?: unknown;
-  /** The names that it adds to the secret ones. */
+  /** Additional names whose values are secret. */
   readonly redact?: readonly string[];
 }
 
@@ -46,14 +46,14 @@ export async function loadConfig(
 }
 
 /**
- * The path of that configuration, without loading it. Throws a usage error for an unreadable file,
- * and for one whose name only resembles that of a configuration: otherwise dsp would ignore it and
- * test something else.
+ * Finds the configuration file without loading it. Throws a usage error for an unreadable file, and
+ * for one whose name only resembles that of a configuration: otherwise dsp would ignore it and test
+ * something else.
  */
 export function findConfig(path: string | undefined, folder: string): string | undefined {
-  if (path !== undefined) return readable(resolve(folder, path), path);
-  const found = configFileNames.find((name) => isThere(resolve(folder, name)));
-  if (found !== undefined) return readable(resolve(folder, found), found);
+  if (path !== undefined) return requireReadable(resolve(folder, path), path);
+  const found = configFileNames.find((name) => exists(resolve(folder, name)));
+  if (found !== undefined) return requireReadable(resolve(folder, found), found);
   const [lookAlike] = lookAlikesIn(folder, configFileNames);
   if (lookAlike === undefined) return undefined;
   throw usageError(
@@ -63,10 +63,10 @@ export function findConfig(path: string | undefined, folder: string): string | u
 }
 
 /** Also true for a broken symbolic link. */
-const isThere = (file: string): boolean => lstatSync(file, { throwIfNoEntry: false }) !== undefined;
+const exists = (file: string): boolean => lstatSync(file, { throwIfNoEntry: false }) !== undefined;
 
-function readable(file: string, name: string): string {
-  if (!isThere(file))
+function requireReadable(file: string, name: string): string {
+  if (!exists(file))
     throw usageError(
       `--config: no file ${name}`,
       `without --config, dsp reads the first of ${configFileNames.join(', ')} in the working folder`,
@@ -90,7 +90,9 @@ function readable(file: string, name: string): string {
 /** Resolves with the exports of the module at this path; `name` is for messages. */
 export type Load = (path: string, name: string) => Promise<object>;
 
-/** The importer needs the schema of all settings, which is slow to load. */
+/**
+ * Imported lazily, because the importer needs the schema of all settings, which is slow to load.
+ */
 const loadModule: Load = async (path, name) => {
   const { importModule } = await import('./import-module.ts');
   return importModule(pathToFileURL(path).href, name);
@@ -98,13 +100,17 @@ const loadModule: Load = async (path, name) => {
 
 async function loadFrom(file: string, name: string, load: Load): Promise<LoadedConfig> {
   let values: Readonly<Record<string, unknown>> | undefined;
-  // Errors about a configuration may quote its variables.
+  // Registers the environment's secrets for redaction first, because errors may quote them.
   if (load === loadModule) addEnvironment([dirname(file)]);
   try {
-    values = copied(((await load(file, name)) as { readonly default?: unknown }).default);
+    values = copyFields(((await load(file, name)) as { readonly default?: unknown }).default);
   } catch (cause) {
     if (cause instanceof DspError) throw cause;
-    throw usageError(`${name} cannot be loaded: ${reason(cause, file)}`, undefined, cause);
+    throw usageError(
+      `${name} cannot be loaded: ${describeLoadError(cause, file)}`,
+      undefined,
+      cause,
+    );
   }
   if (values === undefined)
     throw usageError(
@@ -129,11 +135,11 @@ const isNames = (value: unknown): value is readonly string[] =>
  * Copies an object's fields. Getters in them may run the file's code, so this can fail like
  * loading.
  */
-const copied = (value: unknown): Readonly<Record<string, unknown>> | undefined =>
+const copyFields = (value: unknown): Readonly<Record<string, unknown>> | undefined =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : undefined;
 
 /** The first line of the error, with the line of the file for a syntax error. */
-function reason(thrown: unknown, file: string): string {
+function describeLoadError(thrown: unknown, file: string): string {
   const message = messageOf(thrown).trim().split('\n', 1)[0] ?? '';
   const stack = thrown instanceof Error ? String(thrown.stack) : '';
   const line = stack.match(/^\S*:(\d+)\r?\n/)?.[1];

@@ -7,13 +7,13 @@ import { readdirSync } from 'node:fs';
 const lookAlike =
   /^\.?dsp[._-]?((?=[a-z]*f)[config]{4,6}|cfg|configs|configuration)(\.([cm]?[jt]sx?|json[c5]?|ya?ml|toml))?$/i;
 
-/** Their names in `folder`, without those in `read`. Empty if the folder cannot be read. */
-export function lookAlikesIn(folder: string, read: readonly string[]): readonly string[] {
+/** The look-alikes in `folder`, except `validNames`. Empty if the folder cannot be read. */
+export function lookAlikesIn(folder: string, validNames: readonly string[]): readonly string[] {
   try {
     return readdirSync(folder, { withFileTypes: true })
       .filter((entry) => !entry.isDirectory())
       .map(({ name }) => name)
-      .filter((name) => lookAlike.test(name) && !read.includes(name));
+      .filter((name) => lookAlike.test(name) && !validNames.includes(name));
   } catch {
     return [];
   }

@@ -1,7 +1,7 @@
 /**
  * Merges the configuration from four sources: flag > `DSP_*` variable > `dsp.config.ts` > default.
- * All sources are checked, including overridden values: otherwise a mistake would only appear when
- * the overriding flag is left out.
+ * All sources are checked, including overridden values. Otherwise an invalid value would only be
+ * noticed when the overriding flag is left out.
  */
 import { usageError } from '../core/errors.ts';
 import { defaultReadyTimeoutMs, type Given } from '../core/model/plan.ts';
@@ -12,7 +12,7 @@ import { loadConfig, type LoadedConfig } from './load.ts';
 import { configKeys, configSchema, type CompleteConfig, type ConfigKey } from './schema.ts';
 import { refuseUnknownVariables } from './variables.ts';
 
-/** The texts given for each key, or `true` for a switch. */
+/** The values on the command line for each key, or a boolean for a switch. */
 export type TypedFlags = Readonly<Partial<Record<ConfigKey, readonly string[] | boolean>>>;
 
 export interface ConfigSources {
@@ -42,7 +42,7 @@ export interface Layer {
   readonly values: Readonly<Record<string, unknown>>;
 }
 
-/** The settings of `resolveWithFile` without the rest. */
+/** Like `resolveWithFile`, but returns only the settings. */
 export const resolveConfig = async (sources: ConfigSources): Promise<CompleteConfig> =>
   (await resolveWithFile(sources)).config;
 
@@ -50,27 +50,28 @@ export const resolveConfig = async (sources: ConfigSources): Promise<CompleteCon
 export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedConfig> {
   refuseUnknownVariables(sources.environment);
   const file = await loadConfig(sources.path, sources.folder);
-  const standing: readonly Layer[] = [
+  const fileAndVariables: readonly Layer[] = [
     { place: (key) => [file?.name, key].filter(Boolean).join(': '), values: file?.values ?? {} },
-    variables(sources.environment),
+    layerOfVariables(sources.environment),
   ];
-  const layers = [...standing, typed(sources.flags), ...(sources.overrides ?? [])];
-  for (const { place, values } of layers) {
+  const layers = [...fileAndVariables, layerOfFlags(sources.flags), ...(sources.overrides ?? [])];
+  for (const { place: nameAtSource, values } of layers) {
     const issue = configSchema.safeParse(values, { reportInput: true }).error?.issues[0];
-    if (issue !== undefined) throw explain(issue, place);
+    if (issue !== undefined) throw explain(issue, nameAtSource);
   }
-  const keys = new Set(standing.flatMap(({ values }) => Object.keys(values)));
-  // A timeout that was set is a hard limit, even if it equals the default.
+  const explicitKeys = new Set(fileAndVariables.flatMap(({ values }) => Object.keys(values)));
+  // A timeout that was set explicitly is a hard limit, even if it equals the default.
   if (layers.some(({ values }) => values['readyTimeoutMs'] === defaultReadyTimeoutMs))
-    keys.add('readyTimeoutMs');
-  const merged = layers.map(({ values }) => values).reduce(overrule, {});
+    explicitKeys.add('readyTimeoutMs');
+  const merged = layers.map(({ values }) => values).reduce(mergeLayers, {});
   const config = configSchema.parse(merged);
-  // So is each setting that a sweep would otherwise derive.
+  // Likewise, a sweep must not derive a setting that was set explicitly.
   if ((sources.nemeses ?? config.nemesis).includes(sweepName))
-    for (const key of Object.keys(derivedSettings)) if (merged[key] !== undefined) keys.add(key);
+    for (const key of Object.keys(derivedSettings))
+      if (merged[key] !== undefined) explicitKeys.add(key);
   // A run's plan is the same whether or not it is shrunk afterwards.
-  const settings = [...keys].filter((key) => key !== 'shrink');
-  const options = standing.flatMap(({ values }) => Object.keys(values['option'] ?? {}));
+  const settings = [...explicitKeys].filter((key) => key !== 'shrink');
+  const options = fileAndVariables.flatMap(({ values }) => Object.keys(values['option'] ?? {}));
   return {
     config,
     file,
@@ -85,7 +86,7 @@ export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedC
 /**
  * A later layer overrides the settings of an earlier one; `option` and `image` are merged by entry.
  */
-function overrule(earlier: Layer['values'], later: Layer['values']): Layer['values'] {
+function mergeLayers(earlier: Layer['values'], later: Layer['values']): Layer['values'] {
   const merged = Object.entries(later).map(([key, value]) => [
     key,
     fields[key as ConfigKey].kind === 'pairs'
@@ -96,18 +97,21 @@ function overrule(earlier: Layer['values'], later: Layer['values']): Layer['valu
 }
 
 /** An empty variable counts as unset. */
-function variables(environment: ConfigSources['environment']): Layer {
-  const set = configKeys.filter((key) => (environment[variableName(key)] ?? '') !== '');
+function layerOfVariables(environment: ConfigSources['environment']): Layer {
+  const setKeys = configKeys.filter((key) => (environment[variableName(key)] ?? '') !== '');
   const valueOf = (key: ConfigKey): unknown => {
     const text = environment[variableName(key)]!;
-    const texts = fields[key].kind === 'pairs' ? text.split(',') : [text];
-    return fromText(key, texts, variableName(key));
+    const values = fields[key].kind === 'pairs' ? text.split(',') : [text];
+    return fromText(key, values, variableName(key));
   };
-  return { place: variableName, values: Object.fromEntries(set.map((key) => [key, valueOf(key)])) };
+  return {
+    place: variableName,
+    values: Object.fromEntries(setKeys.map((key) => [key, valueOf(key)])),
+  };
 }
 
-function typed(flags: TypedFlags): Layer {
-  const given = configKeys.flatMap((key) => {
+function layerOfFlags(flags: TypedFlags): Layer {
+  const entries = configKeys.flatMap((key) => {
     const value = flags[key];
     if (value === undefined) return [];
     if (typeof value === 'boolean') return [[key, value] as const];
@@ -115,7 +119,7 @@ function typed(flags: TypedFlags): Layer {
       throw usageError(`${flagOf(key)} is given ${value.length} times`, 'give it once');
     return [[key, fromText(key, value, flagOf(key))] as const];
   });
-  return { place: flagOf, values: Object.fromEntries(given) };
+  return { place: flagOf, values: Object.fromEntries(entries) };
 }
 
 const repeatable: ReadonlySet<string> = new Set(['list', 'pairs']);

@@ -1,7 +1,7 @@
 /**
- * Settings: a complete configuration with the plan's field names and without open values: the seed
- * is drawn, `2n` is a number. Names in it may not exist; `makePlan` in `src/run/plan/plan.ts`
- * checks that.
+ * Converts a complete configuration into settings. These have the plan's field names and concrete
+ * values: the seed is drawn, and `2n` is a number. They may still name a system or nemesis that
+ * does not exist; `makePlan` in `src/run/plan/plan.ts` checks that.
  */
 import { randomInt } from 'node:crypto';
 import type { Given, Plan } from '../core/model/plan.ts';

@@ -21,7 +21,7 @@ export function stopLoopAfter(msMax: number): LoopWatch {
   delete holder[stackKey];
   // The inspector can only connect to the main thread.
   const watcher = isMainThread
-    ? new Worker(watch, { eval: true, workerData: msMax + graceMs })
+    ? new Worker(workerSource, { eval: true, workerData: msMax + graceMs })
     : undefined;
   watcher?.unref();
   // If the thread fails, loops are not limited, but everything else works.
@@ -38,7 +38,7 @@ const graceMs = 500;
 const stackKey = Symbol.for('dsp.stopped-stack');
 
 /** Plain JavaScript, because a thread that loads TypeScript would also load a compiler. */
-const watch = `
+const workerSource = `
   const { workerData } = require('node:worker_threads');
   const { Session } = require('node:inspector');
   setTimeout(() => {

@@ -10,9 +10,9 @@ import { userPlaceIn } from './user-place.ts';
  * Until it is disposed of, a call of `process.exit()` in a user's code is reported on stderr and
  * gives the exit status of a failure.
  */
-export function refuseExit(sentence = toPerson): Disposable {
+export function refuseExit(formatMessage = defaultMessage): Disposable {
   const onExit = (): void => {
-    if (isExitOfUser(sentence)) process.exitCode = exitStatus.usage;
+    if (isExitOfUser(formatMessage)) process.exitCode = exitStatus.usage;
   };
   process.on('exit', onExit);
   return { [Symbol.dispose]: () => void process.off('exit', onExit) };
@@ -22,25 +22,25 @@ export function refuseExit(sentence = toPerson): Disposable {
  * For listeners of `exit`: whether a user's code has called `process.exit()`. The first call also
  * writes the line of the code to stderr.
  */
-export function isExitOfUser(sentence = toPerson): boolean {
-  if (isTold) return true;
-  const place = callerOfExit();
-  if (place === undefined) return false;
-  writeSync(2, `${sentence(place)}\n`);
-  return (isTold = true);
+export function isExitOfUser(formatMessage = defaultMessage): boolean {
+  if (hasReported) return true;
+  const callSite = callerOfExit();
+  if (callSite === undefined) return false;
+  writeSync(2, `${formatMessage(callSite)}\n`);
+  return (hasReported = true);
 }
 
-let isTold = false;
+let hasReported = false;
 
-const toPerson = (place: string): string =>
-  `dsp: ${place} called process.exit(), and so ended dsp before there was a verdict`;
+const defaultMessage = (callSite: string): string =>
+  `dsp: ${callSite} called process.exit(), and so ended dsp before there was a verdict`;
 
 /** Node.js calls the listeners from within `process.exit()`, so its caller is on the stack. */
 function callerOfExit(): string | undefined {
-  const usual = Error.stackTraceLimit;
+  const previousLimit = Error.stackTraceLimit;
   Error.stackTraceLimit = Number.POSITIVE_INFINITY;
   const frames = (new Error('exit').stack ?? '').split('\n');
-  Error.stackTraceLimit = usual;
+  Error.stackTraceLimit = previousLimit;
   const exit = frames.findIndex((frame) => frame.includes('at process.exit'));
   return exit < 0 ? undefined : userPlaceIn(frames.slice(exit + 1).join('\n'));
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the place in a user's own code in a stack trace: the first frame that is not in Node.js, in
- * dsp, or in a package.
+ * Finds the user's own code in a stack trace: the first frame that is not in Node.js, in dsp, or in
+ * a package.
  */
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,10 +10,10 @@ import { fileURLToPath } from 'node:url';
  */
 export function userPlaceIn(stack: string | undefined): string | undefined {
   for (const line of stack?.split('\n') ?? []) {
-    const [, file, at] = frame.exec(line) ?? [];
+    const [, file, lineNumber] = frame.exec(line) ?? [];
     if (file === undefined || file.includes('/node_modules/')) continue;
     const path = file.startsWith('file:') ? fileURLToPath(file) : file;
-    if (!isOurs(path)) return `${shortest(path)}:${at}`;
+    if (!isInDsp(path)) return `${displayPath(path)}:${lineNumber}`;
   }
   return undefined;
 }
@@ -27,11 +27,11 @@ const frame = /^\s+at (?:.* \(|async )?((?:file:\/\/)?\/[^()]+):(\d+):\d+\)?$/;
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const sources = /^(src|nodes|workloads|checkers|nemeses|bin|dist)\//;
 
-const isOurs = (path: string): boolean =>
+const isInDsp = (path: string): boolean =>
   path.startsWith(root) &&
   (import.meta.url.endsWith('.js') || sources.test(path.slice(root.length)));
 
-function shortest(path: string): string {
+function displayPath(path: string): string {
   const fromHere = relative(process.cwd(), path);
   return fromHere.startsWith('..') ? path : fromHere;
 }

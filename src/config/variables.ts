@@ -15,32 +15,35 @@ type Environment = Readonly<Record<string, string | undefined>>;
  */
 export const loadSecondsVariable = 'DSP_LOAD_SECONDS_MAX';
 
-/** `DSP_NODE` has a node's configuration; those after it are for dsp's own tests. */
-const others = /^DSP_(LOAD_SECONDS_MAX|QUEUE(_PASSWORD)?|NODE|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
+/**
+ * The variables that are not settings. `DSP_NODE` holds a node's configuration, and the names after
+ * it are for dsp's own tests.
+ */
+const nonSettings = /^DSP_(LOAD_SECONDS_MAX|QUEUE(_PASSWORD)?|NODE|CHROMIUM|FUZZ_SEED|TEST_\w+)$/;
 
 /** Throws a usage error that suggests the nearest valid name. An empty variable counts as unset. */
 export function refuseUnknownVariables(environment: Environment): void {
   const known = configKeys.map(variableName);
   const unknown = Object.keys(environment).find(
     (name) =>
-      name.startsWith(beginning) &&
+      name.startsWith(prefix) &&
       environment[name] !== '' &&
       !known.includes(name) &&
-      !others.test(name),
+      !nonSettings.test(name),
   );
   if (unknown === undefined) return;
-  const meant = nearest(unbegun(unknown), known.map(unbegun));
+  const suggestion = nearest(withoutPrefix(unknown), known.map(withoutPrefix));
   throw usageError(
     `unknown variable ${unknown}`,
-    meant === undefined
-      ? `names that begin with ${beginning} are reserved for ${known.join(', ')}`
-      : `did you mean ${beginning}${meant}?`,
+    suggestion === undefined
+      ? `names that begin with ${prefix} are reserved for ${known.join(', ')}`
+      : `did you mean ${prefix}${suggestion}?`,
   );
 }
 
 /** The common prefix is removed, because it would make all names look similar. */
-const unbegun = (name: string): string => name.slice(beginning.length);
-const beginning = 'DSP_';
+const withoutPrefix = (name: string): string => name.slice(prefix.length);
+const prefix = 'DSP_';
 
 const loadSecondsDefault = 30;
 const loadSecondsLimit = 86_400;

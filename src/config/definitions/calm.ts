@@ -1,18 +1,21 @@
-/** `calm` in the definition of a system: what it promises while nothing disturbs it. */
+/**
+ * The `calm` field of a system's definition: the bounds that the system must keep while no fault is
+ * active, such as response times and queue lengths.
+ */
 import { z } from 'zod';
 import type { CalmBounds } from '../../core/model/calm.ts';
 import type { NodeAddresses, System } from '../../core/seams/system.ts';
 import { func, is } from './check-definition.ts';
 
 export interface CalmDefinition extends CalmBounds {
-  /** What must not only grow, such as the rows of an outbox, by name. */
+  /** Backlogs that must drain, such as the rows of an outbox, by name. */
   readonly held?: Readonly<Record<string, HeldDefinition>>;
 }
 
 export interface HeldDefinition {
   /** The limit once the system gets no more requests. */
   readonly max: number;
-  /** A number, or digits as PostgreSQL's drivers return for `count(*)`. */
+  /** Returns the current size, also as a string, as PostgreSQL's drivers do for `count(*)`. */
   count(context: {
     readonly nodes: NodeAddresses;
     readonly signal: AbortSignal;

@@ -8,7 +8,7 @@ import { usageError, type DspError } from '../../core/errors.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { shown } from '../../core/text/shown.ts';
 
-/** A value that passes the test; `expected` completes "… must be". */
+/** A schema for values that pass the test. `expected` completes the sentence "… must be". */
 export const is = <T>(expected: string, test: (value: unknown) => boolean): z.ZodType<T> =>
   z.custom<T>(test, expected);
 
@@ -17,6 +17,7 @@ export const isText = (value: unknown): value is string =>
   typeof value === 'string' && value !== '';
 export const isFunction = (value: unknown): boolean => typeof value === 'function';
 
+/** An object whose values are all strings. */
 export const isTexts = (value: unknown): value is Readonly<Record<string, string>> =>
   typeof value === 'object' &&
   value !== null &&
@@ -35,37 +36,39 @@ export const timeoutSeconds = is(
 export const text = (expected: string) => is<string>(expected, isText).optional();
 export const func = (expected: string) => is(expected, isFunction);
 
-/** Throws a usage error that names the field. `place` is `dsp.config.ts: systems.my-kv`. */
+/**
+ * Throws a usage error that names the field. `configPath` is like `dsp.config.ts: systems.my-kv`.
+ */
 export function checkDefinition(
   schema: z.ZodObject,
-  place: string,
+  configPath: string,
   kind: 'system' | 'role' | 'workload' | 'workload with actions' | 'nemesis',
   value: unknown,
 ): void {
   const issue = schema.safeParse(value, { reportInput: true }).error?.issues[0];
-  if (issue !== undefined) throw explained(schema, place, kind, issue);
+  if (issue !== undefined) throw toUsageError(schema, configPath, kind, issue);
 }
 
-function explained(
+function toUsageError(
   schema: z.ZodObject,
-  place: string,
+  configPath: string,
   kind: string,
   issue: z.core.$ZodIssue,
 ): DspError {
-  const field = [place, ...issue.path].join('.');
+  const field = [configPath, ...issue.path].join('.');
   if (issue.code !== 'unrecognized_keys')
     return usageError(`${field} must be ${issue.message}`, `it is ${shown(issue.input)}`);
-  const typed = issue.keys[0] ?? '';
+  const unknownKey = issue.keys[0] ?? '';
   return usageError(
-    `${field}.${typed} is not a field of a ${kind}`,
-    nearestHint(typed, fieldsAt(schema, issue.path)),
+    `${field}.${unknownKey} is not a field of a ${kind}`,
+    nearestHint(unknownKey, fieldsAt(schema, issue.path)),
   );
 }
 
 /** The valid fields, for an error about an unknown one. */
 function fieldsAt(schema: z.ZodType, path: readonly PropertyKey[]): readonly string[] {
-  const whole = schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema;
-  const inner = whole instanceof z.ZodPipe ? (whole.out as z.ZodType) : whole;
+  const required = schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema;
+  const inner = required instanceof z.ZodPipe ? (required.out as z.ZodType) : required;
   if (!(inner instanceof z.ZodObject)) return [];
   const [first, ...rest] = path;
   return first === undefined

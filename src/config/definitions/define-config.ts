@@ -1,6 +1,6 @@
 /**
- * The type of a `dsp.config.ts`'s export. The schema is only loaded when it is needed, because a
- * test that only checks histories does without it.
+ * The type of a `dsp.config.ts`'s export. The schema is loaded lazily, because a test that only
+ * checks histories does not need it.
  */
 import type { SettingsInput } from '../schema.ts';
 import type { ActionsDefinition } from '../../actions/define-actions.ts';
@@ -18,7 +18,7 @@ export interface Config extends SettingsInput {
   readonly workloads?: Readonly<Record<string, WorkloadDefinition | ActionsDefinition>>;
   /** Their names are valid values of `nemesis`. */
   readonly nemeses?: Readonly<Record<string, NemesisDefinition>>;
-  /** More names of fields, columns, headers and variables whose values dsp must not write. */
+  /** Additional names of fields, columns, headers and variables whose values are secret. */
   readonly redact?: readonly string[];
 }
 

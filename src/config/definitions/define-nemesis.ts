@@ -1,6 +1,8 @@
 /**
- * Lets a `dsp.config.ts` define a family of faults. dsp draws their times and targets as for its
- * own, and calls each function once for every target.
+ * The types with which a `dsp.config.ts` defines a custom nemesis (a family of faults). dsp draws
+ * the times and targets as for its built-in ones, and calls each function once per target.
+ *
+ * Square brackets in the comments give defaults.
  */
 import type { Random } from '../../core/random.ts';
 import type { TargetNode } from './define-role.ts';
@@ -10,7 +12,7 @@ import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 /** One fault, at one of its targets. */
 export interface FaultContext {
   readonly node: TargetNode;
-  /** All nodes that the fault strikes, `node` among them. */
+  /** All nodes that the fault affects, including `node`. */
   readonly targets: readonly TargetNode[];
   /** The other nodes of the role of `node`. */
   readonly others: readonly TargetNode[];
@@ -42,16 +44,16 @@ export interface NemesisDefinition {
   readonly description?: string;
   /** The only system that it runs on [any]. */
   readonly system?: SystemDefinition | RolesDefinition;
-  /** The only role that it strikes [every role that allows faults]. */
+  /** The only role that it targets [every role that allows faults]. */
   readonly role?: string;
   /** The default of `--option NAME.target`, such as `'one,leader,minority'` [as for `kill`]. */
   readonly target?: string;
-  /** The time for each call, and then again for its effect [30]. */
+  /** The time limit of each call, and again of the wait for its effect [30]. */
   readonly timeoutSeconds?: number;
   readonly start: FaultStep;
   /** Also called after a `start` that failed, and again if the fault is still active. */
   readonly stop: FaultStep;
-  /** Whether the fault is active at the node. It must observe that, and not remember it. */
+  /** Whether the fault is active at the node. It must check the real state, not a saved flag. */
   verify(context: FaultStepContext): Awaitable<boolean>;
 }
 

@@ -1,4 +1,7 @@
-/** A role of a system: one program with its nodes, such as a service or its database. */
+/**
+ * The type with which a `dsp.config.ts` defines a role: one program of a system with its nodes,
+ * such as a service or its database. Square brackets in the comments give defaults.
+ */
 import type { NodeCommandName } from '../../core/seams/external.ts';
 import type {
   ContainerSettings,
@@ -23,13 +26,13 @@ export interface RoleDefinition<
    * them, and leaves them running. The default port is `ports.client`.
    */
   readonly addresses?: Readonly<Record<string, string>>;
-  /** For `addresses`: program and arguments that do this to a node. Each needs its opposite. */
+  /** For `addresses`: commands that kill and start, or pause and resume, a node. Only in pairs. */
   readonly commands?: {
     readonly [Name in NodeCommandName]?:
       | readonly string[]
       | ((node: TargetNode) => readonly string[]);
   };
-  /** The time for each of `commands`, and then again for its effect [30]. */
+  /** The time limit of each of `commands`, and again of the wait for its effect [30]. */
   readonly commandTimeoutSeconds?: number;
   /**
    * The number of its nodes [1]; `'nodes'` follows `--nodes`. One node has the role's name, several
@@ -38,10 +41,10 @@ export interface RoleDefinition<
   readonly count?: number | 'nodes' | readonly string[];
   /** Roles that must be ready, or for jobs finished, before this one first starts. */
   readonly dependsOn?: readonly string[];
-  /** It runs once, to its end, before the load: a migration. It must exit with 0 [false]. */
+  /** The role runs once before the load, like a migration, and must exit with 0 [false]. */
   readonly job?: boolean;
   /**
-   * Later runs of one command may start from a copy of the SQL databases in place of this job
+   * Later runs of one command may restore a copy of the SQL databases instead of running this job
    * [true for a job of a Compose file in an isolated run].
    */
   readonly snapshot?: boolean;
@@ -50,15 +53,15 @@ export interface RoleDefinition<
    * left alone and calls to them can still fail: for the mock of an outside service.
    */
   readonly faults?: boolean | 'links';
-  /** A database or the like: `--nemesis restart` strikes it only if it is named [false]. */
+  /** A database or similar: `--nemesis restart` targets it only if it is named [false]. */
   readonly readyMade?: boolean;
   /** Set by `postgres()`, `redis()` and `mysql()`, whose servers `--runtime sim` can run. */
   readonly stepped?: SteppedServer;
   /** Set by `mail()`, which needs no image and is not a role for clients. */
   readonly mailSink?: boolean;
-  /** More host names for its nodes. */
+  /** Additional host names for its nodes. */
   readonly aliases?: readonly string[];
-  /** The working folder of its command outside containers [that of dsp]. */
+  /** The working folder of its command outside containers [dsp's working folder]. */
   readonly workingFolder?: string;
   /**
    * As a process, each node writes to a copy of its working folder, which lasts until the run ends
@@ -67,11 +70,11 @@ export interface RoleDefinition<
   readonly privateFiles?: boolean;
   /** Set for the services of a Compose file: their volumes outside containers, by node. */
   readonly mounts?: (node: string) => readonly HostMount[];
-  /** What applies in containers only. */
+  /** Settings that apply only in containers. */
   readonly container?: ContainerSettings | ((node: RoleNode<Option>) => ContainerSettings);
-  /** Builds its image from a Dockerfile, in place of `image`. */
+  /** Builds its image from a Dockerfile, instead of using `image`. */
   readonly build?: ImageBuild;
-  /** The platform of its image, such as `linux/amd64` [that of the Docker daemon]. */
+  /** The platform of its image, such as `linux/amd64` [the Docker daemon's]. */
   readonly platform?: string;
   /** Called once in a run, before any node starts. An error ends the run with its message. */
   prepare?(context: PrepareContext<Option>): unknown;
@@ -81,7 +84,7 @@ export interface RoleDefinition<
   adminUrl?(address: Address): string;
 }
 
-/** A node that a command or a user's nemesis strikes, with its own address and not a link's. */
+/** The target of a command or custom nemesis, with its direct address rather than a proxy's. */
 export interface TargetNode extends Address {
   readonly id: string;
   readonly role: string;

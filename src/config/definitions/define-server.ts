@@ -1,4 +1,7 @@
-/** The settings of one server program, which a system and a role have in common. */
+/**
+ * The settings of one server program, which a system and a role have in common. Square brackets in
+ * the comments give defaults.
+ */
 import type { RestartPolicy, RoleNode } from '../../core/seams/role.ts';
 import type { NodeStatus, OptionValues, NodeAddress } from '../../core/seams/system.ts';
 import type { ProbeName } from '../../network/links/probes-by-name.ts';
@@ -29,7 +32,7 @@ export interface ReportedStatus {
   /** If two nodes claim to lead, the one with the higher generation counts as the leader [0]. */
   readonly generation?: number;
   /**
-   * What the node holds, such as `{ watches: { count: 3, max: 100 } }`; `max` is the limit once it
+   * The node's backlogs, such as `{ watches: { count: 3, max: 100 } }`. `max` is the limit once it
    * gets no more requests.
    */
   readonly held?: NodeStatus['held'];
@@ -37,7 +40,7 @@ export interface ReportedStatus {
 
 /** A request that makes a node respond, so that dsp can test whether a link carries traffic. */
 export interface Probe {
-  /** Bytes to which the node answers with at least one byte. */
+  /** Bytes to which the node responds with at least one byte. */
   readonly ask: string | Uint8Array;
   /** The node sends something as soon as it accepts a connection [false]. */
   readonly greets?: boolean;
@@ -56,13 +59,13 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   /** Program and arguments; by default the image's own command. */
   readonly command?: readonly string[] | ((node: RoleNode<Option>) => readonly string[]);
   readonly environment?: Environment | ((node: RoleNode<Option>) => Environment);
-  /** Another version, for `--nemesis upgrade`: what differs from this one. */
+  /** The version for `--nemesis upgrade`, as the fields that differ from this one. */
   readonly next?: NextVersion<Option>;
   /** The folder in its container that is stored on its disk [/data]. */
   readonly dataFolder?: string;
-  /** What `--nemesis restart` sends it [SIGTERM, or the STOPSIGNAL of its image]. */
+  /** The signal that `--nemesis restart` sends [SIGTERM, or the STOPSIGNAL of its image]. */
   readonly stopSignal?: string;
-  /** How long it then has until it is killed [5]. More than 30 counts as 30. */
+  /** The time from that signal until it is killed, at most 30 [5]. */
   readonly stopGraceSeconds?: number;
   /** Extra time for its first start, even if it is idle. `readyTimeoutMs` overrides it [0]. */
   readonly startPeriodSeconds?: number;
@@ -70,7 +73,7 @@ export interface ServerDefinition<Option extends string = string, Port extends s
   readonly restart?: 'no' | RestartPolicy['condition'] | RestartPolicy;
   /**
    * The node is ready unless this returns false or throws. By default a node is ready when it
-   * answers `clientProbe`.
+   * responds to `clientProbe`.
    */
   ready?(address: NodeAddress<Port>, context: StatusContext<Option>): unknown;
   /**
@@ -79,17 +82,17 @@ export interface ServerDefinition<Option extends string = string, Port extends s
    */
   status?(address: NodeAddress<Port>, context: StatusContext<Option>): Awaitable<ReportedStatus>;
   /**
-   * Whether the cluster is ready for clients. By default every node must answer and name the same
+   * Whether the cluster is ready for clients. By default every node must respond and name the same
    * leader.
    */
   settled?(statuses: readonly NodeStatus[], nodes: number): boolean;
-  /** A request that a node answers at its first peers' port: a protocol's name, or bytes [http]. */
+  /** A request that gets a reply at the first peer port: a protocol's name, or bytes [http]. */
   readonly probe?: ProbeName | Probe;
   /** The same for its client port, if that uses another protocol [probe]. */
   readonly clientProbe?: ProbeName | Probe;
 }
 
-/** What differs in another version of a server; its environment is added to the server's own. */
+/** The fields that differ in a server's next version. Its environment extends the server's. */
 export type NextVersion<Option extends string = string> = Pick<
   ServerDefinition<Option>,
   'image' | 'command' | 'environment'

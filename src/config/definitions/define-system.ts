@@ -1,6 +1,7 @@
 /**
- * Lets a `dsp.config.ts` define a server to test. `system.ts` converts the definition into a system
- * of the harness; there the file and the system's name are known for error messages.
+ * The types with which a `dsp.config.ts` defines a system to test. `system.ts` converts the
+ * definition later, when the file and the system's name are known for error messages. Square
+ * brackets in the comments give defaults.
  */
 import type { ComposeSource } from '../../compose/project/project.ts';
 import type { Described } from '../../core/model/described.ts';
@@ -41,10 +42,10 @@ export interface SystemDefinition<
   readonly valueBytesMax?: number;
   /** Its code calls `failpoint()`, so `--nemesis all` includes `failpoint` [false]. */
   readonly failpoints?: boolean;
-  /** What it promises while nothing disturbs it [not judged]. */
+  /** Bounds that it must keep while no fault is active [not judged]. */
   readonly calm?: CalmDefinition;
   /**
-   * Addresses outside the cluster that its nodes may use, and so change: `'localhost:5432'`,
+   * Addresses outside the cluster that its nodes may use, and thus modify: `'localhost:5432'`,
    * `'sandbox.example.com:443'`, or the path of a Unix socket [none].
    */
   readonly outside?: readonly string[];
@@ -128,7 +129,7 @@ export interface RolesDefinition<
 > extends Omit<SystemDefinition<Session, Option>, keyof ServerDefinition | 'ports' | 'connect'> {
   /** Compose files whose services are the roles, relative to the configuration file. */
   readonly compose?: ComposeSource;
-  /** Beside `compose`, these change single fields of its roles, or add roles. */
+  /** With `compose`, these override single fields of its roles, or add roles. */
   readonly roles?: Readonly<Record<string, RoleDefinition<Option>>>;
   /**
    * With `addresses`, keys get a prefix for each run [true]. False says that `setUp` or a job

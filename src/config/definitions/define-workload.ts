@@ -1,6 +1,7 @@
 /**
  * Lets a `dsp.config.ts` define a workload: the operations of clients on a user's own system, and
- * the guarantees to check. `workload.ts` converts it into a workload of the harness.
+ * the guarantees to check. `workload.ts` converts it into a workload of the harness. Square
+ * brackets in the comments give defaults.
  */
 import type { Described } from '../../core/model/described.ts';
 import type { Key } from '../../core/history/entry.ts';

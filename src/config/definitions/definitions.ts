@@ -1,4 +1,7 @@
-/** Checks the systems, workloads and nemeses that a configuration file defines. */
+/**
+ * Validates the systems, workloads and nemeses that a configuration file defines, and converts them
+ * into the harness's own types.
+ */
 import { dirname } from 'node:path';
 import type { LoadedConfig } from '../load.ts';
 import { usageError } from '../../core/errors.ts';
@@ -18,28 +21,34 @@ import { workloadFrom } from './workload.ts';
 /** Throws a usage error that names the file and the field. */
 export const systemsIn = (
   file: LoadedConfig | undefined,
-  taken: readonly string[],
+  builtInNames: readonly string[],
   surroundings?: Surroundings,
 ): Readonly<Record<string, System>> =>
-  defined(file, 'systems', taken, (place, name, value) =>
-    systemFrom(place, name, checkedSystem(place, value), surroundings, dirname(file!.path)),
+  convertSection(file, 'systems', builtInNames, (configPath, name, value) =>
+    systemFrom(
+      configPath,
+      name,
+      checkedSystem(configPath, value),
+      surroundings,
+      dirname(file!.path),
+    ),
   );
 
 /** Throws a usage error that names the file and the field. */
 export const workloadsIn = (
   file: LoadedConfig | undefined,
-  taken: readonly string[],
+  builtInNames: readonly string[],
   surroundings?: Surroundings,
 ): Readonly<Record<string, Workload>> =>
-  defined(file, 'workloads', taken, (place, name, value) => {
+  convertSection(file, 'workloads', builtInNames, (configPath, name, value) => {
     const systemOf = ({ system }: { readonly system?: object }) =>
-      system && nameOfSystem(place, file, system);
+      system && nameOfSystem(configPath, file, system);
     if (hasActions(value)) {
-      checkActions(place, value);
-      return actionsWorkloadFrom(place, name, systemOf(value), value, surroundings);
+      checkActions(configPath, value);
+      return actionsWorkloadFrom(configPath, name, systemOf(value), value, surroundings);
     }
-    const definition = checkedWorkload(place, value);
-    return workloadFrom(place, name, systemOf(definition), definition);
+    const definition = checkedWorkload(configPath, value);
+    return workloadFrom(configPath, name, systemOf(definition), definition);
   });
 
 export interface DefinedNemesis {
@@ -54,30 +63,34 @@ export interface DefinedNemesis {
 /** Throws a usage error that names the file and the field. */
 export const nemesesIn = (
   file: LoadedConfig | undefined,
-  taken: readonly string[],
+  builtInNames: readonly string[],
 ): Readonly<Record<string, DefinedNemesis>> =>
-  defined(file, 'nemeses', taken, (place, name, value) => {
+  convertSection(file, 'nemeses', builtInNames, (configPath, name, value) => {
     // A dot separates the family from the rest of an option's name.
-    if (name.includes('.')) throw usageError(`${place} must have a name without dots`);
-    const definition = checkedNemesis(place, value);
-    const system = definition.system && nameOfSystem(place, file, definition.system);
-    return { place, name, system, definition };
+    if (name.includes('.')) throw usageError(`${configPath} must have a name without dots`);
+    const definition = checkedNemesis(configPath, value);
+    const system = definition.system && nameOfSystem(configPath, file, definition.system);
+    return { place: configPath, name, system, definition };
   });
 
-function nameOfSystem(place: string, file: LoadedConfig | undefined, system: object): string {
+function nameOfSystem(configPath: string, file: LoadedConfig | undefined, system: object): string {
   const named = Object.entries(file?.systems ?? {}).find(([, each]) => each === system);
   if (named !== undefined) return named[0];
-  throw usageError(`${place}.system must be one of the systems of this file`, 'systems: { … }');
+  throw usageError(
+    `${configPath}.system must be one of the systems of this file`,
+    'systems: { … }',
+  );
 }
 
 /** A name becomes part of the names of folders, images and containers. */
 const nameForm = /^[a-z0-9]([a-z0-9._-]{0,40}[a-z0-9])?$/;
 
-function defined<T>(
+/** Checks the names in one section of the file, and converts each definition with `convert`. */
+function convertSection<T>(
   file: LoadedConfig | undefined,
   section: 'systems' | 'workloads' | 'nemeses',
-  taken: readonly string[],
-  make: (place: string, name: string, value: unknown) => T,
+  builtInNames: readonly string[],
+  convert: (configPath: string, name: string, value: unknown) => T,
 ): Readonly<Record<string, T>> {
   const { name: fileName = '', [section]: values = {} } = file ?? {};
   if (section === 'nemeses' && Array.isArray(values))
@@ -90,16 +103,16 @@ function defined<T>(
       `${fileName}: ${section} must be an object of ${section} by their names`,
       `${section}: { 'my-name': … }`,
     );
-  const made = Object.entries(values).map(([name, value]) => {
-    const place = `${fileName}: ${section}.${name}`;
+  const converted = Object.entries(values).map(([name, value]) => {
+    const configPath = `${fileName}: ${section}.${name}`;
     if (!nameForm.test(name))
       throw usageError(
-        `${place} must have a name of lowercase letters, digits, dots and dashes`,
+        `${configPath} must have a name of lowercase letters, digits, dots and dashes`,
         'for example my-kv',
       );
-    if (taken.includes(name))
-      throw usageError(`${place} must have another name: ${name} is one of dsp's own`);
-    return [name, make(place, name, value)] as const;
+    if (builtInNames.includes(name))
+      throw usageError(`${configPath} must have another name: ${name} is one of dsp's own`);
+    return [name, convert(configPath, name, value)] as const;
   });
-  return Object.fromEntries(made);
+  return Object.fromEntries(converted);
 }

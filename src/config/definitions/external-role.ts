@@ -1,4 +1,7 @@
-/** A role with `addresses`: checks its definition, and evaluates its commands for each node. */
+/**
+ * Validates a role with `addresses`, whose nodes already run outside of dsp, and evaluates its
+ * kill, start, pause and resume commands for each node.
+ */
 import { messageOf, usageError } from '../../core/errors.ts';
 import {
   type Command,
@@ -16,7 +19,7 @@ import type { RoleDefinition, TargetNode } from './define-role.ts';
 export const timeoutSecondsDefault = 30;
 
 /** The fields that say how dsp starts a node. */
-const ofStartedRoles = [
+const launchFields = [
   'image',
   'command',
   'build',
@@ -36,50 +39,58 @@ const ofStartedRoles = [
 ] as const;
 
 /** Throws a usage error that names the field. */
-export function checkExternalRole(place: string, role: RoleDefinition): void {
+export function checkExternalRole(configPath: string, role: RoleDefinition): void {
   const { addresses, commands = {}, ports } = role;
   if (addresses === undefined) {
     const stray = (['commands', 'commandTimeoutSeconds'] as const).find((field) => role[field]);
     if (stray === undefined) return;
     throw usageError(
-      `${place}.${stray} needs addresses`,
+      `${configPath}.${stray} needs addresses`,
       'dsp needs no commands to kill and pause the nodes that it starts',
     );
   }
-  const misplaced = ofStartedRoles.find((field) => role[field] !== undefined);
+  const misplaced = launchFields.find((field) => role[field] !== undefined);
   if (misplaced !== undefined)
     throw usageError(
-      `${place}.${misplaced} cannot be combined with addresses: dsp does not start these nodes`,
+      `${configPath}.${misplaced} cannot be combined with addresses: dsp does not start these nodes`,
       'remove one of the two',
     );
   if (ports === undefined)
-    throw usageError(`${place} has addresses, so it needs ports`, 'ports: { client: 2379 }');
+    throw usageError(`${configPath} has addresses, so it needs ports`, 'ports: { client: 2379 }');
   for (const [fault, undo] of [nodeCommandNames.slice(0, 2), nodeCommandNames.slice(2)])
     if ((commands[fault!] === undefined) !== (commands[undo!] === undefined))
-      throw usageError(`${place}.commands must have both ${fault} and ${undo}, or neither`);
+      throw usageError(`${configPath}.commands must have both ${fault} and ${undo}, or neither`);
 }
 
 /** The commands are evaluated once, so that what dsp prints is what it runs. */
 export function externalNodes(
-  place: string,
+  configPath: string,
   name: string,
   { addresses, commands = {}, commandTimeoutSeconds, ports, faults = true }: RoleDefinition,
 ): Readonly<Record<string, ExternalNode>> {
   const timeoutMs = Math.ceil((commandTimeoutSeconds ?? timeoutSecondsDefault) * 1000);
-  const owners = new Map<string, string>();
+  const nodeByEndpoint = new Map<string, string>();
   const nodes = Object.entries(addresses!).map(([id, text]) => {
-    const address = addressIn(`${place}.addresses.${id}`, text, ports!.client);
+    const address = parseAddress(`${configPath}.addresses.${id}`, text, ports!.client);
     const endpoint = formatAddress(address);
-    if (owners.has(endpoint))
+    if (nodeByEndpoint.has(endpoint))
       throw usageError(
-        `${place}.addresses: ${owners.get(endpoint)} and ${id} have the same address`,
+        `${configPath}.addresses: ${nodeByEndpoint.get(endpoint)} and ${id} have the same address`,
       );
-    owners.set(endpoint, id);
-    const evaluate = (which: NodeCommandName) =>
-      commandFor(`${place}.commands.${which}`, commands[which]!, { id, role: name, ...address });
-    const given = nodeCommandNames.filter((which) => faults === true && commands[which]);
-    const own = Object.fromEntries(given.map((which) => [which, evaluate(which)]));
-    return [id, { ...address, endpoint, commands: own, timeoutMs }] as const;
+    nodeByEndpoint.set(endpoint, id);
+    const evaluate = (commandName: NodeCommandName) =>
+      commandFor(`${configPath}.commands.${commandName}`, commands[commandName]!, {
+        id,
+        role: name,
+        ...address,
+      });
+    const commandNames = nodeCommandNames.filter(
+      (commandName) => faults === true && commands[commandName],
+    );
+    const nodeCommands = Object.fromEntries(
+      commandNames.map((commandName) => [commandName, evaluate(commandName)]),
+    );
+    return [id, { ...address, endpoint, commands: nodeCommands, timeoutMs }] as const;
   });
   return Object.fromEntries(nodes);
 }
@@ -87,7 +98,7 @@ export function externalNodes(
 /** A host that began with a dash would be an option of `ssh`. */
 const addressForm = /^(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\])(?::(\d{1,5}))?$/;
 
-function addressIn(field: string, text: string, portDefault: number): Address {
+function parseAddress(field: string, text: string, portDefault: number): Address {
   const [, name, ipv6, digits] = addressForm.exec(text) ?? [];
   const host = name ?? ipv6;
   const port = Number(digits ?? portDefault);
@@ -100,23 +111,25 @@ function addressIn(field: string, text: string, portDefault: number): Address {
 
 function commandFor(
   field: string,
-  given: Command | ((node: TargetNode) => Command),
+  command: Command | ((node: TargetNode) => Command),
   node: TargetNode,
 ): Command {
-  return typeof given === 'function' ? checkedCommand(field, node.id, () => given(node)) : given;
+  return typeof command === 'function'
+    ? checkedCommand(field, node.id, () => command(node))
+    : command;
 }
 
-/** The result of a user's function; throws a usage error if that is not a command. */
-export function checkedCommand(field: string, node: string, make: () => unknown): Command {
-  let made: unknown;
+/** Calls a user's function, and throws a usage error unless it returns a command. */
+export function checkedCommand(field: string, node: string, evaluate: () => unknown): Command {
+  let result: unknown;
   try {
-    made = make();
+    result = evaluate();
   } catch (cause) {
     throw usageError(`${field} threw for ${node}: ${messageOf(cause)}`, undefined, cause);
   }
-  if (isCommand(made)) return made;
+  if (isCommand(result)) return result;
   throw usageError(
     `${field} must return a list of strings (program and arguments)`,
-    `for ${node} it returned ${shown(made)}`,
+    `for ${node} it returned ${shown(result)}`,
   );
 }

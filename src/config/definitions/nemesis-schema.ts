@@ -1,4 +1,4 @@
-/** The schema of a nemesis's definition. */
+/** Validates the definition of a custom nemesis in a `dsp.config.ts`. */
 import { z } from 'zod';
 import { checkDefinition, func, is, isFunction, text, timeoutSeconds } from './check-definition.ts';
 import type { NemesisDefinition } from './define-nemesis.ts';
@@ -24,7 +24,7 @@ const schema = z.strictObject(
 );
 
 /** Returns the definition, or throws a usage error that names the field. */
-export function checkedNemesis(place: string, value: unknown): NemesisDefinition {
-  checkDefinition(schema, place, 'nemesis', value);
+export function checkedNemesis(configPath: string, value: unknown): NemesisDefinition {
+  checkDefinition(schema, configPath, 'nemesis', value);
   return value as NemesisDefinition;
 }

@@ -1,6 +1,6 @@
 /**
- * Creates checkers from their specs in a plan: dsp's own, and those defined in the configuration
- * file.
+ * Creates checkers from their specs in a plan: built-in ones, and custom ones that the
+ * configuration file defines.
  */
 import { makeChecker } from '../../../checkers/registry.ts';
 import type { Checker, CheckerSpec } from '../../core/seams/checker.ts';
@@ -22,25 +22,26 @@ export function checkerOf(
   spec: CheckerSpec,
   workloads: Workloads | (() => Promise<Workloads>),
 ): Checker {
-  const place = placeOfOwn(spec);
-  if (place === undefined) return makeChecker(spec);
-  const { workload, check: at, name } = place;
+  const reference = placeOfOwn(spec);
+  if (reference === undefined) return makeChecker(spec);
+  const { workload, check: index, name } = reference;
   return {
     name,
     description: 'a checker of a user’s own',
     async check(input, budget, found) {
-      const all = typeof workloads === 'function' ? await workloads() : workloads;
-      const own = all[workload]?.ownCheckers?.get(at);
-      if (own === undefined) return missing(workload, name);
+      const byName = typeof workloads === 'function' ? await workloads() : workloads;
+      const customChecker = byName[workload]?.ownCheckers?.get(index);
+      if (customChecker === undefined) return missingCheckerResult(workload, name);
       // Loaded here, because its schemas take longer to load than most checks take.
       const { checkedResult } = await import('./own-result.ts');
-      const tell = (soFar: unknown): void => found?.(checkedResult(name, soFar));
-      return checkedResult(name, await own.check(input, budget, tell));
+      const reportPartial = (partialResult: unknown): void =>
+        found?.(checkedResult(name, partialResult));
+      return checkedResult(name, await customChecker.check(input, budget, reportPartial));
     },
   };
 }
 
-const missing = (workload: string, name: string): CheckResult => ({
+const missingCheckerResult = (workload: string, name: string): CheckResult => ({
   checker: name,
   verdict: unknown('undecided'),
   summary: `the checker ${name} of the workload ${workload} is defined in a configuration file that is not here (--config names it)`,

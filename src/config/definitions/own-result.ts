@@ -9,7 +9,7 @@ import { is, isText } from './check-definition.ts';
 
 const verdicts =
   "{ verdict: 'valid' }, { verdict: 'invalid', kind: 'safety' or 'liveness' } or { verdict: 'unknown', reason: 'undecided' }";
-const texts = z.array(is('a string', isText), 'a list of strings');
+const strings = z.array(is('a string', isText), 'a list of strings');
 
 const finding = z.object(
   {
@@ -46,15 +46,15 @@ const schema = z.object(
     ),
     summary: is<string>('a sentence', isText),
     findings: z.array(finding, 'a list of findings'),
-    isolation: z.object({ anomalyTypes: texts, not: texts, alsoNot: texts }).optional(),
+    isolation: z.object({ anomalyTypes: strings, not: strings, alsoNot: strings }).optional(),
     figures: z.record(z.string(), z.number('a number'), 'an object of numbers').optional(),
   },
   '{ checker, verdict, summary, findings }',
 );
 
 /**
- * A copy that can be written as JSON and sent to another process. Throws an error that names the
- * invalid field.
+ * Validates a checker's result, and returns a copy that can be written as JSON and sent to another
+ * process. Throws an error that names the invalid field.
  */
 export function checkedResult(name: string, returned: unknown): CheckResult {
   const { data, error } = schema.safeParse(returned, { reportInput: true });
@@ -62,9 +62,9 @@ export function checkedResult(name: string, returned: unknown): CheckResult {
   if (issue !== undefined) {
     // For a wrong field inside the verdict, the error names the whole verdict.
     const path = issue.path[0] === 'verdict' ? ['verdict'] : issue.path;
-    const what = returned === undefined ? 'nothing' : shown(returned);
+    const description = returned === undefined ? 'nothing' : shown(returned);
     const field = path.length === 0 ? 'it' : `its ${path.join('.')}`;
-    throw new TypeError(`it returned ${what}; ${field} must be ${issue.message}`);
+    throw new TypeError(`it returned ${description}; ${field} must be ${issue.message}`);
   }
   return JSON.parse(JSON.stringify({ ...data, checker: data!.checker ?? name })) as CheckResult;
 }

@@ -7,8 +7,9 @@ import type { CheckerSpec, OwnChecker } from '../../core/seams/checker.ts';
 
 const ownChecker = 'own-checker';
 
-interface Place {
+interface CustomCheckerReference {
   readonly workload: string;
+  /** The index in the workload's `checks`. */
   readonly check: number;
   readonly name: string;
 }
@@ -17,13 +18,13 @@ interface Place {
 export const isOwnChecker = (check: CheckerSpec | OwnChecker): check is OwnChecker =>
   'check' in check;
 
-export const specOfOwn = (place: Place): CheckerSpec => ({
+export const specOfOwn = (reference: CustomCheckerReference): CheckerSpec => ({
   checker: ownChecker,
-  options: { ...place },
+  options: { ...reference },
 });
 
-/** The position of a user-defined check; undefined for one of dsp's. */
-export const placeOfOwn = ({ checker, options }: CheckerSpec): Place | undefined =>
-  checker === ownChecker ? (options as unknown as Place) : undefined;
+/** Where a user-defined checker is defined; undefined for a built-in one. */
+export const placeOfOwn = ({ checker, options }: CheckerSpec): CustomCheckerReference | undefined =>
+  checker === ownChecker ? (options as unknown as CustomCheckerReference) : undefined;
 
 export const nameOf = (spec: CheckerSpec): string => placeOfOwn(spec)?.name ?? spec.checker;

@@ -1,4 +1,4 @@
-/** The roles of a system's definition: checked against each other, and as a plan records them. */
+/** Validates a system's roles against each other, and converts them into the roles of a plan. */
 import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
@@ -11,42 +11,43 @@ import { checkedRole, checkRoleFields } from './system-schema.ts';
 export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
 
 /**
- * Throws a usage error that names the field. `place` is `dsp.config.ts: systems.shop`, and `folder`
- * is that file's.
+ * Returns the validated roles, including those of Compose files. Throws a usage error that names
+ * the field. `configPath` is like `dsp.config.ts: systems.shop`, and `folder` contains that file.
  */
 export function rolesOf(
-  place: string,
-  { compose, roles: given = {} }: RolesDefinition,
+  configPath: string,
+  { compose, roles: declared = {} }: RolesDefinition,
   folder: string,
   followsImages = true,
 ): Pick<ComposeRoles, 'roles'> & Partial<ComposeRoles> {
-  if (compose === undefined) return { roles: checkedRoles(place, given) };
-  for (const [name, role] of Object.entries(given)) checkRoleFields(`${place}.roles.${name}`, role);
-  const { roles, ...rest } = rolesFromCompose(compose, given, folder, followsImages);
-  return { roles: checkedRoles(place, roles), ...rest };
+  if (compose === undefined) return { roles: checkedRoles(configPath, declared) };
+  for (const [name, role] of Object.entries(declared))
+    checkRoleFields(`${configPath}.roles.${name}`, role);
+  const { roles, ...rest } = rolesFromCompose(compose, declared, folder, followsImages);
+  return { roles: checkedRoles(configPath, roles), ...rest };
 }
 
-function checkedRoles(place: string, roles: RoleDefinitions): RoleDefinitions {
-  if (Object.keys(roles).length === 0) throw usageError(`${place}.roles must have a role`);
+function checkedRoles(configPath: string, roles: RoleDefinitions): RoleDefinitions {
+  if (Object.keys(roles).length === 0) throw usageError(`${configPath}.roles must have a role`);
   for (const [name, role] of Object.entries(roles)) {
-    checkedRole(`${place}.roles.${name}`, role);
+    checkedRole(`${configPath}.roles.${name}`, role);
     for (const other of role.dependsOn ?? [])
-      refuseUnknown(`${place}.roles.${name}.dependsOn`, other, roles);
+      refuseUnknown(`${configPath}.roles.${name}.dependsOn`, other, roles);
   }
-  refuseCycles(place, roles);
+  refuseCycles(configPath, roles);
   return roles;
 }
 
 export function plannedRoles(
-  place: string,
+  configPath: string,
   roles: RoleDefinitions,
   clients: RolesDefinition['clients'],
 ): readonly PlannedRole[] {
-  const serving = clientRoles(place, roles, clients);
+  const serving = clientRoles(configPath, roles, clients);
   const planned = Object.entries(roles).map(([name, role]) =>
     plannedRole(name, role, serving.includes(name)),
   );
-  refuseBadNames(place, roles, planned);
+  refuseBadNames(configPath, roles, planned);
   return planned;
 }
 
@@ -76,13 +77,13 @@ function refuseUnknown(field: string, name: string, roles: RoleDefinitions): voi
     throw usageError(`${field}: ${name} is not a role`, nearestHint(name, Object.keys(roles)));
 }
 
-function refuseCycles(place: string, roles: RoleDefinitions): void {
+function refuseCycles(configPath: string, roles: RoleDefinitions): void {
   const acyclic = new Set<string>();
   const visit = (name: string, path: readonly string[]): void => {
     if (acyclic.has(name)) return;
     if (path.includes(name)) {
       const cycle = [...path.slice(path.indexOf(name)), name].join(' → ');
-      throw usageError(`${place}: dependsOn has a cycle: ${cycle}`, 'remove one of them');
+      throw usageError(`${configPath}: dependsOn has a cycle: ${cycle}`, 'remove one of them');
     }
     for (const other of roles[name]!.dependsOn ?? []) visit(other, [...path, name]);
     acyclic.add(name);
@@ -91,24 +92,27 @@ function refuseCycles(place: string, roles: RoleDefinitions): void {
 }
 
 /**
- * By default the roles with ports on which no other role depends. If every one is depended on, as
- * an API is by its worker, only other roles with ports count.
+ * The roles that clients connect to. By default these are the roles with ports on which no other
+ * role depends. If all have dependents, as an API has its worker, only dependents with ports count.
  */
 function clientRoles(
-  place: string,
+  configPath: string,
   roles: RoleDefinitions,
   clients: RolesDefinition['clients'],
 ): readonly string[] {
   const listening = Object.keys(roles).filter((name) => roles[name]!.ports && !roles[name]!.job);
   if (listening.length === 0)
-    throw usageError(`${place} has no role that clients can use`, 'give one ports: { client }');
+    throw usageError(
+      `${configPath} has no role that clients can use`,
+      'give one ports: { client }',
+    );
   if (clients !== undefined) {
     const named = [clients].flat();
     for (const name of named) {
-      refuseUnknown(`${place}.clients`, name, roles);
+      refuseUnknown(`${configPath}.clients`, name, roles);
       if (!listening.includes(name))
         throw usageError(
-          `${place}.clients: ${name} has no client port`,
+          `${configPath}.clients: ${name} has no client port`,
           nearestHint(name, listening),
         );
     }
@@ -130,7 +134,7 @@ const nodesMax = 100;
 
 /** Names become host names, which do not distinguish case, and names of folders. */
 function refuseBadNames(
-  place: string,
+  configPath: string,
   roles: RoleDefinitions,
   planned: readonly PlannedRole[],
 ): void {
@@ -138,16 +142,16 @@ function refuseBadNames(
   for (const role of planned) {
     const { nodes } = topologyOf({ nodes: nodesMax, roles: [{ ...role, listens: false }] });
     if (new Set(nodes).size < nodes.length)
-      throw usageError(`${place}.roles.${role.name}.count names a node twice`);
+      throw usageError(`${configPath}.roles.${role.name}.count names a node twice`);
     for (const name of [role.name, ...nodes, ...(roles[role.name]!.aliases ?? [])]) {
       const owner = owners.get(name.toLowerCase()) ?? role.name;
       if (!roleNameForm.test(name) || reservedNames.includes(name))
         throw usageError(
-          `${place}.roles.${role.name}: "${name}" cannot be a host name`,
+          `${configPath}.roles.${role.name}: "${name}" cannot be a host name`,
           `use up to 60 letters, digits, dots and dashes; ${reservedNames.join(', ')} are reserved`,
         );
       if (owner !== role.name)
-        throw usageError(`${place}: ${name} is a host name of both ${owner} and ${role.name}`);
+        throw usageError(`${configPath}: ${name} is a host name of both ${owner} and ${role.name}`);
       owners.set(name.toLowerCase(), owner);
     }
   }

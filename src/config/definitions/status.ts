@@ -8,33 +8,36 @@ import type { Address, NodeStatus, ProbeScript } from '../../core/seams/system.t
 import { formatAddress } from '../../network/links/addresses.ts';
 import { probeLink } from '../../network/links/probe.ts';
 
-type Told = {
+type HealthFunctions = {
   readonly [Name in 'ready' | 'status' | 'settled']?: SystemDefinition[Name] | undefined;
 };
 
-const surroundingsByQuestion = new WeakMap<StatusContext, Surroundings>();
+const surroundingsByContext = new WeakMap<StatusContext, Surroundings>();
 
-/** For the `ready` of dsp's own roles. A user's code gets simulated sockets by its imports. */
-export const surroundingsOf = (asked: StatusContext): Surroundings =>
-  surroundingsByQuestion.get(asked) ?? realSurroundings;
+/**
+ * The real or simulated sockets and timers for a status call. Only the `ready` functions of dsp's
+ * built-in roles need this; a user's code gets simulated sockets through its imports.
+ */
+export const surroundingsOf = (context: StatusContext): Surroundings =>
+  surroundingsByContext.get(context) ?? realSurroundings;
 
-/** Rejects while the node is not ready, and when it has not answered in time. */
+/** Builds a role's status call. It rejects if the node is not ready or does not respond in time. */
 export const statusOf =
   (
-    { ready, status }: Told,
+    { ready, status }: HealthFunctions,
     clientProbe: ProbeScript | undefined,
     surroundings: Surroundings = realSurroundings,
   ): Role['status'] =>
   (address, timeoutMs, node, options) => {
     const signal = surroundings.timeout(timeoutMs);
-    const asked: StatusContext = { node, options, signal };
-    surroundingsByQuestion.set(asked, surroundings);
-    const answer = async (): Promise<NodeStatus> => {
+    const context: StatusContext = { node, options, signal };
+    surroundingsByContext.set(context, surroundings);
+    const readStatus = async (): Promise<NodeStatus> => {
       if (ready !== undefined) {
-        if ((await ready(address, asked)) === false) throw new Error('not ready');
+        if ((await ready(address, context)) === false) throw new Error('not ready');
       } else if (status === undefined && clientProbe !== undefined)
-        await answers(address, clientProbe, timeoutMs, node, surroundings);
-      const { leader, generation = 0, held } = (await status?.(address, asked)) ?? {};
+        await requireResponse(address, clientProbe, timeoutMs, node, surroundings);
+      const { leader, generation = 0, held } = (await status?.(address, context)) ?? {};
       return {
         node,
         role: roleOf(node, leader),
@@ -43,14 +46,14 @@ export const statusOf =
         ...(held === undefined ? {} : { held }),
       };
     };
-    return Promise.race([answer(), rejection(signal)]);
+    return Promise.race([readStatus(), rejectOnAbort(signal)]);
   };
 
 /**
- * By default a cluster has settled when every node answers and, if they report a leader, all name
+ * By default a cluster has settled when every node responds and, if they report a leader, all name
  * the same one.
  */
-export const settledOf = ({ status, settled }: Told): Role['settled'] =>
+export const settledOf = ({ status, settled }: HealthFunctions): Role['settled'] =>
   settled ??
   ((statuses, nodes) => {
     if (statuses.length < nodes) return false;
@@ -59,10 +62,10 @@ export const settledOf = ({ status, settled }: Told): Role['settled'] =>
   });
 
 /**
- * Probes the node. An open port alone proves nothing: a proxy before the node may accept the
- * connection.
+ * Probes the node, and throws unless it responds. An open port alone proves nothing, because a
+ * proxy in front of the node may accept the connection.
  */
-async function answers(
+async function requireResponse(
   address: Address,
   script: ProbeScript,
   timeoutMs: number,
@@ -72,12 +75,12 @@ async function answers(
   const link: Link = { from: clientsHost, to: node };
   const { forward, unconnected } = await probeLink(link, address, script, timeoutMs, surroundings);
   if (forward === 'open') return;
-  const where = formatAddress(address);
-  if (forward === 'silent') throw new Error(`${where} did not respond to the probe`);
+  const endpoint = formatAddress(address);
+  if (forward === 'silent') throw new Error(`${endpoint} did not respond to the probe`);
   throw new Error(
     unconnected
-      ? `the connection to ${where} was refused`
-      : `${where} closed the connection and did not respond to the probe`,
+      ? `the connection to ${endpoint} was refused`
+      : `${endpoint} closed the connection and did not respond to the probe`,
   );
 }
 
@@ -86,7 +89,7 @@ const roleOf = (node: NodeId, leader: string | undefined): NodeStatus['role'] =>
   return leader === node ? 'leader' : 'follower';
 };
 
-const rejection = (signal: AbortSignal): Promise<never> =>
+const rejectOnAbort = (signal: AbortSignal): Promise<never> =>
   new Promise((_, reject) =>
     signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true }),
   );

@@ -1,4 +1,7 @@
-/** The schema of a system's definition. */
+/**
+ * Validates the definition of a system in a `dsp.config.ts`: either a single server, or a set of
+ * roles. Each schema's message completes the sentence "… must be".
+ */
 import { z } from 'zod';
 import { callNames } from '../../../workloads/registry.ts';
 import { usageError } from '../../core/errors.ts';
@@ -53,8 +56,8 @@ const probe = z
 const isProbeName = (value: unknown): value is ProbeName =>
   typeof value === 'string' && Object.hasOwn(probesByName, value);
 
-/** What may differ between versions. */
-const version = {
+/** The fields that may differ between two versions of a server. */
+const versionFields = {
   image: text('the name of an image'),
   command: is(
     'a list of strings (program and arguments), or a function that returns one',
@@ -93,10 +96,12 @@ const restartPolicy = z.strictObject({
   delaySeconds: seconds,
 });
 
-const server = {
-  ...version,
+const serverFields = {
+  ...versionFields,
   next: z
-    .strictObject(version, { error: "what differs in the next version: { image: 'my-kv:2' }" })
+    .strictObject(versionFields, {
+      error: "what differs in the next version: { image: 'my-kv:2' }",
+    })
     .optional(),
   dataFolder: is(
     'the absolute path of a folder',
@@ -118,7 +123,7 @@ const server = {
   clientProbe: probe,
 };
 
-const system = {
+const systemFields = {
   description: text('a sentence'),
   says: text('a sentence'),
   options: z
@@ -161,17 +166,18 @@ const system = {
 
 const connect = func('a function that returns a session');
 const notASystem = { error: 'a definition of a system: defineSystem({ … })' };
-const schema = z.strictObject({ ...system, ...server, ports, connect }, notASystem);
+const schema = z.strictObject({ ...systemFields, ...serverFields, ports, connect }, notASystem);
 /** Actions use `http`, so a system that offers no calls needs no session. */
 const schemaForActions = schema.partial({ connect: true });
 
 const isNames = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
-const isSomeNames = (value: unknown): boolean => isNames(value) && (value as unknown[]).length > 0;
+const isNonEmptyNames = (value: unknown): boolean =>
+  isNames(value) && (value as unknown[]).length > 0;
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const flag = is('true or false', (value) => typeof value === 'boolean').optional();
 
-const isFiles = (value: unknown): boolean => isText(value) || isSomeNames(value);
+const isFiles = (value: unknown): boolean => isText(value) || isNonEmptyNames(value);
 const composeOptions = z.strictObject({
   files: z.custom(isFiles),
   profiles: z.custom(isNames).optional(),
@@ -180,7 +186,7 @@ const composeOptions = z.strictObject({
 
 const rolesSchema = z.strictObject(
   {
-    ...system,
+    ...systemFields,
     compose: is(
       'a Compose file, a list of them, or { files, profiles, exclude }',
       (value) => isFiles(value) || composeOptions.safeParse(value).success,
@@ -188,7 +194,7 @@ const rolesSchema = z.strictObject(
     roles: is('an object of roles by their names', isObject).optional(),
     clients: is(
       'the name of a role, or a list of them',
-      (value) => isText(value) || isSomeNames(value),
+      (value) => isText(value) || isNonEmptyNames(value),
     ).optional(),
     connect: connect.optional(),
     keyPrefix: flag,
@@ -198,21 +204,24 @@ const rolesSchema = z.strictObject(
 
 const roleSchema = z.strictObject(
   {
-    ...server,
+    ...serverFields,
     addresses: is(
       "an object of 1 to 100 addresses by the nodes' names: { n1: '10.0.0.1' }",
       (value) => isTexts(value) && isNodeCount(Object.keys(value).length),
     ).optional(),
     commands: z
-      .strictObject(Object.fromEntries(nodeCommandNames.map((name) => [name, version.command])), {
-        error: 'an object of commands: { kill, start, pause, resume }',
-      })
+      .strictObject(
+        Object.fromEntries(nodeCommandNames.map((name) => [name, versionFields.command])),
+        {
+          error: 'an object of commands: { kill, start, pause, resume }',
+        },
+      )
       .optional(),
     commandTimeoutSeconds: timeoutSeconds,
     ports: ports.optional(),
     count: is(
       "a whole number from 1 to 100, 'nodes', or a list of names",
-      (value) => value === 'nodes' || isSomeNames(value) || isNodeCount(value),
+      (value) => value === 'nodes' || isNonEmptyNames(value) || isNodeCount(value),
     ).optional(),
     dependsOn: is('a list of roles', isNames).optional(),
     job: flag,
@@ -258,52 +267,58 @@ export const hasRoles = (value: unknown): value is RolesDefinition =>
   isObject(value) && ('roles' in value || 'compose' in value);
 
 /**
- * Returns the definition, or throws a usage error that names the field. `place` is `dsp.config.ts:
- * systems.my-kv`.
+ * Returns the definition, or throws a usage error that names the field. `configPath` is like
+ * `dsp.config.ts: systems.my-kv`.
  */
-export function checkedSystem(place: string, value: unknown): SystemDefinition | RolesDefinition {
+export function checkedSystem(
+  configPath: string,
+  value: unknown,
+): SystemDefinition | RolesDefinition {
   if (!hasRoles(value)) {
     if (isObject(value) && 'addresses' in value)
-      throw usageError(`${place}.addresses belongs to a role`, 'roles: { db: { addresses, … } }');
+      throw usageError(
+        `${configPath}.addresses belongs to a role`,
+        'roles: { db: { addresses, … } }',
+      );
     const offersCalls = !isObject(value) || 'offers' in value;
-    checkDefinition(offersCalls ? schema : schemaForActions, place, 'system', value);
-    checkServer(place, value as SystemDefinition);
+    checkDefinition(offersCalls ? schema : schemaForActions, configPath, 'system', value);
+    checkServer(configPath, value as SystemDefinition);
     return value as SystemDefinition;
   }
   const misplaced = Object.keys(value).find((field) => field in roleSchema.shape);
   if (misplaced !== undefined)
-    throw usageError(`${place}.${misplaced} belongs to a role`, `move it into one of roles`);
-  checkDefinition(rolesSchema, place, 'system', value);
+    throw usageError(`${configPath}.${misplaced} belongs to a role`, `move it into one of roles`);
+  checkDefinition(rolesSchema, configPath, 'system', value);
   return value;
 }
 
 /** Throws like `checkedSystem`. */
-export function checkedRole(place: string, value: unknown): void {
-  checkRoleFields(place, value);
-  checkExternalRole(place, value as RoleDefinition);
-  checkServer(place, value as RoleDefinition);
+export function checkedRole(configPath: string, value: unknown): void {
+  checkRoleFields(configPath, value);
+  checkExternalRole(configPath, value as RoleDefinition);
+  checkServer(configPath, value as RoleDefinition);
 }
 
-/** For a role that may be incomplete, because it changes one from a Compose file. */
-export const checkRoleFields = (place: string, value: unknown): void =>
-  checkDefinition(roleSchema, place, 'role', value);
+/** Checks only the fields that are present, for a role that overrides one from a Compose file. */
+export const checkRoleFields = (configPath: string, value: unknown): void =>
+  checkDefinition(roleSchema, configPath, 'role', value);
 
-function checkServer(place: string, role: RoleDefinition): void {
-  const { image, command, build, addresses, ports: given } = role;
+function checkServer(configPath: string, role: RoleDefinition): void {
+  const { image, command, build, addresses, ports: declaredPorts } = role;
   if ((image ?? command ?? build ?? addresses) === undefined)
     throw usageError(
-      `${place} must have an image, a command or both`,
+      `${configPath} must have an image, a command or both`,
       'a command runs on this host, an image in containers',
     );
-  if (given === undefined) return;
-  const { client, others = {} } = given;
-  const all = [client, ...Object.values(others)];
+  if (declaredPorts === undefined) return;
+  const { client, others = {} } = declaredPorts;
+  const clientPorts = [client, ...Object.values(others)];
   const repeated = Object.entries(others).find(
-    ([, port]) => all.indexOf(port) !== all.lastIndexOf(port),
+    ([, port]) => clientPorts.indexOf(port) !== clientPorts.lastIndexOf(port),
   );
   if (repeated !== undefined)
     throw usageError(
-      `${place}.ports.others.${repeated[0]} must be a different port`,
+      `${configPath}.ports.others.${repeated[0]} must be a different port`,
       `${repeated[1]} is another port of clients too`,
     );
 }

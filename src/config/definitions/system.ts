@@ -20,9 +20,9 @@ import { plannedRoles, rolesOf } from './roles.ts';
 import { settledOf, statusOf } from './status.ts';
 import { hasRoles } from './system-schema.ts';
 
-/** `place` identifies the definition in messages: `dsp.config.ts: systems.my-kv`. */
+/** `configPath` identifies the definition in messages: `dsp.config.ts: systems.my-kv`. */
 export function systemFrom(
-  place: string,
+  configPath: string,
   name: string,
   definition: SystemDefinition | RolesDefinition,
   surroundings?: Surroundings,
@@ -33,7 +33,7 @@ export function systemFrom(
   const program = programIn(Reflect.get(definition, 'connect'));
   return {
     name,
-    description: descriptionOf(definition) ?? `a server of ${place.split(':')[0]}`,
+    description: descriptionOf(definition) ?? `a server of ${configPath.split(':')[0]}`,
     nodesMin: definition.nodesMin ?? 1,
     offers: definition.offers ?? [],
     bugs: [],
@@ -41,18 +41,20 @@ export function systemFrom(
     ...optionsOf(definition.options ?? {}),
     ...present({ varied, variedWorkloads, valueBytesMax, failpoints, outside }),
     ...calmFrom(definition.calm),
-    ...rolesFrom(place, definition, surroundings, folder),
+    ...rolesFrom(configPath, definition, surroundings, folder),
     sessions: { followLeader: true, pooled: true },
     ...(definition.stallSecondsMax === undefined
       ? {}
       : { stallSecondsMax: () => definition.stallSecondsMax! }),
-    ...(program && { clientProgram: { ...program, place, folder } }),
+    ...(program && { clientProgram: { ...program, place: configPath, folder } }),
     async connect(address, context) {
       const session: unknown = definition.connect
         ? await definition.connect(address, context)
         : { ...address };
       if (typeof session === 'object' && session !== null) return session;
-      throw harnessError(`${place}.connect must return a session, and returned ${String(session)}`);
+      throw harnessError(
+        `${configPath}.connect must return a session, and returned ${String(session)}`,
+      );
     },
     ...(definition.setUp && {
       setUp: async (nodes, context) => void (await definition.setUp!(withUrls(nodes), context)),
@@ -70,9 +72,9 @@ const optionsOf = (
       typeof option === 'string' ? option : `${descriptionOf(option)}: ${option.values.join(', ')}`,
     ]),
   ),
-  checkOptions(given) {
+  checkOptions(values) {
     for (const [name, option] of Object.entries(options)) {
-      const value = given[name];
+      const value = values[name];
       if (typeof option === 'string' || value === undefined || option.values.includes(value))
         continue;
       throw usageError(`--option ${name} is "${value}", not ${option.values.join(' or ')}`);
@@ -81,43 +83,49 @@ const optionsOf = (
 });
 
 function rolesFrom(
-  place: string,
+  configPath: string,
   definition: SystemDefinition | RolesDefinition,
   surroundings: Surroundings | undefined,
   folder: string,
   followsImages = true,
 ): Pick<System, 'roles' | 'legacyRoles' | 'plannedRoles' | 'notes' | 'keyPrefix'> {
   if (!hasRoles(definition))
-    return { roles: { [soleRole]: roleFrom(place, definition, surroundings) } };
-  const { roles: defined, notes, services } = rolesOf(place, definition, folder, followsImages);
-  const roles = Object.entries(defined).map(([name, given]): [string, Role] => {
-    const field = `${place}.roles.${name}`;
+    return { roles: { [soleRole]: roleFrom(configPath, definition, surroundings) } };
+  const {
+    roles: defined,
+    notes,
+    services,
+  } = rolesOf(configPath, definition, folder, followsImages);
+  const roles = Object.entries(defined).map(([name, roleDefinition]): [string, Role] => {
+    const field = `${configPath}.roles.${name}`;
     const role = {
-      ...roleFrom(field, given, surroundings),
+      ...roleFrom(field, roleDefinition, surroundings),
       ...present({ service: services?.get(name) }),
     };
+    // A Compose service without declared ports can be given its ports later.
     const withPorts = ([client, ...more]: readonly number[]): Role => {
       const others = Object.fromEntries(more.map((port) => [`port${port}`, port]));
       const ports = { client: client!, others };
-      return { ...role, ...roleFrom(field, { ...given, ports }, surroundings) };
+      return { ...role, ...roleFrom(field, { ...roleDefinition, ports }, surroundings) };
     };
-    if (role.service && !given.ports && !given.job) return [name, { ...role, withPorts }];
-    if (given.addresses === undefined) return [name, role];
-    const external = externalNodes(field, name, given);
+    if (role.service && !roleDefinition.ports && !roleDefinition.job)
+      return [name, { ...role, withPorts }];
+    if (roleDefinition.addresses === undefined) return [name, role];
+    const external = externalNodes(field, name, roleDefinition);
     return [name, { ...role, external, ports: { ...role.ports!, peers: [] } }];
   });
   return {
     roles: Object.fromEntries(roles),
     ...(services && {
-      legacyRoles: () => rolesFrom(place, definition, surroundings, folder, false).roles,
+      legacyRoles: () => rolesFrom(configPath, definition, surroundings, folder, false).roles,
     }),
-    plannedRoles: plannedRoles(place, defined, definition.clients),
+    plannedRoles: plannedRoles(configPath, defined, definition.clients),
     ...present({ notes, keyPrefix: definition.keyPrefix }),
   };
 }
 
 function roleFrom(
-  place: string,
+  configPath: string,
   definition: RoleDefinition,
   surroundings: Surroundings | undefined,
 ): Role {
@@ -126,7 +134,7 @@ function roleFrom(
   const probe = scriptOf(definition.probe ?? 'http', surroundings);
   const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe, surroundings);
   const { mounts, privateFiles = mounts !== undefined } = definition;
-  const asGiven = present({
+  const copiedFields = present({
     mounts: privateFiles && !definition.addresses ? (mounts ?? (() => [])) : undefined,
     build,
     platform: definition.platform,
@@ -148,13 +156,13 @@ function roleFrom(
   const firstProbe = ports && (clientProbe ?? probe);
   return {
     ...(ports && { ports: { ...ports, peers: ports.peers ?? [ports.client] } }),
-    ...asGiven,
+    ...copiedFields,
     ...(container && { container: typeof container === 'function' ? container : () => container }),
     ...(definition.prepare && {
       prepare: async (context) => void (await definition.prepare!(context)),
     }),
-    ...present({ dataFolder, clientProbe, next: next && versionFrom(`${place}.next`, next) }),
-    ...versionFrom(place, definition),
+    ...present({ dataFolder, clientProbe, next: next && versionFrom(`${configPath}.next`, next) }),
+    ...versionFrom(configPath, definition),
     probe,
     status: statusOf(definition, firstProbe, surroundings),
     canBeSetUp: statusOf({ ...definition, status: undefined }, firstProbe, surroundings),
@@ -167,27 +175,29 @@ function restartPolicyOf({ restart }: RoleDefinition): Role['restart'] {
   return typeof restart === 'string' ? { condition: restart } : restart;
 }
 
-function versionFrom(place: string, { image, command, environment }: NextVersion): Program {
+function versionFrom(configPath: string, { image, command, environment }: NextVersion): Program {
   return present({
     image,
     command:
-      command && validated(command, isCommand, `${place}.command must return a list of strings`),
+      command &&
+      validated(command, isCommand, `${configPath}.command must return a list of strings`),
     environment:
-      environment && validated(environment, isTexts, `${place}.environment must return strings`),
+      environment &&
+      validated(environment, isTexts, `${configPath}.environment must return strings`),
   });
 }
 
 /** Turns a value or a function of the node into a function whose result is checked. */
 function validated<T>(
-  given: T | ((node: RoleNode) => T),
+  valueOrFunction: T | ((node: RoleNode) => T),
   test: (value: unknown) => value is T,
-  otherwise: string,
+  errorMessage: string,
 ): (node: RoleNode) => T {
-  if (typeof given !== 'function') return () => given;
+  if (typeof valueOrFunction !== 'function') return () => valueOrFunction;
   return (node) => {
-    const value: unknown = (given as (node: RoleNode) => T)(node);
+    const value: unknown = (valueOrFunction as (node: RoleNode) => T)(node);
     if (test(value)) return value;
-    throw environmentError(otherwise, `for ${node.id} it returned ${JSON.stringify(value)}`);
+    throw environmentError(errorMessage, `for ${node.id} it returned ${JSON.stringify(value)}`);
   };
 }
 

@@ -1,6 +1,7 @@
 /**
- * The trial of a user's workload: one operation of each kind, which the definition lists or which
- * are drawn from its `operation`.
+ * Builds the trial of a user's workload. A trial is one operation of each kind, which a client
+ * performs before the load and after healing to see whether the system works. The definition may
+ * list these operations; otherwise they are drawn from its `operation`.
  */
 import { recoveryKey } from '../../../workloads/objects.ts';
 import type { Key } from '../../core/history/entry.ts';
@@ -33,9 +34,10 @@ export function trialFrom(definition: Operations): NonNullable<Workload['trial']
 }
 
 /**
- * The warm-up stays away from the key of recovery, where a lock that it took would still be held
- * long after its session has ended. It uses the load's first key, which every client supports; or,
- * where a custom generator chooses the keys, one that it is unlikely to reach.
+ * Chooses the trial's key. The warm-up avoids the recovery key, because a lock that it took there
+ * could still be held long after its session has ended. It uses the load's first key, which every
+ * client supports. If a custom generator chooses the keys, it uses one that the load is unlikely to
+ * reach.
  */
 function keyOf(definition: Operations, phase: TrialPhase): Key {
   if (phase === 'recover') return recoveryKey;
@@ -50,7 +52,7 @@ function kindsOf(definition: Operations): readonly string[] {
   return [...new Set(drawn.map(({ f }) => f))].slice(0, kindsMax);
 }
 
-/** In the order of `kinds`, each with another `n`. */
+/** Draws one operation of each kind, in the order of `kinds`, each with a different `n`. */
 function oneOfEach(
   definition: Operations,
   kinds: readonly string[],

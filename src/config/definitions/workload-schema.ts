@@ -1,4 +1,4 @@
-/** The schema of a workload's definition. */
+/** Validates the definition of a custom workload in a `dsp.config.ts`. */
 import { z } from 'zod';
 import { makeChecker } from '../../../checkers/registry.ts';
 import { DspError, usageError } from '../../core/errors.ts';
@@ -43,26 +43,29 @@ const isCheck = (value: unknown): boolean =>
   isObject(value) && (isFunction(value['check']) || typeof value['checker'] === 'string');
 
 /**
- * Returns the definition, or throws a usage error that names the field. `place` is `dsp.config.ts:
- * workloads.x`.
+ * Returns the definition, or throws a usage error that names the field. `configPath` is like
+ * `dsp.config.ts: workloads.x`.
  */
-export function checkedWorkload(place: string, value: unknown): WorkloadDefinition {
-  checkDefinition(schema, place, 'workload', value);
+export function checkedWorkload(configPath: string, value: unknown): WorkloadDefinition {
+  checkDefinition(schema, configPath, 'workload', value);
   const definition = value as WorkloadDefinition;
-  refuseUnknownCheckers(place, definition.checks);
+  refuseUnknownCheckers(configPath, definition.checks);
   return definition;
 }
 
-export function refuseUnknownCheckers(place: string, checks: WorkloadDefinition['checks']): void {
-  for (const [at, check] of checks.entries())
-    if (!isOwnChecker(check)) refuseUnknownChecker(`${place}.checks.${at}`, check);
+export function refuseUnknownCheckers(
+  configPath: string,
+  checks: WorkloadDefinition['checks'],
+): void {
+  for (const [index, check] of checks.entries())
+    if (!isOwnChecker(check)) refuseUnknownChecker(`${configPath}.checks.${index}`, check);
 }
 
-function refuseUnknownChecker(place: string, check: CheckerSpec): void {
+function refuseUnknownChecker(configPath: string, check: CheckerSpec): void {
   try {
     makeChecker(check);
   } catch (thrown) {
     if (!(thrown instanceof DspError)) throw thrown;
-    throw usageError(`${place}: ${thrown.message.replace(/^--checker: /, '')}`, thrown.hint);
+    throw usageError(`${configPath}: ${thrown.message.replace(/^--checker: /, '')}`, thrown.hint);
   }
 }

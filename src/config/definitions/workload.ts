@@ -12,25 +12,25 @@ import { isOwnChecker, specOfOwn } from './own-spec.ts';
 import { trialFrom, unkeyedOffset } from './trial.ts';
 
 /**
- * `place` identifies the definition in messages: `dsp.config.ts: workloads.set-add`. `system` is
- * the name of the only system that it runs on, if any.
+ * `configPath` identifies the definition in messages: `dsp.config.ts: workloads.set-add`. `system`
+ * is the name of the only system that it runs on, if any.
  */
 export function workloadFrom(
-  place: string,
+  configPath: string,
   name: string,
   system: string | undefined,
   definition: WorkloadDefinition,
 ): Workload {
   const { keyed = true, finalRead, checks } = definition;
   const operation: WorkloadDefinition['operation'] = (random, n) => {
-    const made: unknown = definition.operation(random, n);
-    if (isOperation(made)) return made;
+    const result: unknown = definition.operation(random, n);
+    if (isOperation(result)) return result;
     throw harnessError(
-      `${place}.operation must return { f, value }, and returned ${JSON.stringify(made) ?? typeof made}`,
+      `${configPath}.operation must return { f, value }, and returned ${JSON.stringify(result) ?? typeof result}`,
     );
   };
   return {
-    ...namedAs(place, name, system, definition),
+    ...namedAs(configPath, name, system, definition),
 
     generator(context) {
       if (definition.generator !== undefined) return definition.generator(context);
@@ -47,10 +47,11 @@ export function workloadFrom(
           : operation(drawn, unkeyedOffset + unique);
       }),
 
-    trial: trialFrom({ ...definition, operation, ...checkedTrial(place, definition) }),
+    trial: trialFrom({ ...definition, operation, ...checkedTrial(configPath, definition) }),
     trialsMayBlock: true,
     ...(keyed ? {} : { namesItsKeys: true }),
-    // The operations of dsp's checkers have a known meaning, which has no such refusals.
+    // Only with a custom checker may an operation be refused for good: the operations of the
+    // built-in checkers have a known meaning, in which that cannot happen.
     ...(checks.some(isOwnChecker) ? { refusalsMayLast: true } : {}),
 
     finalReads({ random }, keys): Generator {
@@ -72,15 +73,15 @@ export function workloadFrom(
   };
 }
 
-/** What every workload of a configuration file has. */
+/** The fields that all workloads of a configuration file share, with or without actions. */
 export const namedAs = (
-  place: string,
+  configPath: string,
   name: string,
   system: string | undefined,
   definition: Described & Pick<WorkloadDefinition, 'options'>,
 ): Pick<Workload, 'name' | 'description' | 'options' | 'calls' | 'system'> => ({
   name,
-  description: descriptionOf(definition) ?? `a workload of ${place.split(':')[0]}`,
+  description: descriptionOf(definition) ?? `a workload of ${configPath.split(':')[0]}`,
   options: definition.options ?? {},
   calls: {},
   ...(system === undefined ? {} : { system }),
@@ -92,29 +93,29 @@ export const checksOf = (
   checks: WorkloadDefinition['checks'],
 ): { checks: () => readonly CheckerSpec[]; ownCheckers: ReadonlyMap<number, OwnChecker> } => ({
   checks: () =>
-    checks.map((check, at) =>
-      isOwnChecker(check) ? specOfOwn({ workload, check: at, name: check.name }) : check,
+    checks.map((check, index) =>
+      isOwnChecker(check) ? specOfOwn({ workload, check: index, name: check.name }) : check,
     ),
   ownCheckers: new Map(
-    checks.flatMap((check, at) => (isOwnChecker(check) ? [[at, check] as const] : [])),
+    checks.flatMap((check, index) => (isOwnChecker(check) ? [[index, check] as const] : [])),
   ),
 });
 
 function checkedTrial(
-  place: string,
+  configPath: string,
   definition: WorkloadDefinition,
 ): Pick<WorkloadDefinition, 'trial'> {
   if (definition.trial === undefined) return {};
   return {
     trial(random, n) {
-      const made: unknown = definition.trial?.(random, n);
-      if (Array.isArray(made) && made.length > 0 && made.every(isOperation)) return made;
+      const result: unknown = definition.trial?.(random, n);
+      if (Array.isArray(result) && result.length > 0 && result.every(isOperation)) return result;
       throw harnessError(
-        `${place}.trial must return a list of at least one { f, value }, and returned ${JSON.stringify(made) ?? typeof made}`,
+        `${configPath}.trial must return a list of at least one { f, value }, and returned ${JSON.stringify(result) ?? typeof result}`,
       );
     },
   };
 }
 
-const isOperation = (made: unknown): made is { readonly f: string; readonly value: unknown } =>
-  typeof made === 'object' && made !== null && 'f' in made && typeof made.f === 'string';
+const isOperation = (value: unknown): value is { readonly f: string; readonly value: unknown } =>
+  typeof value === 'object' && value !== null && 'f' in value && typeof value.f === 'string';

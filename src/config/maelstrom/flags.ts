@@ -5,11 +5,13 @@ import { quoted } from '../../core/text/shell-quoting.ts';
 import { countOf, numberOf, type Options } from '../../../workloads/maelstrom/options.ts';
 import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 
-/** By name, without the dashes; a switch is `true`. */
+/** Maelstrom's flags by name, without the dashes. A switch has the value `'true'`. */
 export type MaelstromFlags = Options;
 
-/** Options of the system or of some workloads. As in Maelstrom, other workloads ignore them. */
-const ofSystem = [
+/**
+ * Flags that become options of the system. A workload's flags apply only to it, as in Maelstrom.
+ */
+const systemFlags = [
   'latency',
   'latency-dist',
   'topology',
@@ -18,17 +20,17 @@ const ofSystem = [
   'log-net-recv',
 ];
 
-/** `words` are passed to the program. Throws a usage error. */
-export function dspFlagsOf(flags: MaelstromFlags, words: readonly string[]): string[] {
+/** `programArgs` are passed to the nodes' program. Throws a usage error for an invalid flag. */
+export function dspFlagsOf(flags: MaelstromFlags, programArgs: readonly string[]): string[] {
   const { workload = '', bin = '', nemesis = 'none', concurrency = '1n' } = flags;
   const name = `maelstrom-${workload}`;
   const { count, first } = nodesOf(flags);
   const seconds = numberOf(flags, 'time-limit', 60, 0.1, 86_400);
   const interval = numberOf(flags, 'nemesis-interval', 10, 0.01, 86_400);
-  const options = [...ofSystem, ...Object.keys(maelstromWorkloads[name]!.options)].flatMap((each) =>
-    flags[each] === undefined ? [] : [`${each}=${flags[each]}`],
+  const options = [...systemFlags, ...Object.keys(maelstromWorkloads[name]!.options)].flatMap(
+    (each) => (flags[each] === undefined ? [] : [`${each}=${flags[each]}`]),
   );
-  const program = words.length > 0 && existsSync(bin) ? quoted(bin) : bin;
+  const program = programArgs.length > 0 && existsSync(bin) ? quoted(bin) : bin;
   // A run without any fault would prove nothing, so the first one comes before the end.
   const calm = [Math.min(interval / 2, seconds / 4), Math.min(1.5 * interval, 0.75 * seconds)];
   const settings = {
@@ -37,7 +39,7 @@ export function dspFlagsOf(flags: MaelstromFlags, words: readonly string[]): str
     nemesis,
     nodes: count,
     concurrency,
-    // dsp has no rate of 0; at this one a run has little more than its trials.
+    // dsp has no rate of 0, so it uses one at which a run has almost no load.
     rate: numberOf(flags, 'rate', 5, 0, 1_000_000) || 0.001,
     'time-limit': seconds,
     'calm-seconds': rangeOf(calm),
@@ -49,10 +51,10 @@ export function dspFlagsOf(flags: MaelstromFlags, words: readonly string[]): str
   return [
     ...Object.entries(settings).map(([flag, value]) => `--${flag}=${value}`),
     ...[
-      `bin=${[program, ...words.map(quoted)].join(' ')}`,
+      `bin=${[program, ...programArgs.map(quoted)].join(' ')}`,
       ...options,
       ...(first === 1 ? ['first-node=1'] : []),
-      // Without connections, the two modes are the same.
+      // These nodes have no connections, so both partition modes are the same.
       ...(nemesis.split(',').includes('partition') ? ['partition.mode=blackhole'] : []),
     ].map((option) => `--option=${option}`),
   ];
@@ -67,7 +69,7 @@ function nodesOf(flags: MaelstromFlags): { count: number; first: number } {
     return { count: countOf(flags, 'node-count', 5), first: 0 };
   const names = (flags['nodes'] ?? 'n1,n2,n3,n4,n5').split(/\s*,\s*/);
   const first = names[0] === 'n0' ? 0 : 1;
-  if (names.some((each, at) => each !== `n${first + at}`))
+  if (names.some((each, index) => each !== `n${first + index}`))
     throw usageError(
       `--nodes is "${flags['nodes']}": expected n0,n1,… or n1,n2,…`,
       `--node-count ${/^\d+$/.test(names[0]!) && names.length === 1 ? names[0] : names.length}`,

@@ -1,4 +1,7 @@
-/** A program that was written for Maelstrom, as a system. `src/runtimes/stdio` runs it. */
+/**
+ * The built-in system `maelstrom`: a user's program that was written for Maelstrom and speaks JSON
+ * on standard input and output. `src/runtimes/stdio` runs it.
+ */
 import { existsSync } from 'node:fs';
 import { harnessError, usageError } from '../../core/errors.ts';
 import type { Random } from '../../core/random.ts';
@@ -9,6 +12,7 @@ import { soleRole } from '../../core/model/topology.ts';
 import { numberOf, type Options, wordOf } from '../../../workloads/maelstrom/options.ts';
 import { neighboursOf, topologyNames } from './topologies.ts';
 
+/** For each distribution, a random factor with a mean of 1. */
 const latencies = {
   constant: () => 1,
   uniform: (random: Random) => 2 * random.fraction(),
@@ -38,7 +42,7 @@ function settingsOf({ options, workload, nodes }: StdioContext): StdioSettings {
     keepsOrder: shape === 'constant' || meanMs === 0,
     greeting: workload === 'maelstrom-broadcast' ? { type: 'topology', topology } : undefined,
     echoed: new Set(
-      Object.entries(logs).flatMap(([name, what]) => (isOn(options, name) ? [what] : [])),
+      Object.entries(logs).flatMap(([name, stream]) => (isOn(options, name) ? [stream] : [])),
     ),
   };
 }

@@ -1,6 +1,9 @@
-/** The neighbours that the workload `broadcast` suggests to each node. */
+/**
+ * Maelstrom's network topologies: the neighbours that the `broadcast` workload suggests to each
+ * node.
+ */
 
-/** Whether the nodes at two different places are neighbours; the first place is the lower. */
+/** Whether the nodes at two different indexes are neighbours. */
 type Adjacent = (lower: number, higher: number, count: number) => boolean;
 
 const tree =
@@ -30,10 +33,11 @@ export function neighboursOf(
   nodes: readonly string[],
 ): Record<string, string[]> {
   const areAdjacent: Adjacent = shapes[name];
-  const around = (own: number): string[] =>
+  const neighboursAt = (index: number): string[] =>
     nodes.filter(
       (_, other) =>
-        other !== own && areAdjacent(Math.min(own, other), Math.max(own, other), nodes.length),
+        other !== index &&
+        areAdjacent(Math.min(index, other), Math.max(index, other), nodes.length),
     );
-  return Object.fromEntries(nodes.map((node, at) => [node, around(at)]));
+  return Object.fromEntries(nodes.map((node, index) => [node, neighboursAt(index)]));
 }
