@@ -28,7 +28,7 @@ export interface CheckFileOptions extends ReadOptions {
   readonly model?: string;
   /** The isolation level to check, for checkers of isolation. */
   readonly consistency?: string;
-  /** What the caller guarantees about the keys of `rw-register`. */
+  /** The ordering that the caller guarantees for each key, for the `rw-register` checker. */
   readonly keys?: string;
   /** Counts a rejected compare-and-set as evidence that the value was different. */
   readonly failedIsEvidence?: boolean;
@@ -106,7 +106,7 @@ export async function checkFileBy(
   }
 }
 
-/** The row of a file without a verdict. */
+/** The row for a file that could not be read or judged. */
 export const unreadable = (file: string, { message, hint }: DspError): CheckRow => ({
   file,
   verdict: 'error',
@@ -153,9 +153,9 @@ function toRow(file: string, { operations, torn, problems, checks }: Judgement):
   const failure = checks.find((check) => check.failure !== undefined)?.failure;
   if (failure !== undefined) throw toError(failure);
   const results = checks.map(({ result }) => result);
-  const judged = combine(results.map((result) => result.verdict));
-  if (problems.count > 0 && nothingToJudge(judged)) throw dataError(malformed(problems));
-  const { verdict, note } = trusted(judged, torn, problems);
+  const combinedVerdict = combine(results.map((result) => result.verdict));
+  if (problems.count > 0 && nothingToJudge(combinedVerdict)) throw dataError(malformed(problems));
+  const { verdict, note } = trusted(combinedVerdict, torn, problems);
   const summaries = results.map(({ summary }) => summary);
   const checkMs = checks.reduce((sum, check) => sum + check.checkMs, 0);
   return {

@@ -1,4 +1,4 @@
-/** Starts a child process whose crash does not affect this one. */
+/** Starts and ends the child processes in which checks run, and keeps the end of their stderr. */
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
@@ -16,35 +16,35 @@ export interface Child {
 /**
  * Forks `NAME.ts` in the caller's folder, or `NAME.js` if the caller is compiled.
  *
- * @param beside The caller's `import.meta.url`.
+ * @param callerUrl The caller's `import.meta.url`.
  * @param execArgv Node's own flags, such as the limit of its heap.
  * @param stdin Whether it inherits this process's standard input.
  */
 export function startChild(
-  beside: string,
+  callerUrl: string,
   name: string,
   execArgv: readonly string[],
   stdin: Stdin = 'ignore',
   variables: Readonly<Record<string, string>> = {},
 ): Child {
-  const ending = beside.endsWith('.ts') ? 'ts' : 'js';
-  const child = fork(fileURLToPath(new URL(`./${name}.${ending}`, beside)), {
+  const extension = callerUrl.endsWith('.ts') ? 'ts' : 'js';
+  const child = fork(fileURLToPath(new URL(`./${name}.${extension}`, callerUrl)), {
     execArgv: [...execArgv],
     env: { ...process.env, ...variables },
     serialization: 'advanced',
     stdio: [stdin, 'ignore', 'pipe', 'ipc'],
   });
-  let words = '';
+  let stderrTail = '';
   child.stderr!.setEncoding('utf8').on('data', (text: string) => {
-    words = (words + text).slice(-exitMessageMax);
+    stderrTail = (stderrTail + text).slice(-exitMessageMax);
   });
   const ended = new Promise<void>((resolve) => {
     child.once('close', () => resolve()).once('error', () => resolve());
   });
   return {
     process: child,
-    exitMessage: () => words,
-    lastLine: () => words.trim().split('\n').at(-1) ?? '',
+    exitMessage: () => stderrTail,
+    lastLine: () => stderrTail.trim().split('\n').at(-1) ?? '',
     async end() {
       child.kill('SIGKILL');
       await ended;

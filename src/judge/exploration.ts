@@ -1,4 +1,7 @@
-/** What a verdict says about an exploration besides the results of its checker. */
+/**
+ * Adds the details of a `dsp explore` run to its verdict: the coverage, the duration, and a replay
+ * command for each finding.
+ */
 import { fields } from '../core/data/fields.ts';
 import { exploreDetailsOf } from '../core/findings/explore.ts';
 import type { Finding } from '../core/findings/verdict.ts';
@@ -11,13 +14,13 @@ export function explorationOf(marks: readonly Entry[]): Exploration {
   return explorationSchema.safeParse({ coverage, seconds }).data ?? { coverage: [], seconds: 0 };
 }
 
-type Judged = Pick<VerdictFile, 'checks' | 'findings'>;
+type ChecksAndFindings = Pick<VerdictFile, 'checks' | 'findings'>;
 
-/** Gives each finding the command that explores only its subject. */
+/** Gives each finding the command that explores only its subject (the requests under test). */
 export function withSubjectCommands(
-  { checks, findings }: Judged,
+  { checks, findings }: ChecksAndFindings,
   commandOf: (subject: string) => string,
-): Judged {
+): ChecksAndFindings {
   const withCommand = (finding: Finding): Finding => {
     const details = exploreDetailsOf(finding);
     return details

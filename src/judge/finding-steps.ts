@@ -1,4 +1,7 @@
-/** Assigns each finding of a sweep to the step that has its evidence, unless its checker has. */
+/**
+ * Assigns the findings of a sweep to its steps. A sweep injects one fault per step, and a finding
+ * belongs to the step during which its evidence was recorded, unless its checker has named one.
+ */
 import { fields } from '../core/data/fields.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import { marksIn } from '../core/history/entry-columns.ts';
@@ -8,6 +11,7 @@ import type { CheckInput } from '../core/seams/checker.ts';
 export function withSteps(result: CheckResult, { history, logs }: CheckInput): CheckResult {
   const spans = result.findings.length === 0 ? [] : stepSpans(marksIn(history));
   if (spans.length === 0) return result;
+  // The evidence is an entry of the history, a line of a log, or else a time.
   const spanOf = ({ entries, details }: Finding): StepSpan | undefined => {
     const { markIndex = entries[0], node, file, line, toNs } = fields(details);
     if (typeof markIndex === 'number') return spanAt(spans, markIndex);

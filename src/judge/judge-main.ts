@@ -1,7 +1,7 @@
 /**
- * The process of a judge. It handles one request at a time: reads the source, runs the checks, and
- * reports each result before the next check begins, so that finished results survive a crash of
- * this process.
+ * The entry point of the judge's child process (see `judge.ts`). It handles one request at a time:
+ * it reads the source, runs the checks, and reports each result before the next check begins, so
+ * that finished results survive a crash of this process.
  *
  * It ends with its parent process. Signals from the terminal are left to the parent: an interrupted
  * run is still judged.
@@ -25,7 +25,7 @@ import type { CheckSource, JudgeRequest, TimedCheck } from './request.ts';
 import { type FinishedCheck, outOfBudget, runChecks } from './run-checks.ts';
 
 leaveLastWords();
-const watched = endWithParent();
+const parentWatchStarted = endWithParent();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('message', (request: ToJudge) => {
   if (request === 'prepare') return void importRunReaders();
@@ -33,33 +33,32 @@ process.on('message', (request: ToJudge) => {
     // Node saves the cache at exit, but the parent kills this process.
     .finally(flushCompileCache)
     .then(
-      () => say({ kind: 'done' }),
-      (thrown: unknown) => say({ kind: 'failed', failure: toFailure(thrown) }),
+      () => send({ kind: 'done' }),
+      (thrown: unknown) => send({ kind: 'failed', failure: toFailure(thrown) }),
     )
     .catch(() => process.exit());
 });
 
 async function judge({ source, checks, budget, config }: JudgeRequest): Promise<void> {
-  await watched;
+  await parentWatchStarted;
   const checkers = checks.map((spec) => checkerOf(spec, () => workloadsOf(config)));
   const input = await loadWithin(source, budget);
   if (input === undefined) {
-    for (const spec of checks) await say({ kind: 'checked', check: tooLarge(nameOf(spec)) });
+    for (const spec of checks) await send({ kind: 'checked', check: tooLarge(nameOf(spec)) });
     return;
   }
   const { columns, torn, problems } = input.history;
   const operations = operationCount(columns);
-  const ofRun = source.kind === 'run' ? { outline: outlineOf(eachEntry(input.history)) } : {};
-  await say({ kind: 'loaded', operations, torn, problems, ...ofRun });
+  const runFields = source.kind === 'run' ? { outline: outlineOf(eachEntry(input.history)) } : {};
+  await send({ kind: 'loaded', operations, torn, problems, ...runFields });
   const memoryBytesMax = Math.max(0, budget.memoryBytesMax - bytesOfColumns(columns));
   await runChecks(
     checkers,
     { ...input, checkers: checks.map(nameOf) },
     { ...budget, memoryBytesMax },
-    (check) => say({ kind: 'checked', check: packed(check, source, input.history) }),
-    // Sent at once, because the checker may fill the memory without ever returning to the event
-    // loop.
-    (soFar) => void say({ kind: 'found', soFar }).catch(() => process.exit()),
+    (check) => send({ kind: 'checked', check: toSendable(check, source, input.history) }),
+    // Sent at once, because the checker may exhaust the memory without returning to the event loop.
+    (soFar) => void send({ kind: 'found', soFar }).catch(() => process.exit()),
   );
 }
 
@@ -73,25 +72,26 @@ async function workloadsOf(
   if (config === undefined) return {};
   const { loadConfig } = await import('../config/load.ts');
   const { workloadsIn } = await import('../config/definitions/definitions.ts');
-  // Without the channel, an idle process shows that the file waits for something that cannot
-  // happen.
+  // The channel must not keep this process alive while the file loads: only an idle process reveals
+  // that the file awaits something that never happens.
   process.channel!.unref();
   try {
     return workloadsIn(await loadConfig(config, '.'), []);
   } finally {
     process.channel!.ref();
-    await say({ kind: 'own-checker' });
+    await send({ kind: 'own-checker' });
   }
 }
 
-function packed(
+/** Converts the error of a finished check to plain data, so that it can be sent to the parent. */
+function toSendable(
   { thrown, ...check }: FinishedCheck,
   source: CheckSource,
   history: ReadHistory,
 ): TimedCheck {
   if (thrown === undefined) return check;
-  const told = source.kind === 'file' ? withLine(thrown, source.path, history) : thrown;
-  return { ...check, failure: toFailure(told) };
+  const error = source.kind === 'file' ? withLine(thrown, source.path, history) : thrown;
+  return { ...check, failure: toFailure(error) };
 }
 
 /** Undefined if the history does not fit into memory. */
@@ -112,17 +112,17 @@ const tooLarge = (checker: string): TimedCheck => ({
   checkMs: 0,
 });
 
-/** Checkers name the index of an invalid entry. For a file, this is replaced by the line. */
+/** Checkers name an invalid entry by its index. For a file, this replaces it with the line. */
 function withLine(thrown: unknown, path: string, { lineOf }: ReadHistory): unknown {
   if (!(thrown instanceof DspError) || thrown.code !== 'data') return thrown;
-  const [whole, index] = /^entry (\d+): /.exec(thrown.message) ?? [];
-  if (whole === undefined) return thrown;
-  const message = `${path}:${lineOf(Number(index))}: ${thrown.message.slice(whole.length)}`;
+  const [prefix, index] = /^entry (\d+): /.exec(thrown.message) ?? [];
+  if (prefix === undefined) return thrown;
+  const message = `${path}:${lineOf(Number(index))}: ${thrown.message.slice(prefix.length)}`;
   return dataError(message, thrown.hint, thrown);
 }
 
 /** Resolves when the message has been sent. */
-function say(message: FromJudge): Promise<void> {
+function send(message: FromJudge): Promise<void> {
   return new Promise((resolve, reject) => {
     process.send!(message, undefined, undefined, (error) =>
       error === null ? resolve() : reject(error),

@@ -2,10 +2,10 @@
  * The judge: runs checks in a separate process with a memory limit, so that no history can crash or
  * block this one.
  *
- * Checkers limit their own time and memory. The process is a second safeguard: when it runs out of
- * memory, or does not respond for too long, it is killed. The current check is then `unknown
+ * Checkers limit their own time and memory. The process is a second safeguard: it is killed when it
+ * runs out of memory or does not respond for too long. The current check is then `unknown
  * (budget)`, unless it had already found a violation, and the remaining checks run in a new
- * process. They do the same when a check crashes the process.
+ * process. They also run in a new process when a check crashes the old one.
  */
 import { harnessError } from '../core/errors.ts';
 import type { PartialResultListener } from '../core/seams/checker.ts';
@@ -19,11 +19,11 @@ import type { Judgement, JudgeRequest, TimedCheck } from './request.ts';
 import { failedCheck, noticeMs, outOfBudget } from './run-checks.ts';
 
 export interface Judge extends AsyncDisposable {
-  /** Starts the process ahead of the request for a run, which then is answered sooner. */
+  /** Starts the process and loads its code in advance, so that a later request is faster. */
   prepare(): void;
   /**
    * Only one request at a time. Rejects with a `DspError` for unreadable sources and unknown names.
-   * `onViolation` is called when a check is certain of one, before it explains it.
+   * `onViolation` is called as soon as a check is certain of a violation, before it explains it.
    */
   judge(request: JudgeRequest, onViolation?: PartialResultListener): Promise<Judgement>;
 }
@@ -57,46 +57,46 @@ export function openJudge({
       if (child.process.connected) child.process.send('prepare' satisfies ToJudge, () => undefined);
     },
     async judge(request, onViolation) {
-      // It may have ended while it waited, for example by a Ctrl-C during its start.
+      // The idle process may have ended, for example from a Ctrl-C during its startup.
       if (child?.process.connected === false) await end();
-      const kept: TimedCheck[] = [];
-      let seen: Loaded = { operations: 0, torn: false, problems: noProblems };
-      while (kept.length < request.checks.length) {
+      const finished: TimedCheck[] = [];
+      let historyInfo: Loaded = { operations: 0, torn: false, problems: noProblems };
+      while (finished.length < request.checks.length) {
         child ??= startProcess(memoryBytesMax, stdin);
-        const remaining = { ...request, checks: request.checks.slice(kept.length) };
+        const remaining = { ...request, checks: request.checks.slice(finished.length) };
         let soFar: CheckResult | undefined;
         let isLoaded = false;
-        const ended = await converse(child, remaining, graceMs, {
+        const outcome = await sendRequest(child, remaining, graceMs, {
           onLoaded({ operations, torn, problems, outline }) {
             isLoaded = true;
-            seen = { operations, torn, problems, ...(outline && { outline }) };
+            historyInfo = { operations, torn, problems, ...(outline && { outline }) };
           },
           onFound(found) {
             // A violation in a damaged history may still end as `unknown`.
-            if (soFar === undefined && !seen.torn && seen.problems.count === 0)
+            if (soFar === undefined && !historyInfo.torn && historyInfo.problems.count === 0)
               onViolation?.(found);
             soFar = found;
           },
           onChecked(check) {
             soFar = undefined;
-            kept.push(check);
+            finished.push(check);
           },
         });
-        if (ended.how === 'done') break;
+        if (outcome.kind === 'done') break;
         await end();
-        if (ended.how === 'failed' && !(ended.isLost && isLoaded)) throw ended.error;
-        const checker = nameOf(request.checks[kept.length]!);
-        kept.push({
+        if (outcome.kind === 'failed' && !(outcome.isLost && isLoaded)) throw outcome.error;
+        const checker = nameOf(request.checks[finished.length]!);
+        finished.push({
           checkMs: request.budget.timeMsMax,
-          ...(ended.how === 'failed'
+          ...(outcome.kind === 'failed'
             ? {
-                result: failedCheck(checker, ended.error, soFar),
-                failure: toFailure(ended.error),
+                result: failedCheck(checker, outcome.error, soFar),
+                failure: toFailure(outcome.error),
               }
-            : { result: outOfBudget(checker, ended.why, soFar) }),
+            : { result: outOfBudget(checker, outcome.reason, soFar) }),
         });
       }
-      return { ...seen, checks: kept };
+      return { ...historyInfo, checks: finished };
     },
     [Symbol.asyncDispose]: end,
   };
@@ -111,8 +111,8 @@ function startProcess(memoryBytesMax: number, stdin: Stdin): Child {
 }
 
 /**
- * A history consists of long-lived objects, so memory for short-lived ones would be missing for a
- * large history.
+ * The limit of V8's young generation. A history consists of long-lived objects, so a larger one
+ * would only take memory away from a large history.
  */
 const youngMegabytesMax = 16;
 
@@ -125,47 +125,49 @@ interface Listener {
   onChecked(check: TimedCheck): void;
 }
 
-type Ended =
-  | { readonly how: 'done' }
-  /** `isLost`: the process ended by itself, perhaps because of the current check. */
-  | { readonly how: 'failed'; readonly error: Error; readonly isLost?: boolean }
-  | { readonly how: 'cut-off'; readonly why: string };
+type Outcome =
+  | { readonly kind: 'done' }
+  /** `isLost`: the process exited unexpectedly, perhaps because of the current check. */
+  | { readonly kind: 'failed'; readonly error: Error; readonly isLost?: boolean }
+  | { readonly kind: 'cut-off'; readonly reason: string };
 
 /**
  * Sends the request and handles messages until the request is done, the process ends, or no message
  * arrives for too long.
  */
-function converse(
+function sendRequest(
   { process: child, exitMessage, lastLine }: Child,
   request: JudgeRequest,
   graceMs: number,
   listener: Listener,
-): Promise<Ended> {
+): Promise<Outcome> {
   return new Promise((resolve) => {
-    const silentFor = (beyondMs: number) =>
+    const startSilenceTimer = (extraMs: number) =>
       setTimeout(
-        () => settle({ how: 'cut-off', why: 'its time was over' }),
-        Math.min(timerMsMax, request.budget.timeMsMax + beyondMs),
+        () => settle({ kind: 'cut-off', reason: 'its time was over' }),
+        Math.min(timerMsMax, request.budget.timeMsMax + extraMs),
       );
-    let timer = silentFor(graceMs);
-    const onMessage = (message: unknown) => {
-      const said = message as FromJudge;
+    let timer = startSilenceTimer(graceMs);
+    const onMessage = (received: unknown) => {
+      const message = received as FromJudge;
       clearTimeout(timer);
-      timer = silentFor(said.kind === 'own-checker' ? Math.min(graceMs, 2 * noticeMs) : graceMs);
-      if (said.kind === 'own-checker') return;
-      if (said.kind === 'loaded') listener.onLoaded(said);
-      else if (said.kind === 'found') listener.onFound(said.soFar);
-      else if (said.kind === 'checked') listener.onChecked(said.check);
-      else if (said.kind === 'done') settle({ how: 'done' });
-      else settle({ how: 'failed', error: toError(said.failure) });
+      timer = startSilenceTimer(
+        message.kind === 'own-checker' ? Math.min(graceMs, 2 * noticeMs) : graceMs,
+      );
+      if (message.kind === 'own-checker') return;
+      if (message.kind === 'loaded') listener.onLoaded(message);
+      else if (message.kind === 'found') listener.onFound(message.soFar);
+      else if (message.kind === 'checked') listener.onChecked(message.check);
+      else if (message.kind === 'done') settle({ kind: 'done' });
+      else settle({ kind: 'failed', error: toError(message.failure) });
     };
-    const onError = (error: Error) => settle({ how: 'failed', error });
+    const onError = (error: Error) => settle({ kind: 'failed', error });
     const onClose = (status: number | null, signal: string | null) =>
-      settle(endOf(exitMessage(), lastLine(), signal ?? `status ${status}`));
-    const settle = (ended: Ended) => {
+      settle(outcomeOfExit(exitMessage(), lastLine(), signal ?? `status ${status}`));
+    const settle = (outcome: Outcome) => {
       clearTimeout(timer);
       child.off('message', onMessage).off('error', onError).off('close', onClose);
-      resolve(ended);
+      resolve(outcome);
     };
     child.on('message', onMessage).on('error', onError).on('close', onClose);
     child.send(request, (error) => {
@@ -178,12 +180,12 @@ function converse(
  * Interprets the unexpected end of the process. If memory ran out, either V8 printed a message, or
  * the kernel killed the process without any.
  */
-function endOf(exitMessage: string, lastLine: string, how: string): Ended {
-  if (how === 'SIGKILL' || /out of memory|allocation failed/i.test(exitMessage))
-    return { how: 'cut-off', why: 'the memory of its process was full' };
+function outcomeOfExit(exitMessage: string, lastLine: string, exitReason: string): Outcome {
+  if (exitReason === 'SIGKILL' || /out of memory|allocation failed/i.test(exitMessage))
+    return { kind: 'cut-off', reason: 'the memory of its process was full' };
   return {
-    how: 'failed',
-    error: harnessError(`the judging process ended with ${how}: ${lastLine}`),
+    kind: 'failed',
+    error: harnessError(`the judging process ended with ${exitReason}: ${lastLine}`),
     isLost: true,
   };
 }

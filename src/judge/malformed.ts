@@ -16,18 +16,18 @@ export interface Trusted {
 }
 
 /** The verdict that the readable part of a history justifies. */
-export function trusted(judged: Verdict, torn: boolean, problems: Problems): Trusted {
+export function trusted(verdict: Verdict, torn: boolean, problems: Problems): Trusted {
   const notes = [
     ...(torn ? ['the last line of the history was cut off'] : []),
     ...(problems.count > 0 ? [malformed(problems)] : []),
   ];
-  if (judged.verdict === 'invalid' && problems.misleading > 0)
+  if (verdict.verdict === 'invalid' && problems.misleading > 0)
     return {
       verdict: unknown('torn'),
       note: [...notes, 'what was left out may explain the violation that is left'],
     };
   const incomplete = torn || problems.count > 0 ? [unknown('torn')] : [];
-  return { verdict: combine([judged, ...incomplete]), note: notes };
+  return { verdict: combine([verdict, ...incomplete]), note: notes };
 }
 
 /** The first problem, and the number of others. */

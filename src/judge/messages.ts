@@ -3,10 +3,10 @@ import type { CheckResult } from '../core/findings/verdict.ts';
 import type { Failure } from './failure.ts';
 import type { Judgement, JudgeRequest, TimedCheck } from './request.ts';
 
-/** `prepare` has no answer: it loads the code that reads a run. */
+/** `prepare` gets no reply. It only loads the code that reads a run. */
 export type ToJudge = JudgeRequest | 'prepare';
 
-/** Known before the first check. */
+/** The facts about a history that are known before the first check. */
 export type Loaded = Omit<Judgement, 'checks'>;
 
 export type FromJudge =

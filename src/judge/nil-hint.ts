@@ -1,4 +1,7 @@
-/** Knossos lets a read of nil match any value, so a history that passed there may fail here. */
+/**
+ * Adds a hint to a linearizability violation that involves a read of nil. Knossos (Jepsen's
+ * checker) lets such a read match any value, so a history that passed there may fail here.
+ */
 import type { LinearizabilityCounterexample } from '../core/findings/counterexample.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 

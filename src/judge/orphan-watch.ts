@@ -11,12 +11,12 @@ import { Worker } from 'node:worker_threads';
 /** Resolves when the thread is running. Until then the event loop must not be blocked. */
 export async function endWithParent(): Promise<void> {
   process.on('disconnect', () => process.exit());
-  const watcher = new Worker(watch, { eval: true });
+  const watcher = new Worker(workerSource, { eval: true });
   await once(watcher, 'message');
   watcher.unref();
 }
 
-const watch = `
+const workerSource = `
   const parent = process.ppid;
   setInterval(() => {
     if (process.ppid !== parent) process.kill(process.pid, 'SIGKILL');

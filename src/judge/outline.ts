@@ -1,6 +1,6 @@
 /**
- * What a run's verdict needs of its history besides the checks. The judge sends it to its parent,
- * which then does not have to read the history again.
+ * The outline of a history: the marks and counts that a run's verdict needs besides the results of
+ * the checks. The judge sends it to its parent, which then does not have to read the history again.
  */
 import {
   type Entry,
@@ -13,7 +13,7 @@ import { mayHaveWritten } from '../../checkers/actions/suspects.ts';
 import { isAnswer, isTimeout } from '../../checkers/availability/answers.ts';
 
 export interface Outline {
-  /** The entries that are not a client's, without those of trials. */
+  /** The entries of nemeses and phases, except the trials of an exploration. */
   readonly marks: readonly Entry[];
   /** The number of clients' entries of each type. */
   readonly clients: Readonly<Record<EntryType, number>>;
@@ -24,7 +24,7 @@ export interface Outline {
   readonly steps: readonly StepCounts[];
 }
 
-/** Completed actions. A refusal is not a failure, and `writes` are those that succeeded. */
+/** Counts of completed actions. A refusal is not a failure; `writes` counts successful writes. */
 export type StepCounts = Record<'requests' | 'failed' | 'timedOut' | 'writes', number>;
 
 export function outlineOf(entries: Iterable<Entry>): Outline {
@@ -39,7 +39,7 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
     if (isClient(entry.process)) clients[entry.type] += 1;
     else if (!isTrialMark(entry)) marks.push(entry);
     lastNs = entry.timeNs;
-    if (step !== undefined && isClient(entry.process)) count(step, entry);
+    if (step !== undefined && isClient(entry.process)) countCompletion(step, entry);
     if (entry.process !== phaseProcess) continue;
     if (entry.f === 'sweep-step')
       steps.push((step = { requests: 0, failed: 0, timedOut: 0, writes: 0 }));
@@ -51,7 +51,7 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
 /** These are most of an exploration's history, and only its checker needs them. */
 const isTrialMark = ({ f }: Entry): boolean => f === 'explore-trial' || f === 'explore-subject';
 
-function count(step: StepCounts, entry: Entry): void {
+function countCompletion(step: StepCounts, entry: Entry): void {
   const { type: outcome, requests = [] } = entry;
   if (outcome === 'invoke') return;
   step.requests += 1;

@@ -1,6 +1,6 @@
 /**
- * A request to the judge and its answer as plain data, because they are sent between processes. The
- * judge turns names into checkers and paths into histories.
+ * A request to the judge and its response. Both are plain data, because they are sent between
+ * processes. The judge turns names into checkers and paths into histories.
  */
 import type { Budget, CheckerSpec } from '../core/seams/checker.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';

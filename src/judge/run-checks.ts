@@ -1,4 +1,7 @@
-/** Runs checkers over one input, in this process, one after the other. */
+/**
+ * Runs checkers over one input, one after the other in this process, and adds explanations to their
+ * findings.
+ */
 import { userPlaceIn } from '../config/user-place.ts';
 import { dataError, messageOf } from '../core/errors.ts';
 import type { Budget, CheckInput, Checker, PartialResultListener } from '../core/seams/checker.ts';
@@ -28,9 +31,9 @@ export async function runChecks(
   onFound: PartialResultListener = () => undefined,
 ): Promise<void> {
   for (const checker of checkers) {
-    const beganMs = performance.now();
-    const ended = await checkWithin(checker, input, budget, onFound);
-    await onResult({ ...ended, checkMs: performance.now() - beganMs });
+    const startMs = performance.now();
+    const finished = await checkWithin(checker, input, budget, onFound);
+    await onResult({ ...finished, checkMs: performance.now() - startMs });
   }
 }
 
@@ -46,22 +49,23 @@ async function checkWithin(
   onFound: PartialResultListener,
 ): Promise<Omit<FinishedCheck, 'checkMs'>> {
   let soFar: CheckResult | undefined;
-  const late = Promise.withResolvers<void>();
-  const timer = setTimeout(late.resolve, Math.min(timerMsMax, budget.timeMsMax + noticeMs));
+  const timedOut = Promise.withResolvers<void>();
+  const timer = setTimeout(timedOut.resolve, Math.min(timerMsMax, budget.timeMsMax + noticeMs));
   try {
     refuseWithoutTimes(checker, input);
     const checked = checker.check(input, budget, (found) => onFound((soFar = found)));
-    const result = await Promise.race([checked, late.promise]);
+    const result = await Promise.race([checked, timedOut.promise]);
     if (result === undefined)
       return { result: outOfBudget(checker.name, 'its time was over', soFar) };
     if (result.checker === 'explore') {
       if (result.verdict.verdict === 'invalid') onFound((soFar = result));
       return { result: withTrialPictures(result, input) };
     }
-    const worded = inRunTime(withSteps(result, input), input.history.header.startedAt);
+    const timed = inRunTime(withSteps(result, input), input.history.header.startedAt);
     // A violation stands even if reading the wire log exhausts the budget.
-    if (input.wire && worded.verdict.verdict === 'invalid') onFound((soFar = worded));
-    return { result: withWireNotes(withStories(withCircumstances(worded, input), input), input) };
+    if (input.wire && timed.verdict.verdict === 'invalid') onFound((soFar = timed));
+    const explained = withStories(withCircumstances(timed, input), input);
+    return { result: withWireNotes(explained, input) };
   } catch (thrown) {
     if (isRefusedAllocation(thrown))
       return {
@@ -73,13 +77,16 @@ async function checkWithin(
   }
 }
 
-/** Any other checker would take the order of entries for real time. */
+/**
+ * Rejects a history without invocation times, unless the checker supports that. Other checkers
+ * would mistake the order of the entries for real time.
+ */
 function refuseWithoutTimes({ name }: Checker, { history }: CheckInput): void {
-  const able = ['list-append', 'rw-register', 'weak-isolation'];
-  if (history.header.order === undefined || able.includes(name)) return;
+  const supportedCheckers = ['list-append', 'rw-register', 'weak-isolation'];
+  if (history.header.order === undefined || supportedCheckers.includes(name)) return;
   throw dataError(
     `the transactions have no invocations, which the checker ${name} needs`,
-    `use --checker ${able.join('|')}`,
+    `use --checker ${supportedCheckers.join('|')}`,
   );
 }
 
@@ -96,32 +103,36 @@ const isRefusedAllocation = (thrown: unknown): boolean =>
   );
 
 /** The result of an unfinished check, with the violation that it had found, if any. */
-export function outOfBudget(checker: string, why: string, soFar?: CheckResult): CheckResult {
-  return unfinished(checker, 'budget', `the check was not finished: ${why}`, soFar);
+export function outOfBudget(
+  checker: string,
+  explanation: string,
+  soFar?: CheckResult,
+): CheckResult {
+  return unfinished(checker, 'budget', `the check was not finished: ${explanation}`, soFar);
 }
 
 /**
  * The result of a check that threw an error. If a user's code threw it, the message names the line.
  */
 export function failedCheck(checker: string, thrown: unknown, soFar?: CheckResult): CheckResult {
-  const place = thrown instanceof Error ? userPlaceIn(thrown.stack) : undefined;
-  const where = place === undefined ? '' : ` at ${place}`;
-  const [what = ''] = messageOf(thrown).trim().split('\n', 1);
-  const why = `the check ${checker} failed${where}: ${what}`;
-  return unfinished(checker, 'check-failed', why, soFar);
+  const callSite = thrown instanceof Error ? userPlaceIn(thrown.stack) : undefined;
+  const location = callSite === undefined ? '' : ` at ${callSite}`;
+  const [firstLine = ''] = messageOf(thrown).trim().split('\n', 1);
+  const explanation = `the check ${checker} failed${location}: ${firstLine}`;
+  return unfinished(checker, 'check-failed', explanation, soFar);
 }
 
 /** A violation found before the end remains certain. */
 const unfinished = (
   checker: string,
   reason: UnknownReason,
-  why: string,
+  explanation: string,
   soFar: CheckResult | undefined,
 ): CheckResult =>
   soFar === undefined
-    ? { checker, verdict: unknown(reason), summary: why, findings: [] }
+    ? { checker, verdict: unknown(reason), summary: explanation, findings: [] }
     : {
         ...soFar,
-        summary: `${soFar.summary}; ${why}`,
-        findings: [...soFar.findings, unfinishedNote(reason, why)],
+        summary: `${soFar.summary}; ${explanation}`,
+        findings: [...soFar.findings, unfinishedNote(reason, explanation)],
       };

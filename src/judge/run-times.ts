@@ -1,18 +1,21 @@
-/** Words the timestamps in a check's findings as times of the run, and states their difference. */
+/**
+ * Rewrites the absolute timestamps in a check's findings as times since the start of the run. If a
+ * summary has two, it also states their difference.
+ */
 import { durationText } from '../core/text/duration.ts';
 import { timestampOrigin, timestampsIn, withRunTimes } from '../core/text/timestamps.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 
-/** Fingerprints stay the same: those of these findings do not depend on their summaries. */
+/** This does not change fingerprints, because for these findings they ignore the summary. */
 export function inRunTime(result: CheckResult, startedAt: string): CheckResult {
   const [first] = result.findings;
   if (first === undefined) return result;
-  const findings = result.findings.map((finding) => reworded(finding, startedAt));
+  const findings = result.findings.map((finding) => withRelativeTimes(finding, startedAt));
   const summary = result.summary.replace(first.summary, () => findings[0]!.summary);
   return { ...result, summary, findings };
 }
 
-function reworded(finding: Finding, startedAt: string): Finding {
+function withRelativeTimes(finding: Finding, startedAt: string): Finding {
   const originUs = timestampOrigin(finding.type, startedAt);
   if (originUs === undefined) return finding;
   const [one, other] = timestampsIn(finding.summary);

@@ -4,7 +4,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 export class GrowingFile implements Disposable {
   readonly #path: string;
   #file: number | undefined;
-  #rest: Buffer = Buffer.alloc(0);
+  #partialLine: Buffer = Buffer.alloc(0);
 
   /** The file need not exist yet. */
   constructor(path: string) {
@@ -13,13 +13,13 @@ export class GrowingFile implements Disposable {
 
   /** The next whole lines; empty if there are none yet. At most `bytesMax` are read at once. */
   read(bytesMax = 2 ** 22): Buffer {
-    this.#file ??= opened(this.#path);
-    if (this.#file === undefined) return this.#rest;
+    this.#file ??= tryOpen(this.#path);
+    if (this.#file === undefined) return this.#partialLine;
     const buffer = Buffer.allocUnsafe(bytesMax);
     const bytes = readSync(this.#file, buffer);
-    const read = Buffer.concat([this.#rest, buffer.subarray(0, bytes)]);
+    const read = Buffer.concat([this.#partialLine, buffer.subarray(0, bytes)]);
     const end = read.lastIndexOf(lineEnd) + 1;
-    this.#rest = read.subarray(end);
+    this.#partialLine = read.subarray(end);
     return read.subarray(0, end);
   }
 
@@ -30,7 +30,7 @@ export class GrowingFile implements Disposable {
 
 const lineEnd = 10;
 
-function opened(path: string): number | undefined {
+function tryOpen(path: string): number | undefined {
   try {
     return openSync(path, 'r');
   } catch {

@@ -1,7 +1,7 @@
 /**
- * Judges a history while it grows: after each answer the operations of its key, or all operations
- * where a check spans keys. A check that has found a violation is done, unless every kind of
- * violation is wanted.
+ * Judges a history while it grows. After a successful operation, the operations on its key are
+ * checked again, or all operations for a check that spans keys. A check stops after its first
+ * violation, unless every kind of violation is wanted.
  *
  * Memory is limited: the keys that have been idle for longest are forgotten first, and then never
  * judged again.
@@ -30,21 +30,21 @@ export function growingHistory(
   budget: Budget,
   { everyKind = false, entriesMax = 1_000_000 }: GrowingOptions = {},
 ): GrowingHistory {
-  const open = new Set(checks);
+  const activeChecks = new Set(checks);
   const reported = new Set<string>();
   const keys = new Map<Key | undefined, Part>();
-  const whole = newPart();
-  let count = 0;
+  const allKeys = newPart();
+  let entryCount = 0;
   const keep = (part: Part, entry: Entry): void => {
     if (part.entries === undefined) return;
     part.entries.push({ ...entry, index: part.entries.length });
-    count += 1;
+    entryCount += 1;
     if (entry.type === 'ok') part.hasGrown = true;
   };
   const forgetIdle = (): void => {
-    for (const part of [...keys.values(), whole]) {
-      if (count <= entriesMax) return;
-      count -= part.entries?.length ?? 0;
+    for (const part of [...keys.values(), allKeys]) {
+      if (entryCount <= entriesMax) return;
+      entryCount -= part.entries?.length ?? 0;
       part.entries = undefined;
     }
   };
@@ -52,23 +52,23 @@ export function growingHistory(
     add(entry) {
       if (!isClient(entry.process)) return;
       const part = keys.get(entry.key) ?? newPart();
-      // The key that was used last is the last one.
+      // Reinserting keeps the map ordered from the least to the most recently used key.
       keys.delete(entry.key);
       keys.set(entry.key, part);
       const needs = (byKey: boolean) => checks.some((check) => check.byKey === byKey);
       if (needs(true)) keep(part, entry);
-      if (needs(false)) keep(whole, entry);
-      if (count > entriesMax) forgetIdle();
+      if (needs(false)) keep(allKeys, entry);
+      if (entryCount > entriesMax) forgetIdle();
     },
     async *judge() {
-      for (const part of [...keys.values(), whole]) {
+      for (const part of [...keys.values(), allKeys]) {
         if (!part.hasGrown || part.entries === undefined) continue;
         part.hasGrown = false;
-        for (const check of open) {
-          if (check.byKey === (part === whole)) continue;
+        for (const check of activeChecks) {
+          if (check.byKey === (part === allKeys)) continue;
           const checker = check.checker.name;
           const findings = await violationsIn(part.entries, check, budget);
-          if (findings.length > 0 && !everyKind) open.delete(check);
+          if (findings.length > 0 && !everyKind) activeChecks.delete(check);
           for (const finding of everyKind ? findings : findings.slice(0, 1)) {
             const kind = `${checker} ${signatureOf(finding)}`;
             if (!reported.has(kind))

@@ -1,10 +1,10 @@
 /**
- * Judges the nodes' traces while they grow, by the invariants whose violations are proved by their
- * events alone.
+ * Judges the nodes' traces while they grow. It uses only invariants whose violation is certain from
+ * the events so far.
  *
- * A node writes an event a moment after its time, so events are judged only when they are old
- * enough to be followed by no earlier one. A node that was paused in that moment is later still:
- * from there on its trace counts as missing.
+ * A node writes an event shortly after it happens, so an event is judged only when it is old enough
+ * that no earlier one can still arrive. A node that was paused in between writes even later; from
+ * that event on, its trace is ignored.
  */
 import { earlyInvariants } from '../../../checkers/early.ts';
 import { openPass } from '../../../checkers/trace-pass.ts';
@@ -53,8 +53,8 @@ export function growingTraces(request: LiveRequest): GrowingTraces {
         const { file, reader, waiting } = source;
         for (let lines; !reader.hasEnded && (lines = file.read()).length > 0;)
           for (const event of reader.read(lines)) receive(source, event);
-        const later = waiting.findIndex(({ timeNs }) => timeNs > untilNs);
-        due.push(...waiting.splice(0, later < 0 ? waiting.length : later));
+        const firstLaterIndex = waiting.findIndex(({ timeNs }) => timeNs > untilNs);
+        due.push(...waiting.splice(0, firstLaterIndex < 0 ? waiting.length : firstLaterIndex));
       }
       judgedNs = untilNs;
       for (const event of due.toSorted((a, b) => a.timeNs - b.timeNs)) pass.read(event);

@@ -1,6 +1,6 @@
 /**
- * Judges a run while its load lasts, so that a violation is reported when it happens. It reports
- * only what the rest of the run cannot explain; the verdict comes from the whole run all the same.
+ * Judges a run during its load, so that a violation is reported when it happens. It reports only
+ * violations that later events cannot explain away. The verdict still comes from the whole run.
  */
 import { startChild } from '../child.ts';
 import type { LiveRequest, Violation } from './messages.ts';

@@ -1,7 +1,7 @@
 /**
- * The process of the live judge. It reads what the run writes, several times a second, and reports
- * violations. It has a low priority and rests for most of the time, so that it does not slow down
- * the load; if it cannot follow, it reports later, or nothing.
+ * The entry point of the live judge's process. It reads the run's files several times a second, and
+ * reports violations. It has a low priority and sleeps most of the time, so that it does not slow
+ * down the load. If it cannot keep up, it reports late or not at all.
  */
 import { flushCompileCache } from 'node:module';
 import { setPriority } from 'node:os';
@@ -19,40 +19,40 @@ import { growingHistory } from './growing-history.ts';
 import { growingTraces } from './growing-traces.ts';
 import type { LiveRequest, Violation } from './messages.ts';
 
-/** Nodes and clients come first, but on a busy host it must still get its turn. */
+/** Lower than nodes and clients, but high enough to get CPU time on a busy host. */
 const niceness = 5;
-const restMsMin = 200;
-/** It rests this many times as long as it worked. */
-const restPerWork = 3;
+const sleepMsMin = 200;
+/** It sleeps this many times as long as it worked. */
+const sleepPerWork = 3;
 /** How long a node may take to write an event. */
-const writeNs = 500 * nsPerMs;
+const writeDelayNs = 500 * nsPerMs;
 const budget = { timeMsMax: 5000, memoryBytesMax: 2 ** 28 };
 
 setPriority(niceness);
 // Node saves the cache at exit, but the parent kills this process.
 flushCompileCache();
 leaveLastWords();
-const watched = endWithParent();
+const parentWatchStarted = endWithParent();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('message', (request: LiveRequest) => void follow(request));
 
-/** Ends with the load. */
+/** Follows the run's files until the load ends. */
 async function follow(request: LiveRequest): Promise<void> {
-  await watched;
+  await parentWatchStarted;
   const checks = request.checks.flatMap((spec) => earlyCheck(spec) ?? []);
   const history = growingHistory(checks, budget, request);
   const file = new GrowingFile(join(request.folder, runFiles.history));
   const traces = growingTraces(request);
   for (let isLoad = true; isLoad;) {
-    const beganMs = performance.now();
+    const startMs = performance.now();
     isLoad = readEntries(file, (entry) => history.add(entry));
-    traces.judge(trueTimeNow() - writeNs).forEach(say);
-    for await (const violation of history.judge()) say(violation);
-    await after(Math.max(restMsMin, restPerWork * (performance.now() - beganMs)));
+    traces.judge(trueTimeNow() - writeDelayNs).forEach(report);
+    for await (const violation of history.judge()) report(violation);
+    await after(Math.max(sleepMsMin, sleepPerWork * (performance.now() - startMs)));
   }
 }
 
-/** False when the load has ended. */
+/** Reads the new entries. Returns false once the load has ended. */
 function readEntries(file: GrowingFile, add: (entry: Entry) => void): boolean {
   for (const line of file.read().toString().split('\n')) {
     if (line === '' || line.startsWith('{"format"')) continue;
@@ -63,4 +63,4 @@ function readEntries(file: GrowingFile, add: (entry: Entry) => void): boolean {
   return true;
 }
 
-const say = (violation: Violation): void => void process.send!(violation);
+const report = (violation: Violation): void => void process.send!(violation);

@@ -1,4 +1,4 @@
-/** What the process of the live judge and its parent tell each other. */
+/** The messages between the live judge's process and its parent. */
 import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { Sized } from '../../core/model/topology.ts';
 

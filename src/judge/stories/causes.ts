@@ -1,42 +1,42 @@
 /**
- * Relates the findings of different checks. A broken invariant of the nodes is usually nearer to
- * the mistake in the code than what clients saw of it.
+ * Relates the findings of different checks. A broken invariant inside the nodes is usually closer
+ * to the bug than the anomaly that clients observed, so it is mentioned and listed early.
  */
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { tracedEvidence } from './occurrence.ts';
 
 /** Adds the invariant that broke first to the story of each check's first violation. */
 export function withInsideStory(checks: readonly CheckResult[]): readonly CheckResult[] {
-  const [inside] = brokenInvariants(checks.flatMap(({ findings }) => findings));
-  if (inside === undefined) return checks;
-  const sentence = `Inside the nodes: ${inside.summary}.`;
-  const inner = inside.clues ?? [];
-  const extended = (check: CheckResult): CheckResult => {
+  const [firstBroken] = brokenInvariants(checks.flatMap(({ findings }) => findings));
+  if (firstBroken === undefined) return checks;
+  const sentence = `Inside the nodes: ${firstBroken.summary}.`;
+  const invariantClues = firstBroken.clues ?? [];
+  const extend = (check: CheckResult): CheckResult => {
     const [first, ...others] = check.findings;
     if (first?.kind !== 'safety' || brokenAtNs(first) !== undefined) return check;
-    const own = first.clues ?? [];
+    const findingClues = first.clues ?? [];
     const clues = [
-      ...inner,
-      ...own.filter(({ name }) => !inner.some((clue) => clue.name === name)),
+      ...invariantClues,
+      ...findingClues.filter(({ name }) => !invariantClues.some((clue) => clue.name === name)),
     ];
     // A story begins with the sentences of its clues.
     const story = [
       sentence,
       ...clues.map((clue) => clue.sentence),
-      ...(first.story ?? []).slice(own.length),
+      ...(first.story ?? []).slice(findingClues.length),
     ];
     return {
       ...check,
       findings: [{ ...first, story, ...(clues.length > 0 && { clues }) }, ...others],
     };
   };
-  return checks.map(extended);
+  return checks.map(extend);
 }
 
 /**
  * Moves broken invariants up, the earliest first. Only the first of `findings` stays before them,
- * as it names the harm, unless it is a cycle of transactions, which says little about its cause.
- * Among violations of liveness, a node's exit comes before the clients that it left waiting.
+ * because it names the damage, unless it is a cycle of transactions, which says little about its
+ * cause. For a liveness violation, a node's exit comes before the clients that it left waiting.
  */
 export function causesFirst(findings: readonly Finding[]): Finding[] {
   const exit = findings.find(({ type }) => type === 'unexpected-exit');

@@ -1,5 +1,5 @@
 /**
- * Adds to a violation's headline the node of the client that observed it, and the faults in force:
+ * Adds to a violation's headline the node of the client that observed it, and the active faults:
  * `(at n4, during partition n2 n4 | n1 n3 n5)`.
  */
 import { headlineLengthMax } from '../../core/text/sentences.ts';
@@ -21,12 +21,14 @@ export function withCircumstances(
   // The headline of an isolation check begins with the level.
   const level = /^not [^:]+: /.exec(result.summary)?.[0] ?? '';
   const findings = result.findings.map((finding) => {
-    const known = isViolation(finding) ? circumstancesOf(finding) : [];
-    // The story has what there is no room for.
-    const fitting = [known, known.slice(0, 1)]
+    const circumstances = isViolation(finding) ? circumstancesOf(finding) : [];
+    // Drops the faults, or everything, if the headline gets too long. The story still has them.
+    const fitting = [circumstances, circumstances.slice(0, 1)]
       .map((parts) => `${finding.summary} (${parts.join(', ')})`)
       .find((text) => level.length + text.length <= headlineLengthMax);
-    return known.length === 0 || fitting === undefined ? finding : { ...finding, summary: fitting };
+    return circumstances.length === 0 || fitting === undefined
+      ? finding
+      : { ...finding, summary: fitting };
   });
   const summary = result.summary.replace(first.summary, () => findings[0]!.summary);
   return { ...result, summary, findings };
@@ -39,28 +41,33 @@ export function withCircumstances(
     const index = entries[isLoss || blamesSecond.has(type) ? 1 : 0];
     const invoke = index === undefined ? undefined : eachEntry(history, index).next().value;
     if (!invoke || !isClient(invoke.process)) return [];
-    const answer = answerTo(invoke, history);
-    const node = answer?.node ?? invoke.node;
-    const inForce = faults
-      .filter(({ fromNs, toNs }) => fromNs < (answer?.timeNs ?? Infinity) && toNs > invoke.timeNs)
+    const completion = answerTo(invoke, history);
+    const node = completion?.node ?? invoke.node;
+    const activeFaults = faults
+      .filter(
+        ({ fromNs, toNs }) => fromNs < (completion?.timeNs ?? Infinity) && toNs > invoke.timeNs,
+      )
       .map((fault) => faultInWords(fault, nodes));
     const wasWritten = (isLoss || type === 'lost-value') && !invoke.f.includes('read');
+    const readVerb = isLoss ? 'read at' : 'at';
+    const verb = wasWritten ? 'acknowledged by' : readVerb;
     return [
-      ...(node === undefined
-        ? []
-        : [`${wasWritten ? 'acknowledged by' : isLoss ? 'read at' : 'at'} ${node}`]),
-      ...(inForce.length === 0 ? [] : [`during ${inForce.join(', ')}`]),
+      ...(node === undefined ? [] : [`${verb} ${node}`]),
+      ...(activeFaults.length === 0 ? [] : [`during ${activeFaults.join(', ')}`]),
     ];
   }
 }
 
-/** Their evidence begins with the rightful holder of a lock. */
+/**
+ * Finding types whose first entry is the rightful holder of a lock, and whose second is at fault.
+ */
 const blamesSecond = new Set(['stale-token', 'stale-token-accepted']);
 
-/** The story of an action names its node and the faults on its path. */
+/** Excludes findings about actions, because their stories already name the node and the faults. */
 const isViolation = ({ kind, type }: Finding): boolean =>
   kind === 'safety' && !actionFindings.has(type);
 
+/** The completion of an invocation, which is the next entry of the same process. */
 export function answerTo(invoke: Entry, history: HistoryEntries): Entry | undefined {
   for (const entry of eachEntry(history, invoke.index + 1))
     if (entry.process === invoke.process) return entry;

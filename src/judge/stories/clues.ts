@@ -1,4 +1,7 @@
-/** Asks the patterns what the traces show around a finding (`src/core/seams/clue.ts`). */
+/**
+ * Collects clues for a finding: sentences about what the nodes' traces show around its time. Each
+ * pattern supplies its own finders (`src/core/seams/clue.ts`).
+ */
 import { clueFinders } from '../../../checkers/invariants.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { type ClueFinder, only, type Subject, type TracedClue } from '../../core/seams/clue.ts';
@@ -11,15 +14,16 @@ import type { Occurrence } from './occurrence.ts';
 const eventsMax = 500_000;
 const cluesMax = 3;
 
-const read = new WeakMap<Trace, readonly Traced[]>();
+const eventsByTrace = new WeakMap<Trace, readonly Traced[]>();
 
 /**
- * The events that stories need; of a long trace only those about roles. None of a damaged trace: a
- * missing event could reverse what the others say.
+ * The trace events that stories need. For a long trace these are only the events about leadership.
+ * For a damaged trace there are none, because a missing event could reverse the meaning of the
+ * others.
  */
 export function storyEvents(trace: Trace): readonly Traced[] {
-  const events = read.get(trace) ?? readEvents(trace);
-  read.set(trace, events);
+  const events = eventsByTrace.get(trace) ?? readEvents(trace);
+  eventsByTrace.set(trace, events);
   return events;
 }
 
@@ -61,11 +65,13 @@ export function cluesOf(
   return clues.filter(({ name }) => name !== 'restart' || restarts === 1).slice(0, cluesMax);
 }
 
-/** A user's nodes and checkers may record anything, and an explanation must not cost a verdict. */
+/**
+ * Ignores errors: a user's nodes may record anything, and an explanation must not lose a verdict.
+ */
 function foundBy(finder: ClueFinder, events: readonly Traced[], subject: Subject): TracedClue[] {
   try {
-    const own = only(events, ...finder.reads);
-    return own.length === 0 ? [] : [...finder.find(own, subject)];
+    const relevant = only(events, ...finder.reads);
+    return relevant.length === 0 ? [] : [...finder.find(relevant, subject)];
   } catch {
     return [];
   }
@@ -97,8 +103,8 @@ function subjectOf(
 }
 
 /**
- * The first one during the finding, if possible at one of its nodes; otherwise the last one before
- * it; otherwise one without a time.
+ * Picks one clue: the first during the finding, if possible at one of its nodes; otherwise the last
+ * one before it; otherwise one without a time.
  */
 function nearest(
   clues: readonly TracedClue[],

@@ -1,4 +1,7 @@
-/** The sentence about the faults during a finding, or else about the last one before it. */
+/**
+ * Writes the sentence about the faults that were active during a finding, or else about the last
+ * one before it.
+ */
 import type { Disturbance } from '../../../checkers/availability/disturbances.ts';
 import { offsetText } from '../../core/text/duration.ts';
 import { effectsIn, effectText, lossText } from '../../core/faults/fault-effect.ts';
@@ -10,56 +13,61 @@ const faultsMax = 3;
 
 export function faultStory(
   occurrence: Occurrence,
-  all: readonly Disturbance[],
+  faults: readonly Disturbance[],
   input: CheckInput,
 ): string[] {
-  if (all.length === 0) return [];
+  if (faults.length === 0) return [];
   const {
-    calls: [seen],
+    calls: [observer],
     missed,
     nodes,
     fromNs,
     toNs,
   } = occurrence;
   const name = (fault: Disturbance) => faultName(fault, nodes, input.nodes);
-  const begun = all.filter((fault) => fault.fromNs < toNs);
-  if (begun.length === 0)
-    return all.some(({ what }) => what !== 'exit') ? ['It happened before the first fault.'] : [];
-  if (seen === undefined) {
+  const started = faults.filter((fault) => fault.fromNs < toNs);
+  if (started.length === 0)
+    return faults.some(({ what }) => what !== 'exit')
+      ? ['It happened before the first fault.']
+      : [];
+  if (observer === undefined) {
     // Damage to a node's state outlasts its fault, so earlier faults of these nodes count too.
-    const own = begun.filter(
+    const relevant = started.filter(
       (fault) => fault.toNs > fromNs || nodes.some((node) => fault.touched?.has(node)),
     );
-    const named = (own.length > 0 ? own.slice(-faultsMax) : begun.slice(-1)).map(
+    const named = (relevant.length > 0 ? relevant.slice(-faultsMax) : started.slice(-1)).map(
       (fault) => `${name(fault)}, ${progressAt(toNs, fault)}`,
     );
     return [`Faults until then: ${named.join('; ')}.`];
   }
-  const when =
+  const period =
     missed === undefined
-      ? `during ${callName(seen)}`
-      : `from ${callName(missed)} to ${callName(seen)}`;
-  const inForce = begun.filter((fault) => fault.toNs > fromNs);
-  if (inForce.length === 0) {
-    const last = begun.reduce((a, b) => (b.toNs >= a.toNs ? b : a));
+      ? `during ${callName(observer)}`
+      : `from ${callName(missed)} to ${callName(observer)}`;
+  const active = started.filter((fault) => fault.toNs > fromNs);
+  if (active.length === 0) {
+    const last = started.reduce((a, b) => (b.toNs >= a.toNs ? b : a));
     return [
-      `No fault was active ${when}; the last one, ${name(last)}, had ended ${offsetText(last.toNs, fromNs)}.`,
+      `No fault was active ${period}; the last one, ${name(last)}, had ended ${offsetText(last.toNs, fromNs)}.`,
     ];
   }
-  const first = missed ?? seen;
-  const origin = missed?.invoke.f === seen.invoke.f ? 'first' : first.invoke.f;
+  const first = missed ?? observer;
+  const origin = missed?.invoke.f === observer.invoke.f ? 'first' : first.invoke.f;
   const ended = first.answer.type === 'ok' ? 'returned' : 'ended';
-  const named = mostVaried(inForce).map(
+  const named = mostVaried(active).map(
     (fault) =>
       `${name(fault)}, started ${offsetText(fault.fromNs, first.answer.timeNs)} the ${origin} ${ended}`,
   );
-  const more = inForce.length - named.length;
+  const more = active.length - named.length;
   return [
-    `Faults ${when}: ${named.join('; ')}${more > 0 ? `; ${inForce.length} faults in all` : ''}.`,
+    `Faults ${period}: ${named.join('; ')}${more > 0 ? `; ${active.length} faults in all` : ''}.`,
   ];
 }
 
-/** Healing is a change too, such as the jump of a clock, and is confirmed only later. */
+/**
+ * Describes the fault's state at a time. It mentions the start of healing, which is a change too (a
+ * clock jumps back), and is confirmed only later.
+ */
 function progressAt(timeNs: number, fault: Disturbance): string {
   if (fault.toNs < timeNs) return `ended ${offsetText(fault.toNs, timeNs)}`;
   const started = `started ${offsetText(fault.fromNs, timeNs)}`;
@@ -69,7 +77,7 @@ function progressAt(timeNs: number, fault: Disturbance): string {
   return `${started}; ${healing} ${offsetText(stop.timeNs, timeNs)}`;
 }
 
-/** The first of each family: otherwise many partitions would hide the one power loss. */
+/** Picks the first fault of each family, so that many partitions do not hide one power loss. */
 function mostVaried(faults: readonly Disturbance[]): Disturbance[] {
   const families = [...Map.groupBy(faults, familyOf).values()];
   return families.length === 1
@@ -92,10 +100,10 @@ function faultName(
   nodes: readonly string[],
 ): string {
   if (fault.source === undefined) return `exit of ${[...(fault.touched ?? [])].join(' ')}`;
-  const answer = fault.source.start.completion;
-  if (answer?.type !== 'ok') return `${fault.what} (unconfirmed)`;
+  const completion = fault.source.start.completion;
+  if (completion?.type !== 'ok') return `${fault.what} (unconfirmed)`;
   if (fault.what === 'succession') return 'succession (one leader after another is cut off)';
-  const effects = effectsIn(answer.value);
+  const effects = effectsIn(completion.value);
   const targets: string[] = nodes.filter((node) => Object.hasOwn(effects, node));
   if (targets.length === 0)
     return `${faultInWords(fault, nodes)}${fault.leader === undefined ? '' : ` (${fault.leader} led at its start)`}`;
@@ -106,8 +114,9 @@ function faultName(
     .replace(/^clock$/, 'clock skew');
   const loss = lossText(targets.map((target) => effects[target]));
   if (loss !== undefined) {
-    const own = targets.length > 1 && involved.includes(node) && effect?.includes(' file') === true;
-    return `${family} of ${targets.join(' ')} (${loss}${own ? `; ${node} ${effect}` : ''})`;
+    const showsNodeEffect =
+      targets.length > 1 && involved.includes(node) && effect?.includes(' file') === true;
+    return `${family} of ${targets.join(' ')} (${loss}${showsNodeEffect ? `; ${node} ${effect}` : ''})`;
   }
   const detail = effect === undefined ? '' : ` (${targets.length > 1 ? `${node}: ` : ''}${effect})`;
   return `${family} of ${targets.join(' ')}${detail}`;

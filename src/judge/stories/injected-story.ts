@@ -1,4 +1,7 @@
-/** Adds the faults that the simulator injected by itself to what a story says about faults. */
+/**
+ * Adds the simulator's background faults (random connection resets and slow messages, which no
+ * nemesis caused) to the story of a finding.
+ */
 import { offsetText } from '../../core/text/duration.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
@@ -13,22 +16,27 @@ interface Span {
 }
 
 /**
- * `told` is about the faults of nemeses. The result is one entry too, because the terminal shows
- * only the last entry about faults.
+ * Merges them with the sentences about the faults of nemeses. The result is a single entry, because
+ * the terminal shows only the last entry about faults.
  */
 export function withInjected(
-  told: readonly string[],
+  nemesisSentences: readonly string[],
   span: Span,
   injected: Injected | undefined,
 ): readonly string[] {
-  const own =
+  const simulatorSentences =
     injected === undefined ? [] : [...resetStory(injected, span), ...delayStory(injected)];
-  if (own.length === 0) return told;
-  const ofNemeses = told.map((sentence) =>
+  if (simulatorSentences.length === 0) return nemesisSentences;
+  const qualified = nemesisSentences.map((sentence) =>
     sentence.replace(/\b(no|first) fault\b/i, '$1 fault of a nemesis'),
   );
-  const hadNone = ofNemeses.some((sentence, i) => sentence !== told[i]);
-  return [(hadNone ? [...own, ...ofNemeses] : [...ofNemeses, ...own]).join(' ')];
+  const hadNoNemesisFault = qualified.some((sentence, i) => sentence !== nemesisSentences[i]);
+  return [
+    (hadNoNemesisFault
+      ? [...simulatorSentences, ...qualified]
+      : [...qualified, ...simulatorSentences]
+    ).join(' '),
+  ];
 }
 
 /** The damage of a reset may be seen much later, so an earlier one is named too. */
@@ -36,25 +44,27 @@ function resetStory({ resets }: Injected, { fromNs, toNs, calls }: Span): string
   const before = resets.filter(({ atNs }) => atNs < fromNs);
   const during = resets.filter(({ atNs }) => fromNs <= atNs && atNs <= toNs);
   const key = calls?.[0]?.invoke.key;
-  // A client knows that its own request may have taken effect, so links between nodes say more.
+  // Prefers resets between nodes, because a client knows that its request may have taken effect.
   const weight = (reset: InjectedReset): number =>
     hasLostWrite(reset)
-      ? 1 + Number(reset.from !== clientsHost) + 2 * Number(names(reset, key))
+      ? 1 + Number(reset.from !== clientsHost) + 2 * Number(mentionsKey(reset, key))
       : 0;
-  const best = (some: readonly InjectedReset[]) =>
-    some.toSorted((a, b) => weight(a) - weight(b)).at(-1);
+  const best = (candidates: readonly InjectedReset[]) =>
+    candidates.toSorted((a, b) => weight(a) - weight(b)).at(-1);
   const earlier = best(before);
-  const then = best(during);
+  const concurrent = best(during);
   const among = during.length === 1 ? '' : `${grouped(during.length)} connections, among them `;
   return [
-    ...(earlier === undefined || (then !== undefined && weight(then) >= weight(earlier))
+    ...(earlier === undefined || (concurrent !== undefined && weight(concurrent) >= weight(earlier))
       ? []
       : [`The simulator had reset ${resetText(earlier)}, ${offsetText(earlier.atNs, fromNs)}.`]),
-    ...(then === undefined ? [] : [`Meanwhile the simulator reset ${among}${resetText(then)}.`]),
+    ...(concurrent === undefined
+      ? []
+      : [`Meanwhile the simulator reset ${among}${resetText(concurrent)}.`]),
   ];
 }
 
-const names = ({ unanswered = '' }: InjectedReset, key: Key | undefined): boolean =>
+const mentionsKey = ({ unanswered = '' }: InjectedReset, key: Key | undefined): boolean =>
   key !== undefined && unanswered.split(/[^\w-]+/).includes(String(key));
 
 const hasLostWrite = ({ unanswered }: InjectedReset): boolean =>

@@ -1,4 +1,4 @@
-/** Quotes what a node printed last before it ended by itself. */
+/** Quotes the last lines that a node logged before it exited unexpectedly. */
 import { stripVTControlCharacters } from 'node:util';
 import { fields } from '../../core/data/fields.ts';
 import { eachEntry, marksIn } from '../../core/history/entry-columns.ts';
@@ -40,5 +40,5 @@ export function lastLines({ type, entries }: Finding, { history, logs }: CheckIn
 }
 
 /** Only the first frame of a stack is kept, or the frames would displace the message. */
-const isFiller = (text: string, before: string): boolean =>
-  (text.startsWith('at ') && before.startsWith('at ')) || /^Node\.js v\d/.test(text);
+const isFiller = (text: string, previous: string): boolean =>
+  (text.startsWith('at ') && previous.startsWith('at ')) || /^Node\.js v\d/.test(text);

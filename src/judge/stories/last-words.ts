@@ -1,6 +1,6 @@
 /**
- * For processes that run a user's code for a parent: writes the reason for an unexpected end as the
- * last line on stderr, where `startChild` reads it.
+ * For child processes that run a user's code: writes the reason for an unexpected exit as the last
+ * line on stderr, where the parent's `startChild` reads it.
  */
 import { writeSync } from 'node:fs';
 import { refuseExit } from '../../config/sudden-exit.ts';
@@ -9,12 +9,12 @@ import { exitStatus, messageOf } from '../../core/errors.ts';
 
 /** Stays active until this process ends. */
 export function leaveLastWords(): void {
-  refuseExit((place) => `${place} called process.exit()`);
+  refuseExit((callSite) => `${callSite} called process.exit()`);
   process.on('uncaughtException', (thrown: unknown) => {
-    const place = thrown instanceof Error ? userPlaceIn(thrown.stack) : undefined;
-    const where = place === undefined ? '' : `${place}: `;
+    const callSite = thrown instanceof Error ? userPlaceIn(thrown.stack) : undefined;
+    const location = callSite === undefined ? '' : `${callSite}: `;
     const [message = ''] = messageOf(thrown).split('\n', 1);
-    writeSync(2, `${where}uncaught error: ${message}\n`);
+    writeSync(2, `${location}uncaught error: ${message}\n`);
     process.exit(exitStatus.harness);
   });
 }

@@ -1,4 +1,6 @@
-/** Which node answered an operation, and which leader it believed in, according to the traces. */
+/**
+ * Finds in the traces which node served an operation, and which node it believed to be the leader.
+ */
 import { durationText } from '../../core/text/duration.ts';
 import { only } from '../../core/seams/clue.ts';
 import { firstWhere } from '../../core/data/sorted.ts';
@@ -28,31 +30,41 @@ export function whoAnswered(call: Call, events: readonly Traced[], originNs: num
   const reached = answer.node ?? invoke.node;
   if (reached === undefined) return [];
   const node = relayedFrom(call, events, originNs) ?? reached;
-  const first = invoke.node ?? reached;
-  const tried = reached === first || reached === node ? first : `${first} and then ${reached}`;
-  const asked = `Client ${invoke.process} asked ${tried}${tried === node ? '' : `, served by ${node}`}`;
+  const firstTarget = invoke.node ?? reached;
+  const tried =
+    reached === firstTarget || reached === node
+      ? firstTarget
+      : `${firstTarget} and then ${reached}`;
+  const intro = `Client ${invoke.process} asked ${tried}${tried === node ? '' : `, served by ${node}`}`;
   const fromNs = originNs + invoke.timeNs;
-  const known = leadershipAt(only(events, ...roleEvents), node, fromNs, originNs + answer.timeNs);
-  if (known === undefined) return [`${asked}.`];
-  const { leader, successor } = known;
+  const leadership = leadershipAt(
+    only(events, ...roleEvents),
+    node,
+    fromNs,
+    originNs + answer.timeNs,
+  );
+  if (leadership === undefined) return [`${intro}.`];
+  const { leader, successor } = leadership;
   if (successor === undefined)
-    return [`${asked}, which ${leader === node ? 'acted as the leader' : `followed ${leader}`}.`];
+    return [`${intro}, which ${leader === node ? 'acted as the leader' : `followed ${leader}`}.`];
   const belief = leader === node ? 'no longer led' : `still believed that ${leader} led`;
   const election = `${successor.node} had been elected ${durationText(fromNs - successor.timeNs)} before`;
-  return [`${asked}, which ${belief}; ${election}.`];
+  return [`${intro}, which ${belief}; ${election}.`];
 }
 
-/** The leader whose answer the client's node passed on. A request's id has `/CLIENT@` in it. */
+/** The leader whose reply the client's node forwarded. A request's id contains `/CLIENT@`. */
 export function relayedFrom(
   { invoke, answer }: Call,
   events: readonly Traced[],
   originNs: number,
 ): string | undefined {
-  const after = (timeNs: number) =>
+  const indexAfter = (timeNs: number) =>
     firstWhere(0, events.length, (i) => events[i]!.timeNs > originNs + timeNs);
-  return only(events.slice(after(invoke.timeNs), after(answer.timeNs)), 'answer-relayed').findLast(
-    ({ node, request }) => node === answer.node && request.includes(`/${invoke.process}@`),
-  )?.leader;
+  return only(
+    events.slice(indexAfter(invoke.timeNs), indexAfter(answer.timeNs)),
+    'answer-relayed',
+  ).findLast(({ node, request }) => node === answer.node && request.includes(`/${invoke.process}@`))
+    ?.leader;
 }
 
 /** Undefined unless `node` believed in one leader from `fromNs` to `toNs`, in true time. */

@@ -1,4 +1,4 @@
-/** When a finding happened, and the operations or trace events that show it. */
+/** Locates a finding in the run: when it happened, and which operations or trace events show it. */
 import { eachEntry } from '../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient } from '../../core/history/entry.ts';
 import type { Traced } from '../../core/model/trace.ts';
@@ -24,10 +24,12 @@ export interface Occurrence {
 
 const evidenceMax = 20;
 
-/** Their evidence begins with the two operations that had the same effect, in either order. */
+/**
+ * Finding types whose evidence begins with two operations that had the same effect, in any order.
+ */
 const duplicates = new Set(['duplicated-element', 'duplicated-record', 'duplicate-id']);
 
-/** Their evidence may begin with the earlier of two operations. */
+/** Finding types whose evidence may begin with the earlier of two operations. */
 const earlierFirst = new Set([
   ...duplicates,
   'inconsistent-offset',
@@ -45,9 +47,10 @@ export function occurrenceOf(finding: Finding, history: History): Occurrence | u
   const entries = [...new Set(finding.entries.slice(0, evidenceMax))].flatMap(
     (index) => eachEntry(history, index).next().value ?? [],
   );
-  const ended = entries.flatMap((entry) => callOf(entry, history) ?? []);
-  const calls = ended.filter(({ answer }) => answer.type === 'ok');
-  if (calls.length > 0 && calls[0]!.invoke === entries[0]) return ofCalls(finding, calls, ended);
+  const completed = entries.flatMap((entry) => callOf(entry, history) ?? []);
+  const calls = completed.filter(({ answer }) => answer.type === 'ok');
+  if (calls.length > 0 && calls[0]!.invoke === entries[0])
+    return ofCalls(finding, calls, completed);
   const evidence = tracedEvidence(finding);
   const { fromNs, toNs, node } = (finding.details ?? entries[0]?.value ?? {}) as Record<
     string,
@@ -81,19 +84,26 @@ export function tracedEvidence({ details }: Finding): Traced[] {
     .slice(-evidenceMax);
 }
 
-function ofCalls({ type }: Finding, named: readonly Call[], ended: readonly Call[]): Occurrence {
+function ofCalls(
+  { type }: Finding,
+  successful: readonly Call[],
+  completed: readonly Call[],
+): Occurrence {
   const calls = earlierFirst.has(type)
-    ? [...named.slice(0, 2).toSorted((a, b) => b.answer.index - a.answer.index), ...named.slice(2)]
-    : named;
-  const seen = calls[0]!;
+    ? [
+        ...successful.slice(0, 2).toSorted((a, b) => b.answer.index - a.answer.index),
+        ...successful.slice(2),
+      ]
+    : successful;
+  const observer = calls[0]!;
   const earlier = calls
     .slice(1, type === 'lost-element' || earlierFirst.has(type) ? 2 : undefined)
-    .filter(({ answer }) => answer.index < seen.invoke.index)
+    .filter(({ answer }) => answer.index < observer.invoke.index)
     .toSorted((a, b) => b.answer.index - a.answer.index);
-  // What is applied twice was often retried, and ended without an answer.
+  // An operation that was applied twice was often retried, and ended without a response.
   const missed =
     duplicates.has(type) || type === 'counter-too-high'
-      ? (calls[1] ?? ended[1])
+      ? (calls[1] ?? completed[1])
       : (earlier.find(({ invoke }) => !invoke.f.includes('read')) ?? earlier[0]);
   const nodes = calls.flatMap(({ answer }) => answer.node ?? []);
   return {
@@ -101,8 +111,8 @@ function ofCalls({ type }: Finding, named: readonly Call[], ended: readonly Call
     missed,
     evidence: [],
     nodes,
-    fromNs: Math.min(seen.invoke.timeNs, (missed ?? seen).invoke.timeNs),
-    toNs: seen.answer.timeNs,
+    fromNs: Math.min(observer.invoke.timeNs, (missed ?? observer).invoke.timeNs),
+    toNs: observer.answer.timeNs,
   };
 }
 

@@ -1,6 +1,7 @@
 /**
- * The sentences under a violation's headline: what the nodes traced, who answered the client, and
- * the faults. They state recorded facts, and never claim a cause.
+ * Adds a story to each violation: the sentences under its headline that say what the nodes traced,
+ * which node served the client, and which faults were active. Stories state recorded facts, and
+ * never claim a cause.
  */
 import { disturbancesIn } from '../../../checkers/availability/disturbances.ts';
 import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
@@ -19,31 +20,31 @@ const storiesMax = 20;
 /** Reading the traces of a longer history could exhaust the budget of a finished check. */
 const tracedEntriesMax = 200_000;
 
-/** A history without its run has no traces, and its faults have no evidence: it gets no stories. */
+/** A history without its run's folder gets no stories, because it has no traces and no nodes. */
 export function withStories(result: CheckResult, input: StoryInput): CheckResult {
   const { history, trace, nodes } = input;
   if (nodes.length === 0 || result.findings.every(({ kind }) => kind === 'note')) return result;
   const faults = disturbancesIn(marksIn(history), nodes);
   const events = entryCount(history) > tracedEntriesMax ? [] : storyEvents(trace);
-  const tellActions = actionTeller(input);
-  const withStory = (finding: Finding, place: number): Finding => {
-    if (place >= storiesMax || finding.kind === 'note') return finding;
-    const ofActions = tellActions(finding);
+  const explainActions = actionTeller(input);
+  const withStory = (finding: Finding, index: number): Finding => {
+    if (index >= storiesMax || finding.kind === 'note') return finding;
+    const ofActions = explainActions(finding);
     if (ofActions !== undefined) return ofActions;
     const occurrence = occurrenceOf(finding, history);
     if (occurrence === undefined) return finding;
     const isFirstOfType = result.findings.find(({ type }) => type === finding.type) === finding;
     const clues = isFirstOfType ? cluesOf(finding, occurrence, events, input) : [];
-    const named = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
-    const [seen] = occurrence.calls;
+    const clueNodes = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
+    const [observer] = occurrence.calls;
     const story = [
       ...lastLines(finding, input),
       ...clues.map(({ sentence }) => sentence),
       ...(finding.story ?? []),
-      ...(seen === undefined ? [] : whoAnswered(seen, events, history.header.originNs)),
+      ...(observer === undefined ? [] : whoAnswered(observer, events, history.header.originNs)),
       ...withInjected(
         faultStory(
-          { ...occurrence, nodes: [...occurrence.nodes, ...named] },
+          { ...occurrence, nodes: [...occurrence.nodes, ...clueNodes] },
           inStep(faults, finding, input),
           input,
         ),

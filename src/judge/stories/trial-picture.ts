@@ -1,4 +1,8 @@
-/** Gives each finding of an exploration the statements of its trial, ranked by relevance. */
+/**
+ * Adds a table of interleaved statements to each finding of `dsp explore`. It shows the trial (one
+ * execution of the requests under test) that exposed the finding, with one column per request. Rows
+ * are ranked by relevance, so that a long table can be cut.
+ */
 import { type ExploreDetails, exploreDetailsOf } from '../../core/findings/explore.ts';
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
@@ -18,8 +22,8 @@ import {
 } from './actions/wire/statement.ts';
 import { isOnTables, type Subject } from './actions/wire/subject.ts';
 
-/** Its `action` is its column. */
-type Placed = Statement & Recorded & { readonly action: number };
+/** A statement whose `action` is the index of its column. */
+type ColumnStatement = Statement & Recorded & { readonly action: number };
 
 /** Later findings keep fewer rows, so that the verdict stays small. */
 const rowsMaxAt = (position: number): number => (position < 5 ? 200 : 24);
@@ -28,10 +32,10 @@ export function withTrialPictures(result: CheckResult, { history }: CheckInput):
   const findings = result.findings.map((finding, position) => {
     const details = exploreDetailsOf(finding);
     if (details === undefined) return finding;
-    const told = details.effect === '' ? finding : { ...finding, story: [details.effect] };
-    if (details.trialIndex === undefined) return told;
+    const explained = details.effect === '' ? finding : { ...finding, story: [details.effect] };
+    if (details.trialIndex === undefined) return explained;
     const trial = eachEntry(history, details.trialIndex).next().value?.value as Trial;
-    return { ...told, interleaving: trialPicture(trial, details, rowsMaxAt(position)) };
+    return { ...explained, interleaving: trialPicture(trial, details, rowsMaxAt(position)) };
   });
   return { ...result, findings };
 }
@@ -44,13 +48,13 @@ const injections: Record<Failure['kind'], string> = {
 
 function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): Interleaving {
   const { requests } = details.subject;
-  const all = placed(trial.observed.statements, requests.length);
+  const statements = assignColumns(trial.observed.statements, requests.length);
   const columns = requests.map(({ id, line, node }) => `${id}, ${line} (${node})`);
-  if (all.some(({ actor }) => actor === undefined)) columns.push('in the background');
-  const byColumn = columns.map((_, column) => all.filter(({ action }) => action === column));
-  const subject = differingData(details, all);
+  if (statements.some(({ actor }) => actor === undefined)) columns.push('in the background');
+  const byColumn = columns.map((_, column) => statements.filter(({ action }) => action === column));
+  const subject = differingData(details, statements);
   const ranked = rankTrial(trial, byColumn, subject);
-  const rowsOf = (statement: Placed): InterleavingRow[] => {
+  const rowsOf = (statement: ColumnStatement): InterleavingRow[] => {
     const { action: column, failure, isError, result = '' } = statement;
     const position = { column, relevance: ranked.get(statement)! };
     const rows = statementRows(statement, position, 'the other request', subject.columns);
@@ -60,15 +64,16 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
     return [...rows.slice(0, -1), { ...rows.at(-1)!, trouble }];
   };
   const replies = trial.observed.replies.flatMap((reply, column): InterleavingRow[] => {
-    const last = byColumn[column]?.findLast(({ isLate }) => !isLate) ?? all.at(-1);
+    const last = byColumn[column]?.findLast(({ isLate }) => !isLate) ?? statements.at(-1);
     if (reply === null || last === undefined) return [];
     const row = { column, timeNs: endNs(last), text: reply.status, relevance: ranks.central };
     return [{ ...row, kind: 'reply', ...(reply.assertion && { trouble: reply.assertion }) }];
   });
-  return { columns, rows: limited(inOrder([...all.flatMap(rowsOf), ...replies]), rowsMax) };
+  return { columns, rows: limited(inOrder([...statements.flatMap(rowsOf), ...replies]), rowsMax) };
 }
 
-function placed(recorded: readonly Recorded[], workerColumn: number): Placed[] {
+/** Assigns the statements to columns. Those of no request go to `workerColumn`. */
+function assignColumns(recorded: readonly Recorded[], workerColumn: number): ColumnStatement[] {
   const exchanges = recorded.map((statement) => {
     const { heldNs: _, injectedBy: __, ...each } = statement;
     const holder =
@@ -80,42 +85,49 @@ function placed(recorded: readonly Recorded[], workerColumn: number): Placed[] {
     const waitedFor = holder && { connection: holder.connection, until: brief(holder) };
     return { ...(waitedFor && { waitedFor }), ...each, action: each.actor ?? workerColumn };
   });
-  const all = statementsOf(exchanges) as Placed[];
+  const statements = statementsOf(exchanges) as ColumnStatement[];
   // Statements that only set up a session are left out, unless one was made to fail.
   for (const each of exchanges)
-    if (each.failure && !all.some(({ id }) => id === each.id)) {
-      const transaction: Placed[] = [];
+    if (each.failure && !statements.some(({ id }) => id === each.id)) {
+      const transaction: ColumnStatement[] = [];
       transaction.push({ ...each, access: accessOf(each.protocol, each.text), transaction });
-      all.push(...transaction);
+      statements.push(...transaction);
     }
-  return all;
+  return statements;
 }
 
 /** The tables and columns that the comparison names. */
-function differingData({ comparison }: ExploreDetails, all: readonly Placed[]): Subject {
+function differingData(
+  { comparison }: ExploreDetails,
+  statements: readonly ColumnStatement[],
+): Subject {
   const labels = comparison.rows.map(({ label }) => label.replace(/ \(.*/s, '').toLowerCase());
   const words = new Set(labels.flatMap((label) => label.split(/[ .:]/)));
-  const used = new Set(all.flatMap(({ access }) => access.writes.concat(access.reads)));
+  const used = new Set(statements.flatMap(({ access }) => access.writes.concat(access.reads)));
   const tables = [...used].filter((table) => words.has(table.toLowerCase()));
   return { tables, columns: labels.flatMap((label) => label.split('.').slice(1)), values: [] };
 }
 
+/**
+ * Ranks the statements. Most relevant are those that dsp interfered with, their retries, the first
+ * writes of the differing columns, and reads that missed a write.
+ */
 function rankTrial(
   { disturbance }: Trial,
-  columns: readonly (readonly Placed[])[],
+  columns: readonly (readonly ColumnStatement[])[],
   subject: Subject,
 ): Map<Statement, number> {
-  const all = columns.flat();
+  const statements = columns.flat();
   const isRace = disturbance.kind === 'race';
-  const aimed = all.filter(({ id, failure }) =>
+  const targeted = statements.filter(({ id, failure }) =>
     isRace ? disturbance.switches.includes(id) : failure,
   );
   const misses = isRace ? leadingMisses(columns, subject) : [];
   const retries = isRace
     ? []
-    : aimed.flatMap(
+    : targeted.flatMap(
         (failed) =>
-          all.find(
+          statements.find(
             (each) =>
               each.arrivedNs > failed.arrivedNs &&
               each.text === failed.text &&
@@ -123,24 +135,26 @@ function rankTrial(
           ) ?? [],
       );
   const assignments = columns.flatMap(
-    (own) =>
-      own.find(
+    (column) =>
+      column.find(
         (each) =>
           isOnTables(each, subject) &&
           each.access.assigns?.some((name) => subject.columns.includes(name.toLowerCase())),
       ) ?? [],
   );
   const central = [
-    ...aimed,
+    ...targeted,
     ...assignments,
     ...retries,
     ...misses.flatMap(({ read, write }) => [read, write]),
   ];
   const ranked = rankStatements(columns, central, subject);
-  for (const own of columns) {
-    const [write, ...later] = own.filter((each) => tookEffect(each) && isOnTables(each, subject));
+  for (const column of columns) {
+    const [write, ...later] = column.filter(
+      (each) => tookEffect(each) && isOnTables(each, subject),
+    );
     const repeated = later.findLast(({ text }) => text === write!.text);
-    const read = own.findLast(
+    const read = column.findLast(
       (each) =>
         each.access.kind === 'read' &&
         isOnTables(each, subject) &&

@@ -1,6 +1,10 @@
 /**
- * The story and the picture of a finding about actions, from the history and the wire log. They
- * open on the request that did it, not on the check that noticed, and never claim a cause.
+ * Explains a finding about actions (operations in the user's terms, such as `deposit 17`). From the
+ * history and the wire log it adds a story (a few sentences), a sequence diagram, and a table of
+ * interleaved statements.
+ *
+ * The story starts with the request that caused the violation, not with the check that noticed it.
+ * It states recorded facts, and never claims a cause.
  */
 import { fields } from '../../../core/data/fields.ts';
 import { present } from '../../../core/data/present.ts';
@@ -40,53 +44,62 @@ import {
 } from './wire/wire-story.ts';
 import { inStep, stepOf } from '../../finding-steps.ts';
 
-interface Run {
+interface RunData {
   readonly input: StoryInput;
   readonly performed: readonly PerformedAction[];
   readonly trafficAt: (atNs: number) => Traffic;
 }
 
-/** For the first finding of each kind, and for the others. */
+/** The row limits of the table, for the first finding of each kind and for the others. */
 const firstRowsMax = 120;
 const otherRowsMax = 24;
 
-/** Returns a function that tells a finding anew, or gives undefined if it is not about actions. */
+/** Returns a function that explains a finding, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
-  let run: Run | undefined;
-  const strikes = new WeakMap<Traffic, readonly Strike[]>();
-  const firsts = new Map<string, string>();
-  return (given) => {
-    if (!actionFindings.has(given.type)) return undefined;
+  let run: RunData | undefined;
+  const faultsByTraffic = new WeakMap<Traffic, readonly Strike[]>();
+  const firstSummaryByKind = new Map<string, string>();
+  return (original) => {
+    if (!actionFindings.has(original.type)) return undefined;
     const performed = run?.performed ?? actionsIn(eachEntry(input.history));
     run ??= { input, performed, trafficAt: trafficReader(input, performed) };
-    const culprits = given.type === 'invariant-broken' ? culpritsIn(given, run) : undefined;
-    const entries = culprits?.actions.map(({ index }) => index) ?? given.entries;
-    const summary = culprits ? withRow(given.summary, culprits) : given.summary;
-    const finding = { ...given, entries, summary };
+    const culprits = original.type === 'invariant-broken' ? culpritsIn(original, run) : undefined;
+    const entries = culprits?.actions.map(({ index }) => index) ?? original.entries;
+    const summary = culprits ? withRow(original.summary, culprits) : original.summary;
+    const finding = { ...original, entries, summary };
     const actions = actionsOf(finding, input.history);
     if (actions.length === 0) return undefined;
     const traffic = run.trafficAt(actions[0]!.fromNs);
-    if (!strikes.has(traffic))
-      strikes.set(traffic, withOwners(strikesIn(input), performed, traffic.all));
-    const kind = `${given.type} ${given.title}`;
-    if (!firsts.has(kind)) firsts.set(kind, given.summary);
-    const isFirst = firsts.get(kind) === given.summary;
-    const own = inStep(strikes.get(traffic)!, finding, input);
-    const scene = { ...run, finding, actions, traffic, strikes: own, isFirst };
-    return tell(scene, culprits);
+    if (!faultsByTraffic.has(traffic))
+      faultsByTraffic.set(traffic, withOwners(strikesIn(input), performed, traffic.all));
+    const kind = `${original.type} ${original.title}`;
+    if (!firstSummaryByKind.has(kind)) firstSummaryByKind.set(kind, original.summary);
+    const isFirst = firstSummaryByKind.get(kind) === original.summary;
+    const stepFaults = inStep(faultsByTraffic.get(traffic)!, finding, input);
+    const context = { ...run, finding, actions, traffic, strikes: stepFaults, isFirst };
+    return explainFinding(context, culprits);
   };
 }
 
-/** A summary that quotes findings, after these have been told. */
+/** Updates a summary that quotes findings, after their own summaries were rewritten. */
 export const retoldSummary = (
   summary: string,
   before: readonly Finding[],
   after: readonly Finding[],
 ): string =>
-  before.reduce((text, each, at) => text.replace(each.summary, () => after[at]!.summary), summary);
+  before.reduce(
+    (text, each, index) => text.replace(each.summary, () => after[index]!.summary),
+    summary,
+  );
 
-/** Of equal evidence the headline's row is taken, or else the one that fewest faults precede. */
-function culpritsIn(finding: Finding, { input, performed, trafficAt }: Run): Culprits | undefined {
+/**
+ * Finds the actions that most likely broke an invariant. With equal evidence it prefers the row in
+ * the headline, and then the earliest action, which the fewest faults precede.
+ */
+function culpritsIn(
+  finding: Finding,
+  { input, performed, trafficAt }: RunData,
+): Culprits | undefined {
   const { wire, history } = input;
   if (wire === undefined || performed.length === 0) return undefined;
   const subjects = subjectsOf(finding, history);
@@ -108,17 +121,17 @@ function culpritsIn(finding: Finding, { input, performed, trafficAt }: Run): Cul
     )[0];
 }
 
-interface Scene extends Run {
+interface FindingContext extends RunData {
   readonly finding: Finding;
   readonly actions: readonly Action[];
   readonly traffic: Traffic;
   readonly strikes: readonly Strike[];
-  /** It is the first finding of its kind, and worth a pass over the whole history. */
+  /** Whether it is the first finding of its kind, which justifies a pass over the whole history. */
   readonly isFirst: boolean;
 }
 
-function tell(scene: Scene, culprits: Culprits | undefined): Finding {
-  const { finding, actions, traffic, performed, input, isFirst } = scene;
+function explainFinding(context: FindingContext, culprits: Culprits | undefined): Finding {
+  const { finding, actions, traffic, performed, input, isFirst } = context;
   const [{ id }, other] = actions as [Action, Action?];
   const subject = culprits?.subject ?? { tables: [], columns: [], values: [String(id)] };
   const mayHaveRival = !/took-effect/.test(finding.type) && traffic.actions.has(id);
@@ -131,11 +144,19 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
     subject,
   );
   const race = raceSentences(misses, (each) => nameIn(traffic, each));
-  const own = other === undefined ? ownStory(scene) : undefined;
-  const central = [...misses.flatMap(({ read, write }) => [read, write]), ...(own?.named ?? [])];
-  const { story, faults } = storyOf(scene, own, race, culprits ? othersSentence(culprits) : '');
+  const singleStory = other === undefined ? singleActionStory(context) : undefined;
+  const central = [
+    ...misses.flatMap(({ read, write }) => [read, write]),
+    ...(singleStory?.named ?? []),
+  ];
+  const { story, faults } = storyOf(
+    context,
+    singleStory,
+    race,
+    culprits ? othersSentence(culprits) : '',
+  );
   const from = stepOf(finding, input)?.from ?? 0;
-  const doubt =
+  const caveat =
     race.length > 0 || culprits?.isOnlyWriter
       ? undefined
       : unknownOutcomesSentence(
@@ -146,33 +167,51 @@ function tell(scene: Scene, culprits: Culprits | undefined): Finding {
         );
   const steps = actions.flatMap((action) => {
     const requests = traffic.requestsOf(action.id);
-    const inner = traffic.statementsOf(action.id);
-    const logged = stepsOfStatements(action, [...requests, ...inner], central, scene.strikes);
+    const statements = traffic.statementsOf(action.id);
+    const logged = stepsOfStatements(
+      action,
+      [...requests, ...statements],
+      central,
+      context.strikes,
+    );
     return requests.length > 0 ? logged : stepsOfHistory(action).concat(logged);
   });
   const rowsMax = isFirst ? firstRowsMax : otherRowsMax;
-  const across = faults.filter(({ kind }) => kind === 'fault');
-  const interleaving = interleavingOf({ ids, subject, central, faults: across, rowsMax }, traffic);
+  const faultRows = faults.filter(({ kind }) => kind === 'fault');
+  const interleaving = interleavingOf(
+    { ids, subject, central, faults: faultRows, rowsMax },
+    traffic,
+  );
   return {
     ...finding,
-    story: [...story, doubt ?? ''].filter(Boolean).flatMap(linesOf),
+    story: [...story, caveat ?? ''].filter(Boolean).flatMap(linesOf),
     sequence: arranged([...steps, ...faults]),
     ...present({ interleaving }),
   };
 }
 
 /** What went wrong among the statements of a single action. */
-function ownStory({ finding, actions, traffic, strikes }: Scene): WireStory | undefined {
+function singleActionStory({
+  finding,
+  actions,
+  traffic,
+  strikes,
+}: FindingContext): WireStory | undefined {
   const { id, copy } = actions[0]!;
-  const all = [...traffic.requestsOf(id), ...traffic.statementsOf(id), ...traffic.mentionsOf(id)];
-  const doubt = doubtStory(all, strikes);
-  if (finding.type !== 'took-effect-twice' || doubt?.named.length === 2 || copy) return doubt;
-  return repeatStory(all, id) ?? doubt;
+  const statements = [
+    ...traffic.requestsOf(id),
+    ...traffic.statementsOf(id),
+    ...traffic.mentionsOf(id),
+  ];
+  const inDoubt = doubtStory(statements, strikes);
+  if (finding.type !== 'took-effect-twice' || inDoubt?.named.length === 2 || copy) return inDoubt;
+  return repeatStory(statements, id) ?? inDoubt;
 }
 
+/** The story's sentences, and the faults that the diagram must show besides the statements. */
 function storyOf(
-  { finding, actions, traffic, strikes, input, isFirst }: Scene,
-  own: WireStory | undefined,
+  { finding, actions, traffic, strikes, input, isFirst }: FindingContext,
+  singleStory: WireStory | undefined,
   race: readonly string[],
   aboutOthers: string,
 ): { story: string[]; faults: SequenceStep[] } {
@@ -181,18 +220,22 @@ function storyOf(
   const copied = actions.flatMap(({ name, copy }) =>
     copy === undefined ? [] : [copySentence(other === undefined ? 'it' : name, copy)],
   );
-  const isRepeat = finding.type === 'took-effect-twice' && own?.named.length === 2;
+  const isRepeat = finding.type === 'took-effect-twice' && singleStory?.named.length === 2;
   const story = isRepeat
-    ? [...own.sentences, request, ...copied]
-    : [request, ...race, ...copied, ...(own?.sentences ?? []), aboutOthers];
-  const isExplained = isRepeat || (finding.type === 'invariant-broken' && own !== undefined);
-  if (isExplained && (own.named[0]!.injectedBy ?? strikeAt(own.named[0]!, strikes)?.connection))
+    ? [...singleStory.sentences, request, ...copied]
+    : [request, ...race, ...copied, ...(singleStory?.sentences ?? []), aboutOthers];
+  const isExplained =
+    isRepeat || (finding.type === 'invariant-broken' && singleStory !== undefined);
+  if (
+    isExplained &&
+    (singleStory.named[0]!.injectedBy ?? strikeAt(singleStory.named[0]!, strikes)?.connection)
+  )
     return { story, faults: [] };
   const logged = actions.flatMap(({ id }) =>
     traffic.requestsOf(id).concat(traffic.statementsOf(id)),
   );
   const drawn = new Set(logged.map((each) => strikeAt(each, strikes)));
-  // Where its statements are certain, a connection that broke without any of them was another's.
+  // If a sender's statements are all known, a broken connection without one was another action's.
   const senders = new Set(logged.map(({ from }) => from));
   for (const { from, isGuess } of logged) if (isGuess) senders.delete(from);
   const relevant = strikes.filter(
@@ -200,7 +243,11 @@ function storyOf(
   );
   // A step of a sweep has only one kind of fault.
   const isCompared =
-    isFirst && finding.step === undefined && !other && (!own || isRepeat) && copied.length === 0;
+    isFirst &&
+    finding.step === undefined &&
+    !other &&
+    (!singleStory || isRepeat) &&
+    copied.length === 0;
   const outlook = race.length > 0 ? 'none' : outlookOf(finding.type, actions);
   const onPath =
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
@@ -210,7 +257,10 @@ function storyOf(
   return { story: [...story, onPath.sentence], faults: undrawn.map(stepOfStrike) };
 }
 
-/** What a node or a worker does after the reply, or without one, may be lost or done twice. */
+/**
+ * Chooses which later faults matter. Work that a node or a worker does after the reply, or without
+ * one, may be lost or repeated.
+ */
 function outlookOf(type: string, actions: readonly Action[]): Outlook {
   if (type === 'acknowledged-but-lost') return 'all';
   const isUnexplained = type === 'took-effect-twice' && actions[0]!.copy === undefined;

@@ -1,4 +1,4 @@
-/** The actions that a finding is about, as the history records them. */
+/** Reads the actions that a finding is about from the history, and describes their requests. */
 import { durationText } from '../../../core/text/duration.ts';
 import { eachEntry } from '../../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient, type Key } from '../../../core/history/entry.ts';
@@ -17,10 +17,10 @@ export interface Action {
   readonly node: string | undefined;
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly requests: readonly Request[];
-  /** What the nemesis `duplicate-request` sent besides. */
+  /** The second request that the nemesis `duplicate-request` sent, if any. */
   readonly copy: Copy | undefined;
   readonly fromNs: number;
-  /** Its start, if it never completed. */
+  /** Equal to `fromNs` if it never completed. */
   readonly toNs: number;
 }
 
@@ -38,7 +38,7 @@ export interface Copy {
   readonly requests: readonly Request[];
 }
 
-/** The ids of the actions in the pictures of a finding that has been told. */
+/** The ids of the actions that appear in the diagrams of an explained finding. */
 export function shownIds({ sequence = [], interleaving }: Finding): number[] {
   const names = [...sequence.map(({ action }) => action), ...(interleaving?.columns ?? [])];
   return [...new Set(names.flatMap((name) => / (\d+)$/.exec(name ?? '')?.[1] ?? []).map(Number))];
@@ -46,7 +46,7 @@ export function shownIds({ sequence = [], interleaving }: Finding): number[] {
 
 const candidatesMax = 50;
 
-/** All that the finding names, of which `actionsOf` chooses. */
+/** All actions that the finding names. `actionsOf` chooses among them. */
 function candidatesOf({ type, entries }: Finding, history: History): Action[] {
   if (!actionFindings.has(type)) return [];
   const named = entries
@@ -55,7 +55,7 @@ function candidatesOf({ type, entries }: Finding, history: History): Action[] {
   return type === 'invariant-broken' ? named : named.slice(0, 1);
 }
 
-/** One action, or two that overlapped, or none for other findings. */
+/** The one or two actions to show, preferring an overlapping pair. Empty for other findings. */
 export function actionsOf(finding: Finding, history: History): Action[] {
   const named = candidatesOf(finding, history);
   const pairs = named.flatMap((one, i) =>
@@ -73,20 +73,20 @@ export const overlapNs = (a: Action, b: Action): number =>
 function actionAt(invoke: Entry | void, history: History): Action | undefined {
   if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   if (typeof invoke.value !== 'number') return undefined;
-  const answer = answerTo(invoke, history);
-  const requests = answer?.requests ?? [];
+  const completion = answerTo(invoke, history);
+  const requests = completion?.requests ?? [];
   return {
     invoke,
     id: invoke.value,
     key: invoke.key ?? '',
     name: `${invoke.f} ${invoke.value}`,
     client: `client ${invoke.process}`,
-    node: answer?.node ?? invoke.node,
-    outcome: answer?.type === 'ok' || answer?.type === 'fail' ? answer.type : 'info',
-    requests: requests.filter((line) => !copied.test(line)).map(requestOf),
+    node: completion?.node ?? invoke.node,
+    outcome: completion?.type === 'ok' || completion?.type === 'fail' ? completion.type : 'info',
+    requests: requests.filter((line) => !copyPattern.test(line)).map(requestOf),
     copy: copyIn(requests),
     fromNs: invoke.timeNs,
-    toNs: (answer ?? invoke).timeNs,
+    toNs: (completion ?? invoke).timeNs,
   };
 }
 
@@ -98,10 +98,10 @@ function requestOf(line: string): Request {
 export const hasStatus = ({ result }: Request): boolean => /^\d/.test(result);
 
 /** `again at once at api-2: POST /orders → 201`. */
-const copied = /^again (at once|afterwards) at ([^\s:]+)(?:: (.*))?$/s;
+const copyPattern = /^again (at once|afterwards) at ([^\s:]+)(?:: (.*))?$/s;
 
 function copyIn(lines: readonly string[]): Copy | undefined {
-  const found = lines.map((line) => copied.exec(line)).filter((each) => each !== null);
+  const found = lines.map((line) => copyPattern.exec(line)).filter((each) => each !== null);
   if (found.length === 0) return undefined;
   const [, when = '', node] = found[0]!;
   return { when, node, requests: found.flatMap((each) => each[3] ?? []).map(requestOf) };
@@ -118,15 +118,15 @@ const requestsMax = 3;
 /** `Client 3 at api-1: POST /wallets/3/deposits → 201, acknowledged after 12 ms.` */
 export function requestSentence(action: Action): string {
   const { invoke, node, outcome, fromNs, toNs } = action;
-  const at = node === undefined ? '' : ` at ${node}`;
+  const location = node === undefined ? '' : ` at ${node}`;
   const end = `${outcomeWords[outcome]} after ${durationText(toNs - fromNs)}`;
-  return `Client ${invoke.process}${at}: ${requestsText(action.requests) || action.name}, ${end}.`;
+  return `Client ${invoke.process}${location}: ${requestsText(action.requests) || action.name}, ${end}.`;
 }
 
 /** `GET /seats/3 → 200, POST /seats/3 → 201`; empty for an action that used no HTTP. */
 export function requestsText(requests: readonly Request[]): string {
-  const texts = requests.slice(-requestsMax).map(({ text, result }) => `${text} → ${result}`);
-  return [...(requests.length > requestsMax ? ['…'] : []), ...texts].join(', ');
+  const parts = requests.slice(-requestsMax).map(({ text, result }) => `${text} → ${result}`);
+  return [...(requests.length > requestsMax ? ['…'] : []), ...parts].join(', ');
 }
 
 export const copySentence = (name: string, { when, node, requests }: Copy): string =>

@@ -1,6 +1,9 @@
 /**
- * The kind of fault that sets the failed actions apart from those that went well. With several
- * nemeses a single action meets many faults, and only the comparison shows which one matters.
+ * Finds the kind of fault that sets the failed actions apart from the successful ones. With several
+ * nemeses a single action meets many faults, and only a comparison shows which one matters.
+ *
+ * For each kind of fault that the action met, and each time window, it computes the share of failed
+ * actions and the share of other actions that met such a fault. The largest difference wins.
  */
 import { compareEffects } from '../../../../checkers/actions/effects.ts';
 import { actionMarks } from '../../../core/model/action-marks.ts';
@@ -33,29 +36,33 @@ const failuresMin = 3;
 const differenceMin = 0.4;
 /** Faults that coincide cannot be told apart, so one that explains almost as much is named too. */
 const runnerUpGapMax = 0.2;
-/** Replies are lost all over at once, so those that the action's node waited for are preferred. */
+/** Replies are lost on many links at once, so those that the action's node awaited score higher. */
 const ownLinkBonus = 0.15;
 /** A fault that starts later than this after an action is usually a coincidence. */
 const shortLagNsMax = 250 * nsPerMs;
-/** Work that is lost after its reply was most often in a process that ended. */
+/**
+ * Work that is lost after its reply was usually in a process that ended, so such faults score
+ * higher.
+ */
 const processEndBonus = 0.25;
 const sampleMax = 300;
 
-interface Met {
+/** A fault that overlapped or followed an action. */
+interface Encounter {
   readonly strike: Strike;
   /** From the end of the action; 0 while it ran. */
   readonly lagNs: number;
 }
 
 /** The shares of failed and of other actions that met a kind of fault within the window. */
-interface Comparison extends Met {
+interface Comparison extends Encounter {
   readonly windowNs: number;
   readonly failed: number;
   readonly others: number;
   readonly score: number;
 }
 
-type Timed = Pick<PerformedAction, 'id' | 'key' | 'node' | 'callNs' | 'returnNs'>;
+type TimedAction = Pick<PerformedAction, 'id' | 'key' | 'node' | 'callNs' | 'returnNs'>;
 
 /** Undefined if no kind stands out, or if `action` did not meet it. */
 export function commonFault(
@@ -66,27 +73,34 @@ export function commonFault(
 ): PathStory | undefined {
   const operations = actionsIn(eachEntry(input.history));
   const failedIds = new Set(failedIdsOf(finding, action, operations, input));
-  const alike = operations.filter((each) => each.action === action.invoke.f && each.node);
-  const failed = alike.filter(({ id }) => failedIds.has(id));
-  const others = alike.filter(({ id, outcome }) => outcome === 'ok' && !failedIds.has(id));
+  const sameKind = operations.filter((each) => each.action === action.invoke.f && each.node);
+  const failed = sameKind.filter(({ id }) => failedIds.has(id));
+  const others = sameKind.filter(({ id, outcome }) => outcome === 'ok' && !failedIds.has(id));
   if (failed.length < failuresMin || others.length < failuresMin) return undefined;
-  const metBy = (each: Timed) => faultsMet(each, strikes, input);
-  const ofFailed = sample(failed).map(metBy);
-  const ofOthers = sample(others).map(metBy);
-  const own = metBy({ ...action, callNs: action.fromNs, returnNs: action.toNs });
+  const faultsOf = (each: TimedAction) => faultsMet(each, strikes, input);
+  const ofFailed = sample(failed).map(faultsOf);
+  const ofOthers = sample(others).map(faultsOf);
+  const ofAction = faultsOf({ ...action, callNs: action.fromNs, returnNs: action.toNs });
   const isLost = finding.type === 'acknowledged-but-lost';
-  const ranked = [...own]
-    .flatMap(([kind, met]) =>
-      windowsOf(met, finding, input).map((windowNs): Comparison => {
-        const share = (all: readonly Map<string, Met>[]): number =>
+  const ranked = [...ofAction]
+    .flatMap(([kind, encounter]) =>
+      windowsOf(encounter, finding, input).map((windowNs): Comparison => {
+        const share = (all: readonly Map<string, Encounter>[]): number =>
           all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
-        const { strike, lagNs } = met;
-        const some = share(ofFailed);
-        const rest = share(ofOthers);
+        const { strike, lagNs } = encounter;
+        const failedShare = share(ofFailed);
+        const otherShare = share(ofOthers);
         const bonus =
           (strike.connection?.from === action.node ? ownLinkBonus : 0) +
           (isLost && endsProcess(strike) ? processEndBonus : 0);
-        return { strike, lagNs, windowNs, failed: some, others: rest, score: some - rest + bonus };
+        return {
+          strike,
+          lagNs,
+          windowNs,
+          failed: failedShare,
+          others: otherShare,
+          score: failedShare - otherShare + bonus,
+        };
       }),
     )
     .filter((each) => each.failed - each.others >= differenceMin)
@@ -94,34 +108,36 @@ export function commonFault(
   const [best] = ranked;
   if (best === undefined) return undefined;
   const named = [best, ...ranked.filter((each) => isRunnerUp(each, best)).slice(0, 1)];
-  const sentences = named.map((each, at) => sentenceOf(each, at === 0 ? failed.length : undefined));
-  const endings = isLost ? otherEndings([...own.values()], named) : [];
+  const sentences = named.map((each, index) =>
+    sentenceOf(each, index === 0 ? failed.length : undefined),
+  );
+  const endings = isLost ? otherEndings([...ofAction.values()], named) : [];
   const also = endings.map(({ lagNs, strike }) => `${whenOf(lagNs)}: ${strike.text}.`);
   const isInDoubt = best.strike.whose !== 'own' && new Set(strikes.map(familyOf)).size > 2;
   return {
-    sentence: [...sentences, ...also, ...(isInDoubt ? [doubt] : [])].join(' '),
+    sentence: [...sentences, ...also, ...(isInDoubt ? [confirmationHint] : [])].join(' '),
     strikes: [...named, ...endings].map(({ strike }) => strike),
   };
 }
 
-/** A backlog may be lost so much later that the comparison does not set its failures apart. */
-function otherEndings(met: readonly Met[], named: readonly Met[]): Met[] {
+/** Adds one process end that the comparison missed, because a backlog may be lost much later. */
+function otherEndings(encounters: readonly Encounter[], named: readonly Encounter[]): Encounter[] {
   const families = new Set(named.map(({ strike }) => familyOf(strike)));
-  return met
+  return encounters
     .filter(({ strike }) => endsProcess(strike) && !families.has(familyOf(strike)))
     .slice(0, 1);
 }
 
 /** Failures come in clusters, which meet the same faults, so a high share may be a coincidence. */
-const doubt = 'To be sure, run one nemesis at a time.';
+const confirmationHint = 'To be sure, run one nemesis at a time.';
 
-const windowsOf = ({ strike, lagNs }: Met, finding: Finding, input: StoryInput): number[] =>
+const windowsOf = ({ strike, lagNs }: Encounter, finding: Finding, input: StoryInput): number[] =>
   windowsNs.filter((ns) => ns >= lagNs && ns <= reachNs(strike, finding, input));
 
 /**
- * How long after an action a fault may explain its violation. Violations that need no fault gather
- * in calm periods, and a fault ends each of those. So a later one counts only if it can lose or
- * repeat work that was still under way.
+ * How long after an action a fault may still explain its violation. Violations that need no fault
+ * accumulate in calm periods, and every calm period ends with a fault. So a later fault counts only
+ * if it can lose or repeat work that was still in progress.
  */
 function reachNs(strike: Strike, { type }: Finding, { topology }: StoryInput): number {
   if (strike.whose === 'own') return Infinity;
@@ -138,7 +154,7 @@ const isRunnerUp = (other: Comparison, best: Comparison): boolean =>
   (best.score - other.score <= runnerUpGapMax ||
     [best, other].every(({ strike }) => endsProcess(strike)));
 
-/** `count` is the number of failed actions, which is given once. */
+/** `count` is the number of failed actions. Only the first sentence states it. */
 function sentenceOf(
   { strike, lagNs, windowNs, failed, others }: Comparison,
   count?: number,
@@ -157,9 +173,11 @@ const whenOf = (lagNs: number): string =>
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
 const sample = <T>(all: readonly T[]): T[] =>
-  all.filter((_, at) => at % Math.ceil(all.length / sampleMax) === 0);
+  all.filter((_, index) => index % Math.ceil(all.length / sampleMax) === 0);
 
-/** Findings are cut to a few, so the marks are read again. */
+/**
+ * The ids of all actions with this violation. A finding lists only a few, so this reads the marks.
+ */
 function failedIdsOf(
   { type, details }: Finding,
   { invoke, id }: Action,
@@ -170,8 +188,8 @@ function failedIdsOf(
   if (type === 'invariant-broken') {
     const { markIndex } = fields(details);
     const mark = actionMarks(marks, 'invariant').find(({ index }) => index === markIndex);
-    const leading = mark?.failure?.rows?.map(([first]) => first) ?? [];
-    return leading.includes(id) ? leading : [];
+    const firstColumn = mark?.failure?.rows?.map(([first]) => first) ?? [];
+    return firstColumn.includes(id) ? firstColumn : [];
   }
   const ids = actionMarks(marks, 'once').findLast((mark) => mark.action === invoke.f)?.ids ?? [];
   const { repeated, missing, refused } = compareEffects(invoke.f, ids, operations);
@@ -185,23 +203,28 @@ function failedIdsOf(
 
 /** The first fault of each kind, from the action's start on. */
 function faultsMet(
-  { id, key, node, callNs, returnNs }: Timed,
+  { id, key, node, callNs, returnNs }: TimedAction,
   strikes: readonly Strike[],
   input: StoryInput,
-): Map<string, Met> {
+): Map<string, Encounter> {
   const path = pathOf({ node, copy: undefined }, input);
-  const met = new Map<string, Met>();
-  for (const any of strikes) {
+  const encounters = new Map<string, Encounter>();
+  for (const candidate of strikes) {
     const strike =
-      overlaps(any, callNs, returnNs + windowsNs.at(-1)!) && asMetBy(any, [{ id, key }]);
+      overlaps(candidate, callNs, returnNs + windowsNs.at(-1)!) &&
+      asMetBy(candidate, [{ id, key }]);
     if (!strike) continue;
     for (const kind of kindsOf(strike, path, input))
-      if (!met.has(kind)) met.set(kind, { strike, lagNs: Math.max(0, strike.fromNs - returnNs) });
+      if (!encounters.has(kind))
+        encounters.set(kind, { strike, lagNs: Math.max(0, strike.fromNs - returnNs) });
   }
-  return met;
+  return encounters;
 }
 
-/** Instances of a role count as one. A lost reply is of its request's kind, and of its link's. */
+/**
+ * The keys under which a fault is counted. The nodes of a role count as one. A lost reply counts
+ * both for its kind of request and for its link.
+ */
 function kindsOf(strike: Strike, path: ReadonlySet<string>, { topology }: StoryInput): string[] {
   const roleOf = (host: string): string =>
     topology?.roles.find(({ nodes }) => nodes.some((node) => node === host))?.name ?? host;

@@ -1,6 +1,7 @@
 /**
- * The faults on the path of actions, where their calls are not known. Several requests may use a
- * link at once, so a lost reply is in doubt unless its request contains an action's id.
+ * Describes the faults on an action's path (its node and the roles behind it), for when its
+ * statements are not known. Several requests may use a link at once, so a lost reply may be another
+ * action's unless its request contains this action's id.
  */
 import { durationText, offsetText } from '../../../core/text/duration.ts';
 import { clientsHost } from '../../../core/model/ids.ts';
@@ -21,67 +22,68 @@ import {
 
 export interface PathStory {
   readonly sentence: string;
-  /** Those that the sentence names. */
+  /** The faults that the sentence names. */
   readonly strikes: readonly Strike[];
 }
 
 const namedMax = 2;
 
-/** How long a node or a worker usually goes on with a request after its client has left. */
+/** How long a node or a worker usually continues a request after its client has left. */
 const lateNs = 2 * nsPerSecond;
 
-/** Which faults after the actions may matter: any, or only the nearest ones that add something. */
+/** Which faults after the actions may matter: all, only nearby ones of a new kind, or none. */
 export type Outlook = 'all' | 'near' | 'none';
 
 export function pathStory(
   actions: readonly Action[],
-  all: readonly Strike[],
+  faults: readonly Strike[],
   outlook: Outlook,
   input: StoryInput,
 ): PathStory {
   const path = new Set(actions.flatMap((action) => Array.from(pathOf(action, input))));
   const fromNs = Math.min(...actions.map((action) => action.fromNs));
   const endNs = Math.max(...actions.map((action) => action.toNs));
-  const onPath = all
-    .filter((strike) => isOn(strike, path) && mayBeOwn(strike, actions))
+  const onPath = faults
+    .filter((strike) => isOn(strike, path) && mayAffect(strike, actions))
     .flatMap((strike) => asMetBy(strike, actions) ?? []);
   const during = onPath.filter((strike) => overlaps(strike, fromNs, endNs));
-  const alike = Map.groupBy(during, ({ text }) => text);
-  const named = Array.from(alike.values(), ([first]) => first!)
+  const byText = Map.groupBy(during, ({ text }) => text);
+  const named = Array.from(byText.values(), ([first]) => first!)
     .toSorted((a, b) => weightOf(b) - weightOf(a))
     .slice(0, namedMax)
     .toSorted((a, b) => a.fromNs - b.fromNs);
   const matters = (later: Strike): boolean =>
     outlook === 'all' ||
     (outlook === 'near' &&
-      (during.length === 0 || (later.fromNs < endNs + lateNs && !alike.has(later.text))));
-  const after = firstOf(
+      (during.length === 0 || (later.fromNs < endNs + lateNs && !byText.has(later.text))));
+  const after = firstLaterFaults(
     onPath.filter((strike) => strike.fromNs > endNs && matters(strike)),
     outlook,
   );
-  const texts = named.map((each) => timed(each, alike.get(each.text)!.length, fromNs));
+  const descriptions = named.map((each) =>
+    describeDuring(each, byText.get(each.text)!.length, fromNs),
+  );
   const [it, its] = actions.length === 1 ? ['it', 'its'] : ['they', 'their'];
-  const more = alike.size > named.length ? `; ${during.length} faults in all` : '';
+  const more = byText.size > named.length ? `; ${during.length} faults in all` : '';
   const delays = input.injected === undefined ? [] : delayStory(input.injected);
-  const sentences = [
+  const hasOtherFault = delays.length > 0 || actions.some(({ copy }) => copy !== undefined);
+  const duringSentence =
     named.length === 0
-      ? `No ${delays.length > 0 || actions.some(({ copy }) => copy !== undefined) ? 'other ' : ''}fault struck ${its} path while ${it} ran.`
-      : `On ${its} path while ${it} ran: ${texts.join('; ')}${more}.`,
-    ...doubtAbout(named, actions, input),
-    ...(after.length === 0
-      ? []
-      : [
-          `First on ${its} path afterwards: ${after.map((each) => afterwards(each, endNs)).join('; ')}.`,
-        ]),
-  ];
+      ? `No ${hasOtherFault ? 'other ' : ''}fault struck ${its} path while ${it} ran.`
+      : `On ${its} path while ${it} ran: ${descriptions.join('; ')}${more}.`;
+  const sentences = [duringSentence, ...ownershipCaveat(named, actions, input)];
+  if (after.length > 0) {
+    const later = after.map((each) => describeLater(each, endNs)).join('; ');
+    sentences.push(`First on ${its} path afterwards: ${later}.`);
+  }
   return {
     sentence: (named.length === 0 ? [...delays, ...sentences] : sentences).join(' '),
     strikes: [...named, ...after],
   };
 }
 
-/** A client's connection that broke was another client's, if these actions got their replies. */
-function mayBeOwn({ connection, fromNs }: Strike, actions: readonly Action[]): boolean {
+/** False for a broken client connection if these actions got their replies: it was another's. */
+function mayAffect({ connection, fromNs }: Strike, actions: readonly Action[]): boolean {
   if (connection?.from !== clientsHost) return true;
   const lacksReply = ({ node, requests }: Action | Copy, isOk: boolean): boolean =>
     node === connection.to && (requests.length === 0 ? !isOk : !requests.every(hasStatus));
@@ -92,7 +94,7 @@ function mayBeOwn({ connection, fromNs }: Strike, actions: readonly Action[]): b
   );
 }
 
-/** A lost reply to a write says more than one to a read, and a commit is the write that counts. */
+/** Ranks faults for the story: a lost reply to a commit, a lasting fault, a write, then a read. */
 function weightOf({ connection, whose }: Strike): number {
   if (connection === undefined) return 2;
   if (connection.request === undefined || whose === 'same key') return 0;
@@ -100,8 +102,11 @@ function weightOf({ connection, whose }: Strike): number {
   return kind === 'commit' ? 3 : Number(kind === 'write' || kind === 'other');
 }
 
-/** Connections break hundreds of times in a run, which must not hide the next fault of a node. */
-function firstOf(later: readonly Strike[], outlook: Outlook): Strike[] {
+/**
+ * Picks the later faults to name. Connections break hundreds of times in a run, so the next lasting
+ * fault is named as well.
+ */
+function firstLaterFaults(later: readonly Strike[], outlook: Outlook): Strike[] {
   const first = later.find((strike) => weightOf(strike) > 0);
   const lasting = later.find(({ connection }) => connection === undefined);
   const ends = outlook === 'all' ? later.filter(endsProcess) : [];
@@ -109,17 +114,21 @@ function firstOf(later: readonly Strike[], outlook: Outlook): Strike[] {
   return [...new Set([first, lasting, ...endings])].filter((strike) => strike !== undefined);
 }
 
-function timed({ text, connection, fromNs }: Strike, count: number, sentNs: number): string {
+function describeDuring(
+  { text, connection, fromNs }: Strike,
+  count: number,
+  sentNs: number,
+): string {
   if (count > 1) return `${text}, ${count === 2 ? 'twice' : `${count} times`}`;
   return connection === undefined
     ? `${text}, started ${offsetText(fromNs, sentNs)} the request`
     : text;
 }
 
-const afterwards = ({ text, fromNs }: Strike, endNs: number): string =>
+const describeLater = ({ text, fromNs }: Strike, endNs: number): string =>
   `${text}, ${durationText(fromNs - endNs)} later`;
 
-function doubtAbout(
+function ownershipCaveat(
   named: readonly Strike[],
   actions: readonly Action[],
   input: StoryInput,

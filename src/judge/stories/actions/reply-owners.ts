@@ -1,6 +1,7 @@
 /**
- * Whose reply was lost. Unless the wire log knows, a request belongs to an action if it contains
- * the action's id, and that action was running at one end of the connection or has ended lately.
+ * Finds the action whose reply was lost. The wire log may record it. Otherwise a request belongs to
+ * an action if it contains the action's id, and that action was running at one end of the
+ * connection or ended recently.
  */
 import type { Key } from '../../../core/history/entry.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
@@ -10,7 +11,9 @@ import type { Statement } from './wire/statement.ts';
 import { valuesOf } from './wire/values.ts';
 import { strikeAt } from './wire/wire-story.ts';
 
-/** How long a worker may take to get to an action. A match with an older id may be chance. */
+/**
+ * How long a worker may take to get to an action. A match with an older id may be a coincidence.
+ */
 const backlogNs = 10 * nsPerSecond;
 
 export function withOwners(
@@ -19,13 +22,13 @@ export function withOwners(
   statements: readonly Statement[],
 ): Strike[] {
   const lost = statements.filter(({ isReplyLost }) => isReplyLost);
-  const byStrike = new Map(lost.map((each) => [strikeAt(each, strikes), each]));
+  const statementByFault = new Map(lost.map((each) => [strikeAt(each, strikes), each]));
   const byId = new Map(actions.map((action) => [action.id, action]));
   const keys = new Set(actions.map(({ key }) => Number(key)));
-  const owned = (strike: Strike): Strike => {
+  const addOwners = (strike: Strike): Strike => {
     const { connection, fromNs } = strike;
     if (connection === undefined) return strike;
-    const { action, isGuess, transaction = [] } = byStrike.get(strike) ?? {};
+    const { action, isGuess, transaction = [] } = statementByFault.get(strike) ?? {};
     const owner = isGuess ? undefined : byId.get(action!);
     if (owner !== undefined) return { ...strike, connection: { ...connection, owners: [owner] } };
     const sent = isGuess ? [] : transaction.flatMap((each) => valuesOf(each).sent);
@@ -40,7 +43,7 @@ export function withOwners(
     );
     return { ...strike, connection: { ...connection, owners: [...running, ...ended] } };
   };
-  return strikes.map(owned);
+  return strikes.map(addOwners);
 }
 
 export interface Identified {
@@ -49,8 +52,9 @@ export interface Identified {
 }
 
 /**
- * The strike as these actions met it. The lost reply of another action concerns them only if that
- * is running on the same key, because its retry may overwrite what they wrote.
+ * Returns the fault from the point of view of these actions, or undefined if it does not concern
+ * them. The lost reply of another action concerns them only if that action is running on the same
+ * key, because its retry may overwrite what they wrote.
  */
 export function asMetBy(strike: Strike, actions: readonly Identified[]): Strike | undefined {
   const { connection, name } = strike;

@@ -1,4 +1,7 @@
-/** The steps of the picture of actions: from the wire log, or else from the history. */
+/**
+ * Builds the steps of the sequence diagram of a finding's actions, from the wire log if there is
+ * one, and otherwise from the history.
+ */
 import { clientsHost } from '../../../core/model/ids.ts';
 import { present } from '../../../core/data/present.ts';
 import type { SequenceStep } from '../../../core/findings/sequence.ts';
@@ -8,7 +11,7 @@ import type { Strike } from './strikes.ts';
 import { brief, endNs, sentNs, type Statement } from './wire/statement.ts';
 import { fateOf, framesOf } from './wire/wire-story.ts';
 
-/** What fits on the first screen. */
+/** The number of steps that fit on the first screen of the report. */
 const stepsMax = 14;
 
 /** The history has the times of an action's start and end only. */
@@ -20,10 +23,8 @@ export function stepsOfHistory(action: Action): SequenceStep[] {
       .filter(Boolean)
       .join(', ');
     const isLost = last === undefined ? outcome === 'info' : !hasStatus(last);
-    const [kind, reply] = [
-      isLost ? 'lost' : 'reply',
-      last?.result ?? outcomeWords[outcome],
-    ] as const;
+    const kind = isLost ? 'lost' : 'reply';
+    const reply = last?.result ?? outcomeWords[outcome];
     return [
       { timeNs: fromNs, kind: 'request', from: client, to: node, text, action: name },
       { timeNs: toNs, kind, from: node, to: client, text: reply, action: name },
@@ -31,15 +32,20 @@ export function stepsOfHistory(action: Action): SequenceStep[] {
   };
   const [sent, replied] = exchange(action) as [SequenceStep, SequenceStep];
   if (copy === undefined) return [sent, replied];
-  const [again, answered] = exchange(copy) as [SequenceStep, SequenceStep];
+  const [sentAgain, repliedAgain] = exchange(copy) as [SequenceStep, SequenceStep];
   const marked = {
-    ...again,
-    text: `again (duplicate-request): ${again.text}`,
+    ...sentAgain,
+    text: `again (duplicate-request): ${sentAgain.text}`,
     stressed: true as const,
   };
   return copy.when === 'at once'
-    ? [sent, marked, replied, answered]
-    : [sent, { ...replied, timeNs: fromNs, untimed: true }, { ...marked, untimed: true }, answered];
+    ? [sent, marked, replied, repliedAgain]
+    : [
+        sent,
+        { ...replied, timeNs: fromNs, untimed: true },
+        { ...marked, untimed: true },
+        repliedAgain,
+      ];
 }
 
 export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike): SequenceStep {
@@ -56,7 +62,7 @@ export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike)
   };
 }
 
-/** A good reply shares the row of its request, unless other calls of the action lie between. */
+/** A normal reply shares the row of its request, unless other calls of the action lie between. */
 export function stepsOfStatements(
   { name: action, client }: Action,
   statements: readonly Statement[],
@@ -66,31 +72,34 @@ export function stepsOfStatements(
   return statements.flatMap((each, i): SequenceStep[] => {
     const { to, result, isReplyLost, isGuess } = each;
     const from = each.from === clientsHost ? client : each.from;
-    const own = {
+    const common = {
       ...(!isGuess && { action }),
       ...(stressed.includes(each) && { stressed: true as const }),
     };
-    const sent = { ...own, ...present({ place: framesOf(each)[0] }), timeNs: sentNs(each) };
+    const sent = { ...common, ...present({ place: framesOf(each)[0] }), timeNs: sentNs(each) };
     const step = { ...sent, from, to, kind: 'request', text: brief(each) } as const;
-    const back = { ...own, timeNs: endNs(each), from: to, to: from };
+    const replyBase = { ...common, timeNs: endNs(each), from: to, to: from };
     if (isReplyLost || result === undefined)
-      return [step, { ...back, kind: 'lost', text: fateOf(each, strikes) }];
+      return [step, { ...replyBase, kind: 'lost', text: fateOf(each, strikes) }];
     if (each.injectedBy !== undefined)
-      return [step, { ...back, kind: 'reply', text: fateOf(each, strikes), stressed: true }];
+      return [step, { ...replyBase, kind: 'reply', text: fateOf(each, strikes), stressed: true }];
     const reply = each.protocol === 'http' ? result.slice(0, 3) : shortened(result, 30);
-    if (from === client || (statements[i + 1]?.arrivedNs ?? Infinity) < back.timeNs)
-      return [step, { ...back, kind: 'reply', text: reply || 'reply' }];
+    if (from === client || (statements[i + 1]?.arrivedNs ?? Infinity) < replyBase.timeNs)
+      return [step, { ...replyBase, kind: 'reply', text: reply || 'reply' }];
     return [{ ...step, text: reply === '' ? step.text : `${step.text} → ${reply}` }];
   });
 }
 
-/** In the order of time. Of too many, those near stressed ones stay, and notes count the rest. */
+/**
+ * Sorts the steps by time. If there are too many, it keeps those nearest to the important ones, and
+ * replaces each gap with a note that counts its steps.
+ */
 export function arranged(steps: readonly SequenceStep[]): SequenceStep[] {
   const sorted = steps.toSorted((a, b) => a.timeNs - b.timeNs);
   const anchors = sorted.flatMap((step, i) => (isAnchor(step) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((each) => Math.abs(each - i)));
-  const places = [...sorted.keys()].toSorted((a, b) => distance(a) - distance(b));
-  const kept = new Set(sorted.length <= stepsMax + 2 ? places : places.slice(0, stepsMax));
+  const byDistance = [...sorted.keys()].toSorted((a, b) => distance(a) - distance(b));
+  const kept = new Set(sorted.length <= stepsMax + 2 ? byDistance : byDistance.slice(0, stepsMax));
   return sorted.flatMap((step, i): SequenceStep[] => {
     if (kept.has(i)) return [step];
     if (i > 0 && !kept.has(i - 1)) return [];

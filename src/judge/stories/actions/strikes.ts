@@ -1,4 +1,7 @@
-/** The faults of a run that may concern an action, from nemeses and the simulator. */
+/**
+ * Lists the faults of a run that may have affected an action, in one form: those of nemeses, single
+ * lost replies, restarts and failpoints, and the simulator's connection resets.
+ */
 import {
   type Disturbance,
   disturbancesIn,
@@ -18,6 +21,7 @@ import { resetText } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
 import type { Action } from './action.ts';
 
+/** One occurrence of a fault. For an instant, such as a lost reply, both times are equal. */
 export interface Strike {
   readonly fromNs: number;
   readonly toNs: number;
@@ -27,7 +31,7 @@ export interface Strike {
   readonly name: string;
   /** Nodes and links, as in `Disturbance`. */
   readonly touched: ReadonlySet<string> | undefined;
-  /** For a fault of one connection. `request` is known to have lost its reply. */
+  /** Set for a fault of one connection. Its `request`, if any, is known to have lost its reply. */
   readonly connection?: Connection;
   /** How a lost reply is related to the story's action, if that is known. */
   readonly whose?: 'own' | 'same key';
@@ -38,7 +42,7 @@ interface Connection extends Pick<LostReply, 'from' | 'to' | 'request' | 'number
   readonly owners?: readonly PerformedAction[];
 }
 
-/** In the order of their starts. */
+/** All faults of the run, sorted by their start. */
 export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
   const marks = marksIn(history);
   const lost = lostRepliesIn(marks).map((reply) => ofLostReply(reply, history.header.originNs));
@@ -46,7 +50,7 @@ export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
   const restarts = shutdownsIn(marks).map((each) => ofShutdown(each, history.header.originNs));
   const firings = firingsIn(marks).map((each) => ofFiring(each, history.header.originNs));
   const faults = disturbancesIn(marks, nodes)
-    .filter((fault) => fault.source?.miss === undefined && !isToldOtherwise(fault))
+    .filter((fault) => fault.source?.miss === undefined && !isReportedInDetail(fault))
     .map((fault) => {
       const name = nameOf(fault, nodes);
       return { fromNs: fault.fromNs, toNs: fault.toNs, touched: fault.touched, name, text: name };
@@ -63,7 +67,7 @@ function ofLostReply(
   const name = `lost-reply ${from} → ${to}`;
   const text = `the reply to ${request} was lost (${name})`;
   return {
-    ...moment(atNs - originNs),
+    ...instant(atNs - originNs),
     name,
     text,
     connection: { from, to, request, ...present({ numbers }) },
@@ -73,7 +77,7 @@ function ofLostReply(
 function ofReset(reset: InjectedReset): Strike {
   const { atNs, from, to, unanswered: request } = reset;
   return {
-    ...moment(atNs),
+    ...instant(atNs),
     name: `the simulator reset the connection ${from} → ${to}`,
     text: `the simulator reset ${resetText(reset)}`,
     connection: { from, to, ...present({ request }) },
@@ -82,10 +86,10 @@ function ofReset(reset: InjectedReset): Strike {
 
 function ofFiring({ name: failpoint, node, atNs }: Firing, originNs: number): Strike {
   const name = `failpoint ${failpoint} in ${node}`;
-  return { ...moment(atNs - originNs), name, text: name, touched: new Set([node]) };
+  return { ...instant(atNs - originNs), name, text: name, touched: new Set([node]) };
 }
 
-/** A roll restarts one node after the other, so each has a time of its own. */
+/** A rolling restart stops one node after the other, so each shutdown has its own time. */
 function ofShutdown(
   { node, signal, atNs, tookMs, endedBy }: RecordedShutdown,
   originNs: number,
@@ -95,10 +99,13 @@ function ofShutdown(
   return { fromNs, toNs: fromNs + tookMs * nsPerMs, name, text: name, touched: new Set([node]) };
 }
 
-const moment = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefined });
+const instant = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefined });
 
-/** Their single hits are recorded, if the fault came to its end. */
-const isToldOtherwise = ({ what, toNs, touched }: Disturbance): boolean =>
+/**
+ * Whether the fault is reported in more detail elsewhere. The single hits of lost replies and
+ * failpoints are recorded only if the fault has ended.
+ */
+const isReportedInDetail = ({ what, toNs, touched }: Disturbance): boolean =>
   what.startsWith('duplicate-request') ||
   (/^(lost-reply|failpoint)/.test(what) && toNs < Infinity) ||
   (what.startsWith('restart') && touched !== undefined);
@@ -114,14 +121,14 @@ export function pathOf(
   { node, copy }: Pick<Action, 'node' | 'copy'>,
   { topology, nodes }: StoryInput,
 ): Set<string> {
-  const own = topology?.roles.find((role) => role.nodes.some((each) => each === node));
-  if (own === undefined || own.replicated === true) return new Set(nodes);
+  const role = topology?.roles.find((each) => each.nodes.some((id) => id === node));
+  if (role === undefined || role.replicated === true) return new Set(nodes);
   return new Set(
-    nodes.filter((each) => each === node || each === copy?.node || !own.nodes.includes(each)),
+    nodes.filter((each) => each === node || each === copy?.node || !role.nodes.includes(each)),
   );
 }
 
-/** Whether it struck one of these hosts, or a link between two of them. */
+/** Whether the fault hit one of these hosts, or a link between two of them. */
 export function isOn({ connection, touched }: Strike, path: ReadonlySet<string>): boolean {
   const isOnPath = (host: string): boolean => host === clientsHost || path.has(host);
   if (connection !== undefined) return isOnPath(connection.from) && isOnPath(connection.to);
@@ -131,11 +138,11 @@ export function isOn({ connection, touched }: Strike, path: ReadonlySet<string>)
 export const overlaps = (strike: Strike, fromNs: number, toNs: number): boolean =>
   strike.fromNs <= toNs && strike.toNs >= fromNs;
 
-/** What a process held in memory, or had not finished, is gone after these. */
+/** Whether the fault ends a process, which loses its memory and its unfinished work. */
 export const endsProcess = ({ name }: Strike): boolean =>
   /^(kill|restart|power-loss|vanish) /.test(name);
 
-/** What a request that lost its reply does. `a request` stands for bytes without a text. */
+/** Classifies a request by its summary. `a request` stands for bytes that could not be parsed. */
 export const kindOfWords = (request: string): Access['kind'] =>
   /^(a request|login|PREPARE)\b/.test(request) ? 'session' : accessOf(undefined, request).kind;
 

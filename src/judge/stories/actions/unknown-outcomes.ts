@@ -1,6 +1,7 @@
 /**
- * A broken invariant that names only a key could be the work of any action on that key. Two that
- * overlapped suggest a race, but one that a fault cut off halfway is as likely a cause.
+ * Warns when dsp cannot tell which action broke an invariant. If the invariant names only a key,
+ * any action on that key may be responsible. Two that overlapped suggest a race, but one that a
+ * fault cut off halfway is just as likely.
  */
 import { actionMarks } from '../../../core/model/action-marks.ts';
 import { fields } from '../../../core/data/fields.ts';
