@@ -1,28 +1,28 @@
 /**
- * Measures how far another monotonic clock is from this process's. Containers have another one if
- * Docker runs in a virtual machine, as on a Mac, or on another host.
+ * Measures the offset of another monotonic clock from this process's. Containers have a different
+ * clock if Docker runs in a virtual machine, as on a Mac, or on another host.
  */
 import { trueTimeNow } from './time.ts';
 
 const readings = 5;
 
 /**
- * Returns what must be added to the other clock's times to get true time. The error is at most half
- * of the quickest call. It is exactly 0 if the two clocks may be one.
+ * Returns what must be added to the other clock's times to get this process's. The error is at most
+ * half of the fastest call. The result is exactly 0 if the two clocks may be the same.
  */
 export async function clockOffsetNs(
   readOtherNs: () => Promise<number>,
   readOwnNs: () => number = trueTimeNow,
 ): Promise<number> {
-  let leastNs = -Infinity;
-  let mostNs = Infinity;
+  let lowerBoundNs = -Infinity;
+  let upperBoundNs = Infinity;
   // The other clock is read between our two readings, so each call bounds the offset.
   for (let reading = 0; reading < readings; reading++) {
     const beforeNs = readOwnNs();
     const otherNs = await readOtherNs();
     const afterNs = readOwnNs();
-    leastNs = Math.max(leastNs, beforeNs - otherNs);
-    mostNs = Math.min(mostNs, afterNs - otherNs);
+    lowerBoundNs = Math.max(lowerBoundNs, beforeNs - otherNs);
+    upperBoundNs = Math.min(upperBoundNs, afterNs - otherNs);
   }
-  return leastNs <= 0 && mostNs >= 0 ? 0 : Math.round((leastNs + mostNs) / 2);
+  return lowerBoundNs <= 0 && upperBoundNs >= 0 ? 0 : Math.round((lowerBoundNs + upperBoundNs) / 2);
 }

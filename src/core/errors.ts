@@ -62,7 +62,7 @@ export const harnessError = errorWith('harness');
 const otherFolders = '--out names another folder for results, TMPDIR for temporary files';
 
 /** Exhausted resources of the machine, by the system's error code. */
-const exhausted: Readonly<Record<string, readonly [what: string, hint: string]>> = {
+const exhausted: Readonly<Record<string, readonly [problem: string, hint: string]>> = {
   ENOSPC: ['the disk is full', otherFolders],
   EDQUOT: ['the disk quota is used up', otherFolders],
   EROFS: ['the disk is read-only', otherFolders],
@@ -82,7 +82,7 @@ export function asEnvironmentError(thrown: unknown): unknown {
   return environmentError(`${found[0]}: ${messageOf(thrown)}`, found[1], thrown);
 }
 
-/** The original failure, where the cleanup after it failed too. */
+/** The original error, if the cleanup after it (`using`) threw too. */
 export const firstFailure = (thrown: unknown): unknown =>
   thrown instanceof SuppressedError ? firstFailure(thrown.suppressed) : thrown;
 

@@ -28,7 +28,7 @@ export interface CheckFileOptions extends ReadOptions {
   readonly model?: string;
   /** The isolation level to check, for checkers of isolation. */
   readonly consistency?: string;
-  /** The ordering that the caller guarantees for each key, for the `rw-register` checker. */
+  /** How `rw-register` may infer the order of writes: `wfr`, `sequential` or `linearizable`. */
   readonly keys?: string;
   /** Counts a rejected compare-and-set as evidence that the value was different. */
   readonly failedIsEvidence?: boolean;

@@ -1,4 +1,4 @@
-/** The fields of an untyped value; none unless it is an object other than an array. */
+/** Treats an untyped value as a record. Anything but a non-array object gives an empty record. */
 export const fields = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Record<string, unknown>)

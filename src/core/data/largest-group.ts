@@ -2,4 +2,4 @@
 export const largestGroup = <T>(items: readonly T[], keyOf: (item: T) => unknown): T[] =>
   Map.groupBy(items, keyOf)
     .values()
-    .reduce((most, each) => (each.length > most.length ? each : most), []);
+    .reduce((largest, each) => (each.length > largest.length ? each : largest), []);

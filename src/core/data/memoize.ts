@@ -1,10 +1,10 @@
 /** A cache for functions of strings, bounded by the size of its keys. */
 
 const charsMax = 2 ** 21;
-/** What an entry costs besides its key. */
+/** The estimated cost of an entry besides its key, in characters. */
 const entryChars = 200;
 
-/** A full cache is emptied: frequent keys return at once, and hits need no bookkeeping. */
+/** A full cache is cleared entirely. Frequent keys soon come back, and hits need no bookkeeping. */
 export function memoize<T>(compute: (key: string) => T): (key: string) => T {
   const cache = new Map<string, T>();
   let chars = 0;

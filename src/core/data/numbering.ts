@@ -1,7 +1,7 @@
 /**
  * Interns values: numbers them in order of first appearance. Small integers, the most frequent
- * values in histories, need no hash table. Plain data and functions, because they are called
- * several times for each operation of a history.
+ * values in histories, need no hash table. It uses plain data and functions instead of a class,
+ * because it is called several times for each operation of a history.
  */
 import { larger } from './larger.ts';
 
@@ -29,23 +29,23 @@ export function numberOf<T>(numbering: Numbering<T>, value: T): number {
   return values.length - 1;
 }
 
-/** The same for a value that is known to be small. */
+/** Like `numberOf`, for a value that is known to be a small integer. */
 export function numberOfSmall<T>(numbering: Numbering<T>, value: T & number): number {
   if (value >= numbering.small.length) numbering.small = larger(numbering.small, value + 1);
   const known = numbering.small[value]!;
+  if (known > 0) return known - 1;
   // The sum turns -0 into 0.
-  return known > 0
-    ? known - 1
-    : (numbering.small[value] = numbering.values.push((value + 0) as typeof value)) - 1;
+  const count = numbering.values.push((value + 0) as typeof value);
+  numbering.small[value] = count;
+  return count - 1;
 }
 
 /** The number of an equal value; undefined if it has none. */
-export const knownNumberOf = <T>({ small, others }: Numbering<T>, value: T): number | undefined =>
-  typeof value === 'number' && isSmall(value)
-    ? (small[value] ?? 0) - 1 >= 0
-      ? small[value]! - 1
-      : undefined
-    : others.get(value);
+export function knownNumberOf<T>({ small, others }: Numbering<T>, value: T): number | undefined {
+  if (typeof value !== 'number' || !isSmall(value)) return others.get(value);
+  const known = small[value] ?? 0;
+  return known > 0 ? known - 1 : undefined;
+}
 
 export const isSmall = (value: number): boolean =>
   value >= 0 && value < smallMax && Number.isInteger(value);

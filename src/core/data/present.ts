@@ -1,4 +1,7 @@
-/** Leaves out undefined fields, because an optional field may be absent but not undefined. */
+/**
+ * Drops undefined fields, because under `exactOptionalPropertyTypes` an optional field may be
+ * absent but not undefined.
+ */
 export const present = <T extends object>(fields: T): Present<T> =>
   Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),

@@ -4,7 +4,11 @@
  * The first index from `from` up to `to` that satisfies `predicate`, or `to` if there is none. The
  * predicate must also be true for all later indexes.
  */
-export function firstWhere(from: number, to: number, predicate: (at: number) => boolean): number {
+export function firstWhere(
+  from: number,
+  to: number,
+  predicate: (index: number) => boolean,
+): number {
   let low = from;
   let high = to;
   while (low < high) {
@@ -17,7 +21,7 @@ export function firstWhere(from: number, to: number, predicate: (at: number) => 
 
 /** The index of the first string that is not less than `text`, or the list's length. */
 export const lowerBound = (sorted: readonly string[], text: string): number =>
-  firstWhere(0, sorted.length, (at) => sorted[at]! >= text);
+  firstWhere(0, sorted.length, (index) => sorted[index]! >= text);
 
 /** The strings from `from` (included) to `to` (excluded). */
 export const within = (sorted: readonly string[], from: string, to: string): readonly string[] =>

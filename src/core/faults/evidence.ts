@@ -1,4 +1,7 @@
-/** The evidence of a fault: one type for the nemeses that write it and the code that reads it. */
+/**
+ * The evidence of a fault: the details that a nemesis records in the history about what it did. The
+ * nemeses that write it and the code that reads it share this type.
+ */
 import { fields } from '../data/fields.ts';
 
 /** The fields of `schema`, and any others, which the report lists as they are. */

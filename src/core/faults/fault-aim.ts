@@ -3,17 +3,17 @@ import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 
 /**
- * `halves` or `minority`, and with roles `etcd:minority`, `api-1` or `db`. Empty if the value has
- * no target. The evidence takes precedence, because a fault may fall back to another role.
+ * The fault's target as a label: `halves` or `minority`, and with roles `etcd:minority`, `api-1` or
+ * `db`. Empty if the value has no target. The evidence takes precedence over the drawn target,
+ * because a fault may fall back to another role.
  */
 export function aimOf(value: unknown): string {
   const drawn = fields(value);
   const { shape, target = shape, role } = fields({ ...drawn, ...evidenceOf(value) });
   const keyword = typeof target === 'string' ? target : '';
   if (typeof role !== 'string') return keyword;
-  const { order } = [drawn, ...listOf(drawn['fallbacks']).map(fields)].find(
-    (each) => each['role'] === role,
-  ) ?? { order: [] };
+  const candidates = [drawn, ...listOf(drawn['fallbacks']).map(fields)];
+  const order = candidates.find((each) => each['role'] === role)?.['order'];
   if (keyword === 'one') return namesIn(order)[0] ?? role;
   return keyword === '' ? role : `${role}:${keyword}`;
 }
@@ -46,7 +46,7 @@ export function groupsAmong(
   return isSplit ? groups.map(([, group]) => group) : undefined;
 }
 
-/** `api-1 | db cache` */
+/** Formats the sides of a partition: `api-1 | db cache`. */
 export const sidesText = (sides: readonly (readonly string[])[]): string =>
   sides.map((side) => side.join(' ')).join(' | ');
 

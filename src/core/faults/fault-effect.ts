@@ -1,4 +1,4 @@
-/** What faults did, from the evidence in the history. */
+/** Reads from the history what each fault did, or why it hit nothing, and describes it in words. */
 import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 import { type Entry, isNemesis, type ProcessId } from '../history/entry.ts';
@@ -36,13 +36,16 @@ export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, Miss> 
   return missed;
 }
 
-/** By node, from the value of the entry that confirms the fault. */
+/** A fault's effects by node, from the value of the entry that confirms the fault. */
 export function effectsIn(value: unknown): Record<string, unknown> {
   const { after, struck } = evidenceOf(value);
   return { ...after, ...struck };
 }
 
-/** Undefined for a mere state, such as `dead`, and for the evidence of a custom nemesis. */
+/**
+ * Describes an effect on a disk or clock. Undefined for a mere state, such as `dead`, and for the
+ * evidence of a custom nemesis.
+ */
 export function effectText(effect: unknown): string | undefined {
   if (typeof effect === 'string')
     return effect.startsWith('bit ') ? `${effect} flipped` : undefined;
@@ -86,13 +89,13 @@ export function lossText(effects: readonly unknown[]): string | undefined {
     ...(restored === undefined ? [] : [`brought back ${restored}`]),
   ];
   if (parts.length === 0) return 'lost 0 unsynced bytes';
-  const isBlind = losses.some(({ missesSyncfs }) => missesSyncfs === true);
-  return `${parts.join(', ')}${isBlind ? ' (sync and syncfs do not count on this host: see dsp doctor)' : ''}`;
+  const missesSyncs = losses.some(({ missesSyncfs }) => missesSyncfs === true);
+  return `${parts.join(', ')}${missesSyncs ? ' (sync and syncfs do not count on this host: see dsp doctor)' : ''}`;
 }
 
-function filesText(all: readonly unknown[]): string | undefined {
-  const names = [...new Set(all.map(String))];
+function filesText(files: readonly unknown[]): string | undefined {
+  const names = [...new Set(files.map(String))];
   if (names.length === 0) return undefined;
   if (names.length === 1) return `the file ${names[0]}`;
-  return names.length === 2 ? `the files ${names.join(' and ')}` : `${all.length} files`;
+  return names.length === 2 ? `the files ${names.join(' and ')}` : `${files.length} files`;
 }

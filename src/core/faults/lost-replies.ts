@@ -5,15 +5,17 @@ import { type Entry, nemesisProcess } from '../history/entry.ts';
 export interface LostReply {
   /** When the reply was dropped, by the cluster's clock: subtract the history's `originNs`. */
   readonly atNs: number;
-  /** Who sent the request: a node, or `clients`. */
+  /** The sender of the request: a node, or `clients`. */
   readonly from: string;
   /** The node that replied. */
   readonly to: string;
-  /** What became of the connection. */
+  /** What happened to the connection. */
   readonly mode: 'reset' | 'hang';
   /** The request in a few words, such as `COMMIT` or `POST /charges`, if it could be read. */
   readonly request?: string;
-  /** Whole numbers in the request, or in its transaction. Only real runs before rules 9. */
+  /**
+   * The integers in the request or its transaction. Only in real runs with rules below version 9.
+   */
   readonly numbers?: readonly number[];
 }
 
@@ -28,7 +30,7 @@ export function lostRepliesIn(entries: Iterable<Entry>): LostReply[] {
     });
 }
 
-/** A history is data, and may have any shape. */
+/** A history is untrusted data, so the value may have any shape. */
 function isLostReply(value: unknown): value is LostReply {
   const { atNs, from, to, mode, request = '', numbers = [] } = fields(value);
   const areNames = [from, to, request].every((each) => typeof each === 'string');

@@ -1,7 +1,9 @@
 /** What a power failure did to one disk. */
 
 export interface PowerLoss {
-  /** Appended bytes that are gone, overwritten ones that changed back, and those of lost files. */
+  /**
+   * Counts appended bytes that are gone, overwrites that were undone, and the bytes of lost files.
+   */
   readonly bytesLost: number;
   /** Names that no longer exist, without their folders; absent if there are none. */
   readonly filesLost?: readonly string[];

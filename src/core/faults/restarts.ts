@@ -38,9 +38,11 @@ export function shutdownsIn(entries: Iterable<Entry>): RecordedShutdown[] {
     .filter((entry) => entry.process === process && entry.type !== 'invoke')
     .flatMap(({ index, value }) =>
       Object.entries(evidenceOf(value).shutdowns ?? {})
-        .filter(([, shutdown]) => times.every((time) => Number.isFinite(fields(shutdown)[time])))
+        .filter(([, shutdown]) =>
+          timeFields.every((time) => Number.isFinite(fields(shutdown)[time])),
+        )
         .map(([node, shutdown]) => Object.assign({}, shutdown as Shutdown, { node, index })),
     );
 }
 
-const times = ['atNs', 'tookMs', 'listenedMs'];
+const timeFields = ['atNs', 'tookMs', 'listenedMs'];

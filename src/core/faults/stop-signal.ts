@@ -1,6 +1,6 @@
 /** The signals with which servers are asked to shut down. */
 
-/** Their numbers on Linux, which Compose files and Dockerfiles may use. */
+/** The signal numbers on Linux, which Compose files and Dockerfiles may use. */
 const numbers = {
   SIGHUP: 1,
   SIGINT: 2,
@@ -18,7 +18,7 @@ export const stopSignals = Object.keys(numbers) as readonly StopSignal[];
 export const isStopSignal = (value: unknown): value is StopSignal =>
   typeof value === 'string' && Object.hasOwn(numbers, value);
 
-/** For `SIGINT`, `int` or `2`, as Docker reads them; undefined for any other signal. */
+/** Parses `SIGINT`, `int` or `2`, as Docker does. Undefined for any other signal. */
 export const stopSignalNamed = (word: string): StopSignal | undefined =>
   stopSignals.find((name) =>
     [name, name.slice(3), String(numbers[name])].includes(word.toUpperCase()),

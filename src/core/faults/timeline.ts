@@ -30,12 +30,16 @@ interface Step {
 
 export const faultOutcomes = { ok: 'installed', fail: 'skipped', info: 'indeterminate' } as const;
 
-/** In the order of their starts. Completions without an invocation, as Jepsen's, are ignored. */
+/**
+ * The faults in the order of their starts. Completions without an invocation, as in Jepsen's
+ * histories, are ignored.
+ */
 export function faultTimeline(marks: readonly Entry[]): Fault[] {
   const missed = missedFaults(marks);
   const faults: Fault[] = [];
   const endings = new Map<string, Pick<Fault, 'stop' | 'next' | 'healedNs'>>();
   const pairs = [...pairsOf(marks, ({ process }) => isNemesis(process))];
+  // Walks backwards, so that each `start` finds the later steps of its nemesis in `endings`.
   for (const [invoke, completion] of pairs.toReversed()) {
     const family = String(invoke.process).slice('nemesis:'.length);
     const step = { invoke, completion };

@@ -26,12 +26,12 @@ export interface LinearizabilityCounterexample {
    */
   readonly partials: readonly PartialLinearization[];
   /**
-   * False when the budget ended before all orders had been tried, so that there may be longer ones.
+   * False if the budget ran out before all orders were tried, so that longer ones may exist.
    */
   readonly exhaustive?: boolean;
-  /** The invocation's index of the operation that cannot return. */
+  /** The invocation index of the operation that cannot return. */
   readonly blocked: number;
-  /** False when the budget ended before the set was known to be minimal. */
+  /** False if the budget ran out before the set was known to be minimal. */
   readonly smallest: boolean;
 }
 

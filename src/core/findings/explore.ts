@@ -1,7 +1,7 @@
 /** The details of the findings of `dsp explore`, and its statement of coverage. */
 import type { Coverage, Subject } from '../model/explore.ts';
 
-/** The replies, rows and reads of a trial beside those of its references. */
+/** A table of the replies, rows and reads of a trial, next to those of the reference executions. */
 export interface Comparison {
   /** The trial first: `race`, `buy, then restock`, …; or `after the failure`, `nothing`, `once`. */
   readonly columns: readonly string[];
@@ -26,7 +26,7 @@ export interface ExploreDetails {
   readonly ignoreLine?: string;
 }
 
-/** Undefined for the findings of other checkers, and for doubts. */
+/** Undefined for the findings of other checkers, and for inconclusive ones. */
 export function exploreDetailsOf(finding: {
   readonly details?: unknown;
 }): ExploreDetails | undefined {

@@ -5,10 +5,10 @@
 import { placeholders } from '../redaction/placeholder.ts';
 import type { Finding } from './verdict.ts';
 
-type Titled = Pick<Finding, 'type' | 'title' | 'summary'>;
+type TitleSource = Pick<Finding, 'type' | 'title' | 'summary'>;
 
 /** Empty if the type alone identifies the failure. */
-export const titleOf = ({ type, title, summary }: Titled): string =>
+export const titleOf = ({ type, title, summary }: TitleSource): string =>
   title ?? titleFromSummary(type, summary);
 
 /**
@@ -32,19 +32,19 @@ const anomalies = /^(stale read|lost update|impossible (read|update))/;
 export const unclassified = 'contradiction';
 
 /** Equal for findings of the same type and title. */
-export const signatureOf = (finding: Titled): string =>
+export const signatureOf = (finding: TitleSource): string =>
   `${finding.type} ${titleOf(finding)}`.trimEnd();
 
 /**
  * The first finding of each signature, and the earliest others as long as there are fewer than
  * `count`. The order is kept. A plain `slice` would let a frequent failure hide a rare one.
  */
-export function sampleFindings<T extends Titled>(findings: readonly T[], count: number): T[] {
+export function sampleFindings<T extends TitleSource>(findings: readonly T[], count: number): T[] {
   const firsts = new Set(
     Map.groupBy(findings, signatureOf)
       .values()
       .map(([first]) => first),
   );
-  let room = count - firsts.size;
-  return findings.filter((finding) => firsts.has(finding) || room-- > 0);
+  let remaining = count - firsts.size;
+  return findings.filter((finding) => firsts.has(finding) || remaining-- > 0);
 }

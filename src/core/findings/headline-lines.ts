@@ -1,4 +1,7 @@
-/** A run's headline, and the rest of the summary that it was taken from. */
+/**
+ * Splits a run's summary into its headline and further lines. If the headline is the shortened
+ * summary of a finding or check, the further lines are the rest of that summary.
+ */
 import { headlineAndRest } from '../text/sentences.ts';
 
 interface Summarised {

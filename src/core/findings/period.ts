@@ -1,6 +1,6 @@
 /**
- * A period during which something held for a client, as data that a report can draw: `{ periods }`
- * in the details of a finding, where several are compared on one axis of true time.
+ * A time span in which something was true for a client, such as holding a lock. A finding lists
+ * several as `{ periods }` in its details, and the report draws them on one time axis.
  */
 import type { ProcessId } from '../history/entry.ts';
 

@@ -1,4 +1,4 @@
-/** The picture of a finding about actions: their statements, interleaved. */
+/** The table of a finding about actions: their database statements and requests, interleaved. */
 
 export interface LockWait {
   readonly connection: number;
@@ -24,11 +24,13 @@ export interface InterleavingRow {
   readonly kind?: 'request' | 'reply';
   /** The statement as it was sent, if `text` is a shorter form. */
   readonly fullText?: string;
-  /** 0 is folded until a click. Where space is short, the highest are shown [1]. */
+  /**
+   * Where space is short, the most relevant rows are shown. Rows with 0 are collapsed. Default 1.
+   */
   readonly relevance?: number;
   /** The row stands for this many statements that were not kept. */
   readonly omitted?: number;
-  /** It may belong to another action than that of its column. */
+  /** The statement may belong to a different action than its column says. */
   readonly isGuess?: true;
   /** The callers of `place`, innermost first. */
   readonly callers?: readonly string[];
@@ -37,6 +39,7 @@ export interface InterleavingRow {
   readonly result?: string;
   /** `api-1 → db, connection 3`. */
   readonly connection?: string;
+  /** The line of the user's code that sent it. */
   readonly place?: string;
   /** Lock waits and injected delays. */
   readonly note?: string;

@@ -1,4 +1,7 @@
-/** The results of a sweep's steps, and the wording that all outputs share. */
+/**
+ * The results of a sweep (a run that tries one fault per step), and the wording that all outputs
+ * share for them.
+ */
 import type { SweepStep } from '../model/sweep.ts';
 import { grouped } from '../text/numbers.ts';
 
@@ -55,12 +58,12 @@ export interface StepGrid {
 export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
   const planned = steps.filter((step) => !isCalm(step) && step.outcome !== 'not-tried');
   const kindOf = ({ target }: StepResult) => /^clients(?= |$)|→/.exec(target)?.[0];
-  return Array.from(Map.groupBy(planned, kindOf).values(), (some) => {
-    const faults = [...new Set(some.map(({ fault }) => fault))];
-    const targets = Map.groupBy(some, ({ target }) => target);
-    const rows = Array.from(targets, ([target, own]) => ({
+  return Array.from(Map.groupBy(planned, kindOf).values(), (group) => {
+    const faults = [...new Set(group.map(({ fault }) => fault))];
+    const targets = Map.groupBy(group, ({ target }) => target);
+    const rows = Array.from(targets, ([target, targetSteps]) => ({
       target,
-      cells: faults.map((fault) => own.find((step) => step.fault === fault)),
+      cells: faults.map((fault) => targetSteps.find((step) => step.fault === fault)),
     }));
     return { faults, rows };
   });

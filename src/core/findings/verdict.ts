@@ -86,7 +86,7 @@ export interface Finding {
   /** A stable, short name of the problem: `not-linearizable`, `two-leaders-in-a-generation`. */
   readonly type: string;
   /**
-   * Tells apart different failures of one type, such as the message of a crash. It is part of the
+   * Distinguishes failures of one type, such as by the message of a crash. It is part of the
    * fingerprint, so it must not contain values that differ from run to run.
    */
   readonly title?: string;
@@ -108,7 +108,7 @@ export interface Finding {
   readonly clues?: readonly Clue[];
   /** The sequence diagram of a finding about actions. */
   readonly sequence?: readonly SequenceStep[];
-  /** Their statements, if their links were read. */
+  /** The statements of its actions, if dsp could parse their connections. */
   readonly interleaving?: Interleaving;
   /**
    * Indexes of the history's entries that are the evidence, the most important one first. An
@@ -155,7 +155,7 @@ export interface CheckResult {
    * clients. The verdict is `unknown (vacuous)`, and does not affect a run that others judged.
    */
   readonly notApplicable?: true;
-  /** How many cases a valid check judged, where that may be none: the report greys it out then. */
+  /** How many cases a valid check judged. The report greys the check out if this is 0. */
   readonly judged?: number;
   /** A checker of isolation reports all levels here, besides the one that it judges. */
   readonly isolation?: IsolationSummary;

@@ -22,8 +22,8 @@ function interleave(generators: readonly Generator[]): Generator {
         const step = generators[index]!.step(context);
         if (step.kind === 'operation') {
           const polled = waiting ?? generators.slice(0, index);
-          const inTurn = generators.slice(index + 1).concat(polled, [step.next]);
-          return operationStep(step.operation, interleave(inTurn));
+          const rotated = generators.slice(index + 1).concat(polled, [step.next]);
+          return operationStep(step.operation, interleave(rotated));
         }
         if (step.kind === 'done' || step.next !== generators[index])
           waiting ??= generators.slice(0, index);

@@ -66,10 +66,10 @@ function blend(
 
 /** The index of the weight that contains the given fraction of the total. */
 function draw(fraction: number, weights: readonly number[]): number {
-  let rest = fraction * weights.reduce((sum, weight) => sum + weight, 0);
+  let remaining = fraction * weights.reduce((sum, weight) => sum + weight, 0);
   for (let index = 0; index < weights.length - 1; index++) {
-    rest -= weights[index]!;
-    if (rest < 0) return index;
+    remaining -= weights[index]!;
+    if (remaining < 0) return index;
   }
   return weights.length - 1;
 }

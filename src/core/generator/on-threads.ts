@@ -11,11 +11,11 @@ import { updateChild, operationStep, mapNext, pending } from './step.ts';
 export type ThreadChoice = (thread: ThreadId, index: number) => boolean;
 
 /**
- * Restricts the generator to threads for which `chosen` is true; `who` describes them in the error
- * if there are none.
+ * Restricts the generator to threads for which `chosen` is true. `label` describes them in the
+ * error if there are none.
  */
-export function onThreads(chosen: ThreadChoice, generator: Generator, who = 'chosen'): Generator {
-  return restricted(selector(chosen, who), generator);
+export function onThreads(chosen: ThreadChoice, generator: Generator, label = 'chosen'): Generator {
+  return restricted(selector(chosen, label), generator);
 }
 
 /** Client threads only. */
@@ -114,19 +114,19 @@ interface Selection {
 type Selector = (threads: readonly ThreadId[]) => Selection;
 
 /** Caches the last selection, because the threads of a run rarely change. */
-function selector(chosen: ThreadChoice, who: string): Selector {
-  let from: readonly ThreadId[] | undefined;
+function selector(chosen: ThreadChoice, label: string): Selector {
+  let cachedFor: readonly ThreadId[] | undefined;
   let selection: Selection | undefined;
   return (threads) => {
-    if (selection !== undefined && threads === from) return selection;
+    if (selection !== undefined && threads === cachedFor) return selection;
     const selected = threads.filter(chosen);
     if (selected.length === 0)
       throw harnessError(
-        `a generator wants a ${who} thread, and there is none among ${threads.join(', ')}`,
+        `a generator wants a ${label} thread, and there is none among ${threads.join(', ')}`,
       );
     const members = new Set(selected);
     const others = threads.filter((thread) => !members.has(thread));
-    from = threads;
+    cachedFor = threads;
     const areClients = threads.every((thread) => members.has(thread) === isClient(thread));
     const has = areClients ? isClient : (thread: ThreadId) => members.has(thread);
     return (selection = { threads: selected, others, has });
@@ -164,12 +164,12 @@ function freeOf(
 ): readonly ThreadId[] {
   if (threads.length === 1) return free.includes(threads[0]!) ? threads : [];
   if (others.length > fewThreads || threads.length <= fewThreads) return free.filter(has);
-  const rest = free.slice();
+  const remaining = free.slice();
   for (const other of others) {
-    const index = rest.indexOf(other);
-    if (index >= 0) rest.splice(index, 1);
+    const index = remaining.indexOf(other);
+    if (index >= 0) remaining.splice(index, 1);
   }
-  return rest;
+  return remaining;
 }
 
 const fewThreads = 16;

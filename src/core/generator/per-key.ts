@@ -28,7 +28,7 @@ export interface PerKeyOptions {
 /** Done when all keys are. If the next key has no operation yet, the generator waits for it. */
 export function perKey(options: PerKeyOptions): Generator {
   if (!(options.window >= 1)) throw new RangeError(`a window of ${options.window} keys`);
-  return turns(options, { slots: [], turn: 0, keysBegun: 0 });
+  return turns(options, { slots: [], turn: 0, keysStarted: 0 });
 }
 
 interface Slot {
@@ -41,13 +41,13 @@ interface Turns {
   readonly slots: readonly Slot[];
   /** The slot of the next operation. */
   readonly turn: number;
-  readonly keysBegun: number;
+  readonly keysStarted: number;
 }
 
 function turns(options: PerKeyOptions, state: Turns): Generator {
   const self: Generator = {
     step: (context) =>
-      stepOf(options, state.slots.length === 0 ? begin(options, state) : state, context),
+      stepOf(options, state.slots.length === 0 ? fillWindow(options, state) : state, context),
     update(context, entry) {
       const { key } = entry;
       const index = key === undefined ? -1 : state.slots.findIndex((slot) => slot.key === key);
@@ -64,16 +64,15 @@ function turns(options: PerKeyOptions, state: Turns): Generator {
   return self;
 }
 
-/** Fills the window. */
-function begin(options: PerKeyOptions, { turn, keysBegun }: Turns): Turns {
+function fillWindow(options: PerKeyOptions, { turn, keysStarted }: Turns): Turns {
   const slots: Slot[] = [];
-  let begun = keysBegun;
-  for (; slots.length < options.window; begun++) {
-    const slot = freshSlot(options, begun);
+  let started = keysStarted;
+  for (; slots.length < options.window; started++) {
+    const slot = freshSlot(options, started);
     if (slot === undefined) break;
     slots.push(slot);
   }
-  return { slots, turn, keysBegun: begun };
+  return { slots, turn, keysStarted: started };
 }
 
 function freshSlot({ keys, operationsMax, generator }: PerKeyOptions, n: number): Slot | undefined {
@@ -84,7 +83,7 @@ function freshSlot({ keys, operationsMax, generator }: PerKeyOptions, n: number)
 }
 
 function stepOf(options: PerKeyOptions, state: Turns, context: GeneratorContext): Step {
-  let { slots, keysBegun } = state;
+  let { slots, keysStarted } = state;
   let turn = state.turn;
   let emptyKeys = 0;
   while (slots.length > 0) {
@@ -93,13 +92,13 @@ function stepOf(options: PerKeyOptions, state: Turns, context: GeneratorContext)
     if (step.kind !== 'done') {
       slots = replaceAt(slots, turn, { key, generator: step.next });
       if (step.kind === 'pending')
-        return pending(turns(options, { slots, turn, keysBegun }), step.untilNs);
-      const next = turns(options, { slots, turn: (turn + 1) % slots.length, keysBegun });
+        return pending(turns(options, { slots, turn, keysStarted }), step.untilNs);
+      const next = turns(options, { slots, turn: (turn + 1) % slots.length, keysStarted });
       return operationStep({ ...step.operation, key }, next);
     }
-    const fresh = freshSlot(options, keysBegun);
+    const fresh = freshSlot(options, keysStarted);
     slots = fresh === undefined ? slots.toSpliced(turn, 1) : replaceAt(slots, turn, fresh);
-    if (fresh !== undefined) keysBegun += 1;
+    if (fresh !== undefined) keysStarted += 1;
     if (turn >= slots.length) turn = 0;
     if (++emptyKeys > emptyKeysMax)
       throw harnessError(`the generators of ${emptyKeysMax} keys in a row yield no operation`);

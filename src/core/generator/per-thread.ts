@@ -1,9 +1,9 @@
 /**
  * Runs a separate generator for each thread.
  *
- * With thousands of threads few have something to do at a given moment, and `step` is called after
- * every completion. So a thread's generator is only called when its thread is free and it is due:
- * at the time that it returned, or after an entry of its thread, because it depends on nothing
+ * With thousands of threads, few have something to do at any moment, and `step` is called after
+ * every completion. So a thread's generator is polled only when its thread is free and it is due:
+ * at the time that it asked for, or after an entry of its thread. Its result depends on nothing
  * else.
  */
 import type { Generator, GeneratorContext, ThreadId } from '../seams/generator.ts';
@@ -34,9 +34,9 @@ interface Work {
   readonly states: PersistentArray<ThreadState>;
   /** The number of threads whose generator is done. */
   readonly ended: number;
-  /** The number of other threads with an open operation. */
+  /** The number of unfinished threads with an open operation. */
   readonly open: number;
-  /** The index after that of the thread with the last operation. */
+  /** The index that follows the thread of the last operation, for round-robin order. */
   readonly turn: number;
 }
 
@@ -50,24 +50,24 @@ function fromState(options: PerThreadOptions, work: Work): Generator {
   const self: Generator = {
     step(context) {
       const { threads, timeNs } = context;
-      let after = work;
+      let updated = work;
       for (;;) {
-        const { thread, untilNs } = nextDue(options.first, after, context);
+        const { thread, untilNs } = nextDue(options.first, updated, context);
         if (thread === undefined)
-          return after.ended === threads.length
+          return updated.ended === threads.length
             ? done
-            : pending(fromState(options, after), untilNs);
+            : pending(fromState(options, updated), untilNs);
         const index = threadIndex(threads, thread);
-        const step = generatorOf(after.states.at(index), thread).step(
+        const step = generatorOf(updated.states.at(index), thread).step(
           restrict(context, [thread], () => [thread]),
         );
         if (step.kind === 'operation') {
           const state = { generator: step.next, dueNs: 0, isOpen: true };
-          const next = { ...withThreadState(after, index, state), turn: index + 1 };
+          const next = { ...withThreadState(updated, index, state), turn: index + 1 };
           return operationStep({ ...step.operation, thread }, fromState(options, next));
         }
         const { next, untilNs: dueNs = 0 } = step.kind === 'pending' ? step : { next: nothing };
-        after = withThreadState(after, index, {
+        updated = withThreadState(updated, index, {
           generator: next,
           dueNs: dueNs > timeNs ? dueNs : Infinity,
           isOpen: false,
@@ -107,7 +107,7 @@ function nextDue(
     return { thread: inTurn };
   let soonestNs = Infinity;
   let next: ThreadId | undefined;
-  let waitMin = Infinity;
+  let distanceMin = Infinity;
   for (const thread of free) {
     const index = threadIndex(threads, thread);
     const dueNs = states.at(index)?.dueNs ?? 0;
@@ -116,9 +116,9 @@ function nextDue(
       continue;
     }
     if (first === 'longest-free') return { thread };
-    const wait = index < turn ? index + threads.length : index;
-    if (wait < waitMin) {
-      waitMin = wait;
+    const distance = index < turn ? index + threads.length : index;
+    if (distance < distanceMin) {
+      distanceMin = distance;
       next = thread;
     }
   }
@@ -126,15 +126,18 @@ function nextDue(
   return soonestNs === Infinity ? {} : { untilNs: soonestNs };
 }
 
-function withThreadState(work: Work, index: number, now: ThreadState): Work {
-  const before = work.states.at(index);
+function withThreadState(work: Work, index: number, newState: ThreadState): Work {
+  const oldState = work.states.at(index);
   const hasEnded = (state: ThreadState | undefined) => Number(state?.generator === nothing);
   const waits = (state: ThreadState | undefined) =>
     Number(state?.isOpen === true && !hasEnded(state));
   return {
-    states: work.states.with(index, hasEnded(now) ? { ...now, dueNs: Infinity } : now),
-    ended: work.ended + hasEnded(now) - hasEnded(before),
-    open: work.open + waits(now) - waits(before),
+    states: work.states.with(
+      index,
+      hasEnded(newState) ? { ...newState, dueNs: Infinity } : newState,
+    ),
+    ended: work.ended + hasEnded(newState) - hasEnded(oldState),
+    open: work.open + waits(newState) - waits(oldState),
     turn: work.turn,
   };
 }

@@ -43,13 +43,15 @@ function playing(playback: Playback, sinceNs: number | undefined): Generator {
       const heads = headsOf(playback, context);
       const first = heads.find(({ atNs }) => startNs + atNs <= context.timeNs);
       if (first === undefined || mustWait(first, startNs, playback, context)) {
-        const times = heads.map(({ atNs }) => startNs + atNs).filter((at) => at > context.timeNs);
-        const again = first === undefined ? times : [...times, context.timeNs + 1];
+        const times = heads
+          .map(({ atNs }) => startNs + atNs)
+          .filter((timeNs) => timeNs > context.timeNs);
+        const wakeTimes = first === undefined ? times : [...times, context.timeNs + 1];
         const next = sinceNs === undefined ? playing(playback, startNs) : self;
-        return pending(next, again.length === 0 ? undefined : Math.min(...again));
+        return pending(next, wakeTimes.length === 0 ? undefined : Math.min(...wakeTimes));
       }
       const { atNs: _, index: __, ...operation } = first;
-      return operationStep(operation, playing(without(playback, first.thread), startNs));
+      return operationStep(operation, playing(afterTaking(playback, first.thread), startNs));
     },
     update: () => self,
   };
@@ -82,7 +84,7 @@ const headsOf = (
     .flatMap((thread) => queues.get(thread)?.[taken.get(thread) ?? 0] ?? [])
     .toSorted((a, b) => a.index - b.index);
 
-const without = ({ queues, taken, left }: Playback, thread: ThreadId): Playback => ({
+const afterTaking = ({ queues, taken, left }: Playback, thread: ThreadId): Playback => ({
   queues,
   taken: new Map(taken).set(thread, (taken.get(thread) ?? 0) + 1),
   left: left - 1,

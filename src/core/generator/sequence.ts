@@ -13,8 +13,13 @@ import { done, updateChild, nothing, mapNext } from './step.ts';
 export function sequence(
   source: readonly Generator[] | ((n: number) => Generator | undefined),
 ): Generator {
-  const at = typeof source === 'function' ? source : (n: number) => source[n];
-  return inTurn(at, 0, nothing, typeof source === 'function' ? emptyTurnsMax : source.length);
+  const generatorAt = typeof source === 'function' ? source : (n: number) => source[n];
+  return inTurn(
+    generatorAt,
+    0,
+    nothing,
+    typeof source === 'function' ? emptyTurnsMax : source.length,
+  );
 }
 
 /** Repeats the generator from its beginning, by default endlessly. */
@@ -28,32 +33,32 @@ export function cycle(generator: Generator, times = Number.POSITIVE_INFINITY): G
  */
 const emptyTurnsMax = 10_000;
 
-/** `n` generators have begun; `current` is the last one. */
+/** `n` generators have started, and `current` is the last of them. */
 function inTurn(
-  at: (n: number) => Generator | undefined,
+  generatorAt: (n: number) => Generator | undefined,
   n: number,
   current: Generator,
   emptyMax: number,
 ): Generator {
   const self: Generator = {
     step(context): Step {
-      let begun = n;
+      let started = n;
       let generator: Generator | undefined = current;
       while (generator !== undefined) {
         const step = generator.step(context);
         if (step.kind !== 'done') {
-          const count = begun;
-          return mapNext(step, (next) => inTurn(at, count, next, emptyMax));
+          const count = started;
+          return mapNext(step, (next) => inTurn(generatorAt, count, next, emptyMax));
         }
-        if (begun - n > emptyMax)
+        if (started - n > emptyMax)
           throw harnessError(`a sequence met ${emptyMax} generators in a row that yield nothing`);
-        generator = at(begun);
-        begun += 1;
+        generator = generatorAt(started);
+        started += 1;
       }
       return done;
     },
     update: (context, entry) =>
-      updateChild(self, current, context, entry, (next) => inTurn(at, n, next, emptyMax)),
+      updateChild(self, current, context, entry, (next) => inTurn(generatorAt, n, next, emptyMax)),
   };
   return self;
 }

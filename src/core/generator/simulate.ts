@@ -129,11 +129,16 @@ class World {
 
   #complete({ thread, operation, completion }: OpenOperation): void {
     this.#threads.release(thread);
-    this.#record(thread, completion.type, operation, restOf(operation, completion));
+    this.#record(thread, completion.type, operation, outcomeFieldsOf(operation, completion));
     if (completion.type === 'info') this.#threads.retire(thread);
   }
 
-  #record(thread: ThreadId, type: EntryType, operation: OperationSpec, rest: Rest): void {
+  #record(
+    thread: ThreadId,
+    type: EntryType,
+    operation: OperationSpec,
+    outcome: OutcomeFields,
+  ): void {
     const entry: Entry = {
       index: this.entries.length,
       timeNs: this.#timeNs,
@@ -141,7 +146,7 @@ class World {
       type,
       f: operation.f,
       ...(operation.key === undefined ? {} : { key: operation.key }),
-      ...rest,
+      ...outcome,
     };
     this.entries.push(entry);
     this.#generator = this.#generator.update(this.#threads.context(this.#timeNs), entry);
@@ -155,9 +160,9 @@ interface OpenOperation {
   readonly endNs: number;
 }
 
-type Rest = Pick<Entry, 'value' | 'error'>;
+type OutcomeFields = Pick<Entry, 'value' | 'error'>;
 
-function restOf(operation: OperationSpec, completion: Completion): Rest {
+function outcomeFieldsOf(operation: OperationSpec, completion: Completion): OutcomeFields {
   return completion.type === 'ok'
     ? { value: completion.value }
     : { value: operation.value, error: completion.error };

@@ -11,7 +11,7 @@ export const timeLimit = (seconds: number, generator: Generator): Generator =>
   limited(seconds * nsPerSecond, undefined, generator);
 
 /** Emits no operation for the given time, then is done: a pause in a sequence. */
-export const sleep = (seconds: number): Generator => resting(seconds * nsPerSecond, undefined);
+export const sleep = (seconds: number): Generator => sleeping(seconds * nsPerSecond, undefined);
 
 function limited(lengthNs: number, endNs: number | undefined, generator: Generator): Generator {
   const self: Generator = {
@@ -39,12 +39,12 @@ function limited(lengthNs: number, endNs: number | undefined, generator: Generat
   return self;
 }
 
-function resting(lengthNs: number, endNs: number | undefined): Generator {
+function sleeping(lengthNs: number, endNs: number | undefined): Generator {
   const self: Generator = {
     step({ timeNs }) {
       const wakeNs = endNs ?? timeNs + lengthNs;
       if (timeNs >= wakeNs) return done;
-      return pending(endNs === undefined ? resting(lengthNs, wakeNs) : self, wakeNs);
+      return pending(endNs === undefined ? sleeping(lengthNs, wakeNs) : self, wakeNs);
     },
     update: () => self,
   };

@@ -35,12 +35,12 @@ export function filter(
 ): Generator {
   const self: Generator = {
     step(context) {
-      let from = generator;
+      let current = generator;
       for (let skipped = 0; skipped < skippedMax; skipped++) {
-        const step = from.step(context);
+        const step = current.step(context);
         if (step.kind !== 'operation' || keep(step.operation))
           return mapNext(step, (next) => filter(keep, next));
-        from = step.next;
+        current = step.next;
       }
       throw harnessError(`a filter left out ${skippedMax} operations in a row`);
     },

@@ -34,12 +34,12 @@ function until(isLast: (entry: Entry) => boolean, state: UntilState): Generator 
       ),
     update(context, entry) {
       const { process, type } = entry;
-      const own = open.includes(process);
-      if (own && type !== 'invoke' && isLast(entry)) return nothing;
+      const isOwnOperation = open.includes(process);
+      if (isOwnOperation && type !== 'invoke' && isLast(entry)) return nothing;
       const next = generator.update(context, entry);
       if (emitted && type === 'invoke')
         return until(isLast, { generator: next, emitted: false, open: [...open, process] });
-      if (own)
+      if (isOwnOperation)
         return until(isLast, {
           generator: next,
           emitted,

@@ -1,7 +1,7 @@
 /**
- * The entries of a history in columns of integers, the form that a file is read into. A million
- * operations are two million entries: as objects they would take several times as much memory, and
- * each garbage collection would walk over all of them.
+ * Stores the entries of a history in columns of integers. History files are read into this form. A
+ * million operations are two million entries: as objects they would take several times as much
+ * memory, and each garbage collection would walk over all of them.
  *
  * Processes, functions, keys, nodes and values are numbered in the order of their first appearance.
  */
@@ -218,16 +218,18 @@ export function numberOfValue(columns: GrowingColumns, value: unknown, depth = 0
 
 /** The number of a value that is not a list. */
 export function numberOfPlain(numbering: Numbering<unknown>, value: unknown): number {
-  const isRepeated =
-    typeof value === 'number' ? isCounted(value) : typeof value !== 'object' || value === null;
-  return isRepeated ? numberOf(numbering, value) : numbering.values.push(value) - 1;
+  const isInterned =
+    typeof value === 'number'
+      ? isInternedNumber(value)
+      : typeof value !== 'object' || value === null;
+  return isInterned ? numberOf(numbering, value) : numbering.values.push(value) - 1;
 }
 
 /** Lists nested deeper are stored whole, among the values. */
 const depthMax = 16;
 
-/** -0 is excluded because it would be stored as 0. */
-const isCounted = (value: number): boolean => isSmall(value) && !Object.is(value, -0);
+/** Whether a number is interned. -0 is not, because it would be stored as 0. */
+const isInternedNumber = (value: number): boolean => isSmall(value) && !Object.is(value, -0);
 
 /** Adds a column for explicit times. The columns must be empty. */
 export function addTimeColumn(columns: GrowingColumns): void {

@@ -60,7 +60,10 @@ export interface HistoryHeader {
   readonly explanation?: readonly StatedDependency[];
 }
 
-/** `to` wrote `value`, a later version than `from` wrote or read. Both count invocations from 0. */
+/**
+ * `to` wrote `value`, a later version than `from` wrote or read. Both are positions among the
+ * invocations, from 0.
+ */
 export interface StatedDependency {
   readonly from: number;
   readonly to: number;

@@ -1,11 +1,14 @@
-/** What the reader of etcd's reports adds to a failed request, for the model `etcd`. */
+/**
+ * What watches have observed about a failed etcd request. The reader of etcd's robustness reports
+ * adds this to the request, and the `etcd` model uses it to decide whether it took effect.
+ */
 
 export interface Watched {
   /** The revisions that some watch has shown, as ranges from the first to the last. */
   readonly revisions: readonly (readonly [first: number, last: number])[];
-  /** Those of them with a change that this request makes. */
+  /** The revisions among them that contain a change which this request makes. */
   readonly fitting: readonly number[];
 }
 
-/** Its field in the request. */
+/** The field of the request that holds a `Watched`. */
 export const watchedField = 'watched';

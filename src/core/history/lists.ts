@@ -2,9 +2,9 @@
  * Lists encoded as integers. Histories are full of them: the pairs of compare-and-sets,
  * transactions and their micro-operations, results of reads of lists.
  *
- * A value is a number. A non-negative one is the index of a plain value. The complement of a
- * negative one is the offset of a list in `items`: first its length, then its items, which are
- * values again.
+ * Each value is encoded as one integer. A non-negative integer is the index of a plain value. The
+ * bitwise complement of a negative one is the offset of a list in `items`, which holds the list's
+ * length and then its items, encoded in the same way.
  */
 import { larger } from '../data/larger.ts';
 
@@ -41,8 +41,8 @@ export const plainAt = (values: readonly unknown[], value: number): unknown =>
 
 export const sizeOfList = ({ items }: Lists, list: number): number => items[~list]!;
 
-export const itemOfList = ({ items }: Lists, list: number, at: number): number =>
-  items[~list + 1 + at]!;
+export const itemOfList = ({ items }: Lists, list: number, index: number): number =>
+  items[~list + 1 + index]!;
 
 /**
  * Items of the lists under construction, those of the innermost list last. The buffer is shared
@@ -65,7 +65,8 @@ export function endList(lists: Lists, begin: number): number {
   pending.count = begin;
   const size = count - begin;
   const offset = allocate(lists, size);
-  for (let at = 0; at < size; at++) lists.items[offset + 1 + at] = items[begin + at]!;
+  for (let index = 0; index < size; index++)
+    lists.items[offset + 1 + index] = items[begin + index]!;
   return ~offset;
 }
 
@@ -102,7 +103,7 @@ export function valueOf(values: readonly unknown[], lists: Lists, value: number)
   if (!isList(value)) return values[value];
   const decoded: unknown[] = [];
   const size = sizeOfList(lists, value);
-  for (let at = 0; at < size; at++)
-    decoded.push(valueOf(values, lists, itemOfList(lists, value, at)));
+  for (let index = 0; index < size; index++)
+    decoded.push(valueOf(values, lists, itemOfList(lists, value, index)));
   return decoded;
 }

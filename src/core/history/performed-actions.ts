@@ -1,4 +1,7 @@
-/** The actions of a history, for `once` and `invariants` and for the checkers of their results. */
+/**
+ * Collects the actions of a history (operations in the user's terms, such as `deposit`), for a
+ * workload's `once` and `invariants` and for the checkers of their results.
+ */
 import { fields } from '../data/fields.ts';
 import type { Writable } from '../data/writable.ts';
 import { type Entry, isClient, isNemesis, type Key } from './entry.ts';
@@ -38,7 +41,7 @@ export class ActionLog {
     if (isNemesis(process)) this.hasFaults = true;
     if (!isClient(process)) return f === 'read-back-failed' ? this.#noteReadBack(value) : undefined;
     if (type === 'invoke') {
-      const begun: PerformedAction = {
+      const started: PerformedAction = {
         action: f,
         key: key ?? '',
         id: Number(value),
@@ -51,8 +54,8 @@ export class ActionLog {
         callNs: timeNs,
         returnNs: Number.POSITIVE_INFINITY,
       };
-      this.actions.push(begun);
-      this.#open.set(process, begun);
+      this.actions.push(started);
+      this.#open.set(process, started);
       return;
     }
     const ended = this.#open.get(process);

@@ -1,4 +1,4 @@
-/** The part of a history that belongs to each step of a sweep. */
+/** Splits the history of a sweep into one span for each step. A step tries one fault. */
 import { fields } from '../data/fields.ts';
 import type { SweepMarks, SweepStep } from '../model/sweep.ts';
 import { type Entry, phaseProcess } from './entry.ts';
@@ -9,24 +9,28 @@ export interface StepSpan extends SweepStep {
   readonly to: number;
   readonly fromNs: number;
   readonly toNs: number;
-  /** Those of phases and nemeses. */
+  /** The entries of phases and nemeses in this span. */
   readonly marks: readonly Entry[];
   readonly ended: Partial<SweepMarks['sweep-step-ended']> | undefined;
 }
 
-/** Empty unless the run is a sweep. The calm step is the first. */
+/** Empty unless the run is a sweep. The first step is the calm one, without a fault. */
 export function stepSpans(marks: readonly Entry[]): StepSpan[] {
   const starts = marks.filter(isMark('sweep-step'));
-  return starts.map(({ index: from, timeNs: fromNs, value }, at) => {
-    const next = starts[at + 1];
-    const own = marks.filter(({ index }) => index >= from && index < (next?.index ?? Infinity));
-    const [ended] = sweepMarks(own, 'sweep-step-ended');
-    // What shows only after the last of several steps has passed may be the work of any of them.
-    const isClosed = at > 1 && ended?.isInspected === true && ended.recoverySeconds !== undefined;
-    const end = next ?? (isClosed ? own.find(isMark('heal')) : undefined);
+  return starts.map(({ index: from, timeNs: fromNs, value }, stepIndex) => {
+    const next = starts[stepIndex + 1];
+    const stepMarks = marks.filter(
+      ({ index }) => index >= from && index < (next?.index ?? Infinity),
+    );
+    const [ended] = sweepMarks(stepMarks, 'sweep-step-ended');
+    // The last span ends at the heal phase if its step passed and was not the only fault, because
+    // any step may have caused what shows only later.
+    const isClosed =
+      stepIndex > 1 && ended?.isInspected === true && ended.recoverySeconds !== undefined;
+    const end = next ?? (isClosed ? stepMarks.find(isMark('heal')) : undefined);
     const to = end?.index ?? Infinity;
     const toNs = end?.timeNs ?? Infinity;
-    return Object.assign(stepIn(value), { from, to, fromNs, toNs, marks: own, ended });
+    return Object.assign(stepIn(value), { from, to, fromNs, toNs, marks: stepMarks, ended });
   });
 }
 

@@ -10,11 +10,11 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 export interface DatabaseAddress {
   /** Its port is 0 if neither the setting nor the product gives one. */
   readonly address: OutsideAddress;
-  /** Identifies the product; 0 if it is unknown. */
+  /** The product's default port, which identifies it; 0 if the product is unknown. */
   readonly usualPort: number;
 }
 
-/** The words for each product in URL schemes and variable names, by its usual port. */
+/** The words for each product in URL schemes and variable names, by its default port. */
 const products: Readonly<Record<number, string>> = {
   5432: 'postgres postgresql postgis pgsql psql pg pgbouncer',
   3306: 'mysql mysql2 mariadb trilogy',
@@ -46,7 +46,7 @@ const portsByWord = new Map(
 
 export const isDatabasePort = (port: number): boolean => port !== 0 && port in products;
 
-/** The usual port of the product in a scheme or a variable's name; undefined if it names none. */
+/** The default port of the product in a scheme or a variable's name; undefined if it names none. */
 export function productIn(name: string): number | undefined {
   const words = name
     .toLowerCase()
@@ -56,24 +56,27 @@ export function productIn(name: string): number | undefined {
   return ports.find((port) => port !== 0) ?? ports[0];
 }
 
-/** `others` supplies what the value leaves out, such as `DB_PORT` for `DB_HOST`. */
+/**
+ * The database addresses in one variable. `otherVariables` supplies what its value leaves out, such
+ * as `DB_PORT` for `DB_HOST`.
+ */
 export function databaseAddresses(
   name: string,
   value: string,
-  others: Variables = {},
+  otherVariables: Variables = {},
 ): DatabaseAddress[] {
   if (describesListener.test(name)) return [];
-  const named = addressSuffix.test(name) ? productIn(name) : undefined;
+  const productPort = addressSuffix.test(name) ? productIn(name) : undefined;
   const found = [
-    ...inUrls(value, named, others),
-    ...inKeywords(value, named),
+    ...inUrls(value, productPort, otherVariables),
+    ...inKeywords(value, productPort),
     ...[...value.matchAll(goMysqlDsn)].flatMap(([, host]) => inHostList(host!, 3306)),
   ];
-  if (found.length > 0 || named === undefined || value.includes('://')) return found;
+  if (found.length > 0 || productPort === undefined || value.includes('://')) return found;
   // Without a port, `DATABASE_URL=app.db` is a file and `MESSAGE_BROKER=kafka` a product.
   if (/(url|uri|dsn|broker)s?$/i.test(name) && !/:\d+$|\.sock$/.test(value)) return [];
   if (/^(true|false|yes|no|none|null|\d+)$/i.test(value)) return [];
-  return inHostList(value, named, others[name.replace(addressSuffix, 'PORT')]);
+  return inHostList(value, productPort, otherVariables[name.replace(addressSuffix, 'PORT')]);
 }
 
 const addressSuffix =
@@ -81,10 +84,14 @@ const addressSuffix =
 const describesListener = /listen|advertise|(^|_)bind(_|$)|allowed|root_host|v(irtual_?)?host/i;
 const goMysqlDsn = /(?:^|@)(?:tcp|unix)\(([^()]+)\)\//g;
 
-function inUrls(value: string, named: number | undefined, others: Variables): DatabaseAddress[] {
+function inUrls(
+  value: string,
+  productPort: number | undefined,
+  otherVariables: Variables,
+): DatabaseAddress[] {
   const urls = value.matchAll(/(?<![\w+:.-])([\w+:.-]+):@?\/\/((?:(?![,;][\w+]+:\/\/)[^\s"'])*)/g);
   return [...urls].flatMap(([, scheme = '', rest = '']) => {
-    const usualPort = productIn(scheme) ?? named;
+    const usualPort = productIn(scheme) ?? productPort;
     if (usualPort === undefined || /sqlite|file|memory|duckdb|spatialite/i.test(scheme)) return [];
     const location = rest.replace(/^(?:(?![?;]\w+=).)*@/, '');
     const parameter = (names: string): string | undefined =>
@@ -92,7 +99,8 @@ function inUrls(value: string, named: number | undefined, others: Variables): Da
     const hosts =
       parameter('host|hostaddr|socket|socketPath|unix_socket') ??
       location.split(/unix|socket/.test(scheme) ? '?' : /[/?;#]/)[0]!;
-    const fallback = usualPort === 5432 ? others['PGHOST'] || '/var/run/postgresql' : 'localhost';
+    const fallback =
+      usualPort === 5432 ? otherVariables['PGHOST'] || '/var/run/postgresql' : 'localhost';
     const port = parameter('port') ?? schemePorts.get(scheme);
     return inHostList(
       hosts.replaceAll(/%2f/gi, '/').replace(/^(?=:|$)/, fallback),
@@ -105,13 +113,16 @@ function inUrls(value: string, named: number | undefined, others: Variables): Da
 const schemePorts = new Map(Object.entries({ http: '80', https: '443', amqps: '5671' }));
 
 /** As in libpq (`host=h dbname=d`), PDO (`mysql:host=h`) and .NET (`Server=h;Database=d`). */
-function inKeywords(value: string, named: number | undefined): DatabaseAddress[] {
+function inKeywords(value: string, productPort: number | undefined): DatabaseAddress[] {
   const keyword = (names: string): string | undefined =>
     new RegExp(`(?:^|[\\s;:"'])(?:${names}) ?= ?'?([^\\s;'"]+)`, 'i').exec(value)?.[1];
   const hosts = keyword('host|hostaddr|server|unix_socket');
-  if (hosts === undefined || (named ?? keyword('dbname|database|initial catalog')) === undefined)
+  if (
+    hosts === undefined ||
+    (productPort ?? keyword('dbname|database|initial catalog')) === undefined
+  )
     return [];
-  const usualPort = productIn(/^\w+(?=:)/.exec(value)?.[0] ?? '') ?? named ?? 0;
+  const usualPort = productIn(/^\w+(?=:)/.exec(value)?.[0] ?? '') ?? productPort ?? 0;
   return inHostList(
     hosts.replace(/^tcp:/, '').replace(/,(?=\d+$)/, ':'),
     usualPort,

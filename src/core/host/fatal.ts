@@ -13,6 +13,6 @@ export function exitImmediately(error: DspError): never {
   report(error);
   // The interrupt came through the inspector, so Node.js would print a debugger message.
   closeSync(2);
-  // Listeners of `exit` would take this for an exit by user code.
+  // Skips the listeners of `exit`, which would mistake this for an exit by user code.
   return (process as unknown as { reallyExit(status: number): never }).reallyExit(exitStatus.usage);
 }

@@ -11,7 +11,7 @@ const packageFolder = fileURLToPath(
 );
 
 /** A checkout also has tests and examples, which count as user code. */
-const ownFolders = /^(bin|checkers|dist|nemeses|nodes|src|workloads)\//;
+const dspFolders = /^(bin|checkers|dist|nemeses|nodes|src|workloads)\//;
 
 interface Frame {
   readonly path: string;
@@ -21,23 +21,23 @@ interface Frame {
 /** Whether the error comes from dsp's own code, by the top frame. False for a stack without any. */
 export function isThrownByDsp(thrown: unknown): boolean {
   const [first] = framesOf(thrown);
-  return first !== undefined && isOwn(first);
+  return first !== undefined && isDspFrame(first);
 }
 
 /** `pg` or `dsp.config.ts:12`: the first stack frame outside of dsp; undefined if there is none. */
 export function originOf(thrown: unknown): string | undefined {
-  const frame = framesOf(thrown).find((each) => !isOwn(each));
+  const frame = framesOf(thrown).find((each) => !isDspFrame(each));
   if (frame === undefined) return undefined;
   const parts = frame.path.split('/node_modules/');
   if (parts.length === 1) return `${relative(process.cwd(), frame.path)}:${frame.line}`;
   return /^(@[^/]+\/)?[^/]+/.exec(parts.at(-1)!)![0];
 }
 
-const isOwn = ({ path }: Frame): boolean => isDspFile(path);
+const isDspFrame = ({ path }: Frame): boolean => isDspFile(path);
 
 /** Whether this is a source file of dsp itself, in a checkout or in the package. */
 export const isDspFile = (path: string): boolean =>
-  path.startsWith(packageFolder) && ownFolders.test(path.slice(packageFolder.length));
+  path.startsWith(packageFolder) && dspFolders.test(path.slice(packageFolder.length));
 
 /** `nodes/kit/retries.ts` for a file of dsp, wherever it is installed. */
 export const pathInDsp = (path: string): string | undefined =>

@@ -48,7 +48,7 @@ const neededForSetuid: readonly Capability[] = [
 
 let chosen: OtherUser | undefined;
 
-/** Throws an environment error for a root that can do neither. */
+/** Throws an environment error if root can use neither a user namespace nor setuid. */
 export const otherUser = (): OtherUser => (chosen ??= choose());
 
 function choose(): OtherUser {
@@ -56,13 +56,13 @@ function choose(): OtherUser {
     return { method: 'namespace', prefix: inNamespace };
   if (process.getuid?.() !== 0) return { method: 'none', prefix: [] };
   const missing = neededForSetuid.filter((name) => !hasCapability(name));
-  const why =
+  const failure =
     missing.length > 0
       ? `root lacks ${missing.map((name) => `CAP_${name}`).join(', ')}`
       : failureOf(withSetuid);
-  if (why === undefined) return { method: 'setuid', prefix: withSetuid };
+  if (failure === undefined) return { method: 'setuid', prefix: withSetuid };
   throw environmentError(
-    `PostgreSQL refuses to run as root, and dsp can neither create a user namespace nor change to another user (${why})`,
+    `PostgreSQL refuses to run as root, and dsp can neither create a user namespace nor change to another user (${failure})`,
     'run dsp as another user, for example with docker run --user',
   );
 }

@@ -1,10 +1,11 @@
 /**
- * What this process may do on Linux. The user id does not say: root of a container usually lacks
- * CAP_SYS_ADMIN, and then needs a user namespace like any other user. See capabilities(7).
+ * Detects the privileges of this process on Linux. The user id is not enough: root in a container
+ * usually lacks CAP_SYS_ADMIN, and then needs a user namespace like any other user. See
+ * capabilities(7).
  */
 import { readFileSync } from 'node:fs';
 
-/** Their bits in the masks of /proc/PID/status. */
+/** The bit of each capability in the masks of /proc/PID/status. */
 const capabilityBits = {
   CHOWN: 0,
   DAC_OVERRIDE: 1,

@@ -34,8 +34,8 @@ export const invoke = async (api: object, { method, args }: RpcRequest): Promise
 interface RpcErrors {
   /** For a method that threw. */
   failed(message: string): Error;
-  /** `how` is the signal, the exit code, or why the process did not start. */
-  exited(how: string): Error;
+  /** `reason` is the signal, the exit code, or why the process did not start. */
+  exited(reason: string): Error;
 }
 
 interface RpcClient<Api> extends AsyncDisposable {
@@ -59,7 +59,7 @@ export function connectChild<Api>(child: ChildProcess, errors: RpcErrors): RpcCl
   const exited = new Promise((resolve) => {
     child.on('error', resolve);
     child.on('close', (code, signal) => resolve(signal ?? `exit code ${code}`));
-  }).then((how) => lost.abort(errors.exited(String(how))));
+  }).then((reason) => lost.abort(errors.exited(String(reason))));
   let lastId = 0;
   return {
     api: remote<Api>(async (request) => {

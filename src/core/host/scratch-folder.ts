@@ -1,4 +1,4 @@
-/** Private folders that exist while a template is built. */
+/** A private temporary folder that is removed on disposal, for building a database template. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

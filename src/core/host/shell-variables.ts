@@ -1,7 +1,8 @@
 /**
- * The shell's variables for a program that is written for a container. It needs those that locate
- * its tools, such as `PATH` and `VIRTUAL_ENV`. Connection settings and credentials lead to the
- * user's own services, and a container would not get them.
+ * Filters the shell's environment for a program that is written for a container but runs as a
+ * process. It keeps the variables that locate tools, such as `PATH` and `VIRTUAL_ENV`. It drops
+ * connection settings and credentials, which lead to the user's real services and which a container
+ * would not get.
  */
 import { databaseAddresses, productIn, type Variables } from './database-addresses.ts';
 

@@ -10,13 +10,13 @@ export interface StorageWatch extends Disposable {
   readonly lost: AbortSignal;
   /**
    * Watches a folder, if it exists, until the result is disposed of; that checks it once more.
-   * `what` names it in the error, such as `the disk of n1`.
+   * `description` names it in the error, such as `the disk of n1`.
    */
-  watch(folder: string, what: string): Disposable;
+  watch(folder: string, description: string): Disposable;
   /** Checks all folders at once. */
   check(): void;
   /** Reports a loss that the caller has found. */
-  report(what: string, detail: string): void;
+  report(description: string, detail: string): void;
 }
 
 const checkEveryMs = 250;
@@ -29,17 +29,18 @@ export function watchStorage(): StorageWatch {
   const checks = new Set<() => void>();
   const check = (): void => checks.forEach((each) => each());
   const timer = setInterval(check, checkEveryMs).unref();
-  const report = (what: string, detail: string): void =>
-    loss.abort(environmentError(`${what} vanished during the run: ${detail}`, hint));
+  const report = (description: string, detail: string): void =>
+    loss.abort(environmentError(`${description} vanished during the run: ${detail}`, hint));
   return {
     lost: loss.signal,
     check,
     report,
-    watch(folder, what) {
+    watch(folder, description) {
       const pinned = pin(folder);
       if (pinned === undefined) return { [Symbol.dispose]() {} };
       const checkFolder = (): void => {
-        if (!pinned.isInPlace()) report(what, `${folder} was removed, replaced or unmounted`);
+        if (!pinned.isInPlace())
+          report(description, `${folder} was removed, replaced or unmounted`);
       };
       checks.add(checkFolder);
       return {

@@ -1,5 +1,5 @@
 /**
- * This user's cache of templates: initialised data folders, which nodes copy.
+ * A per-user cache of templates: initialised data folders of databases, which nodes copy.
  *
  * A template is built under a private name and renamed when it is complete, so a run never sees
  * half of one. Concurrent runs may each build the same template; the first rename wins.
@@ -47,7 +47,7 @@ const templatesKept = 8;
 /** A run needs its template again whenever a node's disk is emptied. */
 const inUseMs = 6 * 3_600_000;
 
-/** Every edit of a schema adds a template of 40 MB or more. */
+/** Removes old templates, because every edit of a schema adds one of 40 MB or more. */
 export function evict(cache: string, nowMs: number): void {
   const entries = fs.readdirSync(cache).map((name) => {
     const path = join(cache, name);

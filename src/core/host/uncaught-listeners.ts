@@ -1,6 +1,6 @@
 /**
- * Replaces the process's listeners for errors that nothing catches. Node.js calls every listener
- * for every error, and the command line's listener ends the process.
+ * Temporarily replaces the process's listeners for uncaught errors. Adding a listener is not
+ * enough, because Node.js calls all of them, and the command line's listener ends the process.
  */
 import { inspect } from 'node:util';
 

@@ -1,7 +1,7 @@
 /**
- * Marks what runs on behalf of user code: the clients, drivers and status requests of a
- * `dsp.config.ts`. Promises that such code does not await and connections without an error listener
- * keep the mark, which distinguishes their late errors from bugs in dsp.
+ * Marks the async context of user code: the clients, drivers and status requests of a
+ * `dsp.config.ts`. Unawaited promises and connections without an error listener keep this context,
+ * which distinguishes their late errors from bugs in dsp.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { format } from 'node:util';
@@ -24,8 +24,8 @@ const current = new AsyncLocalStorage<ErrorSink>();
 export const asUserCode = <T>(sink: ErrorSink, work: () => T): T => current.run(sink, work);
 
 /**
- * The sink of the running code. In a handler of unhandled rejections or uncaught exceptions: of the
- * code that failed. Undefined outside of user code.
+ * The sink of the running code; in a handler of uncaught errors, that of the code that failed.
+ * Undefined outside of user code.
  */
 export const currentErrorSink = (): ErrorSink | undefined => current.getStore();
 

@@ -1,19 +1,20 @@
 /**
- * What an actions workload records in the history besides its operations. The checkers read only
- * these marks, so `dsp check` needs neither the cluster nor the configuration.
+ * The marks that a workload of actions writes to the history. A mark is an entry that is not an
+ * operation, such as the result of an invariant. The checkers read only these marks, so `dsp check`
+ * needs neither the cluster nor the configuration.
  */
 import { type Entry, phaseProcess } from '../history/entry.ts';
 
 export interface ActionMarks {
-  /** What `once.ACTION` returned last, without the ids that were there before any action. */
+  /** The last result of `once.ACTION`, without the ids that existed before any action. */
   readonly once: Ending & {
     readonly action: string;
     readonly ids: readonly number[];
-    /** The instance with this result, if another passed. */
+    /** The instance that gave this result, if another instance passed. */
     readonly node?: string;
-    /** Actions that failed only when they read their writes back must be there too. */
+    /** `ids` must also contain the actions that failed only when they read their writes back. */
     readonly coversReadBacks?: true;
-    /** The effect of a failed action had until the bound to be undone. */
+    /** The effect of a failed action was given until the recovery bound to be undone. */
     readonly awaitsUndo?: true;
   };
   /** The last result of an invariant, or its first failure under load. */
@@ -66,7 +67,7 @@ export interface FailedAssertion {
   readonly origin?: string;
   /** The numbers and words in the first rows that it rejected, which may be keys and ids. */
   readonly rows?: readonly (readonly (number | string)[])[];
-  /** Of an invariant that is given as SQL. */
+  /** The query, for an invariant that is written as SQL. */
   readonly query?: string;
 }
 

@@ -22,7 +22,7 @@ export interface AssertionReport extends Assertion {
   readonly misuse?: string;
 }
 
-/** An assertion that a campaign should satisfy at least once. */
+/** An assertion, such as a `sometimes`, that a campaign should satisfy at least once. */
 export interface Goal extends Assertion {
   readonly isMet: boolean;
 }

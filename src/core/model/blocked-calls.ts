@@ -39,9 +39,9 @@ const shownMax = 8;
 const distinct = (items: readonly string[]): readonly string[] => [...new Set(items)].toSorted();
 
 function listed(items: readonly string[]): string {
-  const all = distinct(items);
-  const more = all.length > shownMax ? ` and ${all.length - shownMax} more` : '';
-  return `${all.slice(0, shownMax).join(', ')}${more}`;
+  const sorted = distinct(items);
+  const more = sorted.length > shownMax ? ` and ${sorted.length - shownMax} more` : '';
+  return `${sorted.slice(0, shownMax).join(', ')}${more}`;
 }
 
 const literal = (items: readonly string[]): string =>

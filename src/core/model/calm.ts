@@ -20,7 +20,7 @@ export interface CalmLoad extends Pick<CalmBounds, 'responseMsMax' | 'failureSha
 export const idleTraffic = 'idle-traffic';
 
 export interface IdleTraffic {
-  /** In the quietest of these seconds. */
+  /** The messages in the quietest second of the measurement. */
   readonly perSecond: number;
   readonly seconds: number;
   readonly max: number;
@@ -30,7 +30,7 @@ export interface IdleTraffic {
 export const firstReadsDone = 'first-reads';
 
 export interface FirstReads {
-  /** How long the nodes were left alone before them. */
+  /** How long the cluster was idle before these reads. */
   readonly afterSeconds: number;
   /** Whether lists with the same elements are equal; absent if that is unknown. */
   readonly anyOrder?: boolean;

@@ -146,9 +146,9 @@ export const isSessionErrorCode = (code: unknown): code is SessionErrorCode =>
  * Whether the error is a registered code, with or without the system's message for a failed read.
  */
 export const isRegisteredError = (error: string | undefined): boolean =>
-  isSessionErrorCode(error) || error?.startsWith(`${unanswered}: `) === true;
+  isSessionErrorCode(error) || error?.startsWith(`${failedReadCode}: `) === true;
 
-const unanswered = 'read-unanswered';
+const failedReadCode = 'read-unanswered';
 
 export const isDefinite = (code: SessionErrorCode): boolean => errorRegistry[code].definite;
 
@@ -176,7 +176,7 @@ export function asRead(thrown: unknown): unknown {
   const message = messageOf(thrown);
   const code = codeOf(thrown);
   const isStandard = code !== undefined && message === errorRegistry[code].description;
-  return new SessionError(unanswered, isStandard ? undefined : message);
+  return new SessionError(failedReadCode, isStandard ? undefined : message);
 }
 
 /** The completion of a call that threw. */
@@ -185,7 +185,8 @@ export function classify(thrown: unknown): Completion {
   const code = codeOf(thrown);
   if (code === undefined) return { type: 'info', error: `unexpected: ${messageOf(thrown)}` };
   const { message } = thrown as SessionError;
-  const isQuoted = code === unanswered && !['', errorRegistry[code].description].includes(message);
+  const isQuoted =
+    code === failedReadCode && !['', errorRegistry[code].description].includes(message);
   const error = isQuoted ? `${code}: ${message}` : code;
   return { type: isDefinite(code) ? 'fail' : 'info', error };
 }

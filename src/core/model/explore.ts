@@ -1,4 +1,11 @@
-/** What `dsp explore` tries and observes, and the marks that it leaves in the history. */
+/**
+ * The data model of `dsp explore`, and the marks that it leaves in the history.
+ *
+ * A *subject* is one request, or a pair of requests, under test. Each of its requests is an
+ * *actor*. A *trial* executes the subject with one *disturbance*: a forced interleaving or an
+ * injected failure. What the trial leaves behind is an *observation*, which is compared with the
+ * *references*: the observations of undisturbed executions.
+ */
 import type { Exchange } from '../wire/exchange.ts';
 
 export interface ExploreSettings {
@@ -30,16 +37,20 @@ export interface Subject {
 export type Actor = number;
 
 export interface Statement extends Exchange {
-  /** From its actor, its text without values and its occurrence, so the same in each trial. */
+  /**
+   * Derived from its actor, its text without values and its occurrence, so stable across trials.
+   */
   readonly id: string;
-  /** Absent for a worker's. */
+  /** Absent for a statement of a background worker. */
   readonly actor?: Actor;
   readonly isInTransaction: boolean;
-  /** The errors that its receiver could really respond with: `40P01`, `1213`, `500 after`. */
+  /** The errors that its receiver could realistically return: `40P01`, `1213`, `500 after`. */
   readonly possibleErrors: readonly string[];
   /** It was sent after the response. */
   readonly isLate?: true;
-  /** No failure may aim at it: a poll that found work, or a call to a role without faults. */
+  /**
+   * No failure is injected here: it is a poll that found work, or a call to a role without faults.
+   */
   readonly isSpared?: true;
   /** It waited for a lock of the other request. */
   readonly wasBlocked?: true;
@@ -68,7 +79,7 @@ export interface Failure {
 
 export type Disturbance = Race | Failure;
 
-/** As the action's own code sees the response. */
+/** A response, classified as the action's own code sees it. */
 export interface Reply {
   /** `failed` is a 5xx, a response that reports errors, or a broken connection. */
   readonly outcome: 'accepted' | 'refused' | 'failed' | 'timeout';
@@ -81,7 +92,7 @@ export interface Reply {
 /** JSON values. Numbers that a double cannot hold are strings. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** Without `before` an insert, and without `after` a delete. */
+/** A changed row. An insert has no `before`, and a delete has no `after`. */
 export interface RowChange {
   /** Qualified only where that is needed to tell tables apart. */
   readonly table: string;
@@ -99,7 +110,7 @@ export interface TableShape {
   readonly references: Readonly<Record<string, string>>;
 }
 
-/** What one execution of a subject's requests has left. */
+/** The outcome of one execution of a subject's requests. */
 export interface Observation {
   /** By actor; null for one that was not sent. */
   readonly replies: readonly (Reply | null)[];
@@ -114,13 +125,13 @@ export interface Observation {
   readonly openTransaction?: string;
   /** A node that exited, with its error. */
   readonly crash?: string;
-  /** `settled` did not come true. */
+  /** The workload's `settled` never returned true. */
   readonly isUnsettled?: true;
 }
 
 /** Undisturbed executions. Each inner list has repetitions of the same one. */
 export interface References {
-  /** No request at all: before and after the others. */
+  /** Executions without any request, taken before and after the other references. */
   readonly nothing: readonly Observation[];
   /** By actor. */
   readonly alone: readonly (readonly Observation[])[];
@@ -129,7 +140,7 @@ export interface References {
   /** For a pair, the replies to sending both again after each order. */
   readonly later: readonly Observation['replies'][];
   readonly tables: Readonly<Record<string, TableShape>>;
-  /** Tables and `table.column`. */
+  /** The tables and `table.column` names that are not compared. */
   readonly ignore: readonly string[];
   /** Work continues after the response, and the workload has no `settled`. */
   readonly isOpenEnded: boolean;
@@ -138,7 +149,9 @@ export interface References {
 export interface Trial {
   readonly disturbance: Disturbance;
   readonly observed: Observation;
-  /** Only if it differs from the references: after the requests were sent again, with no reset. */
+  /**
+   * Present if `observed` differs from the references: the outcome of resending, without a reset.
+   */
   readonly again?: Observation;
   /** After a failure and a reset, the request kept ending like this, unlike its reference. */
   readonly unrecovered?: Observation;
@@ -148,13 +161,13 @@ export interface Coverage {
   readonly subject: string;
   readonly kind: 'races' | 'failures';
   readonly tried: number;
-  /** An estimate as long as the subject has not been begun. */
+  /** An estimate until the exploration of the subject starts. */
   readonly planned: number;
-  /** For failures, the statements that they aim at. */
+  /** For failures, the number of statements that they target. */
   readonly statements: number;
 }
 
-/** By name. All lie in the load phase. */
+/** The value of each mark, by name. All marks are in the load phase. */
 export interface ExploreMarks {
   /** The trials up to the next such mark are compared with these references. */
   'explore-subject': {
@@ -169,7 +182,9 @@ export interface ExploreMarks {
     /** Its grade before redaction, which can hide the numbers that decide it. */
     readonly isViolation?: true;
   };
-  /** Makes its subject, or without one the whole exploration, `unknown`. */
+  /**
+   * Makes the verdict of its subject `unknown`, or of the whole exploration if it has no subject.
+   */
   'explore-doubt': { readonly subject?: string; readonly type: string; readonly why: string };
   'explore-ended': {
     readonly coverage: readonly Coverage[];

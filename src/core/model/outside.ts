@@ -5,9 +5,9 @@ import type { Address } from '../seams/node.ts';
 export type OutsideAddress = Address | { readonly path: string };
 
 /** Reads `db.test:5432`, `[::1]:6379` or `/run/postgresql`; undefined for anything else. */
-export function parseOutside(written: string): OutsideAddress | undefined {
-  if (written.startsWith('/')) return { path: written };
-  const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*)):(\d+)$/i.exec(written) ?? [];
+export function parseOutside(text: string): OutsideAddress | undefined {
+  if (text.startsWith('/')) return { path: text };
+  const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*)):(\d+)$/i.exec(text) ?? [];
   const host = ipv6 ?? name;
   const port = Number(digits);
   if (host === undefined || port < 1 || port > 65_535) return undefined;

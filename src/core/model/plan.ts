@@ -1,7 +1,8 @@
 /**
  * The plan: everything that a run depends on, as data. It is validated once and written to the
  * run's folder before anything starts; the same plan can be run again. `src/run/plan/plan.ts` makes
- * it from flags and configuration.
+ * run's folder before anything starts; the same plan can be run again. `src/run/plan/plan.ts`
+ * builds
  */
 import type { ExploreSettings } from './explore.ts';
 import type { Schedule } from './schedule.ts';
@@ -19,7 +20,7 @@ export interface Given {
   readonly config?: string;
   /** The names of settings from a file or a variable, whether or not a flag overrode them. */
   readonly settings: readonly string[];
-  /** The names of options from there; absent for none, and in plans of older versions. */
+  /** The names of options from these sources. Absent if there are none, and in older plans. */
   readonly options?: readonly string[];
 }
 

@@ -90,6 +90,6 @@ export const areSettled = (
     return job || system.roles[name]!.settled(roleStatuses, count);
   });
 
-/** A database or broker: ready-made, or at the usual port of one. */
+/** Whether the role is a database or broker: it is ready-made, or listens on a well-known port. */
 export const isDatabase = ({ readyMade, ports }: Role): boolean =>
   ports !== undefined && (readyMade === true || isDatabasePort(ports.client));

@@ -1,6 +1,11 @@
-/** The versions of the run procedure, which let old runs replay (docs/adr/0021-rules.md). */
+/**
+ * The versions of the run procedure, which let old runs replay (docs/adr/0021-rules.md).
+ *
+ * A plan records a version number, `rules`. Every change that would alter a recorded run gets a
+ * named setting here, and code checks that setting instead of the number.
+ */
 
-/** Each setting is on from this rules number. */
+/** The first version in which each setting is on. */
 const introducedIn = {
   trials: 2, // The load waits until writes work, and recovery until every kind of operation does.
   faultEffects: 2, // A fault counts when it hit something, not once it is installed.
@@ -15,7 +20,7 @@ const introducedIn = {
   eventLoop: 4, // Busy waits take time, file calls overtake, cleared timers stay cleared.
   idleExit: 4, // An idle simulated program exits, even without a signal.
   assertions: 5, // The nodes' assertions are recorded and judged.
-  calmBounds: 5, // So are the bounds of a calm cluster.
+  calmBounds: 5, // The bounds of a calm cluster are recorded and judged.
   rereadsSilentNodes: 5, // A node that responded to no final read is read once more.
   databaseChecks: 6, // An unused database ends a run, and an outside one refuses a simulation.
   mounts: 6, // Simulated Compose services have mounts.

@@ -3,7 +3,7 @@
  * errors. Times count from the run's origin.
  */
 
-/** The faults that the simulator injects by itself, without a nemesis. */
+/** The background faults that the simulator injects without a nemesis. */
 export interface Injected {
   /** The share of all messages that took up to ten times as long. */
   readonly slowShare: number;

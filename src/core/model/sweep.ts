@@ -1,4 +1,7 @@
-/** The steps of `--nemesis sweep`, and the marks that it leaves in the history. */
+/**
+ * The data model of `--nemesis sweep`, and the marks that it leaves in the history. A sweep starts
+ * with a calm step without faults, and then tries one fault on one target in each further step.
+ */
 
 export const sweepName = 'sweep';
 
@@ -31,11 +34,14 @@ export interface Leftover {
   readonly to: string;
   /** One short sentence with the evidence. */
   readonly summary: string;
-  /** Otherwise it is a warning. */
+  /** If this is false, it is only a warning. */
   readonly isCertain: boolean;
 }
 
-/** By name. All lie in the load phase. A step has all entries from its start to the next one's. */
+/**
+ * The value of each mark, by name. All marks are in the load phase. A step spans the entries from
+ * its `sweep-step` to the next.
+ */
 export interface SweepMarks {
   'sweep-step': SweepStep;
   /** After the calm step: what was derived from it, and the steps that follow. */

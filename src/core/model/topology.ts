@@ -106,7 +106,7 @@ const nodesWhere = ({ roles }: Topology, test: (role: RoleNodes) => boolean): re
 export const serviceNodes = (topology: Topology): readonly NodeId[] =>
   nodesWhere(topology, ({ job }) => !job);
 
-/** A role with none of its nodes among `services` has turned out to be a job. */
+/** Marks every role as a job that has none of its nodes among `services`. */
 export const withServices = (topology: Topology, services: readonly NodeId[]): Topology => ({
   ...topology,
   roles: topology.roles.map((role) =>

@@ -1,9 +1,9 @@
-/** What the connections of a link are doing. Probes do not count, and nothing is redacted. */
+/** Live statistics about the connections of a link. They exclude probes, and are not redacted. */
 import type { Link } from '../model/ids.ts';
 import type { Protocol } from '../wire/exchange.ts';
 
 export interface LinkActivity extends Link {
-  /** Absent on an unread link, where every message counts as a request and as a write. */
+  /** Absent if dsp cannot parse the link. Every message then counts as a request and a write. */
   readonly protocol?: Protocol | undefined;
   readonly requests: number;
   readonly writes: number;
@@ -24,10 +24,10 @@ export interface IdleTransaction {
   readonly hasLocks: boolean;
 }
 
-/** Requests that may ask for work, and differ only in their values. */
+/** A group of requests that may fetch work from a queue, and differ only in their values. */
 export interface Consumer {
   readonly shape: string;
-  /** One of them. */
+  /** One example of these requests. */
   readonly text: string;
   /** A `claim` takes from a queue. A `poll` is any other request that has found nothing. */
   readonly kind: 'subscription' | 'claim' | 'poll';

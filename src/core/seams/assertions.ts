@@ -1,4 +1,4 @@
-/** The part of the runtime seam that reaches into the nodes' code. */
+/** The runtime's interface to the assertions and failpoints inside the nodes' code. */
 import type { AssertionReport, Firing } from '../model/assertions.ts';
 
 export interface Assertions {
@@ -21,7 +21,7 @@ export interface Assertions {
   };
 }
 
-/** As `FailpointFault` in `src/assert/protocol.ts`. */
+/** Has the same shape as `FailpointFault` in `src/assert/protocol.ts`. */
 export interface ActiveFailpoints {
   readonly share: number;
   readonly names: readonly string[] | 'all' | 'half';

@@ -1,4 +1,4 @@
-/** The checker seam: a pure function from a run's recorded data to a verdict. */
+/** The interface of a checker: a pure function from a run's recorded data to a verdict. */
 import type { Described } from '../model/described.ts';
 import type { History } from '../history/entry.ts';
 import type { NodeId } from '../model/ids.ts';
@@ -32,7 +32,9 @@ export interface NodeLog {
   readonly file: string;
   /** Read lazily. */
   readonly lines: Iterable<string>;
-  /** Its last lines up to a true time, each with its own; absent or empty without stamps. */
+  /**
+   * Its last lines up to a time, each with its timestamp. Absent or empty if it has no timestamps.
+   */
   readonly until?: (
     timeNs: number,
   ) => readonly { readonly timeNs: number; readonly text: string }[];

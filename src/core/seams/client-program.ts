@@ -1,7 +1,10 @@
-/** Marks a system's `connect` as served by a client program. */
+/**
+ * Attaches the command of a client program to a system's `connect` function. A client program is a
+ * separate process that performs the clients' calls.
+ */
 
 export interface ClientProgram {
-  /** What `clientProgram` was given, unchecked. */
+  /** The argument of `clientProgram`, not yet validated. */
   readonly command: unknown;
   /** The definition, for messages: `dsp.config.ts: systems.my-kv`. */
   readonly place: string;
@@ -9,16 +12,16 @@ export interface ClientProgram {
   readonly folder: string;
 }
 
-type Carried = Pick<ClientProgram, 'command'>;
+type AttachedProgram = Pick<ClientProgram, 'command'>;
 
 /** Global, because a configuration may import another copy of the package than the running one. */
 const commandKey = Symbol.for('dsp.clientProgram');
 
 export const withProgram = <Connect extends object>(connect: Connect, command: unknown): Connect =>
-  Object.assign(connect, { [commandKey]: { command } satisfies Carried });
+  Object.assign(connect, { [commandKey]: { command } satisfies AttachedProgram });
 
 /** Undefined for any other `connect`. */
-export const programIn = (connect: unknown): Carried | undefined =>
+export const programIn = (connect: unknown): AttachedProgram | undefined =>
   typeof connect === 'function'
-    ? (Reflect.get(connect, commandKey) as Carried | undefined)
+    ? (Reflect.get(connect, commandKey) as AttachedProgram | undefined)
     : undefined;

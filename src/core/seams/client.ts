@@ -1,6 +1,6 @@
 /**
- * The client seam: turns one operation into its completion. Clients never retry: that is up to the
- * workload.
+ * The interface of a client, which performs one operation and returns its completion. Clients never
+ * retry: that is up to the workload.
  */
 import type { NodeId } from '../model/ids.ts';
 import type { OperationSpec } from './generator.ts';

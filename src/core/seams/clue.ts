@@ -60,13 +60,13 @@ export const only = <Name extends TraceEventName>(
 ): Traced<Name>[] =>
   events.filter(({ event }) => names.includes(event as Name)) as unknown as Traced<Name>[];
 
-/** The last of `events` on the node of `at`, up to its time. */
+/** The last of `events` at the given node, up to the given time. */
 export const lastAt = <Event extends Traced>(
   events: readonly Event[],
-  at: { readonly node: string | undefined; readonly timeNs: number },
+  reference: { readonly node: string | undefined; readonly timeNs: number },
 ): Event | undefined =>
-  events.findLast(({ node, timeNs }) => node === at.node && timeNs <= at.timeNs);
+  events.findLast(({ node, timeNs }) => node === reference.node && timeNs <= reference.timeNs);
 
-/** `n1 n3`, each once. */
+/** The distinct nodes of the events, as text: `n1 n3`. */
 export const nodesOf = (events: readonly Traced[]): string =>
   [...new Set(events.map(({ node }) => node))].toSorted().join(' ');

@@ -1,4 +1,7 @@
-/** The part of the runtime seam that acts on single connections. Probes are never affected. */
+/**
+ * The runtime's interface for faults of single connections: late messages and half-open
+ * connections. Probes are never affected.
+ */
 import type { HostPair, NodeId } from '../model/ids.ts';
 import type { LinkActivity } from './activity.ts';
 

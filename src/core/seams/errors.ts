@@ -1,4 +1,4 @@
-/** The part of the runtime seam that makes dependencies respond with errors. */
+/** The runtime's interface for making a service's dependencies respond with errors. */
 import type { Link } from '../model/ids.ts';
 
 export const errorFamilies = ['error-reply', 'failover'] as const;
@@ -8,9 +8,12 @@ export const errorStatuses = [500, 503, 429] as const;
 export const errorMoments = ['before', 'after'] as const;
 
 export interface ErrorFault {
-  /** Of the requests that could fail. */
+  /** The share of eligible requests that fail. */
   readonly share: number;
-  /** For HTTP. Both default to all. */
+  /**
+   * For HTTP: the statuses to send, and whether before or after the request takes effect. Both
+   * default to all.
+   */
   readonly statuses?: readonly (typeof errorStatuses)[number][];
   readonly moments?: readonly (typeof errorMoments)[number][];
 }
@@ -22,7 +25,7 @@ export interface KeptConnection extends Link {
 }
 
 export interface Errors {
-  /** Replaces the active fault. No links end it. */
+  /** Replaces the active fault. An empty list of links ends it. */
   failRequests(links: readonly Link[], fault: ErrorFault): Promise<void>;
   /** The connections that are open on these links refuse writes for as long as they last. */
   demote(links: readonly Link[]): Promise<void>;

@@ -1,6 +1,7 @@
 /**
- * What dsp touches and does not own: nodes that already run, and faults that a user's commands or
- * code inject. Such faults outlast the run unless they are undone, so a ledger tracks them.
+ * The interfaces for what dsp uses but does not own: nodes that already run, and faults that a
+ * user's commands or code inject. Such faults outlast the run unless they are undone, so a ledger
+ * tracks them. Each is verified by reading its state back.
  */
 import type { Address } from './node.ts';
 
@@ -26,7 +27,7 @@ export interface ExternalFault {
   readonly timeoutMs: number;
   apply(): Promise<void>;
   undo(): Promise<void>;
-  /** Reads back. Rejects if that is not possible at the moment. */
+  /** Reads the real state. Rejects if that is not possible at the moment. */
   isActive(): Promise<boolean>;
   /** What `undo` runs, or a description of it for people. */
   readonly undoneBy: Command | string;
@@ -37,7 +38,7 @@ export interface ExternalFault {
 }
 
 export interface FaultLedger {
-  /** Reads back before a fault is injected. Rejects like `inject` if that is not possible. */
+  /** Checks the state before a fault is injected. Rejects like `inject` if that is not possible. */
   isActiveAlready(fault: ExternalFault): Promise<boolean>;
   /** Resolves when the fault was read back. After a rejection it must still be undone. */
   inject(fault: ExternalFault): Promise<void>;

@@ -1,5 +1,5 @@
 /**
- * The generator seam: a pure value that decides which operation comes next.
+ * The interface of a generator: a pure value that decides which operation comes next.
  *
  * A generator is immutable. `step` returns an operation together with the generator that continues
  * after it, or reports that there is none yet, or that the generator has ended. `update` returns

@@ -1,4 +1,4 @@
-/** The part of the runtime seam that injects faults into clocks and disks. */
+/** The runtime's interfaces for faults of clocks and disks. */
 import type { NodeId } from '../model/ids.ts';
 import type { PowerLoss } from '../faults/power-loss.ts';
 import type { MonotonicTimeMs, WallTimeMs } from '../time.ts';

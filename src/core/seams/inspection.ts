@@ -1,6 +1,7 @@
 /**
- * The inspection seam: a check of the system's state, outside any client operation. The run decides
- * when to inspect and how long to wait (`src/run/phases/inspector.ts`).
+ * The interface of an inspection: a check of the system's state outside any client operation, such
+ * as a workload's `once` or an invariant. The run decides when to inspect and how long to wait
+ * (`src/run/phases/inspector.ts`).
  */
 import type { Ending, NoteMark } from '../model/action-marks.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';

@@ -1,5 +1,5 @@
 /**
- * The nemesis seam: injects faults, heals them, and verifies that each took effect.
+ * The interface of a nemesis, which injects faults, heals them, and verifies that each took effect.
  *
  * A pure generator decides from the seed which faults happen when. What depends on the state of the
  * cluster, such as which node leads, is resolved when a fault is applied and recorded in the

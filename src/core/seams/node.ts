@@ -1,4 +1,6 @@
-/** What systems and their roles share: the addresses, options, status and probe of a node. */
+/**
+ * The types that systems and their roles share: the addresses, options, status and probe of a node.
+ */
 import type { NodeId } from '../model/ids.ts';
 
 /** A host and a port. */

@@ -1,6 +1,7 @@
 /**
- * The pattern seam: the interface of a pattern to the rest of dsp. The patterns themselves are in
- * `nodes/patterns`, each with its own folder and a line in the registry, which names it.
+ * The interface of a distributed-systems pattern, such as a write-ahead log, to the rest of dsp.
+ * The patterns are in `nodes/patterns`, each with its own folder and a line in the registry. A
+ * pattern's implementation inside a node is its *part*.
  */
 import type { EventLabels } from '../model/trace.ts';
 import type { ClueFinder } from './clue.ts';

@@ -1,4 +1,7 @@
-/** The single requests of a workload's actions, which `dsp explore` sends many times. */
+/**
+ * The interface through which `dsp explore` runs a workload's actions request by request. It can
+ * pause an action before a request, and send that request many times.
+ */
 import type { Key } from '../history/entry.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';
 import type { Reply } from '../model/explore.ts';
@@ -6,7 +9,7 @@ import type { NodeId } from '../model/ids.ts';
 
 export interface ActionCall {
   readonly action: string;
-  /** From 1. */
+  /** The client's number, from 1. */
   readonly client: number;
   readonly node: NodeId;
   readonly key: Key;
@@ -15,11 +18,11 @@ export interface ActionCall {
 
 /** An action that has been stopped before one of its requests. */
 export interface PausedAction {
-  /** `POST /orders`. Undefined once the action has ended. */
+  /** Its next request, such as `POST /orders`. Undefined once the action has ended. */
   readonly line: string | undefined;
-  /** By its method, or as a GraphQL query. */
+  /** Whether the request only reads, judged by its method or because it is a GraphQL query. */
   readonly isRead: boolean;
-  /** Sends the same bytes at each call. Neither the action nor the client's cookies move on. */
+  /** Sends the same bytes at each call, without advancing the action or the client's cookies. */
   send(timeoutMs: number, node?: NodeId): Promise<Reply>;
   /** Sends the request, and lets the action run up to its next one. */
   advance(timeoutMs: number): Promise<Reply>;
@@ -28,7 +31,7 @@ export interface PausedAction {
 }
 
 export interface Requests {
-  /** Those with a weight, in the order of their definition. */
+  /** The actions that have a weight, in the order of their definition. */
   readonly actions: readonly string[];
   readonly idempotent: readonly string[];
   readonly ignore: readonly string[];
@@ -46,6 +49,6 @@ export interface Requests {
   logOut(): void;
   /** The workload's `explore.settled`. False if it cannot be read at the moment. */
   readonly isSettled: (() => Promise<boolean>) | undefined;
-  /** The problems of those `once` and invariants that fail now, by name. */
+  /** Evaluates every `once` and invariant, and returns the problems of the failing ones by name. */
   inspect(operations: readonly PerformedAction[]): Promise<Record<string, string>>;
 }

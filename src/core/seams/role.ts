@@ -1,6 +1,7 @@
 /**
  * A role of a system: one program, and how dsp starts its nodes and checks their health. It is
- * independent of runtimes, which supply the addresses and folders.
+ * independent of runtimes, which supply the addresses and folders. Square brackets in the comments
+ * give defaults.
  */
 import type { NodeId } from '../model/ids.ts';
 import type { ExternalNode } from './external.ts';
@@ -23,18 +24,18 @@ export interface Role extends Program {
   readonly module?: URL;
   /** Its nodes by name, if they already run; it then has no image and no command. */
   readonly external?: Readonly<Record<string, ExternalNode>>;
-  /** Another version: what differs from this one. Its environment is added to this one's. */
+  /** The fields that differ in the next version. Its environment is added to this one's. */
   readonly next?: Program;
   /** Builds the image, instead of `image`. */
   readonly build?: ImageBuild;
-  /** The platform of its image, such as `linux/amd64` [that of the Docker daemon]. */
+  /** The platform of its image, such as `linux/amd64` [the Docker daemon's]. */
   readonly platform?: string;
   container?(node: RoleNode): ContainerSettings;
-  /** The working folder outside containers [that of dsp]. */
+  /** The working folder outside containers [dsp's working folder]. */
   readonly workingFolder?: string;
   /**
-   * Outside containers. If present, the node also has a copy of its working folder; if absent, a
-   * process uses the real files.
+   * Its mounts outside containers. If this is present, the node also gets a copy of its working
+   * folder; if absent, a process uses the real files.
    */
   readonly mounts?: (node: string) => readonly HostMount[];
   /** The folder in its container that is stored on its disk [/data]. */
@@ -93,7 +94,7 @@ export interface RestartPolicy {
   readonly delaySeconds?: number;
 }
 
-/** Storage of the run that a node finds instead of this host's files. */
+/** Storage of the run that a node sees instead of this host's files. */
 export interface HostMount {
   /** Absolute paths, all of which lead to it. They need not exist on this host. */
   readonly paths: readonly string[];
@@ -117,8 +118,9 @@ export interface SteppedServer {
   /** Variables that it needs for its runs to repeat. */
   readonly environment?: Readonly<Record<string, string>>;
   /**
-   * For snapshots of a process: makes the files in `db` on its disk complete, or throws the reason.
-   * The result describes the server's settings. It starts from the copy that `DSP_SNAPSHOT` names.
+   * Prepares a snapshot of a server that runs as a process: flushes the files in `db` on its disk,
+   * or throws the reason why it cannot. The result describes the server's settings. A server
+   * restores the copy that `DSP_SNAPSHOT` names.
    */
   flush?(address: Address): Promise<string>;
   /** Known after `prepare`. The server's data folder starts as a copy of `template`. */
@@ -178,7 +180,7 @@ export interface ImageBuild {
   readonly target?: string;
 }
 
-/** What applies to a node in a container only. */
+/** Settings that apply to a node only in a container. */
 export interface ContainerSettings {
   /** Arguments for the entrypoint, instead of the role's `command`. Empty for the image's own. */
   readonly command?: readonly string[];
@@ -234,7 +236,7 @@ export interface ServerPorts {
 export interface ServerNode<Option extends string = string> {
   readonly id: NodeId;
   /**
-   * The address to listen at: the wildcard in a container, a loopback address of the node's own on
+   * The address to listen on: the wildcard in a container, or the node's own loopback address on
    * this host.
    */
   readonly listenHost: string;

@@ -1,7 +1,7 @@
 /**
- * The runtime seam. Only a runtime knows how nodes run: as processes, in containers or simulated.
- * It gives access to the nodes and links of a cluster, to clocks and disks where it can, and
- * declares which faults it supports.
+ * The interface of a runtime. Only a runtime knows how nodes run: as processes, in containers or
+ * simulated. It gives access to the nodes and links of a cluster, to clocks and disks where it can,
+ * and declares which faults it supports.
  */
 import type { StorageWatch } from '../host/storage-watch.ts';
 import type { BlockedCall } from '../model/blocked-calls.ts';
@@ -97,7 +97,7 @@ export interface Runtime<Started extends Cluster = Cluster> {
     load(path: string): Promise<object>;
     readonly surroundings: Surroundings;
   }>;
-  /** The faults that it has injected by itself until now. Absent in runtimes that inject none. */
+  /** The background faults that it has injected so far. Absent in runtimes that inject none. */
   injected?(): Injected | undefined;
   /** The date to record as the start of a run; never used for measuring. */
   date(): Date;
@@ -116,7 +116,7 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   readonly clocks?: Clocks;
   readonly disks?: Disks;
   readonly unavailable?: Unavailable;
-  /** Absent in runs of rules before 5. */
+  /** Absent in runs whose rules are below version 5. */
   readonly assertions?: Assertions;
   /** Its network or disks are slow or unreliable even without a nemesis. */
   readonly hasHarshConditions?: boolean;
@@ -235,7 +235,7 @@ export interface Nodes {
    * exits before this call.
    */
   onUnexpectedExit(listener: ExitListener): void;
-  /** Absent for dsp's own programs, and in runs of rules before 8. */
+  /** Absent for dsp's own programs, and in runs whose rules are below version 8. */
   readonly supervision?: Supervision | undefined;
 }
 
@@ -273,10 +273,10 @@ export interface Terminated {
   readonly behindShell?: boolean;
 }
 
-/** `how` is `exit code 3` or a signal; `error` is the line of the node's log that says why. */
+/** `status` is `exit code 3` or a signal; `error` is the line of the node's log that says why. */
 export type ExitListener = (
   node: NodeId,
-  how: string,
+  status: string,
   error?: string,
   outcome?: ExitOutcome,
 ) => void;
@@ -365,7 +365,7 @@ export interface Links {
 export interface ReplyFault extends Pick<LostReply, 'mode'> {
   /** The chance of each reply to be lost, 0 to 1. */
   readonly share: number;
-  /** Replaces it for the replies to commits, and to writes outside a transaction. */
+  /** Replaces `share` for the replies to commits, and to writes outside a transaction. */
   readonly durableShare?: number;
 }
 

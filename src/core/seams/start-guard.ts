@@ -3,7 +3,7 @@ import type { NodeId } from '../model/ids.ts';
 import type { Address } from './node.ts';
 
 export interface StartGuard {
-  /** They start first, with the roles that they depend on and the other databases. */
+  /** These roles start first, with the roles that they depend on and the other databases. */
   readonly roles: readonly string[];
   /** Rejects if the run must end. `at-start` is right after the node first became ready. */
   check(node: GuardedNode, when: 'at-start' | 'after-set-up'): Promise<void>;
@@ -11,7 +11,7 @@ export interface StartGuard {
 
 export interface GuardedNode {
   readonly node: NodeId;
-  /** Without a link. */
+  /** Its direct address, not a proxy's. */
   readonly address: Address;
   readonly foreignPath: ForeignPath | undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * The seam of nodes that have no ports: they read messages on standard input and write them on
- * standard output, one JSON object a line, and dsp is their network. See
+ * The interfaces for Maelstrom-style nodes, which have no ports. They read messages on standard
+ * input and write them on standard output, one JSON object a line, and dsp is their network. See
  * `docs/guides/maelstrom.md`.
  */
 import type { HostPair, NodeId } from '../model/ids.ts';
@@ -16,7 +16,7 @@ export interface Body {
 export interface StdioSettings {
   /** Program and arguments, as the user gave them. */
   readonly command: readonly string[];
-  /** Of one message between servers. */
+  /** Draws the latency of one message between servers. */
   readonly latencyMs: (random: Random) => number;
   /** Whether all messages take equally long, and so keep their order. */
   readonly keepsOrder: boolean;
@@ -57,7 +57,7 @@ export interface MessageFaults {
 export interface MessageCounts {
   readonly clients: number;
   readonly servers: number;
-  /** By partitions, dead receivers and `lost-message`. */
+  /** Messages dropped by partitions, dead receivers and `lost-message`. */
   readonly dropped: number;
 }
 

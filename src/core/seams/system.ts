@@ -1,5 +1,5 @@
 /**
- * The system seam: the system under test. It defines how nodes start, how clients talk to them, and
+ * The interface of the system under test. It defines how nodes start, how clients talk to them, and
  * which bugs can be planted. A system is independent of runtimes: it declares what a node needs,
  * such as addresses and folders, and the runtime supplies them.
  */
@@ -121,7 +121,7 @@ export interface System<Opened extends Session = Session> {
   /** Names and descriptions for `--option NAME=VALUE`. */
   readonly options: Readonly<Record<string, string>>;
   /**
-   * Options of workloads that describe what the system guarantees with these options of its own,
+   * The workload options that describe what the system guarantees under the given system options,
    * such as that its locks end with their holder's session. `--option` overrides them.
    */
   promises?(options: Readonly<Record<string, string>>): Readonly<Record<string, string>>;
@@ -137,7 +137,7 @@ export interface System<Opened extends Session = Session> {
   readonly valueBytesMax?: number;
   /** Its code calls `failpoint()`. */
   readonly failpoints?: boolean;
-  /** Not judged where it is absent or undefined. */
+  /** Its bounds without faults. They are not judged if this is absent or returns undefined. */
   calm?(run: CalmContext): CalmBounds | undefined;
   /** System-wide resources to check for leaks, such as rows of a table, and how to count them. */
   readonly held?: Readonly<Record<string, Counted>>;
@@ -148,7 +148,7 @@ export interface System<Opened extends Session = Session> {
   readonly samples?: readonly Readonly<Record<string, string>>[];
   /** Throws a usage error for invalid values of its options; called before anything starts. */
   checkOptions?(options: Readonly<Record<string, string>>, nodes: number): unknown;
-  /** By name. A system that declares none has one, `soleRole`. */
+  /** Its roles by name. A system that declares none has one, `soleRole`. */
   readonly roles: Readonly<Record<string, Role>>;
   /** The roles of a Compose file for simulated runs without the rules setting `followsImages`. */
   readonly legacyRoles?: () => System['roles'];
@@ -158,13 +158,15 @@ export interface System<Opened extends Session = Session> {
   readonly plannedRoles?: readonly PlannedRole[];
   /** Lines for the user about parts of its definition that have no effect in this runtime. */
   readonly notes?: (runtime: RuntimeName) => readonly string[];
-  /** Replaces the runtime's, for nodes that the runtime does not start and link as usual. */
+  /** Replaces the runtime's capabilities, for nodes that it does not start and link as usual. */
   readonly capabilities?: ReadonlySet<Capability>;
   /** Its nodes have no ports, and speak on standard input and output. */
   readonly stdio?: (context: StdioContext) => StdioSettings;
   /** The number in the name of its first node, if it has no roles [1]. */
   firstNode?(options: Readonly<Record<string, string>>): 0 | 1;
-  /** False: it has external roles, and their data is removed before each run. */
+  /**
+   * False if it has external roles whose data is removed before each run, so keys need no prefix.
+   */
   readonly keyPrefix?: boolean;
   readonly sessions: SessionProperties;
   /**

@@ -1,11 +1,14 @@
-/** The exchanges on the links of a real cluster. */
+/**
+ * The runtime's interface for recording and delaying the exchanges (requests with their replies) on
+ * the links of a real cluster.
+ */
 import type { Writable } from '../data/writable.ts';
 import type { Exchange, UnreadLink } from '../wire/exchange.ts';
 
 export interface Wire {
   /** Starts or ends the recording. Its end also records the exchanges that are open. */
   record(isOn: boolean): Promise<void>;
-  /** Holds this share of the exposed statements back, each for up to `msMax`. */
+  /** Delays this share of the writes and statements in transactions, each for up to `msMax`. */
   hold(share: number, msMax: number): Promise<void>;
   /** What was recorded since the last call. It is not redacted. */
   take(): Promise<WireBatch>;

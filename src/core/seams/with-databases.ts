@@ -1,4 +1,4 @@
-/** What only a simulated cluster with real databases has. */
+/** The members that only a simulated cluster with real databases has. */
 export interface WithDatabases {
   /** The servers on whose versions an exact replay depends, by node: `PostgreSQL 15.14`. */
   readonly servers?: Readonly<Record<string, string>>;

@@ -1,4 +1,7 @@
-/** The workload seam: operations, the client that performs them, and the checks that judge them. */
+/**
+ * The interface of a workload: its operations, the client that performs them, and the checks that
+ * judge them.
+ */
 import type { NoteMark } from '../model/action-marks.ts';
 import type { Key } from '../history/entry.ts';
 import type { NodeId } from '../model/ids.ts';
@@ -41,7 +44,7 @@ export interface ClientContext {
   readonly options: Readonly<Record<string, string>>;
   /** See `WorkloadContext`. */
   readonly rules?: number | undefined;
-  /** The client thread, from 0. A duplicate has that of its original. */
+  /** The client thread, from 0. A duplicated request has the thread of its original. */
   readonly thread: number;
   /** What the workload's `openRun` returned. */
   readonly run?: WorkloadRun | undefined;
@@ -49,7 +52,9 @@ export interface ClientContext {
   readonly node: NodeId;
   readonly nodes: NodeAddresses;
   readonly note: NoteMark;
-  /** See `Cluster`. The session's calls add it; a client that uses `own` must do so itself. */
+  /**
+   * See `Cluster`. The session's calls add it; a client that uses `rawSession` must do so itself.
+   */
   readonly keyPrefix?: string | undefined;
   /** `describe` is called when an operation ends, or is abandoned. */
   describeRequests(describe: () => readonly string[]): void;
@@ -134,11 +139,11 @@ export interface Workload<Calls extends object = object> {
   /** The keys of an operation, where they are not in its `key`. */
   keysOf?(operation: Pick<OperationSpec, 'value'>): readonly Key[];
   /**
-   * The final reads, after recovery and without faults, of the keys in the history. Ends by itself.
+   * The final reads, after recovery and without faults, of the keys in the history. It is finite.
    */
   finalReads(context: WorkloadContext, keys: readonly Key[]): Generator;
-  /** `own` is the session as the system opened it, for workloads written for one system. */
-  client(session: Session<Calls>, own: Session, context?: ClientContext): Performs;
+  /** `rawSession` is the session as the system opened it, for workloads written for one system. */
+  client(session: Session<Calls>, rawSession: Session, context?: ClientContext): Performs;
   /** Only an actions workload has it. */
   openRun?(context: WorkloadRunContext): WorkloadRun;
   /** The names of its actions. */

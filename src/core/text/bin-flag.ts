@@ -1,4 +1,7 @@
-/** Commands that repeat a run of Maelstrom's nodes must name the program: a plan is not trusted. */
+/**
+ * The `--bin` flag for a command that repeats a Maelstrom run. The command must name the program,
+ * because dsp never starts one that only a stored plan names.
+ */
 import type { Plan } from '../model/plan.ts';
 import { quoted } from './shell-quoting.ts';
 

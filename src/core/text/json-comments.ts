@@ -1,6 +1,10 @@
-/** JSON as people type it, with comments and trailing commas. */
+/** Converts hand-written JSON, with comments and trailing commas, to strict JSON. */
 
 export const comment = /\/\/[^\n]*|\/\*[^]*?\*\//y;
+
+const backslash = 92;
+const quote = 34;
+const newline = 10;
 
 /** Blanks comments and trailing commas, which editors allow and `JSON.parse` does not. */
 export function strictJson(text: string): string {
@@ -29,13 +33,13 @@ export function strictJson(text: string): string {
   return parts.join('') + text.slice(copied);
 }
 
-/** The closing quote, or the end of the line, because JSON strings do not span lines. */
+/** The index of a string's closing quote, or of the line's end: JSON strings do not span lines. */
 export function textEnd(text: string, begin: number): number {
   for (let end = begin + 1; end < text.length; end++) {
     const code = text.charCodeAt(end);
-    if (code === 92) end++;
-    else if (code === 34) return end;
-    else if (code === 10) return end - 1;
+    if (code === backslash) end++;
+    else if (code === quote) return end;
+    else if (code === newline) return end - 1;
   }
   return text.length;
 }

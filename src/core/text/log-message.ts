@@ -13,15 +13,15 @@ export function messageTitle(line: string): string {
     .replace(/^\s*Uncaught (?!exception)/, '')
     .replace(/This error originated either by .* The promise rejected with the reason /, '')
     .replaceAll(placeholders, '0')
-    .replaceAll(temporaryFolder, value)
+    .replaceAll(temporaryFolder, valueMark)
     .replaceAll(folders, '')
-    .replaceAll(/[\w-]+/g, (word) => (isValue(word) ? value : word))
-    .replaceAll(calendarWords, value)
-    .replaceAll(values, value)
+    .replaceAll(/[\w-]+/g, (word) => (isValue(word) ? valueMark : word))
+    .replaceAll(calendarWords, valueMark)
+    .replaceAll(valueRuns, valueMark)
     .replaceAll(redisRole, '')
     .replace(prefix, '')
     .replaceAll(commentSigns, '')
-    .replaceAll(value, '_')
+    .replaceAll(valueMark, '_')
     .replaceAll(/\s+/g, ' ')
     .trim()
     .slice(0, titleLengthMax)
@@ -38,7 +38,7 @@ const announcements =
 const titleLengthMax = 200;
 
 /** Marks a removed value. Unlike `_`, it does not occur in identifiers. */
-const value = '\ue000';
+const valueMark = '\ue000';
 
 /** `mkdtemp` makes names that may have no digit. */
 const temporaryFolder = /(?<![\w.-])\/tmp\/[\w.-]*[-._][a-zA-Z\d]{6,}(?![\w./-])/g;
@@ -55,18 +55,18 @@ const zones = '[AP]M|UTC|GMT|MSK|[A-Z]{1,2}[SDE]T';
 
 /** A number with the names of its day, month and time zone. */
 const calendarWords = new RegExp(
-  `(\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?(\\b(${months}) +)?${value}([ /](${months}|${zones})\\b)*`,
+  `(\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun),? )?(\\b(${months}) +)?${valueMark}([ /](${months}|${zones})\\b)*`,
   'g',
 );
 
 /** An address, a time or a list counts as one value, however long it is. */
-const values = new RegExp(`${value}([\\s.,:/+]+${value})+`, 'g');
+const valueRuns = new RegExp(`${valueMark}([\\s.,:/+]+${valueMark})+`, 'g');
 
 /** Redis begins a line with its pid, its current role and the time. */
-const redisRole = new RegExp(`${value}:[MSCX] ${value}`, 'g');
+const redisRole = new RegExp(`${valueMark}:[MSCX] ${valueMark}`, 'g');
 
 /** The time and the process at the start of a line. */
-const prefix = new RegExp(`^(\\[${value}\\]|${value}|[\\s|:-])+`);
+const prefix = new RegExp(`^(\\[${valueMark}\\]|${valueMark}|[\\s|:-])+`);
 
 /** In a `--known` file they would begin a comment. */
 const commentSigns = /(?<=^|\s)#+/g;

@@ -1,4 +1,4 @@
 /** Formats numbers for sentences. */
 
-/** `1,033` */
+/** With thousands separators: `1,033`. */
 export const grouped = (count: number): string => count.toLocaleString('en');

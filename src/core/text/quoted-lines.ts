@@ -1,4 +1,4 @@
-/** Lines of a log within one sentence of a story, which every output prints on one line. */
+/** The separator between quoted log lines inside one sentence of a finding's story. */
 
-/** The page breaks the line there. */
+/** The HTML report breaks the line here. Other outputs print the sentence on one line. */
 export const lineBreak = ' ⏎ ';

@@ -1,6 +1,7 @@
 /**
- * The length of headlines and of the lines of a story. Checkers word their findings to fit; text
- * that they quote, or that comes from a custom checker or an older run, continues on further lines.
+ * Splits long text into a headline and lines of limited length. Built-in checkers word their
+ * findings to fit. Text that they quote, or that comes from a custom checker or an older run,
+ * continues on further lines.
  */
 import { shortened } from './visible-text.ts';
 
@@ -8,26 +9,25 @@ export const lineLengthMax = 160;
 /** Leaves room for `invalid (liveness): `. */
 export const headlineLengthMax = 140;
 
-const json = /[[{]+"|\[[[{]/;
+const jsonStart = /[[{]+"|\[[[{]/;
 
 export const isHeadline = (text: string): boolean =>
-  text.length <= headlineLengthMax && !json.test(text);
+  text.length <= headlineLengthMax && !jsonStart.test(text);
 
-/** The first wording that makes a headline, or else the last. */
+/** The first wording that fits in a headline, or else the last. */
 export const firstHeadline = (...wordings: readonly string[]): string =>
   wordings.find(isHeadline) ?? wordings.at(-1)!;
 
 export const asSentence = (clause: string): string =>
   `${clause.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())}.`;
 
-/** The headline, followed by the lines of what does not belong in it. */
+/** Splits a summary into a headline and further lines. */
 export function headlineAndRest(summary: string): [headline: string, ...rest: string[]] {
   if (isHeadline(summary)) return [summary];
-  const jsonAt = summary.search(json);
+  const jsonAt = summary.search(jsonStart);
   // The punctuation at the end is dropped, and an ellipsis may be added.
-  const room =
-    headlineLengthMax +
-    (/[,:;] /.test(summary.slice(headlineLengthMax - 1, headlineLengthMax + 2)) ? 1 : -1);
+  const aroundLimit = summary.slice(headlineLengthMax - 1, headlineLengthMax + 2);
+  const room = headlineLengthMax + (/[,:;] /.test(aroundLimit) ? 1 : -1);
   const [head, rest] = splitAtClause(
     summary,
     jsonAt < clauseLengthMin ? room : Math.min(jsonAt, room),
@@ -38,8 +38,12 @@ export function headlineAndRest(summary: string): [headline: string, ...rest: st
 
 export function linesOf(text: string): string[] {
   const lines: string[] = [];
-  for (let [line, rest] = ['', text]; rest !== ''; lines.push(line))
-    [line, rest] = splitAtClause(rest, lineLengthMax);
+  let rest = text;
+  while (rest !== '') {
+    const [line, remainder] = splitAtClause(rest, lineLengthMax);
+    lines.push(line);
+    rest = remainder;
+  }
   return lines;
 }
 
@@ -56,7 +60,7 @@ export function sentencesOf(lines: readonly string[]): string[] {
 }
 
 const clauseLengthMin = 16;
-/** The best first: between log lines, sentences, clauses outside parentheses, and words. */
+/** Where to break, best first: between log lines, sentences, clauses outside parentheses, words. */
 const breaks = [
   / (?=⏎)/g,
   /(?<=\.) (?=[A-Z])/g,
@@ -70,11 +74,10 @@ const breaks = [
 function splitAtClause(text: string, lengthMax: number): [string, string] {
   if (text.length <= lengthMax) return [text, ''];
   for (const pattern of breaks) {
-    const at =
-      [...text.slice(0, 2 * lengthMax).matchAll(pattern)].findLast(
-        ({ index }) => index <= lengthMax,
-      )?.index ?? 0;
-    if (at >= clauseLengthMin) return [text.slice(0, at), text.slice(at + 1)];
+    const matches = [...text.slice(0, 2 * lengthMax).matchAll(pattern)];
+    const breakIndex = matches.findLast(({ index }) => index <= lengthMax)?.index ?? 0;
+    if (breakIndex >= clauseLengthMin)
+      return [text.slice(0, breakIndex), text.slice(breakIndex + 1)];
   }
   const head = shortened(text, lengthMax);
   return [head, text.slice(head.length - 1)];

@@ -1,10 +1,10 @@
-/** Words of the commands that dsp prints, and that users paste into a shell. */
+/** Quotes the words of the commands that dsp prints, and that users paste into a shell. */
 
 /** Quotes are left out if the text has no special characters for a shell. */
 export const quoted = (text: string): string =>
   /^[\w./:=,@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
-/** Whether the text is one line of words as `quoted` writes them, so that a shell runs no more. */
+/** Whether the text is one line of words as `quoted` writes them, with no other shell syntax. */
 export const isPlainCommand = (text: string): boolean =>
   /^[\w ./:=,@%+-]*$/.test(text.replaceAll(/'[^'\p{Cc}]*'|\\'/gu, ''));
 

@@ -1,4 +1,4 @@
-/** The forms of times in a service's data, which an exploration does not compare. */
+/** Patterns for timestamps in a service's data, which `dsp explore` ignores in its comparisons. */
 
 export const timeAsText =
   /(\d{4}[-/]\d\d[-/]\d\d[T ]|\w{3}, \d\d? \w{3} \d{4} )\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d(:?\d\d)?)?|\b\d\d:\d\d:\d\d(\.\d+)?/g;

@@ -40,12 +40,11 @@ export function shortened(text: string, lengthMax: number): string {
   return `${text.slice(0, splits ? end - 1 : end)}…`;
 }
 
-const escapeOf = (character: string): string =>
-  character === '\t'
-    ? '\\t'
-    : character === '\n'
-      ? '\\n'
-      : `\\u{${character.codePointAt(0)!.toString(16)}}`;
+function escapeOf(character: string): string {
+  if (character === '\t') return '\\t';
+  if (character === '\n') return '\\n';
+  return `\\u{${character.codePointAt(0)!.toString(16)}}`;
+}
 
 const jsonEscapeOf = (unit: string): string =>
   `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
