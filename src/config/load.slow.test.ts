@@ -26,7 +26,7 @@ test.each(['{ "type": "commonjs" }', '{}'])(
   },
 );
 
-test('a dsp.config.js is what its package says', async () => {
+test('a dsp.config.js has the module type of its package', async () => {
   const text = 'module.exports = { nodes: 7 };\n';
   const plan = await planWith('{ "type": "commonjs" }', 'dsp.config.js', text);
   expect(plan).toMatchObject({ nodes: 7 });

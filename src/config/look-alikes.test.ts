@@ -30,7 +30,7 @@ test.each([
   expect(lookAlikesAmong(name)).toEqual([name]);
 });
 
-test('what dsp reads, what others read, declarations and copies do not', () => {
+test('valid names, files of other tools, declarations and copies are not look-alikes', () => {
   const others = ['app.config.js', 'dsp.ts', 'dsp.const.ts', 'dsp.config.prod.ts'];
   const copies = ['dsp.config.d.ts', 'dsp.config.ts~', 'dsp.config.ts.bak', '.dsp.config.ts.swp'];
   expect(lookAlikesAmong(...configFileNames, ...others, ...copies)).toEqual([]);

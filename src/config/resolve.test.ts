@@ -29,15 +29,15 @@ const refusal = (sources: Partial<ConfigSources>): Promise<DspError> =>
   );
 
 describe('where a setting comes from', () => {
-  test('nothing given is all defaults', async () => {
+  test('uses the defaults if nothing is set', async () => {
     expect(await from({})).toEqual(configSchema.parse({}));
   });
 
-  test('the file overrules the default', async () => {
+  test('the file overrides the default', async () => {
     expect(await from({ folder: configured })).toMatchObject({ nodes: 7, rate: 50 });
   });
 
-  test('the environment overrules the file, and leaves what it does not name', async () => {
+  test('the environment overrides only the settings that it names', async () => {
     const environment = { DSP_NODES: '3', DSP_WORKLOAD: '' };
     expect(await from({ folder: configured, environment })).toMatchObject({
       nodes: 3,
@@ -46,7 +46,7 @@ describe('where a setting comes from', () => {
     });
   });
 
-  test('a flag overrules them all', async () => {
+  test('a flag overrides all other sources', async () => {
     const environment = { DSP_NODES: '3' };
     expect(await from({ folder: configured, environment, flags: { nodes: ['9'] } })).toMatchObject({
       nodes: 9,
@@ -54,11 +54,11 @@ describe('where a setting comes from', () => {
   });
 });
 
-describe('what stands where the run is made', () => {
+describe('settings from the file and the environment', () => {
   const all = (sources: Partial<ConfigSources>) =>
     resolveWithFile({ flags: {}, environment: {}, path: undefined, folder: empty, ...sources });
 
-  test('is named: what the file and the environment set, and a file that was asked for', async () => {
+  test('are recorded by name, with the path of an explicit --config', async () => {
     const sources = { folder: configured, environment: { DSP_SEED: '1', DSP_NODES: '3' } };
     expect((await all({ ...sources, flags: { keep: true } })).given).toEqual({
       settings: ['nodes', 'rate', 'seed'],
@@ -67,7 +67,7 @@ describe('what stands where the run is made', () => {
     expect((await all({})).given).toEqual({ settings: [] });
   });
 
-  test('systems of a file are no setting, and are passed on as they are', async () => {
+  test('do not include the systems of the file, which are passed on unchanged', async () => {
     const folder = await mkdtemp(join(configured, 'systems-'));
     await writeFile(join(folder, 'dsp.config.mjs'), 'export default { nodes: 2, systems: 5 };');
     const { file, given } = await all({ folder });
@@ -75,7 +75,7 @@ describe('what stands where the run is made', () => {
     expect(given.settings).toEqual(['nodes']);
   });
 
-  test('options of the file and of flags come together; a flag overrules its own name alone', async () => {
+  test('merge with options of flags, which override only the same name', async () => {
     const folder = await mkdtemp(join(configured, 'options-'));
     await writeFile(
       join(folder, 'dsp.config.mjs'),
@@ -99,7 +99,7 @@ describe('how a setting is written as text', () => {
     });
   });
 
-  test('an option without a value is one that is on', async () => {
+  test('an option without a value is true', async () => {
     expect((await from({ flags: { option: ['fast'] } })).option).toEqual({ fast: 'true' });
   });
 
@@ -113,7 +113,7 @@ describe('how a setting is written as text', () => {
     ]);
   });
 
-  test.each([0, 42, -1])('the numeric seed %d equals its text', async (seed) => {
+  test.each([0, 42, -1])('the numeric seed %d equals its string', async (seed) => {
     const overrides = [{ place: String, values: { seed } }];
     expect(await from({ overrides })).toEqual(await from({ flags: { seed: [String(seed)] } }));
   });
@@ -123,12 +123,12 @@ describe('how a setting is written as text', () => {
     expect(message).toMatch(/^seed is .+; it must be (a whole number, or a string|at most)/);
   });
 
-  test('a seed of digits stays text, for 007 is not 7', async () => {
+  test('a seed of digits stays a string, because 007 is not 7', async () => {
     expect((await from({ flags: { seed: ['007'] } })).seed).toBe('007');
   });
 });
 
-describe('what is refused, in one sentence that names the place', () => {
+describe('an invalid setting is rejected in one sentence that names its source', () => {
   test.each([
     [{ flags: { nodes: ['0'] } }, '--nodes is 0; it must be at least 1', /is 1$/],
     [{ flags: { nodes: ['five'] } }, '--nodes is "five"; it must be a whole number', /5/],
@@ -169,7 +169,7 @@ describe('what is refused, in one sentence that names the place', () => {
   });
 });
 
-test('every key of the schema says what it is, and all but these have a default', () => {
+test('every key of the schema has a description, and all but these have a default', () => {
   const silent = configKeys.filter((key) => !configSchema.shape[key].description);
   const open = configKeys.filter((key) => configSchema.parse({})[key] === undefined);
   expect({ silent, open }).toEqual({ silent: [], open: ['seed', 'checkBudgetSeconds'] });

@@ -35,7 +35,7 @@ describe('the seeds of repeated runs', () => {
     expect([1, 2, 3].map((ordinal) => seedOfRun('41', ordinal))).toEqual(['41', '42', '43']);
   });
 
-  test('a text is numbered', () => {
+  test('a string gets a numbered suffix', () => {
     expect([1, 2].map((ordinal) => seedOfRun('monday', ordinal))).toEqual(['monday', 'monday-2']);
   });
 });

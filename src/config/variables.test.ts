@@ -13,7 +13,7 @@ test.each([
   );
 });
 
-test('settings, what dsp sets itself, what is empty and what is not about dsp are not', () => {
+test('settings, internal variables, empty values and unrelated names are accepted', () => {
   const environment = {
     DSP_TIME_LIMIT: '3',
     DSP_LOAD_SECONDS_MAX: '60',

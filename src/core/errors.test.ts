@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { rootCauseOf } from './errors.ts';
 
-describe('the cause of an error is what a person reads', () => {
+describe('the root cause of an error', () => {
   test.each([
     ['of one within another', new Error('fetch failed', { cause: new Error('no route') })],
     ['of several attempts', new AggregateError([new Error('no route'), new Error('late')])],
@@ -15,7 +15,7 @@ describe('the cause of an error is what a person reads', () => {
     expect(rootCauseOf(thrown)).toBe('no route');
   });
 
-  test('an object of a driver as the cause says less than the message', () => {
+  test('prefers the message to a cause that is a driver object', () => {
     expect(rootCauseOf(new Error('no primary', { cause: { servers: {} } }))).toBe('no primary');
     expect(rootCauseOf(new AggregateError([], 'nothing was tried'))).toBe('nothing was tried');
   });

@@ -88,7 +88,7 @@ describe('seeded randomness', () => {
     },
   );
 
-  test('nothing can be picked from nothing', () => {
+  test('picking from an empty list throws', () => {
     expect(() => seededRandom('s').pick([])).toThrow(RangeError);
   });
 });

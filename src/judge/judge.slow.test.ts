@@ -119,7 +119,7 @@ describe('checking files', () => {
     });
   });
 
-  test('a violation beside an operation of unknown end counts, beside one that is lost it does not', async () => {
+  test('a violation counts beside an unknown outcome, but not beside a lost operation', async () => {
     const twoOpen = [...write, ...read(2), { process: 1, type: 'invoke', f: 'read', value: null }];
     const again = { process: 1, type: 'invoke', f: 'read', value: null } as const;
     const weakened = await written('open.jsonl', encoded([...twoOpen, again] as Unplaced[]));
@@ -149,7 +149,7 @@ describe('checking files', () => {
     });
   });
 
-  test('the reading of a failure reaches the checker', async () => {
+  test('the option for failed operations reaches the checker', async () => {
     const refused = { process: 0, f: 'cas', value: [1, 2] };
     const path = await written(
       'refused.jsonl',
@@ -188,7 +188,7 @@ describe('judging a run from its folder', () => {
   });
 });
 
-describe('what goes beyond the limits', () => {
+describe('exceeding the limits', () => {
   /**
    * Forty overlapping calls and a read that no order of them explains, so that every subset must be
    * tried.
@@ -216,7 +216,7 @@ describe('what goes beyond the limits', () => {
     );
   };
 
-  test('a process out of memory is unknown, and the checks after it are made', async () => {
+  test('a check that runs out of memory is unknown, and the remaining checks still run', async () => {
     // A state is the text of all elements, so a hundred states exceed the memory of the process.
     const elementOf = (process: number) => String(process).padEnd(50_000);
     const answer = Array.from({ length: 41 }, (_, process) => elementOf(process));
@@ -259,7 +259,7 @@ describe('what goes beyond the limits', () => {
     });
   });
 
-  test('a history whose lists take more than there is, is unknown to all checks', async () => {
+  test('a history whose lists exceed the memory limit is unknown to all checks', async () => {
     const answer = [['r', 'x', Array.from({ length: 100_000 }, (_, at) => at)]];
     const txn = { process: 0, f: 'txn' };
     const path = await written(

@@ -13,7 +13,7 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-test('a busy process whose parent was killed ends by itself', async () => {
+test('a busy process exits when its parent is killed', async () => {
   const parent = spawn(process.execPath, [fixture], { stdio: ['ignore', 'pipe', 'inherit'] });
   const [said] = (await once(parent.stdout, 'data')) as [Buffer];
   const pid = Number(said.toString());

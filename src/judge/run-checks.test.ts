@@ -30,7 +30,7 @@ async function resultOf(checker: Checker): Promise<CheckResult> {
   return results[0]!;
 }
 
-describe('a checker that cannot have the memory that it asks for', () => {
+describe('a checker whose allocation fails', () => {
   test('is unknown', async () => {
     expect(await resultOf(greedy())).toMatchObject({
       verdict: { verdict: 'unknown', reason: 'budget' },
@@ -38,7 +38,7 @@ describe('a checker that cannot have the memory that it asks for', () => {
     });
   });
 
-  test('has still found what it had found', async () => {
+  test('keeps the violation that it had found', async () => {
     expect(await resultOf(greedy(stale))).toEqual({
       ...stale,
       findings: [...stale.findings, expect.objectContaining({ kind: 'note', title: 'budget' })],

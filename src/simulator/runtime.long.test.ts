@@ -138,7 +138,7 @@ describe('an unhandled rejection', () => {
 });
 
 describe('which systems can be simulated', () => {
-  test('all whose nodes are programs of ours', () => {
+  test('all whose nodes are built-in programs', () => {
     const programs = Object.values(systems).filter(usesEnv);
     expect(programs).not.toEqual([]);
     expect(programs.flatMap((system) => notSimulated(system) ?? [])).toEqual([]);

@@ -27,7 +27,7 @@ function refusal(systems: unknown, taken: readonly string[] = []): DspError {
 }
 
 describe('a definition becomes a system', () => {
-  test('whose name is the one that it stands under, and which has no bugs and no invariants', () => {
+  test('named by its key in the file, without bugs or invariants', () => {
     expect(made()).toMatchObject({
       name: 'my-kv',
       description: 'a server of dsp.config.ts',
@@ -39,20 +39,20 @@ describe('a definition becomes a system', () => {
     });
   });
 
-  test('whose peers meet at the client port unless others are named', () => {
+  test('whose peer port defaults to the client port', () => {
     expect(roleIn(made({ ports: { client: 1, peers: [2, 3] } }))).toMatchObject({
       ports: { client: 1, peers: [2, 3] },
     });
   });
 
-  test('whose command and environment are lists and texts, or made for each node', () => {
+  test('whose command and environment are constants, or computed for each node', () => {
     const command = ({ id, members }: typeof firstNode) => [id, ...members];
     const node = roleIn(made({ command, environment: { HOME: '/' } }));
     expect(node.command?.(firstNode as RoleNode)).toEqual(['n1', 'n1', 'n2', 'n3']);
     expect(node.environment?.(firstNode as RoleNode)).toEqual({ HOME: '/' });
   });
 
-  test('whose options may have a few values, and no others', () => {
+  test('whose options can be restricted to listed values', () => {
     const isolation = { description: 'the level', values: ['serializable', 'snapshot'] };
     const system = made({ options: { isolation, fsync: 'when' } });
     expect(system.options).toEqual({
@@ -65,7 +65,7 @@ describe('a definition becomes a system', () => {
     );
   });
 
-  test('whose probes are texts as bytes, an HTTP request unless others are given', () => {
+  test('whose probes encode strings as bytes, and default to an HTTP request', () => {
     expect(new TextDecoder().decode(roleIn(made()).probe.ask)).toMatch(
       /^GET \/ HTTP\/1\.1\r\nHost: /,
     );
@@ -91,7 +91,7 @@ describe('a definition becomes a system', () => {
     expect(roleIn(made({ ports }))).toMatchObject({ ports: { ...ports, peers: [6379] } });
   });
 
-  test('that is set up if it says how', async () => {
+  test('that is set up if it defines setUp', async () => {
     const calls: unknown[] = [];
     const system = made({ setUp: (...args: unknown[]) => void calls.push(args) });
     const nodes = { n1: { host: '127.0.0.1', port: 80, others: {} } };
@@ -107,7 +107,7 @@ describe('a definition becomes a system', () => {
   });
 });
 
-describe('what cannot be is refused in one sentence that names the file and the field', () => {
+describe('an invalid definition is rejected in one sentence that names the file and the field', () => {
   const { image: _, ...bare } = shortest;
 
   test.each([
@@ -174,7 +174,7 @@ describe('what cannot be is refused in one sentence that names the file and the 
     expect(refusal(systems, ['base']).message).toMatch(sentence);
   });
 
-  test('what a function returns is seen when a node is to be started', () => {
+  test('the result of a function is validated when a node starts', () => {
     const node = roleIn(made({ command: () => 'node x', environment: () => ({ PORT: 80 }) }));
     expect(() => node.command?.(firstNode as RoleNode)).toThrow(
       /systems\.my-kv\.command must return a list/,

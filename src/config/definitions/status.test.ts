@@ -19,7 +19,7 @@ async function listening(onConnection: (socket: Socket) => void): Promise<NodeAd
 }
 
 describe('a node is ready', () => {
-  test('when its client port answers what the probe asks', async () => {
+  test('when its client port responds to the probe', async () => {
     const address = await listening((socket) => socket.on('data', () => socket.end('+PONG\r\n')));
     expect(await statusOf({}, script)(address, 5000, n1, {})).toEqual({
       node: 'n1',
@@ -29,18 +29,18 @@ describe('a node is ready', () => {
     });
   });
 
-  test('not when the port is open and nobody is behind it', async () => {
+  test('not when the port is open but nothing responds', async () => {
     const address = await listening((socket) => socket.destroy());
     await expect(statusOf({}, script)(address, 5000, n1, {})).rejects.toThrow(
       /did not respond|refused/,
     );
   });
 
-  test('not when nobody listens', async () => {
+  test('not when nothing listens', async () => {
     await expect(statusOf({}, script)(nowhere, 5000, n1, {})).rejects.toThrow(/refused/);
   });
 
-  test('when its own question says so, and not when that says false, throws or waits too long', async () => {
+  test('when its ready function passes, and not when it returns false, throws or times out', async () => {
     const asking = (ready: () => unknown) => statusOf({ ready }, script)(nowhere, 20, n1, {});
     await expect(asking(() => undefined)).resolves.toMatchObject({ node: 'n1' });
     await expect(asking(() => Promise.resolve(false))).rejects.toThrow('not ready');
@@ -49,7 +49,7 @@ describe('a node is ready', () => {
   });
 });
 
-test('a node is asked with the options of the run', async () => {
+test('the health functions get the options of the run', async () => {
   const options = { reads: 'primary' };
   const asked: unknown[] = [];
   const own = {
@@ -60,7 +60,7 @@ test('a node is asked with the options of the run', async () => {
   expect(asked).toEqual([options, options]);
 });
 
-describe('who leads', () => {
+describe('leadership', () => {
   const asking = (leader: string | undefined) =>
     statusOf({ status: () => ({ leader, generation: 3 }) }, script)(nowhere, 5000, n1, {});
 
@@ -78,18 +78,18 @@ describe('a cluster has settled', () => {
     leaders.map((leader) => ({ node: n1, role: 'member', leader, generation: 0 }));
   const status = () => ({});
 
-  test('when every node answers, where none says who leads', () => {
+  test('when every node responds, if none reports a leader', () => {
     expect(settledOf({})(naming(undefined, undefined), 2)).toBe(true);
     expect(settledOf({})(naming(undefined), 2)).toBe(false);
   });
 
-  test('when all name the same leader, where they say', () => {
+  test('when all report the same leader', () => {
     expect(settledOf({ status })(naming(n2, n2), 2)).toBe(true);
     expect(settledOf({ status })(naming(n1, n2), 2)).toBe(false);
     expect(settledOf({ status })(naming(undefined, undefined), 2)).toBe(false);
   });
 
-  test('when the definition says so, where it says', () => {
+  test('when the settled function of the definition returns true', () => {
     expect(settledOf({ settled: (all) => all.length === 1 })(naming(n1), 2)).toBe(true);
   });
 });

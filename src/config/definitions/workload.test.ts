@@ -37,7 +37,7 @@ const asked = (generator: Generator, operationsMax = 400): Entry[] =>
     ({ type }) => type === 'invoke',
   );
 
-describe('a workload of one’s own', () => {
+describe('a custom workload', () => {
   test('adds every element once, on several keys at a time', () => {
     const added = asked(made().generator(context)).filter(({ f }) => f === 'add');
     expect(new Set(added.map(({ key, value }) => `${String(key)}/${String(value)}`)).size).toBe(
@@ -65,20 +65,20 @@ describe('a workload of one’s own', () => {
     expect(new Set(values).size).toBe(values.length);
   });
 
-  test('reads every key at the end, if it says how', () => {
+  test('reads every key at the end if it defines finalRead', () => {
     const reads = asked(made().finalReads(context, [7, 8]));
     expect(reads.map(({ f, key }) => [f, key])).toContainEqual(['read', 8]);
     expect(asked(made({ finalRead: undefined }).finalReads(context, [7, 8]))).toEqual([]);
   });
 
-  test('performs on the session as its system opened it, with the key as a text', async () => {
+  test('performs operations on the raw session, with the key as a string', async () => {
     const session = { log: [] as unknown[] };
     const perform = made().client({}, session) as Perform;
     await perform({ f: 'add', key: 7, value: 1 }, new AbortController().signal);
     expect(session.log).toEqual([{ f: 'add', key: '7', value: 1 }]);
   });
 
-  test('ends the run where it draws something that is no operation', () => {
+  test('ends the run if it draws an invalid operation', () => {
     const wrong = made({ operation: () => 'add' });
     expect(() => asked(wrong.generator(context))).toThrow(
       'dsp.config.ts: workloads.additions.operation must return { f, value }, and returned "add"',
@@ -86,7 +86,7 @@ describe('a workload of one’s own', () => {
   });
 });
 
-describe('a checker of one’s own', () => {
+describe('a custom checker', () => {
   const never = linearizable({
     name: 'never',
     description: 'nothing can be added',
@@ -120,14 +120,14 @@ describe('a checker of one’s own', () => {
     });
   });
 
-  test('that is not there says so, and claims nothing', async () => {
+  test('gives no verdict if it is missing from the configuration', async () => {
     const result = await checkerOf(specs[1]!, {}).check(input, defaultBudget);
     expect(result.verdict).toEqual({ verdict: 'unknown', reason: 'undecided' });
     expect(result.summary).toMatch(/linearizable of the workload additions is defined in a conf/);
   });
 });
 
-describe('what cannot be is refused in one sentence', () => {
+describe('an invalid workload is rejected in one sentence', () => {
   const refusal = (workloads: unknown): DspError => {
     try {
       workloadsIn(file(workloads), ['register']);

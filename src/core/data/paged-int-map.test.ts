@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { pagedIntMap } from './paged-int-map.ts';
 
-test('the first number at each place is kept, wherever the places are', () => {
+test('keeps the first value of each key, however sparse the keys are', () => {
   const numbers = pagedIntMap();
   const places = [0, 1, 4095, 4096, 4097, 2 ** 40, -1];
   expect(places.map((place, i) => numbers.put(place, i + 1))).toEqual(places.map(() => 0));

@@ -22,7 +22,10 @@ property.prop([fc.integer({ min: 1, max: 1_000_000 })])(
   },
 );
 
-property.prop([fc.integer({ min: 1, max: 1_000_000 })])('no rate is named too low', (runs) => {
-  const named = Number(/than ([\d.]+) %/.exec(confidenceSentence(runs))?.[1]);
-  expect(named / 100).toBeGreaterThanOrEqual(failureRateMax(runs) - 1e-12);
-});
+property.prop([fc.integer({ min: 1, max: 1_000_000 })])(
+  'never understates the failure rate',
+  (runs) => {
+    const named = Number(/than ([\d.]+) %/.exec(confidenceSentence(runs))?.[1]);
+    expect(named / 100).toBeGreaterThanOrEqual(failureRateMax(runs) - 1e-12);
+  },
+);

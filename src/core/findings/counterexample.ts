@@ -59,7 +59,7 @@ export interface PartialLinearization {
   readonly order: readonly number[];
   /** The model's state after each of them, formatted for display. */
   readonly states: readonly string[];
-  /** Operations that had begun but cannot be next. First comes the one that has to return next. */
+  /** Operations that had started but cannot be next. The one that must return next is first. */
   readonly stuck?: readonly StuckOperation[];
 }
 

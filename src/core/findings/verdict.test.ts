@@ -16,7 +16,7 @@ const all: Verdict[] = [
 const verdicts = fc.constantFrom(...all);
 
 describe('combining verdicts', () => {
-  test.prop([fc.array(verdicts)])('a safety violation is hidden by nothing', (others) => {
+  test.prop([fc.array(verdicts)])('no verdict hides a safety violation', (others) => {
     expect(combine([...others, invalid('safety')])).toEqual(invalid('safety'));
   });
 

@@ -33,7 +33,7 @@ test('faults end with the load if a restart may be waiting for that', () => {
   ]);
 });
 
-test.each(['partition', 'read'])('a %s that has begun is completed first', (slow) => {
+test.each(['partition', 'read'])('a running %s completes first', (slow) => {
   expect(afterLoad({ restart: 60, [slow]: 12 })).toEqual([
     'nemesis:partition stop at 12',
     'nemesis:pause stop at 12',

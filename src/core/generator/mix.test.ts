@@ -33,7 +33,7 @@ describe('mix', () => {
     expect(invocations(simulated)).toHaveLength(43);
   });
 
-  test('a weight of 0 is refused, for what can never be drawn would never end', () => {
+  test('rejects a weight of 0, because that generator would never end', () => {
     expect(() => mix(random, [forever('a')], [0])).toThrow(RangeError);
   });
 });

@@ -21,7 +21,7 @@ const processesOf = (f: string, simulated: ReturnType<typeof run>) =>
       .map((entry) => entry.process),
   );
 
-describe('who takes an operation', () => {
+describe('choosing the thread of an operation', () => {
   const nemeses = ['kill', 'partition'];
 
   test('clients and nemeses keep to their own threads', () => {
@@ -49,7 +49,7 @@ describe('who takes an operation', () => {
     expect(simulated.history.entries.at(-1)).toMatchObject({ f: 'start', type: 'ok' });
   });
 
-  test('behind one of them a generator is told only of what its own threads do', () => {
+  test('a restricted generator sees only the entries of its own threads', () => {
     const untilAnyOk = (generator: Generator): Generator => ({
       step: (context) => mapNext(generator.step(context), untilAnyOk),
       update: (_, entry) => (entry.type === 'ok' ? nothing : untilAnyOk(generator)),
@@ -67,7 +67,7 @@ describe('who takes an operation', () => {
     expect(simulated.ended).toBe('limit');
   });
 
-  test('a thread that is not there is an error at once', () => {
+  test('a missing thread is an immediate error', () => {
     expect(() => run(onNemesis('clock', forever('start')), { nemeses })).toThrow(
       /wants a nemesis:clock thread/,
     );
@@ -76,7 +76,7 @@ describe('who takes an operation', () => {
 });
 
 describe('reserve', () => {
-  test('keeps the threads of each kind apart, whatever they answer', () => {
+  test('keeps the threads of each kind apart, whatever the responses are', () => {
     fc.assert(
       fc.property(fc.integer(), (seed) => {
         const simulated = run(
@@ -101,14 +101,14 @@ describe('reserve', () => {
     );
   });
 
-  test('a kind that hangs leaves the others theirs', () => {
+  test('a kind that hangs does not block the threads of the others', () => {
     const simulated = run(reserve([[2, forever('hang')]], repeat(50, op('read'))), {
       respond: ({ f }) => ({ latencyNs: f === 'hang' ? 1e15 : 1, completion: ok() }),
     });
     expect(invocations(simulated).filter((entry) => entry.f === 'read')).toHaveLength(50);
   });
 
-  test('more threads than there are is an error', () => {
+  test('reserving more threads than exist is an error', () => {
     expect(() => run(reserve([[3, forever('a')]], forever('b')))).toThrow(/remaining thread/);
   });
 });

@@ -7,13 +7,13 @@ describe('sources of operations', () => {
     expect(functions(run(once(op('read'))))).toBe('read');
   });
 
-  test('constant gives it for ever', () => {
+  test('constant repeats its operation forever', () => {
     const simulated = run(constant(op('read')), { operationsMax: 50 });
     expect(invocations(simulated)).toHaveLength(50);
     expect(simulated.ended).toBe('limit');
   });
 
-  test('the n-th operation of a function is drawn from n alone, until it makes none', () => {
+  test('the n-th operation of a function depends only on n, until the function returns none', () => {
     const drawn = fromFunction(random, (random, n) =>
       n < 20 ? op('write', [n, random.integer(0, 1_000_000)]) : undefined,
     );
@@ -30,7 +30,7 @@ describe('sources of operations', () => {
     expect(invocations(simulated).map((entry) => entry.process)).toEqual([2, 2, 2, 2, 2]);
   });
 
-  test('one that names a thread that is not there is stuck, which the simulation tells', () => {
+  test('the simulation reports an operation for a missing thread as stuck', () => {
     expect(run(once({ ...op('read'), thread: 7 })).ended).toBe('stuck');
   });
 });

@@ -29,7 +29,7 @@ describe('rate', () => {
     expect(times(run(limit(4, rate(10, forever('a')))))).toEqual([0, 0.1, 0.2, 0.3]);
   });
 
-  test('makes up for what came a little late', () => {
+  test('catches up after a short delay', () => {
     const simulated = run(limit(5, rate(10, forever('a'))), {
       clientThreads: 1,
       respond: firstTakes(0.25),
@@ -37,7 +37,7 @@ describe('rate', () => {
     expect(times(simulated).map((each) => Math.round(each * 100))).toEqual([0, 25, 25, 30, 40]);
   });
 
-  test('does not make up for more than a second', () => {
+  test('does not catch up more than a second', () => {
     const simulated = run(timeLimit(70, rate(10, forever('a'))), {
       clientThreads: 1,
       respond: firstTakes(60),
@@ -66,13 +66,13 @@ describe('stagger', () => {
     expect(longest('exponential')).toBeGreaterThan(0.2);
   });
 
-  test('ends as soon as what it holds back has ended', () => {
+  test('ends as soon as its inner generator has ended', () => {
     expect(run(stagger(random, 1, limit(1, forever('a')))).ended).toBe('done');
   });
 });
 
 describe('delay', () => {
-  test('keeps the distance from each operation to the next, and makes up for nothing', () => {
+  test('keeps the interval between operations, and never catches up', () => {
     const simulated = run(limit(4, delay(0.5, forever('a'))), {
       clientThreads: 1,
       respond: firstTakes(1),

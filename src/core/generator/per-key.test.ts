@@ -10,7 +10,7 @@ const keysOf = (simulated: ReturnType<typeof run>) =>
 const keyed = { keys: (n: number) => `k${n}`, window: 2, generator: () => counted('a') };
 
 describe('per key', () => {
-  test('keys take turns, and one that has had its share gives its place to a fresh one', () => {
+  test('keys take turns, and a key that reaches its limit is replaced by a new one', () => {
     const simulated = run(limit(9, perKey({ ...keyed, operationsMax: 2 })));
     expect(keysOf(simulated).join(' ')).toBe('k0 k1 k0 k1 k2 k3 k2 k3 k4');
   });
@@ -20,7 +20,7 @@ describe('per key', () => {
     expect(invocations(simulated).map((entry) => entry.value)).toEqual([0, 0, 1, 1, 0, 0, 1, 1]);
   });
 
-  test('a finite list of keys is worked off, then it is done', () => {
+  test('is done when a finite list of keys is exhausted', () => {
     const simulated = run(perKey({ ...keyed, keys: (n) => ['x', 'y', 'z'][n], operationsMax: 3 }));
     expect(keysOf(simulated).join('')).toBe('xyxyxyzzz');
     expect(simulated.ended).toBe('done');

@@ -12,7 +12,7 @@ import { untilOk } from './until.ts';
 const simulated = (generator: Generator, clientThreads: number, seed: number) =>
   run(generator, { clientThreads, respond: randomResponse, random: seededRandom(seed) });
 
-describe('work that each thread has for itself', () => {
+describe('a generator for each thread', () => {
   const attempts = (thread: unknown) => untilOk(delay(0.01, counted(`of ${String(thread)}`)));
 
   test.each([1, 2, 3])('comes in the order of generators side by side (seed %i)', (seed) => {
@@ -27,7 +27,7 @@ describe('work that each thread has for itself', () => {
     expect(invocations(ran).length).toBeGreaterThan(5);
   });
 
-  test('a thread is asked when it has something to do, however many others there are', () => {
+  test('polls a thread only when it is due, however many threads there are', () => {
     let asked = 0;
     const counting = (generator: Generator): Generator => ({
       step(context) {

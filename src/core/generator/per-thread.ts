@@ -30,7 +30,7 @@ interface ThreadState {
 }
 
 interface Work {
-  /** By the thread's index; absent for a thread that has not begun. */
+  /** By the thread's index; absent for a thread that has not started. */
   readonly states: PersistentArray<ThreadState>;
   /** The number of threads whose generator is done. */
   readonly ended: number;

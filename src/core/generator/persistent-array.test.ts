@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PersistentArray } from './persistent-array.ts';
 
-test('every list stays as it is, whatever lists are made from it', () => {
+test('deriving a list never changes the original', () => {
   const changes = fc.array(fc.tuple(fc.nat(1000), fc.nat(9)), { maxLength: 50 });
   fc.assert(
     fc.property(changes, (all) => {

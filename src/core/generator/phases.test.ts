@@ -31,7 +31,7 @@ describe('barriers', () => {
     );
   });
 
-  test('a sequence alone is no barrier', () => {
+  test('a sequence alone is not a barrier', () => {
     expect(openAt('b', run(sequence([once(op('a')), once(op('b'))])))).toBe(1);
   });
 

@@ -90,7 +90,7 @@ describe('any tree of generators', () => {
     );
   });
 
-  test('never waits for what will not come', () => {
+  test('never gets stuck', () => {
     fc.assert(
       fc.property(generators, fc.integer(), (generator, seed) => {
         expect(simulated(generator, seed).ended).not.toBe('stuck');
@@ -99,7 +99,7 @@ describe('any tree of generators', () => {
     );
   });
 
-  test('is pure: asked twice it says the same, and what it says a second time changes nothing', () => {
+  test('is pure: a second step gives the same result and has no effect', () => {
     fc.assert(
       fc.property(generators, fc.integer(), (generator, seed) => {
         const plain = simulated(generator, seed);
@@ -130,7 +130,7 @@ const operations = (seed: number, worldSeed: number, clientThreads: number) =>
   ).map(({ f, key, value }) => ({ f, key, value }));
 
 describe('the load of clients', () => {
-  test('is the same sequence for the same seed, whatever the world answers and when', () => {
+  test('is the same sequence for the same seed, regardless of responses and timing', () => {
     fc.assert(
       fc.property(
         fc.nat(),
@@ -153,7 +153,7 @@ describe('the load of clients', () => {
     expect(operations(1, 0, 3)).not.toEqual(operations(2, 0, 3));
   });
 
-  test('leaves no thread idle for good', () => {
+  test('leaves no thread idle forever', () => {
     const processes = invocations(run(load(1), { clientThreads: 8, respond: atOnce })).map(
       (e) => e.process,
     );

@@ -37,19 +37,19 @@ describe('a schedule', () => {
     expect(told(simulated)).toEqual(['0 0 a', '20 1 c', '50 0 b', '100 0 d']);
   });
 
-  test('keeps the order of one moment, where the thread that is first is freed at that moment only', () => {
+  test('keeps the order of simultaneous operations if the first thread becomes free just then', () => {
     const operations = [at(0, 0, 'a'), at(10, 0, 'b'), at(10, 1, 'c')];
     const simulated = run(scheduled(operations), { respond: respondAfter(10) });
     expect(told(simulated)).toEqual(['0 0 a', '10 0 b', '10 1 c']);
   });
 
-  test('does not keep it for ever, where that thread is not freed', () => {
+  test('stops waiting for that order if the first thread stays busy', () => {
     const operations = [at(0, 0, 'a'), at(10, 0, 'b'), at(10, 1, 'c')];
     const simulated = run(scheduled(operations), { respond: respondAfter(20) });
     expect(told(simulated)).toEqual(['0 0 a', `${10 + 1 / nsPerMs} 1 c`, '20 0 b']);
   });
 
-  test('of nothing is done at once', () => {
+  test('is done at once if it is empty', () => {
     expect(run(scheduled([])).ended).toBe('done');
   });
 
@@ -59,7 +59,7 @@ describe('a schedule', () => {
       list.map((each) => ({ ...each, value: null })).toSorted((a, b) => a.atNs - b.atNs),
     );
 
-  test.prop([anyOperations])('whatever the world answers, nothing is left out', (operations) => {
+  test.prop([anyOperations])('leaves nothing out, whatever the responses are', (operations) => {
     const simulated = run(checkedForPurity(scheduled(operations)), { respond: randomResponse });
     expect(simulated.ended).toBe('done');
     for (const thread of [0, 1, 2]) {

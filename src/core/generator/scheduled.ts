@@ -30,7 +30,7 @@ interface IndexedOperation extends ScheduledOperation {
 
 interface Playback {
   readonly queues: ReadonlyMap<ThreadId, readonly IndexedOperation[]>;
-  /** The number of operations that each thread has begun. */
+  /** The number of operations that each thread has started. */
   readonly taken: ReadonlyMap<ThreadId, number>;
   readonly left: number;
 }

@@ -13,12 +13,12 @@ describe('sequence, limit and cycle', () => {
     expect(functions(run(sequence([repeat(2, op('a')), nothing, once(op('b'))])))).toBe('a a b');
   });
 
-  test('a sequence from a function goes on until it gives none', () => {
+  test('a sequence from a function continues until it returns none', () => {
     const growing = sequence((n) => (n < 4 ? repeat(n, op(`f${n}`)) : undefined));
     expect(functions(run(growing))).toBe('f1 f2 f2 f3 f3 f3');
   });
 
-  test('a cycle begins again', () => {
+  test('a cycle restarts its generator', () => {
     const turns = cycle(sequence([once(op('a')), once(op('b'))]), 3);
     expect(functions(run(turns))).toBe('a b a b a b');
   });

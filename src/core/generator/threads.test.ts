@@ -16,7 +16,7 @@ describe('threads', () => {
     expect(threads.processOf(1)).toBe(10);
   });
 
-  test('a retired process has no thread, nor has one that never was', () => {
+  test('a retired or unknown process has no thread', () => {
     const threads = threadsOf(3, ['kill']);
     threads.retire(1);
     const context = threads.context(0);
@@ -40,7 +40,7 @@ describe('threads', () => {
     expect(threads.free).toEqual([2, 1, 0]);
   });
 
-  test('none at all is refused, for nothing could ever happen', () => {
+  test('rejects a run without threads, which could never progress', () => {
     expect(() => threadsOf(0, [])).toThrow(RangeError);
   });
 });

@@ -19,7 +19,7 @@ describe('until ok', () => {
     expect(simulated.ended).toBe('done');
   });
 
-  test('does not stop for ever without an ok', () => {
+  test('does not stop without an ok', () => {
     const simulated = run(untilOk(forever('a')), {
       respond: () => ({ latencyNs: nsPerMs, completion: fail('refused') }),
       operationsMax: 100,
@@ -27,7 +27,7 @@ describe('until ok', () => {
     expect(invocations(simulated)).toHaveLength(100);
   });
 
-  test("somebody else's ok does not count, though it comes from a thread that it used", () => {
+  test('ignores an ok of another generator, even on a thread that it used', () => {
     const both = any(untilOk(rate(100, limit(50, forever('mine')))), limit(50, forever('theirs')));
     const simulated = run(both, {
       respond: ({ f }) => ({
@@ -38,7 +38,7 @@ describe('until ok', () => {
     expect(invocations(simulated).filter((entry) => entry.f === 'mine')).toHaveLength(50);
   });
 
-  test('each thread stops at its own', () => {
+  test('each thread stops at its own ok', () => {
     const simulated = run(eachThread(untilOk(forever('a'))), {
       respond: (_, __, n) => ({ latencyNs: nsPerMs, completion: n < 3 ? fail('refused') : ok() }),
     });

@@ -77,7 +77,7 @@ describe('the codec', () => {
     );
   });
 
-  test('whatever the text is, it is a history or a data error', () => {
+  test('any input gives a history or a data error', () => {
     const line = fc.oneof(fc.string(), fc.json(), fc.constantFrom(...text.split('\n')));
     fc.assert(
       fc.property(fc.array(line), fc.boolean(), (lines, withHeader) => {

@@ -36,7 +36,7 @@ const entries = fc
     }));
   });
 
-test('whatever they are, they come out as they went in', () => {
+test('any entries survive a round trip through columns', () => {
   fc.assert(
     fc.property(entries, (history) => {
       const columns = columnsOfEntries(history);
@@ -50,7 +50,7 @@ test('whatever they are, they come out as they went in', () => {
   );
 });
 
-test('an operation is the same by the places of its entries', () => {
+test('an operation can be rebuilt from the rows of its entries', () => {
   fc.assert(
     fc.property(entries, (history) => {
       const columns = columnsOfEntries(history);

@@ -13,7 +13,7 @@ const { tree } = fc.letrec<{ tree: unknown }>((tie) => ({
 }));
 const list = fc.array(tree, { maxLength: 4 });
 
-test('they come out as they went in', () => {
+test('lists survive a round trip', () => {
   fc.assert(
     fc.property(fc.array(list, { maxLength: 6 }), (all) => {
       const columns = growingColumns(1);
@@ -28,7 +28,7 @@ test('they come out as they went in', () => {
   );
 });
 
-test('no list is made that takes more room than there may be', () => {
+test('rejects a list that exceeds the memory limit', () => {
   const columns = growingColumns(1, 1000, 16);
   expect(() => numberOfValue(columns, [1, 2, 3, 4, 5, 6])).toThrowError(HistoryTooLarge);
 });

@@ -26,7 +26,7 @@ describe('pairing', () => {
     ]);
   });
 
-  test('an operation that nobody completed is unknown, and returns never', () => {
+  test('an operation without a completion is unknown, and never returns', () => {
     const { operations, problems } = pair([entry(0, 0, 'invoke', 1)]);
     expect(problems).toEqual([]);
     expect(operations).toMatchObject([
@@ -34,14 +34,14 @@ describe('pairing', () => {
     ]);
   });
 
-  test('one that ended in info is unknown too, and keeps where that was said', () => {
+  test('an operation that ended in info is unknown too, and keeps its completion index', () => {
     const { operations } = pair([entry(0, 0, 'invoke', 1), entry(1, 0, 'info', 1)]);
     expect(operations).toMatchObject([
       { outcome: 'info', completeIndex: 1, returnNs: Number.POSITIVE_INFINITY },
     ]);
   });
 
-  test('a second invocation leaves the first unknown, and is named', () => {
+  test('a second invocation leaves the first unknown, and is reported', () => {
     const { operations, problems } = pair([
       entry(0, 0, 'invoke', 1),
       entry(1, 0, 'invoke', 2),
@@ -53,7 +53,7 @@ describe('pairing', () => {
     ]);
   });
 
-  test('a completion without an invocation is left out, and named', () => {
+  test('a completion without an invocation is left out and reported', () => {
     const { operations, problems } = pair([entry(0, 0, 'ok', 1)]);
     expect(operations).toEqual([]);
     expect(problems).toEqual([

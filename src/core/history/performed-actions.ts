@@ -33,7 +33,7 @@ export interface PerformedAction<Name extends string = string, K extends Key = K
 export class ActionLog {
   /** In invocation order. Later entries extend and update it in place. */
   readonly actions: PerformedAction[] = [];
-  /** Whether any fault has begun. */
+  /** Whether any fault has started. */
   hasFaults = false;
   readonly #open = new Map<number, Writable<PerformedAction>>();
 

@@ -29,11 +29,11 @@ test.each([
   '[::1]:8474',
   // The port of a tunnel.
   'localhost:9000',
-])('a program that asks %s is answered', async (host) => {
+])('a request for host %s gets a response', async (host) => {
   expect(await statusFor({ host })).toBe(200);
 });
 
-test("Node's own fetch is answered, though it sends one header that browsers send", async () => {
+test("Node's fetch gets a response, although it sends one header that browsers send", async () => {
   const answer = await fetch(`http://localhost:${port}/`, { method: 'POST', body: '{}' });
   expect(await answer.text()).toBe('done');
 });
@@ -54,6 +54,6 @@ test.each([
   { origin: 'null' },
   { 'sec-fetch-site': 'cross-site' },
   { 'sec-fetch-site': 'same-origin' },
-])('a web page that asks localhost is refused: %j', async (headers) => {
+])('a request of a web page to localhost is refused: %j', async (headers) => {
   expect(await statusFor({ host: 'localhost', ...headers })).toBe(403);
 });

@@ -20,7 +20,7 @@ describe('the error registry', () => {
     expect(classify(new SessionError(code))).toEqual({ type: 'info', error: code });
   });
 
-  test('what came after something was sent is never definite', () => {
+  test('an error after the request was sent is never definite', () => {
     const after: SessionErrorCode[] = [
       'connection-lost',
       'timeout',
@@ -32,7 +32,7 @@ describe('the error registry', () => {
     expect(after.some((code) => errorRegistry[code].definite)).toBe(false);
   });
 
-  test('an error of another copy of dsp counts for what it says', () => {
+  test('recognizes an error from another copy of dsp', () => {
     const foreign = (code: string) => Object.assign(new Error('…'), { name: 'SessionError', code });
     expect(classify(foreign('no-leader'))).toEqual({ type: 'fail', error: 'no-leader' });
     expect(classify(foreign('timeout'))).toEqual({ type: 'info', error: 'timeout' });
@@ -46,7 +46,7 @@ describe('the error registry', () => {
     },
   );
 
-  test('a code of another’s invention is none', () => {
+  test('does not accept an unregistered code', () => {
     expect(isSessionErrorCode('no-leader')).toBe(true);
     expect(isSessionErrorCode('toString')).toBe(false);
     expect(isSessionErrorCode(7)).toBe(false);
@@ -65,7 +65,7 @@ describe('a read that failed had no effect, and its error quotes the system', ()
     expect(isRegisteredError(error)).toBe(true);
   });
 
-  test('words of a system that only look like a code are its own', () => {
+  test('keeps a message of the system that only looks like a code', () => {
     expect(isRegisteredError('timeout: the lock is held')).toBe(false);
     expect(isRegisteredError('read-unanswered for long')).toBe(false);
   });

@@ -45,7 +45,7 @@ test('no link leads to a worker, or between nodes of a role without peers', () =
   expect(hostPairsOf(links).map(linkName)).toContain('api-1→worker');
 });
 
-test('jobs are not part of the load, and spared roles are not struck', () => {
+test('jobs are not part of the load, and roles without faults are not targeted', () => {
   const roles = [
     role('migrate', { job: true, listens: false }),
     role('db', { faults: false }),

@@ -240,7 +240,7 @@ export interface Nodes {
 }
 
 export interface Supervision {
-  /** A fault has begun, so an exit with 0 no longer shows that a service is a job. */
+  /** A fault has started, so an exit with 0 no longer shows that a service is a job. */
   endStartup(): void;
   /** It is a worker that exits with 0 and is started again, so it need not stay up. */
   isPeriodic(node: NodeId): boolean;

@@ -13,7 +13,7 @@ describe('the nearest valid value', () => {
     expect(nearest(typed, names)).toBe(meant);
   });
 
-  test('of something quite different is none, and the hint lists all', () => {
+  test('is absent for very different input, and the hint lists all values', () => {
     expect(nearest('earthquake', names)).toBeUndefined();
     expect(nearestHint('earthquake', names)).toBe('valid: partition, kill, pause');
   });

@@ -24,7 +24,7 @@ function begin(checks = [registers], entriesMax = 100, everyKind = false) {
 }
 
 describe('a history that grows', () => {
-  test('has its violation reported with the answer that proves it, and once', async () => {
+  test('has its violation reported once, at the response that proves it', async () => {
     const history = begin();
     history.do('write', 1);
     history.do('write', 2);
@@ -47,7 +47,7 @@ describe('a history that grows', () => {
     expect(await history.found()).toEqual([expect.stringContaining('impossible read')]);
   });
 
-  test('has none where an operation that is still open explains the answer', async () => {
+  test('has no violation if an open operation explains the response', async () => {
     const history = begin();
     history.do('write', 1);
     history.add(1, 'invoke', 'write', 2);

@@ -3,7 +3,7 @@ import type { CheckerSpec } from '../../core/seams/checker.ts';
 import type { Sized } from '../../core/model/topology.ts';
 
 export interface LiveRequest extends Sized {
-  /** The folder of a run whose load has begun. */
+  /** The folder of a run whose load has started. */
   readonly folder: string;
   readonly checks: readonly CheckerSpec[];
   /** Report each kind of violation, not only the first violation of each check. */

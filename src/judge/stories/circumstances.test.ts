@@ -42,7 +42,7 @@ const during = (family: string, value: object, evidence: object) =>
   );
 
 describe('the headline of a violation says', () => {
-  test('who was apart from whom', () => {
+  test('which nodes were partitioned from which', () => {
     const cut = cutBetween([n2, n4], [n1, n3, n5]);
     const history = during('partition', { shape: 'halves' }, { cut });
     expect(withCircumstances(stale(2), { history, nodes })).toMatchObject({
@@ -51,7 +51,7 @@ describe('the headline of a violation says', () => {
     });
   });
 
-  test('which other fault was in force, or a cut that leaves all nodes together', () => {
+  test('which other fault was active, or a cut that leaves all nodes connected', () => {
     const kill = during('kill', { target: 'minority' }, { after: { n1: 'dead' } });
     expect(withCircumstances(stale(2), { history: kill, nodes }).findings[0]!.summary).toBe(
       'a stale read (at n4, during kill minority)',
@@ -78,7 +78,7 @@ describe('the headline of a violation says', () => {
   });
 });
 
-test('what is no violation that a client saw stays as it is', () => {
+test('leaves findings unchanged that are not violations seen by a client', () => {
   const history = during('kill', {}, {});
   for (const result of [stale(0), stale(99), { ...stale(2), verdict: valid, findings: [] }])
     expect(withCircumstances(result, { history, nodes })).toEqual(result);

@@ -46,7 +46,7 @@ const reset = (seconds: number, unanswered?: string): InjectedReset => ({
 
 const noFault = /no fault was active/i;
 
-test.each([{}, { resets: [reset(6)] }])('no fault was active if none struck until then', (none) => {
+test.each([{}, { resets: [reset(6)] }])('no fault was active if none had occurred yet', (none) => {
   expect(storyWith(none)).toMatch(noFault);
   expect(storyWith(none)).not.toContain('simulator');
 });

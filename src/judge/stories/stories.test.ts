@@ -121,7 +121,7 @@ test.each(['duplicated-element', 'duplicated-record', 'duplicate-id'])(
 const early = { ...stale, summary: 'early', entries: [], details: { events: [leads] } };
 const late = { ...early, summary: 'late', details: { events: [leads, replaced] } };
 
-test('the invariant that broke first stands under what clients saw', () => {
+test('the first broken invariant is added to the story of what clients saw', () => {
   const checks = withInsideStory([stale, late, early].map(checkOf));
   expect(checks.map(({ findings }) => findings[0]!.story)).toEqual([
     ['Inside the nodes: early.'],
@@ -140,7 +140,7 @@ test('broken invariants come before a cycle, and directly after any other first 
 test.each([
   [7, ', served by n1, which no longer led; n2 had been elected 2 s before'],
   [17, ''],
-])('an answer that was relayed to client %d', (client, rest) => {
+])('a response that was relayed to client %d', (client, rest) => {
   const relayed = { ...at(6.5, 'n3', 'answer-relayed', 0), request: `1/${client}@n3.1.2#4` };
   const trace = traceOf([at(0, 'n1', 'leader-elected', 1), replaced, relayed as Traced]);
   expect(storyWith(trace)[0]).toBe(`Client 7 asked n3${rest}.`);
@@ -155,7 +155,7 @@ test('a broken invariant names the restart and the faults of its node', () => {
   ]);
 });
 
-test('a fault whose healing has begun says so', () => {
+test('mentions that the healing of a fault has started', () => {
   const until = (seconds: number) => ({
     ...early,
     details: { events: [at(seconds, 'n1', 'x', 0)] },

@@ -51,7 +51,7 @@ describe('virtual time', () => {
     expect(ran).toEqual(['a']);
   });
 
-  test('runs by itself once started, also what is scheduled after an idle time', async () => {
+  test('runs automatically once started, including events scheduled after an idle time', async () => {
     const { time, ran, schedule } = recorded();
     const stop = time.start();
     schedule(3_600_000, 'a');

@@ -54,7 +54,7 @@ test.each([
   ]).toEqual([file, given, preloads]);
 });
 
-test('a later file of variables overrides an earlier one, and none what is set', () => {
+test('a later env file overrides an earlier one, but not a variable that is set', () => {
   const { env, entry } = parsed(
     'node --env-file=a.env --env-file b.env --env-file-if-exists=c.env .',
   );

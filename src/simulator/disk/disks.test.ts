@@ -20,7 +20,7 @@ beforeEach(async () => {
 afterEach(() => cluster[Symbol.asyncDispose]());
 
 describe('the disks of simulated nodes', () => {
-  test('sync as slowly as asked, and at their usual speed once healed', async () => {
+  test('sync at the injected speed, and at their normal speed once healed', async () => {
     await disks.slow(n1, 250);
     expect(await disks.read(n1)).toEqual({ ...sound, syncMs: 250 });
     await disks.heal(n1);

@@ -11,7 +11,7 @@ import { SimulatedNetwork } from './network.ts';
 const from = nodeId(1);
 const to = nodeId(2);
 
-/** n1 dials n2, which answers every frame. */
+/** n1 dials n2, which replies to every frame. */
 function twoHosts() {
   const time = new VirtualTime();
   const network = new SimulatedNetwork(time, seededRandom(1), quietConditions);

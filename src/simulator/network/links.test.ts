@@ -57,7 +57,7 @@ describe('a probe of a simulated link', () => {
     expect(roundTripMs).toBeLessThan(102);
   });
 
-  test('is refused by a dead node and gets no answer from a paused one', async () => {
+  test('is refused by a dead node and gets no reply from a paused one', async () => {
     await cluster.nodes.kill(n2);
     expect(await probed(n1ToN2)).toBe('refused/refused');
     await cluster.nodes.restart(n2);

@@ -142,7 +142,7 @@ describe('a resetting link', () => {
     expect(received).toEqual(['n1: b']);
   });
 
-  test('resets a connection by a response, too, whoever dialled it', async () => {
+  test('also resets a connection on a response, whichever end dialled it', async () => {
     const { simulation, received, sendBack } = await connectedPair();
     simulation.network.install(n2, n1, { kind: 'reset', afterMs: 0 });
     sendBack('b');

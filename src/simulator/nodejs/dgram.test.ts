@@ -12,7 +12,7 @@ await once(socket, 'listening');
 `;
 
 describe('a datagram socket', () => {
-  test('receives what another node sends to its name, and answers can find that node', async () => {
+  test('receives what another node sends to its name, and can reply to that node', async () => {
     const run = await runSource(
       `${listening}; if (NODE === 'n1') socket.send(Buffer.from('_hello'), 1, 5, 7, 'n2');`,
       { nodes: 2, forMs: 100 },

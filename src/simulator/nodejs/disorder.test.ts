@@ -29,7 +29,7 @@ describe('a server without message framing', () => {
     expect(await endOf(exchange(framed, send), { splitShare })).toBe('n1: exit code 0');
   });
 
-  test('goes on under the rules of older runs', async () => {
+  test('keeps running under the rules of older runs', async () => {
     expect(await endOf(exchange(unframed, together), { rules: 3 })).toBeUndefined();
   });
 });

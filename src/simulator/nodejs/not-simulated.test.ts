@@ -33,7 +33,7 @@ describe('a call of what is not simulated', () => {
     expect(run.refused).toEqual([refused]);
   });
 
-  test('is refused when it comes, not when its module is imported or its class extended', async () => {
+  test('is refused when it is made, not when its module is imported or its class extended', async () => {
     const run = await runSource(`${imports}
       class Later extends worker.Worker {}
       new https.Agent({ keepAlive: true });

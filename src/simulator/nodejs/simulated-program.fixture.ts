@@ -20,14 +20,14 @@ export interface ProgramOptions {
   readonly fileDelayMs?: number;
   readonly nodes?: number;
   readonly seed?: number;
-  /** How long it runs if it does not end by itself. */
+  /** How long it runs if it does not exit. */
   readonly forMs?: number;
 }
 
 export interface ProgramRun {
   /** The nodes' output: `n1: text`. */
   readonly log: readonly string[];
-  /** `n1: exit code 0`, for each node that has ended by itself. */
+  /** `n1: exit code 0`, for each node that has exited. */
   readonly ends: readonly string[];
   /** The calls that were refused because they are not simulated. */
   readonly refused: readonly string[];

@@ -14,7 +14,7 @@ export class Attempt {
   peer: StreamSender | undefined;
   /** Bytes that arrived while the program's stream was full, and are not yet reported as read. */
   unreadBytes = 0;
-  /** The kernel's receive buffer, while a socket that started paused has not begun to read. */
+  /** The kernel's receive buffer, while a socket that started paused has not read yet. */
   backlog: StreamPart[] | undefined;
   hasPeerEnded = false;
   isPeerGone = false;

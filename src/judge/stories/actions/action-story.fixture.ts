@@ -62,7 +62,7 @@ export function lostReplies(...lost: readonly Lost[]): Row[] {
   return fault('lost-reply', 0, 9000, {}, { lostReplies: replies });
 }
 
-/** A statement of api-1 that is answered within half a millisecond. */
+/** A statement of api-1 that gets its reply within half a millisecond. */
 export const sql = (
   connection: number,
   ms: number,

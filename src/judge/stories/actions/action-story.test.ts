@@ -81,7 +81,7 @@ describe('without its calls', () => {
     });
   });
 
-  test('a duplicate names what struck a worker after the reply', () => {
+  test('a duplicate names the fault that hit a worker after the reply', () => {
     const { story } = told('took-effect-twice', [17], [own, kill('worker', 150)])!;
     expect(story![1]).toBe(`${quiet} First on its path afterwards: kill of worker, 38 ms later.`);
   });
@@ -94,7 +94,7 @@ describe('without its calls', () => {
     );
   });
 
-  test('a roll of restarts counts from the signal to its own node', () => {
+  test('a rolling restart counts from the signal to its own node', () => {
     const at = (ms: number) => ({ signal: 'SIGTERM', atNs: clockNs(ms), tookMs: 5, listenedMs: 0 });
     const roll = fault('restart', 50, 900, { shutdowns: { 'api-2': at(50), 'api-1': at(130) } });
     expect(told('acknowledged-but-lost', [17], [own, roll])!.story![1]).toBe(
@@ -247,7 +247,7 @@ describe('with its calls', () => {
     );
   });
 
-  test('a request that was not answered has no lost reply', () => {
+  test('a request without a response has no lost reply', () => {
     const calls = retried({ result: undefined, endedNs: undefined });
     expect(told('took-effect-twice', [17], [own], { wire: logOf(...calls) })!.story![0]).toBe(
       'api-1 sent COMMIT to db, and db did not reply.',

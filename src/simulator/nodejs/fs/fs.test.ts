@@ -1,4 +1,4 @@
-/** `node:fs` on a simulated disk, compared with the real one on a folder of its own. */
+/** `node:fs` on a simulated disk, compared with the real one in a separate folder. */
 import realFs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -131,7 +131,7 @@ describe('calls that wait for the disk', () => {
     expect(fs.readFileSync('log', 'utf8')).toBe('abcd');
   });
 
-  test('never take place once the node was killed', async () => {
+  test('never run once the node was killed', async () => {
     const node = newNode();
     const writing = node.fs().promises.writeFile('f', 'text');
     node.restart('kill');
@@ -140,7 +140,7 @@ describe('calls that wait for the disk', () => {
     void writing;
   });
 
-  test('complain about arguments at once, and about files in the callback', async () => {
+  test('throw for invalid arguments at once, and pass file errors to the callback', async () => {
     const node = newNode();
     const fs = node.fs();
     expect(() => fs.readFile(undefined as never, () => {})).toThrow('The "path" argument must be');
@@ -250,7 +250,7 @@ test('programs see real files, but change only their own disk', () => {
   expect(realFs.readFileSync(path, 'utf8')).toBe(source);
 });
 
-test('what others leave in the folder for temporary files is not seen', () => {
+test('files of other programs in the temporary folder are not visible', () => {
   expect(realFs.existsSync(real)).toBe(true);
   expect(newNode().fs().existsSync(real)).toBe(false);
 });

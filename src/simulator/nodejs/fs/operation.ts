@@ -7,7 +7,7 @@
 import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
 import type { NodeJsHost } from '../host.ts';
 
-/** Work of the disk that a step waits for. Steps on the same file take place one after another. */
+/** Disk work that a step waits for. Steps on the same file run one after another. */
 export interface Work {
   readonly ms: number;
   readonly file?: SimulatedFile | undefined;

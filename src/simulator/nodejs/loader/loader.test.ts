@@ -30,7 +30,7 @@ const run = (source: string) =>
     ${source}; process.exit();`);
 
 describe('require of a name that is computed', () => {
-  test('loads files once, also in a circle, with the simulated modules and globals', async () => {
+  test('loads files once, also in a cycle, with the simulated modules and globals', async () => {
     const { log } = await run(`
       const first = require('./first' + '.cjs');
       console.log(first.second.first === first, first === require('./first.cjs'));

@@ -13,7 +13,7 @@ describe('a function that a library adds to Promise', () => {
     console.log(await Promise.pause(10));
     process.exit();`;
 
-  test('belongs to the program that added it: others go on when that one has ended', async () => {
+  test('belongs to the program that added it: others continue when that one has ended', async () => {
     const first = await runSource(source, { nodes: 2 });
     expect(first.log).toEqual(['n1: n1 n1 n1', 'n2: n2 n2 n2', 'n2: n2']);
     expect(first.ends).toEqual(['n1: exit code 0', 'n2: exit code 0']);
