@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { conversations } from '../../src/network/wire/conversations.fixture.ts';
-import { binaryLiteral } from '../../src/network/wire/postgres-values.ts';
+import { binaryLiteral } from '../../src/core/protocols/postgres/values.ts';
 import { byte, readAll } from '../../src/network/wire/readers.fixture.ts';
 import { fuzz } from './fuzzing.ts';
 

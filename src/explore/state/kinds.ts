@@ -1,9 +1,9 @@
 /** The kinds of servers whose data an exploration restores. */
-import { mysqlOrigin } from './mysql-origin.ts';
-import { openMysql } from './mysql.ts';
-import { openPostgres, postgresOrigin } from './postgres.ts';
-import { openRedis, redisOrigin } from './redis.ts';
-import type { OpenServer, ReadOrigin } from './store.ts';
+import { mysqlOrigin } from '../../core/protocols/mysql/state-origin.ts';
+import { openMysql } from '../../core/protocols/mysql/state.ts';
+import { openPostgres, postgresOrigin } from '../../core/protocols/postgres/state.ts';
+import { openRedis, redisOrigin } from '../../core/protocols/redis/state.ts';
+import type { OpenServer, ReadOrigin } from '../../core/protocols/common/store.ts';
 
 export interface ServerKind {
   readonly name: 'postgresql' | 'mysql' | 'redis';

@@ -5,8 +5,8 @@ import type { Row, RowChange, TableShape } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { Unexplorable, type State } from '../seams.ts';
 import { serverKinds } from './kinds.ts';
-import { copies, type Delta } from './ledger.ts';
-import type { Store, Table } from './store.ts';
+import { copies, type Delta } from '../../core/protocols/common/ledger.ts';
+import type { Store, Table } from '../../core/protocols/common/store.ts';
 
 interface Located {
   readonly node: NodeId;

@@ -11,7 +11,7 @@ import { connect, createSecureContext, type SecureContext, TLSSocket } from 'nod
 import type { Link } from '../../core/model/ids.ts';
 import { selfSigned } from '../links/certificate.ts';
 import { resetSocket } from '../links/reset-socket.ts';
-import { tlsRequestBytes, tlsRequestIn } from '../wire/mysql-session.ts';
+import { tlsRequestBytes, tlsRequestIn } from '../../core/protocols/mysql/session.ts';
 import { TlsFailures, type TlsOutcome } from './tls-failures.ts';
 
 export interface Ends {

@@ -13,7 +13,7 @@ import {
 } from './consumers.ts';
 import { isDurable } from './dropper.ts';
 import type { OpenExchange } from './policy.ts';
-import type { Result } from './reader.ts';
+import type { Result } from '../../core/protocols/common/reader.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
 
 interface Totals extends Link {

@@ -11,7 +11,7 @@ import {
 import { nsPerSecond } from '../../core/time.ts';
 import type { ErrorCode } from './error-messages.ts';
 import type { ErrorDecision, OpenExchange, Policy } from './policy.ts';
-import { asksForRole, readOnlyErrorOf } from './possible-errors.ts';
+import { asksForRole, readOnlyErrorOf } from '../../core/protocols/common/sql-errors.ts';
 
 interface ErrorWorld {
   /** A random number from 0 up to 1, for a request that arrives on the link now. */

@@ -8,7 +8,7 @@
 import type { Link } from '../../core/model/ids.ts';
 import { errorReply } from './error-messages.ts';
 import type { OpenExchange, Policy } from './policy.ts';
-import { SqlState } from './possible-errors.ts';
+import { SqlState } from '../../core/protocols/common/sql-errors.ts';
 import { Splicer } from './splicer.ts';
 
 export interface Injection {

@@ -4,7 +4,7 @@ import type { Link } from '../../core/model/ids.ts';
 import type { ErrorFamily } from '../../core/seams/errors.ts';
 import type { Access } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
-import type { CallIdentity } from './call-identity.ts';
+import type { CallIdentity } from '../../core/protocols/http/call-identity.ts';
 import type { ErrorCode } from './error-messages.ts';
 
 /** An exchange that has begun. */

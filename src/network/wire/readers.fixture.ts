@@ -1,5 +1,5 @@
 /** Builds the messages of the four protocols, and shows what a reader makes of them. */
-import type { Reader } from './reader.ts';
+import type { Reader } from '../../core/protocols/common/reader.ts';
 import { readerFor } from './readers.ts';
 
 /** What the client sends, and then the server. One character is one byte. */

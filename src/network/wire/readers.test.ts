@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { conversations } from './conversations.fixture.ts';
-import { binaryLiteral } from './postgres-values.ts';
+import { binaryLiteral } from '../../core/protocols/postgres/values.ts';
 import {
   bulk,
   column,
@@ -20,7 +20,7 @@ import {
   type Turn,
   values,
 } from './readers.fixture.ts';
-import { StatementCache } from './statement-cache.ts';
+import { StatementCache } from '../../core/protocols/common/statement-cache.ts';
 
 test.each(conversations)('reads $name', ({ turns, lines }) => {
   for (const size of [Infinity, 7, 1]) expect(readAll(turns, [size]).lines).toEqual(lines);

@@ -1,10 +1,10 @@
 /** The reader of a connection: detects its protocol, and stops at bytes that it cannot read. */
 import type { Protocol } from '../../core/wire/exchange.ts';
-import { HttpReader } from './http.ts';
-import { MysqlReader } from './mysql.ts';
-import { PostgresReader } from './postgres.ts';
-import { type Listener, type ProtocolReader, type Reader, Unreadable } from './reader.ts';
-import { RedisReader } from './redis.ts';
+import { HttpReader } from '../../core/protocols/http/reader.ts';
+import { MysqlReader } from '../../core/protocols/mysql/reader.ts';
+import { PostgresReader } from '../../core/protocols/postgres/reader.ts';
+import { type Listener, type ProtocolReader, type Reader, Unreadable } from '../../core/protocols/common/reader.ts';
+import { RedisReader } from '../../core/protocols/redis/reader.ts';
 
 const readers = {
   postgresql: PostgresReader,

@@ -15,10 +15,10 @@ import { nsPerMs } from '../../core/time.ts';
 import { type Access, accessOf } from '../../core/wire/access.ts';
 import { briefOf } from '../../core/wire/brief.ts';
 import type { Protocol, UnreadLink } from '../../core/wire/exchange.ts';
-import type { CallIdentity } from './call-identity.ts';
+import type { CallIdentity } from '../../core/protocols/http/call-identity.ts';
 import { Injector } from './injector.ts';
 import type { OpenExchange, Policy } from './policy.ts';
-import type { Listener, Reader, Result, Sent } from './reader.ts';
+import type { Listener, Reader, Result, Sent } from '../../core/protocols/common/reader.ts';
 import { readerFor } from './readers.ts';
 
 export interface TapOptions {

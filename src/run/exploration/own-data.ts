@@ -9,7 +9,7 @@ import { roleOf } from '../../core/model/topology.ts';
 import type { GuardedNode, StartGuard } from '../../core/seams/start-guard.ts';
 import { Unexplorable } from '../../explore/seams.ts';
 import { type ServerKind, serverKindOf } from '../../explore/state/kinds.ts';
-import type { Origin } from '../../explore/state/store.ts';
+import type { Origin } from '../../core/protocols/common/store.ts';
 import { urlAt } from '../phases/actions-run.ts';
 import { isStore } from './refusals.ts';
 

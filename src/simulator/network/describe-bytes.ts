@@ -2,7 +2,7 @@
 import { HTTPParser } from 'http-parser-js';
 import { redactor } from '../../core/redaction/current.ts';
 import { briefOf } from '../../core/wire/brief.ts';
-import { isBinary } from '../../network/wire/literals.ts';
+import { isBinary } from '../../core/protocols/common/literals.ts';
 import type { FrameDescription } from './frame-description.ts';
 import type { StreamPart } from './stream-part.ts';
 

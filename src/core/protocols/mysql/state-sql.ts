@@ -1,7 +1,7 @@
 /** What dsp reads from the catalog of MySQL and MariaDB, and the triggers that it installs. */
-import type { Row } from '../../core/model/explore.ts';
-import { parseExactly } from './ledger.ts';
-import type { Table } from './store.ts';
+import type { Row } from '../../model/explore.ts';
+import { parseExactly } from '../common/ledger.ts';
+import type { Table } from '../common/store.ts';
 
 export type Query = <Result>(text: string) => Promise<Result[]>;
 

@@ -1,6 +1,6 @@
 /** Tells whether two HTTP calls are the same, without keeping their headers or bodies. */
 import { createHmac, randomBytes } from 'node:crypto';
-import type { Statement } from '../../core/model/explore.ts';
+import type { Statement } from '../../model/explore.ts';
 
 export type CallIdentity = Pick<Statement, 'digest' | 'hasIdempotencyKey'>;
 

@@ -2,10 +2,10 @@
  * Which errors a real server could raise for a request. In doubt there are none: a service need not
  * handle what cannot happen.
  */
-import { accessOf } from '../../core/wire/access.ts';
-import { type Dialect, keywords, sqlTokens } from '../../core/wire/tokens.ts';
-import type { ErrorCode } from './error-messages.ts';
-import type { OpenExchange } from './policy.ts';
+import { accessOf } from '../../wire/access.ts';
+import { type Dialect, keywords, sqlTokens } from '../../wire/tokens.ts';
+import type { ErrorCode } from '../../../network/wire/error-messages.ts';
+import type { OpenExchange } from '../../../network/wire/policy.ts';
 
 /** What the statements of one connection have shown. A default of the server is not visible. */
 export class SqlState {

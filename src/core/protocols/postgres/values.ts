@@ -1,5 +1,5 @@
 /** Decodes PostgreSQL's binary values into the literals that their text format would give. */
-import { float32Text, literalOf, padded, quoted, timeText } from './literals.ts';
+import { float32Text, literalOf, padded, quoted, timeText } from '../common/literals.ts';
 
 export const boolType = 16;
 

@@ -1,8 +1,8 @@
 /** Asks MySQL or MariaDB when it started, and where it writes its data. */
 import { dirname, resolve } from 'node:path';
-import { connectMysql } from './mysql-connection.ts';
-import type { Query } from './mysql-sql.ts';
-import type { ReadOrigin } from './store.ts';
+import { connectMysql } from './state-connection.ts';
+import type { Query } from './state-sql.ts';
+import type { ReadOrigin } from '../common/store.ts';
 
 type Variable = Readonly<Record<'Variable_name' | 'Value', string>>;
 

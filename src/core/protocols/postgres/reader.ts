@@ -4,14 +4,14 @@
  * A statement that a Sync follows ends with ReadyForQuery, not with CommandComplete: the Sync
  * commits it, so `INSERT 0 1` can still be followed by the error of a deferred constraint.
  */
-import { marker, postgresSubstitute } from './error-messages.ts';
-import { Frames } from './frames.ts';
-import type { Injection } from './injector.ts';
-import { type Column, framingOf, Message } from './postgres-message.ts';
-import { Queue } from './queue.ts';
-import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
-import { parametersMax, Results } from './rows.ts';
-import { StatementCache, unknownStatement } from './statement-cache.ts';
+import { marker, postgresSubstitute } from '../../../network/wire/error-messages.ts';
+import { Frames } from '../common/frames.ts';
+import type { Injection } from '../../../network/wire/injector.ts';
+import { type Column, framingOf, Message } from './message.ts';
+import { Queue } from '../common/queue.ts';
+import { type Listener, type ProtocolReader, type Result, Unreadable } from '../common/reader.ts';
+import { parametersMax, Results } from '../common/rows.ts';
+import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
 
 interface Statement {
   readonly sql: string;

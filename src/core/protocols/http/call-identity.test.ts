@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tapWith } from './tap.fixture.ts';
+import { tapWith } from '../../../network/wire/tap.fixture.ts';
 
 /** The body arrives byte by byte. */
 function identityOf(body: string, header = 'Accept: */*') {

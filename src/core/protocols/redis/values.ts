@@ -1,6 +1,6 @@
 /** Splits one direction of RESP2 or RESP3 into values, of which it keeps only what is shown. */
-import { literalOf, valueBytesMax } from './literals.ts';
-import { Unreadable } from './reader.ts';
+import { literalOf, valueBytesMax } from '../common/literals.ts';
+import { Unreadable } from '../common/reader.ts';
 
 export interface Collection {
   readonly type: string;

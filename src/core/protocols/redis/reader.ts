@@ -1,9 +1,9 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
-import { redisSubstitute } from './error-messages.ts';
-import type { Injection } from './injector.ts';
-import { Queue } from './queue.ts';
-import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
-import { type Collection, textOf, Values } from './redis-values.ts';
+import { redisSubstitute } from '../../../network/wire/error-messages.ts';
+import type { Injection } from '../../../network/wire/injector.ts';
+import { Queue } from '../common/queue.ts';
+import { type Listener, type ProtocolReader, type Result, Unreadable } from '../common/reader.ts';
+import { type Collection, textOf, Values } from './values.ts';
 
 /** How many words are recorded of the commands whose arguments or replies may be passwords. */
 const publicWords = new Map(

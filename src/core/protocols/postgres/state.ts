@@ -4,9 +4,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'pg';
-import type { Row } from '../../core/model/explore.ts';
-import { copies, Ledger, parseExactly, type Delta } from './ledger.ts';
-import * as sql from './postgres-sql.ts';
+import type { Row } from '../../model/explore.ts';
+import { copies, Ledger, parseExactly, type Delta } from '../common/ledger.ts';
+import * as sql from './state-sql.ts';
 import {
   requireSameSchema,
   schemaChanged,
@@ -15,7 +15,7 @@ import {
   type Origin,
   type ReadOrigin,
   type Store,
-} from './store.ts';
+} from '../common/store.ts';
 
 export const openPostgres: OpenServer = async (url, stack) => {
   const connect = async (database?: string): Promise<Client> => {

@@ -1,9 +1,9 @@
 /** MySQL and MariaDB: triggers log the keys of written rows, and a mirror has their old values. */
-import { copies, type Delta } from './ledger.ts';
-import { connectMysql } from './mysql-connection.ts';
-import { allRows, Mirror } from './mysql-mirror.ts';
-import * as sql from './mysql-sql.ts';
-import { requireSameSchema, type OpenServer, type Store } from './store.ts';
+import { copies, type Delta } from '../common/ledger.ts';
+import { connectMysql } from './state-connection.ts';
+import { allRows, Mirror } from './state-mirror.ts';
+import * as sql from './state-sql.ts';
+import { requireSameSchema, type OpenServer, type Store } from '../common/store.ts';
 
 export const openMysql: OpenServer = async (url, stack) => {
   const query = await connectMysql(url, stack);

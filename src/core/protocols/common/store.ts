@@ -1,6 +1,6 @@
 /** What the state needs from one database. */
-import type { TableShape } from '../../core/model/explore.ts';
-import { Unexplorable } from '../seams.ts';
+import type { TableShape } from '../../model/explore.ts';
+import { Unexplorable } from '../../../explore/seams.ts';
 import type { Ledger } from './ledger.ts';
 
 export interface Store {

@@ -1,8 +1,8 @@
 /** What a MySQL client and its server have agreed on, and the replies, which depend on that. */
-import { accessOf } from '../../core/wire/access.ts';
-import type { Column, Packet } from './mysql-packet.ts';
-import { type Result, Unreadable } from './reader.ts';
-import { Results } from './rows.ts';
+import { accessOf } from '../../wire/access.ts';
+import type { Column, Packet } from './packet.ts';
+import { type Result, Unreadable } from '../common/reader.ts';
+import { Results } from '../common/rows.ts';
 
 /** Gets the packets of a reply, and returns after the last. */
 export type Reply<Value = void> = Generator<void, Value, Packet>;

@@ -2,7 +2,7 @@
  * The net change of rows since each checkpoint. A table is a multiset of row images, so neither
  * keys nor the order of writes matter: an update counts -1 for one image and +1 for another.
  */
-import type { Row } from '../../core/model/explore.ts';
+import type { Row } from '../../model/explore.ts';
 
 export interface Delta<Table> {
   readonly table: Table;

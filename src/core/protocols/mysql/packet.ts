@@ -1,8 +1,8 @@
 /** The fields of one packet of the MySQL protocol, in their order. */
-import { Fields, Frames } from './frames.ts';
-import { float32Text, literalOf, padded, skipped, timeText, valueBytesMax } from './literals.ts';
-import type { Result } from './reader.ts';
-import { columnName } from './rows.ts';
+import { Fields, Frames } from '../common/frames.ts';
+import { float32Text, literalOf, padded, skipped, timeText, valueBytesMax } from '../common/literals.ts';
+import type { Result } from '../common/reader.ts';
+import { columnName } from '../common/rows.ts';
 
 /** The size of a binary integer, by the code of its type. */
 const integerBytes: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };

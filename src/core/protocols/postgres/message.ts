@@ -1,9 +1,9 @@
 /** The fields of one message of PostgreSQL's protocol, in their order. */
-import { Fields, type Framing } from './frames.ts';
-import { literalOf, skipped, valueBytesMax } from './literals.ts';
-import { binaryLiteral, boolType } from './postgres-values.ts';
-import { type Result, Unreadable } from './reader.ts';
-import { columnName, columnsMax } from './rows.ts';
+import { Fields, type Framing } from '../common/frames.ts';
+import { literalOf, skipped, valueBytesMax } from '../common/literals.ts';
+import { binaryLiteral, boolType } from './values.ts';
+import { type Result, Unreadable } from '../common/reader.ts';
+import { columnName, columnsMax } from '../common/rows.ts';
 
 export interface Column {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** What the readers of the wire protocols have in common. */
-import type { Protocol, Sent } from '../../core/wire/exchange.ts';
-import type { CallIdentity } from './call-identity.ts';
-import type { Injector } from './injector.ts';
+import type { Protocol, Sent } from '../../wire/exchange.ts';
+import type { CallIdentity } from '../http/call-identity.ts';
+import type { Injector } from '../../../network/wire/injector.ts';
 
 export type { Sent };
 

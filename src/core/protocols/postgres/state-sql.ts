@@ -1,5 +1,5 @@
 /** What dsp reads from PostgreSQL's catalog, and the triggers that it installs. */
-import type { Table } from './store.ts';
+import type { Table } from '../common/store.ts';
 
 export interface PostgresTable extends Table {
   /** A table or partition, a partitioned table, or a materialized view. */

@@ -1,14 +1,14 @@
 /** Reads statements and their results from the protocol of MySQL and MariaDB. */
-import { sqlTokens } from '../../core/wire/tokens.ts';
-import { mysqlHeader, mysqlSubstitute } from './error-messages.ts';
-import type { Injection } from './injector.ts';
-import { skipped } from './literals.ts';
-import { type Packet, packets, type ValueType } from './mysql-packet.ts';
-import { type Reply, Session, type Statement } from './mysql-session.ts';
-import { Queue } from './queue.ts';
-import { type Listener, type ProtocolReader, type Result, Unreadable } from './reader.ts';
-import { parametersMax } from './rows.ts';
-import { StatementCache, unknownStatement } from './statement-cache.ts';
+import { sqlTokens } from '../../wire/tokens.ts';
+import { mysqlHeader, mysqlSubstitute } from '../../../network/wire/error-messages.ts';
+import type { Injection } from '../../../network/wire/injector.ts';
+import { skipped } from '../common/literals.ts';
+import { type Packet, packets, type ValueType } from './packet.ts';
+import { type Reply, Session, type Statement } from './session.ts';
+import { Queue } from '../common/queue.ts';
+import { type Listener, type ProtocolReader, type Result, Unreadable } from '../common/reader.ts';
+import { parametersMax } from '../common/rows.ts';
+import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
 
 const commands = {
   query: 0x03,

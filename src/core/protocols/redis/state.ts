@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChainableCommander, Redis } from 'ioredis';
-import { statementMsMax, type OpenServer, type ReadOrigin, type Store } from './store.ts';
+import { statementMsMax, type OpenServer, type ReadOrigin, type Store } from '../common/store.ts';
 
 export const openRedis: OpenServer = async (url, stack) => {
   const client = await connect(url, stack);

@@ -1,6 +1,6 @@
 /** dsp's own connection to a MySQL or MariaDB server of the run. */
-import type { Query } from './mysql-sql.ts';
-import { statementMsMax } from './store.ts';
+import type { Query } from './state-sql.ts';
+import { statementMsMax } from '../common/store.ts';
 
 /** A server or an account that requires TLS refuses a plain login with one of these. */
 const mayNeedTls = new Set([1045, 3159]);

@@ -2,8 +2,8 @@
  * A copy of MySQL's rows. Cascades and TRUNCATE fire no triggers, so nothing else could tell what
  * they removed. Rows that may have changed are marked, read again, and compared with the copy.
  */
-import { Ledger } from './ledger.ts';
-import { rowOf, select, type MysqlTable, type Query, type StoredRow } from './mysql-sql.ts';
+import { Ledger } from '../common/ledger.ts';
+import { rowOf, select, type MysqlTable, type Query, type StoredRow } from './state-sql.ts';
 
 /** As a key. It is also the only key of a table that has no primary key. */
 export const allRows = '';
