@@ -9,6 +9,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { protocolNames, restorableProtocols } from '../src/core/protocols/registry.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -111,6 +112,21 @@ describe('import layers', () => {
     expect(against).toEqual([]);
   });
 
+  test("other code reaches a protocol's folder through the registry", () => {
+    const folderOf = (path: string) => /^src\/core\/protocols\/(?!common\/)[^/]+\//.exec(path)?.[0];
+    const crossesIn = (from: string, to: string) => folderOf(to) && folderOf(to) !== folderOf(from);
+    const importers = parts.filter((part) =>
+      importsOf(part).some((to) => crossesIn(part.path, to)),
+    );
+    expect(importers.map(({ path }) => path).toSorted()).toEqual([
+      'src/core/protocols/registry.ts',
+      // It parses the rows that PostgreSQL prints in its error messages.
+      'src/core/redaction/database-messages.ts',
+      // It terminates TLS on the relay's sockets, in the middle of MySQL's handshake.
+      'src/network/relay/mysql-tls.ts',
+    ]);
+  });
+
   test('nothing but commands and the command line itself imports the command line', () => {
     const importers = parts
       .filter((part) => importsOf(part).some((target) => target.startsWith('src/cli/')))
@@ -118,6 +134,8 @@ describe('import layers', () => {
     expect(importers.map(({ path }) => path)).toEqual([]);
   });
 });
+
+const databaseSchemes = restorableProtocols.flatMap(({ urlSchemes }) => urlSchemes).join('|');
 
 /** What must not be written where, and why. `except` are the places whose business it is. */
 const banned: readonly {
@@ -165,6 +183,24 @@ const banned: readonly {
     in: /^src\//,
     except:
       /\.test\.ts$|^src\/(core\/model\/mode-traits|run\/(modes|exploration|plan\/sweep-settings))/,
+  },
+  {
+    what: "a comparison of a protocol's name: ask its object in src/core/protocols/registry.ts",
+    pattern: new RegExp(
+      String.raw`(protocol|dialect|name)\w*!? [!=]== '(${protocolNames.join('|')})'|` +
+        String.raw`\bcase '(${protocolNames.join('|')})':|\bswitch \(.*\bprotocol!?\)`,
+      'i',
+    ),
+    in: /^(src|checkers|nemeses|workloads)\//,
+    except: /\.(test|fixture)\.ts$/,
+  },
+  {
+    what: "a test of a database URL's scheme: use `protocolOfUrl`",
+    pattern: new RegExp(
+      String.raw`startsWith\('(${databaseSchemes}):|/\^\(?(${databaseSchemes})\b[\w|()?]*:`,
+    ),
+    in: /^(src|checkers|nemeses|workloads)\//,
+    except: /\.(test|fixture)\.ts$|^src\/core\/protocols\//,
   },
   {
     what: 'a default export',

@@ -1,5 +1,6 @@
 /** The rules that races and failures share. */
 import { coveredByPolicy, type Observation, type Statement } from '../../src/core/model/explore.ts';
+import { isServiceCall } from '../../src/core/protocols/registry.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
 import { type Baseline, hasSameRows, namesOf, type Outcome, statusesOf } from './baseline.ts';
@@ -118,7 +119,7 @@ export function repeatedCalls({ baseline, run, when }: Evidence): Ruling[] {
 /** By route. PUT and DELETE are idempotent by definition, and calls with one key count once. */
 function effectiveCalls({ statements }: Outcome): Map<string, Statement[]> {
   const calls = statements
-    .filter(({ protocol, text }) => protocol === 'http' && /^(POST|PATCH) /.test(text))
+    .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH) /.test(text))
     .filter(({ replacedStatus, result }) => String(replacedStatus ?? result).startsWith('2'))
     .map((call) => [call.hasIdempotencyKey ? call.digest : call, call] as const);
   return Map.groupBy(new Map(calls).values(), ({ to, text }) => {

@@ -1,4 +1,5 @@
 /** A request that meets a failure must take effect wholly or not at all, and only once. */
+import { isServiceCall } from '../../src/core/protocols/registry.ts';
 import { distinct, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
 import { contentOf, essential, type Fact, minus } from './facts.ts';
 import { isDisposable } from './names.ts';
@@ -20,7 +21,7 @@ export function judgeFailure(evidence: Evidence): Ruling {
     // What a GET stores, or what is skipped while another service is down, may be optional.
     const mayBeFallback =
       line.startsWith('GET ') ||
-      run.statements.some(({ failure, protocol }) => failure && protocol === 'http');
+      run.statements.some(({ failure, protocol }) => failure && isServiceCall(protocol));
     const grade = violationIf(isFinal && !mayBeFallback && !hasRedirect(run));
     const [lost] = namesOf(essential(changed));
     return ruling(grade, 'acknowledged-but-lost', lost!, `${got}, but its change is missing`);

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import type { ExploreMarks } from '../../src/core/model/explore.ts';
+import { protocolNames } from '../../src/core/protocols/registry.ts';
 
 export type ExploreMark = { readonly index: number } & (
   | {
@@ -32,7 +33,7 @@ function markSchemas(): Record<string, z.ZodType> {
   const maybe = text.optional();
   const row = z.record(text, z.unknown());
   const outcome = z.enum(['accepted', 'refused', 'failed', 'timeout']);
-  const protocol = z.enum(['postgresql', 'mysql', 'redis', 'http']).optional();
+  const protocol = z.enum(protocolNames).optional();
   const replies = z.object({ outcome, status: text, assertion: maybe }).nullable().array();
   const observed = z.object({
     replies,

@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import type * as Mysql from 'mysql2';
 import type * as Pg from 'pg';
+import { protocolOfUrl } from '../core/protocols/registry.ts';
 import { exactInteger } from './http-body.ts';
 
 export interface Table {
@@ -21,10 +22,14 @@ interface Driver {
   connect(library: unknown, url: string): Connection;
 }
 
+const drivers: readonly Driver[] = [
+  { packageName: 'pg', connect: connectPostgres },
+  { packageName: 'mysql2', connect: connectMysql },
+];
+
 export function driverFor(url = ''): Driver | undefined {
-  if (/^postgres(ql)?:/.test(url)) return { packageName: 'pg', connect: connectPostgres };
-  if (/^(mysql|mariadb):/.test(url)) return { packageName: 'mysql2', connect: connectMysql };
-  return undefined;
+  const wanted = protocolOfUrl(url)?.driverPackage;
+  return drivers.find(({ packageName }) => packageName === wanted);
 }
 
 /** An error of a connection also rejects its query. */

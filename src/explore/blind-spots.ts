@@ -1,4 +1,5 @@
 /** Why the trials of a request would not show all its bugs. */
+import { isServiceCall } from '../core/protocols/registry.ts';
 import { accessBy, bareName } from './footprint.ts';
 import { isAccepted, type Surveyed } from './survey.ts';
 import { unreadLink } from './visit.ts';
@@ -36,7 +37,7 @@ export function blindSpotsOf(
     const why = `it writes ${hidden}, which also changes while the service is idle`;
     doubts.push(['not-compared', `${why}: stop that job, or add '${hidden}' to explore.ignore`]);
   }
-  const callsRole = observed.statements.some(({ protocol }) => protocol === 'http');
+  const callsRole = observed.statements.some(({ protocol }) => isServiceCall(protocol));
   if (writes && !isRead && !changesRows && !callsRole && !hasReaders)
     doubts.push([
       'not-compared',

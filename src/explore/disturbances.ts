@@ -1,5 +1,6 @@
 /** Lists the races and failures that a subject's undisturbed statements allow. */
 import type { Disturbance, Observation, Race, Statement } from '../core/model/explore.ts';
+import { isKeyValue } from '../core/protocols/registry.ts';
 import { accessBy, conflict, type Footprint, footprintOf, type Schema } from './footprint.ts';
 
 export interface Candidate {
@@ -20,7 +21,7 @@ export function failuresOf(statements: readonly Statement[]): Candidate[] {
   return statements.flatMap((each): Candidate[] => {
     const { kind, transaction } = accessBy(each);
     // A queue's own commands vary with its timers. The sweep tests those.
-    const isQueue = each.actor === undefined && each.protocol === 'redis';
+    const isQueue = each.actor === undefined && isKeyValue(each.protocol);
     if (kind === 'session' || isQueue || each.isSpared) return [];
     const rank = kind === 'write' || kind === 'commit' ? ranks.likely : ranks.other;
     // Within a transaction, and for a plain read, a lost reply ends like a cut.

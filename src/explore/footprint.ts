@@ -1,5 +1,6 @@
 /** What a request reads and writes, and so which requests and statements can affect each other. */
 import type { Observation, RowChange, Statement, TableShape } from '../core/model/explore.ts';
+import { isSql } from '../core/protocols/registry.ts';
 import { type Access, accessOf } from '../core/wire/access.ts';
 
 export interface Schema {
@@ -18,9 +19,6 @@ const anything = '*';
 
 export const accessBy = ({ protocol, text }: Statement): Access => accessOf(protocol, text);
 
-export const isSql = ({ protocol }: Statement): boolean =>
-  protocol === 'postgresql' || protocol === 'mysql';
-
 export const bareName = (table: string): string =>
   table.split('.').at(-1)!.replaceAll(/["`]/g, '').toLowerCase();
 
@@ -35,7 +33,7 @@ export function footprintOf(
   for (const statement of statements) {
     const access = accessBy(statement);
     if (['session', 'begin', 'commit', 'rollback'].includes(access.kind)) continue;
-    if (!isSql(statement)) {
+    if (!isSql(statement.protocol)) {
       (access.kind === 'read' ? reads : writes).add(`@${statement.to}`);
       continue;
     }

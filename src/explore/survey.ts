@@ -1,10 +1,11 @@
 /** Sends each request of each action undisturbed, to learn what it does. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Observation, Statement } from '../core/model/explore.ts';
+import { isSql } from '../core/protocols/registry.ts';
 import { nsPerMs } from '../core/time.ts';
 import type { ExploreContext } from './context.ts';
 import { regularStatements } from './disturbances.ts';
-import { accessBy, bareName, changedPlaces, isSql, type Schema } from './footprint.ts';
+import { accessBy, bareName, changedPlaces, type Schema } from './footprint.ts';
 import { type Scene, settle } from './scene.ts';
 import { requestsMax, type Route, type Stage } from './stage.ts';
 
@@ -95,7 +96,7 @@ async function surveyRequest(
   const ignored = new Set(schema.ignore.map(bareName));
   const isWrite = (each: Statement): boolean => {
     const { kind, writes } = accessBy(each);
-    const isIgnored = isSql(each) && writes.every((name) => ignored.has(bareName(name)));
+    const isIgnored = isSql(each.protocol) && writes.every((name) => ignored.has(bareName(name)));
     return kind === 'write' && !isIgnored;
   };
   const { observed } = await scene.execute([0], manner);
@@ -115,7 +116,8 @@ async function surveyRequest(
     isRead,
     observed,
     changesRows,
-    writes: changesRows || observed.statements.some((each) => isWrite(each) && !isSql(each)),
+    writes:
+      changesRows || observed.statements.some((each) => isWrite(each) && !isSql(each.protocol)),
     isOpenEnded: unawaited.some(isWrite),
     // A job that only reads here may write for another client, and must not reach the next trial.
     quietMs: unawaited.length > 0 ? quietMs.backgroundWork : usualMs,

@@ -9,6 +9,7 @@ import type {
   Subject,
   Trial,
 } from '../core/model/explore.ts';
+import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import { changedPlaces, type Schema } from './footprint.ts';
@@ -183,7 +184,7 @@ export const isDamaging = ({ observed, again, unrecovered }: Trial): boolean =>
 
 const withOnlyCalls = (observed: Observation): Observation => ({
   ...observed,
-  statements: observed.statements.filter(({ protocol }) => protocol === 'http'),
+  statements: observed.statements.filter(({ protocol }) => isServiceCall(protocol)),
 });
 
 async function referencesOf(

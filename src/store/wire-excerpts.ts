@@ -1,5 +1,6 @@
 /** Writes `calls.json` and `statements.json`, excerpts of the wire log that users' scripts read. */
 import { join } from 'node:path';
+import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { Exchange } from '../core/wire/exchange.ts';
 import { runFiles } from './run-folder.ts';
@@ -20,7 +21,7 @@ export function writeExcerpts(
   const statements = log.flatMap((exchange) => {
     const { protocol = 'http', frames, ...rest } = exchange;
     const mentions = rest.action === undefined ? mentionedIn(exchange, ids) : undefined;
-    const isWanted = protocol !== 'http' && (isOfActions(exchange) || mentions !== undefined);
+    const isWanted = !isServiceCall(protocol) && (isOfActions(exchange) || mentions !== undefined);
     return isWanted ? [{ ...rest, mentions, place: frames?.[0] }] : [];
   });
   if (statements.length > 0)

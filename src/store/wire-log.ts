@@ -5,10 +5,10 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { protocolOf } from '../core/wire/access.ts';
+import { guessProtocol, protocolNames } from '../core/protocols/registry.ts';
 import type { Exchange, UnreadLink, WireLog } from '../core/wire/exchange.ts';
 import { piecesOfFile } from './lines.ts';
-import { amount, object, oneOf, readJson, text, texts } from './read-json.ts';
+import { amount, object, readJson, text, texts } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
 /** Negative before the run's origin. */
@@ -16,7 +16,7 @@ const time = z.number();
 const link = { from: text, to: text };
 const exchangeSchema = object({
   ...link,
-  protocol: oneOf('postgresql', 'mysql', 'redis', 'http').exactOptional(),
+  protocol: z.enum(protocolNames).exactOptional(),
   action: amount.exactOptional(),
   connection: z.number(),
   text,
@@ -145,7 +145,7 @@ function convertedLog(folder: string): WireLog | undefined {
 }
 
 const ofStatement = ({ place, ...rest }: Exchange & { place?: string | undefined }): Exchange => ({
-  protocol: protocolOf(rest.text),
+  protocol: guessProtocol(rest.text).name,
   ...rest,
   ...(place && { frames: [place] }),
 });

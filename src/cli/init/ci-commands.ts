@@ -3,6 +3,7 @@
  * decisions come from matching patterns in its source code.
  */
 import { isDatabasePort } from '../../core/host/database-addresses.ts';
+import { restorableProtocols } from '../../core/protocols/registry.ts';
 import { serversIn } from './ci-servers.ts';
 import type { Row } from './row.ts';
 import type { CiCommand } from './workflow-text.ts';
@@ -56,9 +57,10 @@ function whyNotExplored(code: string, folder: string): string | undefined {
   if (outside.match(/(?<=:)\d+/g)?.some((port) => isDatabasePort(Number(port))))
     return 'outside names a database, which dsp cannot restore';
   if (/wire\.read['"]\s*:\s*['"]?false/.test(code)) return 'wire.read is false';
+  const schemes = restorableProtocols.flatMap(({ urlSchemes }) => urlSchemes).join('|');
   const hasStore =
     serversIn(code, folder).readyMade.length > 0 ||
-    /\burl\s*:[^`]*=>\s*`(postgres(ql)?|mysql|mariadb|redis|valkey)s?:/.test(code);
+    new RegExp(`\\burl\\s*:[^\`]*=>\\s*\`(${schemes})s?:`).test(code);
   return hasStore ? undefined : 'it needs a PostgreSQL, MySQL, MariaDB or Redis that dsp starts';
 }
 

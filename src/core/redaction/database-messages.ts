@@ -2,6 +2,7 @@
  * Hides the values that a database quotes in a message. A value with a column's name is as secret
  * as that column. One without may be anything, so only short numbers, times and constants stay.
  */
+import { postgresDialect } from '../protocols/postgres/dialect.ts';
 import { sqlTokens } from '../wire/tokens.ts';
 import { anyQuote, type MessageForm } from './message-forms.ts';
 import { type Secrecy, type SecretNames, strictest } from './names.ts';
@@ -97,7 +98,7 @@ function mapContent(literal: string, change: (content: string) => string): strin
 function mapLiterals(sql: string, change: (value: string) => string): string {
   let result = '';
   let copied = 0;
-  for (const { kind, text, start } of sqlTokens(sql, 'postgresql')) {
+  for (const { kind, text, start } of sqlTokens(sql, postgresDialect)) {
     if (kind !== 'string' && kind !== 'number') continue;
     result += sql.slice(copied, start) + hideLiteral(text, 'always', change);
     copied = start + text.length;

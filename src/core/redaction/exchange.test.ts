@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Protocol } from '../wire/exchange.ts';
+import type { ProtocolName } from '../wire/exchange.ts';
 import { redactionScope, redactor } from './current.ts';
 import { redactExchange } from './exchange.ts';
 
 /** Takes and returns `text | parameter | … → result`. */
-function redacted(protocol: Protocol, line: string, connection = 1): string {
+function redacted(protocol: ProtocolName, line: string, connection = 1): string {
   const [request = '', result = ''] = line.split(' → ');
   const [text = '', ...parameters] = request.split(' | ');
   const error = result.startsWith('ERROR') && { isError: true as const };
@@ -12,7 +12,7 @@ function redacted(protocol: Protocol, line: string, connection = 1): string {
   return [shown.text, ...shown.parameters].join(' | ') + (result && ` → ${shown.result}`);
 }
 
-test.each<[Protocol, string]>([
+test.each<[ProtocolName, string]>([
   [
     'postgresql',
     "INSERT INTO u (name, password) VALUES ($1, $2) RETURNING name, password AS p | 'ann' | '«abc»' → INSERT 1: name='ann', p='«abc»'",

@@ -6,10 +6,11 @@
 import { hash } from 'node:crypto';
 import { present } from '../data/present.ts';
 import type { ExploreMarks, Observation, References, Row, Statement } from '../model/explore.ts';
+import { settingSecrecy } from '../protocols/common/redaction.ts';
+import { guessProtocol } from '../protocols/registry.ts';
 import { shortened } from '../text/visible-text.ts';
-import { protocolOf } from '../wire/access.ts';
 import { redactor } from './current.ts';
-import { redactExchange, settingSecrecy } from './exchange.ts';
+import { redactExchange } from './exchange.ts';
 import { contentColumn, type Secrecy, strictest } from './names.ts';
 import { hasDatabaseMessage } from './quoted-values.ts';
 import { isSecret } from './values.ts';
@@ -191,4 +192,4 @@ function learn({ rows, reads }: Observation): void {
 const inText = (text: string): string => redactor().onWire(() => redactor().text(text));
 
 const inStatement = (text: string): string =>
-  redactExchange({ protocol: protocolOf(text), text, parameters: [] }).text;
+  redactExchange({ protocol: guessProtocol(text).name, text, parameters: [] }).text;

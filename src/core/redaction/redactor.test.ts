@@ -1,6 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { messageTitle } from '../text/log-message.ts';
+import { logDialect } from '../wire/tokens.ts';
 import { equalIgnoringSecrets, placeholders } from './placeholder.ts';
 import { redactTitle } from './records.ts';
 import { Redactor } from './redactor.ts';
@@ -59,7 +60,7 @@ test.each([
   ['INSERT INTO secrets (id) VALUES ($1)', []],
 ])('finds the secret parameters of %s', (sql, indexes) => {
   const { names, hide } = new Redactor();
-  const { text, parameters } = redactSql(sql, 'log', names, hide);
+  const { text, parameters } = redactSql(sql, logDialect, names, hide);
   expect([text, [...parameters.keys()]]).toEqual([sql, indexes]);
 });
 

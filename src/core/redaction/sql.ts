@@ -5,7 +5,7 @@
  * A value belongs to the secret name before it in the same expression, as in `token = lower($1)`,
  * or to the column at its position, as in `(name, password) VALUES ($1, $2)`.
  */
-import { type Dialect, sqlTokens } from '../wire/tokens.ts';
+import { type Dialect, logDialect, sqlTokens } from '../wire/tokens.ts';
 import { jsonStringFinder } from './json-strings.ts';
 import { type Secrecy, type SecretNames, strictest } from './names.ts';
 import type { Hide } from './patterns.ts';
@@ -24,13 +24,8 @@ const endsExpression =
   /^(?:and|or|where|from|set|values?|select|limit|offset|order|group|having|returning|on|join|valid|;)$/i;
 
 /** `redact` gets each literal with its quotes, and each comment. */
-export function redactSql(
-  sql: string,
-  dialect: Dialect | 'log',
-  names: Names,
-  redact: Hide,
-): RedactedSql {
-  const tokens = sqlTokens(dialect === 'log' ? withoutEscapedSpace(sql) : sql, dialect);
+export function redactSql(sql: string, dialect: Dialect, names: Names, redact: Hide): RedactedSql {
+  const tokens = sqlTokens(dialect === logDialect ? withoutEscapedSpace(sql) : sql, dialect);
   const words = tokens.map((token) => token.text);
   const positional = byPosition(words, names);
   const parameters = new Map<number, Secrecy>();
@@ -52,10 +47,9 @@ export function redactSql(
     const [before = '', after] = [words[i - 1], words[i + 1]];
     if (word === '.' || (after === '.' && (kind === 'name' || kind === 'word'))) continue;
     const secrecy = positional.get(i) ?? named ?? comparedWith(words, i, names);
-    // MySQL has strings in double quotes, PostgreSQL names.
     const isString =
       word[0] === '"'
-        ? dialect !== 'postgresql' &&
+        ? dialect.hasDoubleQuotedStrings &&
           after !== '.' &&
           (secrecy
             ? /^(?:[=(,]|by|password|like)$/i.test(before)
@@ -69,7 +63,7 @@ export function redactSql(
       if (secrecy !== undefined) parameters.set(index, secrecy);
     } else if (
       isString ||
-      (kind === 'number' && (dialect === 'log' || !Number.isNaN(Number(word))))
+      (kind === 'number' && (dialect === logDialect || !Number.isNaN(Number(word))))
     ) {
       rewrite(start, end, secrecy);
       // As in `set_config('app.secret', 'x')`.
@@ -164,7 +158,7 @@ function hideInStatement(sql: string, names: SecretNames, hide: Hide): string {
       ? value.replaceAll(/\S[^\r\n]*/g, (line) => hide(line, 'always'))
       : hide(value, secrecy);
   const redact: Hide = (literal, secrecy) => hideLiteral(literal, secrecy, hideLines);
-  return redactSql(sql, 'log', { secrecyOf }, redact).text;
+  return redactSql(sql, logDialect, { secrecyOf }, redact).text;
 }
 
 /** A statement in JSON has `\n` between its words. The result has the same length. */

@@ -1,10 +1,10 @@
 /** Live statistics about the connections of a link. They exclude probes, and are not redacted. */
 import type { Link } from '../model/ids.ts';
-import type { Protocol } from '../wire/exchange.ts';
+import type { ProtocolName } from '../wire/exchange.ts';
 
 export interface LinkActivity extends Link {
   /** Absent if dsp cannot parse the link. Every message then counts as a request and a write. */
-  readonly protocol?: Protocol | undefined;
+  readonly protocol?: ProtocolName | undefined;
   readonly requests: number;
   readonly writes: number;
   /** Commits, and writes outside a transaction. */

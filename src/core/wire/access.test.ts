@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { accessOf } from './access.ts';
-import type { Protocol } from './exchange.ts';
+import type { ProtocolName } from './exchange.ts';
 
 /** `<` marks what is read, `>` what is written and `=` what is assigned. */
-function summary(protocol: Protocol | undefined, text: string): string {
+function summary(protocol: ProtocolName | undefined, text: string): string {
   const { kind, transaction, locks, reads, writes, assigns = [] } = accessOf(protocol, text);
   const names = [reads, writes, assigns].flatMap((all, i) => all.map((name) => '<>='[i] + name));
   return [kind, transaction, locks && 'locks', ...names].filter(Boolean).join(' ');

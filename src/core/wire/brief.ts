@@ -1,25 +1,25 @@
 /** Names a request in a few words, without string literals, query strings and Redis values. */
+import type { Protocol } from '../protocols/protocol.ts';
+import { protocolOfRequest } from '../protocols/registry.ts';
 import { shortened } from '../text/visible-text.ts';
-import { accessOf, protocolOf } from './access.ts';
-import type { Protocol } from './exchange.ts';
+import type { ProtocolName } from './exchange.ts';
 import { foldedSql } from './folded.ts';
 import { sqlTokens, type Token } from './tokens.ts';
 
 const charsMax = 80;
 
 /** A secret in a path or a key remains, and is redacted where the words are stored. */
-export const briefOf = (protocol: Protocol | undefined, text: string): string =>
+export const briefOf = (protocol: ProtocolName | undefined, text: string): string =>
   shortened(
-    wordsOf(protocol ?? protocolOf(text), text)
+    wordsOf(protocolOfRequest(protocol, text), text)
       .replaceAll(/[\s\p{Cc}]+/gu, ' ')
       .trim(),
     charsMax,
   );
 
 function wordsOf(protocol: Protocol, text: string): string {
-  if (protocol === 'postgresql' || protocol === 'mysql')
-    return foldedSql(sqlTokens(text, protocol).map(masked), []);
-  const { reads, writes } = accessOf(protocol, text);
+  if (protocol.dialect) return foldedSql(sqlTokens(text, protocol.dialect).map(masked), []);
+  const { reads, writes } = protocol.classify(text);
   return `${text.split(' ', 1)[0]} ${writes[0] ?? reads[0] ?? ''}`;
 }
 

@@ -1,7 +1,8 @@
 /** One request on a link and its reply: a SQL statement, a Redis command or an HTTP call. */
 import type { LockWait } from '../findings/statements.ts';
 
-export type Protocol = 'postgresql' | 'mysql' | 'redis' | 'http';
+/** The `name` of a protocol in `src/core/protocols/registry.ts`, such as `postgresql`. */
+export type ProtocolName = string;
 
 /** A request as its sender wrote it. */
 export interface Sent {
@@ -16,7 +17,7 @@ export interface Sent {
 /** Times count from the run's origin. */
 export interface Exchange extends Sent {
   /** Absent for a simulated call in a protocol without a reader. */
-  readonly protocol?: Protocol;
+  readonly protocol?: ProtocolName;
   readonly from: string;
   readonly to: string;
   /** Unique in the run. */

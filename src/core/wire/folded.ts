@@ -2,8 +2,8 @@
  * Shortens the SQL of ORMs to what a person would have written. Each step blanks tokens, and `…`
  * marks where content is missing. No condition of a `WHERE` and no assignment is ever dropped.
  */
+import { protocolOfRequest } from '../protocols/registry.ts';
 import { shortened } from '../text/visible-text.ts';
-import { protocolOf } from './access.ts';
 import type { Exchange } from './exchange.ts';
 import { clauses, endOf, joins, listAt, nameOf, tablesIn, type TableUse } from './tables.ts';
 import { keywords, sqlTokens, type Token, unquoted } from './tokens.ts';
@@ -22,11 +22,11 @@ const valueCharsMax = 40;
 
 /** One line, with the parameters in their places. */
 export function foldedText(sent: Pick<Exchange, 'protocol' | 'text' | 'parameters'>): string {
-  const { text, parameters, protocol = protocolOf(text) } = sent;
-  const folded =
-    protocol === 'http' || protocol === 'redis'
-      ? [text, ...parameters].join(' ')
-      : foldedSql(sqlTokens(text, protocol), parameters) || text;
+  const { protocol, text, parameters } = sent;
+  const { dialect } = protocolOfRequest(protocol, text);
+  const folded = dialect
+    ? foldedSql(sqlTokens(text, dialect), parameters) || text
+    : [text, ...parameters].join(' ');
   return folded.replaceAll(/[\t\n\r]\s*/g, ' ');
 }
 

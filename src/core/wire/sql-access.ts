@@ -1,6 +1,7 @@
 /** What SQL statements do to tables and to their transaction. */
 import { endOf, listAt, nameOf, tablesIn, verbs } from './tables.ts';
-import { type Dialect, keywords, sqlTokens, type Token } from './tokens.ts';
+import { splitTags } from './tags.ts';
+import { type Dialect, keywords, memoizeSql, sqlTokens, type Token } from './tokens.ts';
 
 export interface Access {
   /** Of several statements, the one with the most effect. `session`: a login, `SET` or `PING`. */
@@ -18,7 +19,13 @@ export interface Access {
 
 const byEffect = ['write', 'commit', 'rollback', 'other', 'read', 'begin', 'session'] as const;
 
-export function sqlAccess(sql: string, dialect: Dialect): Access {
+const memoizedAccess = memoizeSql(sqlAccess);
+
+/** Classifies SQL. Tags differ for each action, so they are removed before the cache look-up. */
+export const cachedSqlAccess = (sql: string, dialect: Dialect): Access =>
+  memoizedAccess(splitTags(sql)[1], dialect);
+
+function sqlAccess(sql: string, dialect: Dialect): Access {
   const statements: Token[][] = [[]];
   for (const token of sqlTokens(sql, dialect))
     if (token.key === ';') statements.push([]);

@@ -1,6 +1,14 @@
-/** Splits SQL and Redis commands into tokens. Any string is accepted, also a truncated one. */
+/** Splits SQL into tokens. Any string is accepted, including a truncated statement. */
+import { memoize } from '../data/memoize.ts';
 
-export type Dialect = 'postgresql' | 'mysql';
+/** The lexical rules of one SQL database. Each SQL protocol defines its dialect in its folder. */
+export interface Dialect {
+  /** Built by `sqlLexer`. */
+  readonly lexer: RegExp;
+  readonly nestsComments: boolean;
+  /** Whether double quotes can enclose a string. Otherwise they always enclose a name. */
+  readonly hasDoubleQuotedStrings: boolean;
+}
 
 export interface Token {
   /** A `name` is in quotes; a `word` is a keyword or a bare name. */
@@ -15,33 +23,59 @@ export interface Token {
 
 const kinds = ['string', 'name', 'parameter', 'number', 'word', 'sign'] as const;
 
-const doubling = (q: string): string => `${q}[^${q}]*(?:${q}${q}[^${q}]*)*${q}?`;
-const escaping = (q: string): string =>
+/** A pattern for quoted text in which the quote `q` is escaped by doubling it. */
+export const quotedByDoubling = (q: string): string => `${q}[^${q}]*(?:${q}${q}[^${q}]*)*${q}?`;
+/** Like `quotedByDoubling`, but a backslash also escapes the next character. */
+export const quotedWithEscapes = (q: string): string =>
   String.raw`${q}[^${q}\\]*(?:(?:\\.|${q}${q})[^${q}\\]*)*${q}?`;
 const dollarQuoted = String.raw`(\$(?!\d)\w*\$).*?(?:\2|$)`;
 
-/** The groups are those of `kinds`, but for the second, which is the tag of a dollar quote. */
-const lexer = (comment: string, string: string, name: string, parameter: string): RegExp =>
+/** The sources of the regular expressions in which dialects differ. They must not capture. */
+type LexerPatterns = Readonly<Record<'lineComment' | 'string' | 'name' | 'parameter', string>>;
+
+/** The lexer's groups follow `kinds`, except that the second group is a dollar quote's tag. */
+export const sqlLexer = ({ lineComment, string, name, parameter }: LexerPatterns): RegExp =>
   new RegExp(
-    String.raw`/\*|(?:${comment})[^\n]*|(${string}|${dollarQuoted})|(${name})|(${parameter})|` +
+    String.raw`/\*|(?:${lineComment})[^\n]*|(${string}|${dollarQuoted})|(${name})|(${parameter})|` +
       String.raw`(\d\w*(?:\.\d+)?|\[secret-\d+\])|([\w\xc0-\u1fff\u3040-\uffff][\w$\xc0-\u1fff\u3040-\uffff]*)|(\S)`,
     'gs',
   );
 
-const lexers = {
-  postgresql: lexer('--', `[eE]${escaping("'")}|${doubling("'")}`, doubling('"'), '\\$\\d+'),
-  mysql: lexer('--\\s|#', `${escaping("'")}|${escaping('"')}`, doubling('`'), '\\?'),
-  log: lexer('--', escaping("'"), '\\\\?"[^"]*"|`[^`]*`', '\\$\\d+|\\?'),
+/** For SQL of any database in a log line, where JSON may have escaped its quotes. */
+export const logDialect: Dialect = {
+  lexer: sqlLexer({
+    lineComment: '--',
+    string: quotedWithEscapes("'"),
+    name: '\\\\?"[^"]*"|`[^`]*`',
+    parameter: '\\$\\d+|\\?',
+  }),
+  nestsComments: false,
+  hasDoubleQuotedStrings: true,
 };
 
-/** Without comments. `log` is for SQL of any dialect in a log line, which may be JSON. */
-export function sqlTokens(sql: string, dialect: Dialect | 'log'): Token[] {
+/** Caches a function of a statement, separately for each dialect. */
+export function memoizeSql<T>(
+  compute: (sql: string, dialect: Dialect) => T,
+): (sql: string, dialect: Dialect) => T {
+  const caches = new Map<Dialect, (sql: string) => T>();
+  return (sql, dialect) => {
+    let cached = caches.get(dialect);
+    if (cached === undefined) {
+      cached = memoize((key) => compute(key, dialect));
+      caches.set(dialect, cached);
+    }
+    return cached(sql);
+  };
+}
+
+/** Returns the tokens of `sql`, without its comments. */
+export function sqlTokens(sql: string, dialect: Dialect): Token[] {
   const tokens: Token[] = [];
-  const pattern = lexers[dialect];
+  const pattern = dialect.lexer;
   pattern.lastIndex = 0;
   for (let match, end = 0; (match = pattern.exec(sql)) !== null;) {
     const { 0: text, index: start } = match;
-    if (text === '/*') pattern.lastIndex = commentEnd(sql, start, dialect === 'postgresql');
+    if (text === '/*') pattern.lastIndex = commentEnd(sql, start, dialect.nestsComments);
     const kind = match[1] === undefined ? kinds[match.indexOf(text, 3) - 2] : 'string';
     if (kind === undefined) continue;
     const key = kind === 'word' || kind === 'sign' ? text.toUpperCase() : '';
@@ -63,10 +97,7 @@ export const keywords = (list: string): ReadonlySet<string | undefined> =>
   new Set(list.trim().split(/\s+/));
 
 /** A value as the readers write it, unless it is one word: `'it''s'` or `(16 bytes)`. */
-export const literalPattern = String.raw`${doubling("'")}|\(\d+ bytes\)`;
-const redisWord = new RegExp(String.raw`${literalPattern}|\S+`, 'g');
-
-export const redisWords = (text: string): string[] => text.match(redisWord) ?? [];
+export const literalPattern = String.raw`${quotedByDoubling("'")}|\(\d+ bytes\)`;
 
 export const unquoted = (text: string): string =>
   /^['"`]/.test(text) ? text.slice(1, -1).replaceAll(text[0]!.repeat(2), text[0]!) : text;

@@ -3,10 +3,10 @@ import assert from 'node:assert';
 import { messageOf } from '../../core/errors.ts';
 import type { Row, RowChange, TableShape } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import { SchemaChanged, type Store, type Table } from '../../core/protocols/common/store.ts';
+import { protocolOfUrl, restorableProtocols } from '../../core/protocols/registry.ts';
 import { Unexplorable, type State } from '../seams.ts';
-import { serverKinds } from './kinds.ts';
 import { copies, type Delta } from '../../core/protocols/common/ledger.ts';
-import type { Store, Table } from '../../core/protocols/common/store.ts';
 
 interface Located {
   readonly node: NodeId;
@@ -17,9 +17,11 @@ interface Located {
 export async function openState(servers: readonly { node: NodeId; url: string }[]): Promise<State> {
   await using stack = new AsyncDisposableStack();
   const all: Located[] = [];
-  for (const { scheme, open } of serverKinds)
-    for (const { node, url } of servers.filter((server) => scheme.test(server.url)))
-      for (const store of await at(node, () => open(url, stack))) all.push({ node, store });
+  for (const protocol of restorableProtocols)
+    for (const { node, url } of servers.filter((each) => protocolOfUrl(each.url) === protocol)) {
+      const { openStores } = await protocol.state.load();
+      for (const store of await at(node, () => openStores(url, stack))) all.push({ node, store });
+    }
   const names = tableNames(all);
   const each = async (work: (store: Store) => Promise<void> | void): Promise<void> => {
     for (const { node, store } of all) await at(node, async () => work(store));
@@ -57,7 +59,7 @@ async function at<Result>(node: NodeId, work: () => Promise<Result>): Promise<Re
   try {
     return await work();
   } catch (cause) {
-    if (cause instanceof Unexplorable) throw cause;
+    if (cause instanceof SchemaChanged) throw new Unexplorable('schema-changed', cause.message);
     const message = `cannot track and restore the data of ${node}: ${messageOf(cause)}`;
     throw new Unexplorable('not-restored', message);
   }

@@ -1,23 +1,18 @@
 /** The failures of single statements: which are possible, and the one that a trial injects. */
 import type { Failure, Statement } from '../../core/model/explore.ts';
-import { splitTags } from '../../core/wire/tags.ts';
-import type { ErrorCode } from '../wire/error-messages.ts';
+import type { ErrorCode } from '../../core/protocols/protocol.ts';
+import { isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Channel, Tracked } from './channel.ts';
 
 /** The errors that need no concurrent transaction. */
-export function outagesOf({ exchange: { protocol, text }, access }: OpenExchange): string[] {
-  if (protocol === 'http') return ['503', '500 after'];
-  if (access.transaction !== undefined) return [];
-  if (protocol === 'redis') return /^S?PUBLISH /.test(text) ? [] : ['LOADING'];
-  if (access.kind !== 'read' || !/^[\s(]*(SELECT|WITH)\b/i.test(splitTags(text)[1])) return [];
-  return [protocol === 'mysql' ? '1317' : '57014'];
-}
+export const outagesOf = (request: OpenExchange): string[] =>
+  protocolNamed(request.exchange.protocol!).errors?.outagesOf(request) ?? [];
 
 /** An error cannot replace a reply that is already one. */
 export function injectableErrors(statement: Statement): readonly string[] {
   const { protocol, result = '', isError, possibleErrors } = statement;
-  if (protocol !== 'http') return isError || result === 'ROLLBACK' ? [] : possibleErrors;
+  if (!isServiceCall(protocol)) return isError || result === 'ROLLBACK' ? [] : possibleErrors;
   return possibleErrors.filter((error) => result.startsWith('2') || !error.endsWith('after'));
 }
 
@@ -50,7 +45,7 @@ export class ArmedFailure {
     if (this.failure.kind !== 'lost-reply' || this.#target?.channel !== channel) return false;
     const { endedNs, protocol } = this.#target.request.exchange;
     // The head of an HTTP response would give the result away.
-    if (endedNs === undefined && protocol !== 'http') return false;
+    if (endedNs === undefined && !isServiceCall(protocol)) return false;
     for (const { request } of awaited) request.exchange.isReplyLost = true;
     if (endedNs !== undefined) channel.cut();
     this.#fire();

@@ -1,5 +1,6 @@
 /** The gate in the relay. It decides locally, so a statement costs no call to the controller. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
+import { isServiceCall } from '../../core/protocols/registry.ts';
 import type { Gate, RaceStep } from '../../core/seams/gate.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 import type { Channel } from './channel.ts';
@@ -30,7 +31,7 @@ export class RelayGate {
       // A long poll may outlast the whole period.
       for (const { tap } of isOn ? [] : this.channels.values())
         for (const { exchange } of tap.open)
-          if (exchange.protocol === 'http') this.#habits.learnIdle(exchange);
+          if (isServiceCall(exchange.protocol)) this.#habits.learnIdle(exchange);
     },
     begin: async (originNs, disturbance) => {
       this.execution?.end(originNs);

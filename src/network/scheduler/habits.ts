@@ -1,5 +1,6 @@
 /** What the gate learns about a service across trials: its polls, its workers and its requests. */
 import type { Actor } from '../../core/model/explore.ts';
+import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import { isBlockingPop, isClaim, isEmptyResult, withoutTimes } from '../wire/consumers.ts';
 import type { Owner, Tracked } from './channel.ts';
@@ -34,7 +35,7 @@ export class Habits {
     const predecessors = new Map<string, string | undefined>();
     for (const [at, { request, facts, channel }] of statements.entries()) {
       const previous = statements[at - 1];
-      if (request.exchange.protocol !== 'redis' || previous?.channel !== channel) continue;
+      if (!isKeyValue(request.exchange.protocol) || previous?.channel !== channel) continue;
       const isBatch = request.exchange.arrivedNs < (previous.request.exchange.endedNs ?? Infinity);
       predecessors.set(facts.id, isBatch ? predecessors.get(previous.facts.id) : previous.facts.id);
     }

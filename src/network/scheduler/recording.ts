@@ -4,6 +4,7 @@
  * Requests, pollers and a pool's health checks all send the same BEGIN. So a transaction is
  * recorded, and gets its owner, only with its first statement that touches data.
  */
+import { isKeyValue, protocolNamed } from '../../core/protocols/registry.ts';
 import { isClaim } from '../wire/consumers.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { Channel, Owner, Tracked } from './channel.ts';
@@ -67,7 +68,7 @@ export class Recording {
       const isForeign = first.owner?.respondedMs !== undefined && (isBegin || isBackground);
       if (isEnd || !isForeign) return this.#add(channel, request, first.owner);
       // A job's transaction may contain a poller's query, so only another BEGIN proves a leak.
-      if (isBegin && exchange.protocol !== 'redis') this.takenOver ??= first;
+      if (isBegin && !isKeyValue(exchange.protocol)) this.takenOver ??= first;
       return undefined;
     }
     if (isBegin) transaction.begin = request;
@@ -91,10 +92,11 @@ export class Recording {
     if (tracked === undefined) return this.#polled(channel, request);
     this.pending.delete(tracked);
     this.touch(tracked.owner);
-    if (exchange.protocol === 'mysql') {
+    const { hasImplicitTransactions, errors } = protocolNamed(exchange.protocol!);
+    if (hasImplicitTransactions) {
       // Only the reply shows an implicit BEGIN, and the error of a deadlock has no status.
       tracked.facts.isInTransaction ||= channel.tap.isInTransaction && access.kind !== 'begin';
-      if (exchange.isError && exchange.result!.startsWith('1213'))
+      if (exchange.isError && errors?.rollsBack?.(exchange.result!))
         this.#transactions.delete(channel);
     } else if (exchange.result?.startsWith('NOSCRIPT') && !tracked.facts.failure) {
       // The EVAL that follows takes over the id.

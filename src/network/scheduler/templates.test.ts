@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { protocolOf } from '../../core/wire/access.ts';
+import { guessProtocol } from '../../core/protocols/registry.ts';
 import { isHousekeeping, templateOf } from './templates.ts';
 
-const request = (text: string) => ({ protocol: protocolOf(text), text });
+const request = (text: string) => ({ protocol: guessProtocol(text).name, text });
 
 test.each([
   ["UPDATE t SET a = 'x', b = -1.5, c = NULL", "UPDATE t SET a = 'y', b = 2, c = true /* r='1' */"],

@@ -1,17 +1,17 @@
 /** What stays the same in a statement from one trial to the next. */
 import { hash } from 'node:crypto';
-import { memoize } from '../../core/data/memoize.ts';
+import { dialectOf, isSql } from '../../core/protocols/registry.ts';
 import { accessOf } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import { splitTags } from '../../core/wire/tags.ts';
-import { type Dialect, sqlTokens } from '../../core/wire/tokens.ts';
+import { memoizeSql, sqlTokens } from '../../core/wire/tokens.ts';
 
 type Request = Pick<Exchange, 'protocol' | 'text'>;
 
 /** A digest of the text without its values. Ids contain it, and are not redacted. */
 export function templateOf({ protocol, text }: Request): string {
-  if (protocol === 'postgresql' || protocol === 'mysql')
-    return sqlTemplates[protocol](splitTags(text)[1]);
+  const dialect = dialectOf(protocol);
+  if (dialect) return sqlTemplate(splitTags(text)[1], dialect);
   const { reads, writes } = accessOf(protocol, text);
   const names = [...writes, ...reads].map((name) =>
     name.replaceAll(/[^:/.{}]+/g, (part) => (/\d|.{20}|([A-Z].*){3}/.test(part) ? '?' : part)),
@@ -21,26 +21,23 @@ export function templateOf({ protocol, text }: Request): string {
 
 const digest = (text: string): string => hash('sha1', text).slice(0, 10);
 
-const sqlTemplate = (dialect: Dialect) =>
-  memoize((sql) =>
-    digest(
-      sqlTokens(sql, dialect)
-        .map(({ kind, key, text }) => key || (kind === 'name' ? text : '?'))
-        .join(' ')
-        .replaceAll(/\b(SAVEPOINT|DECLARE|(?:RELEASE|ROLLBACK TO)(?: SAVEPOINT)?) \S+/g, '$1')
-        .replaceAll(/- \?|\b(?:NULL|TRUE|FALSE)\b|\d+/g, '?')
-        .replaceAll(/\? : : \w+/g, '?')
-        .replaceAll(/\?(?: , \?)+/g, '?')
-        .replaceAll(/(\( [^()]* \))(?: , \1)+/g, '$1'),
-    ),
-  );
-const sqlTemplates = { postgresql: sqlTemplate('postgresql'), mysql: sqlTemplate('mysql') };
+const sqlTemplate = memoizeSql((sql, dialect) =>
+  digest(
+    sqlTokens(sql, dialect)
+      .map(({ kind, key, text }) => key || (kind === 'name' ? text : '?'))
+      .join(' ')
+      .replaceAll(/\b(SAVEPOINT|DECLARE|(?:RELEASE|ROLLBACK TO)(?: SAVEPOINT)?) \S+/g, '$1')
+      .replaceAll(/- \?|\b(?:NULL|TRUE|FALSE)\b|\d+/g, '?')
+      .replaceAll(/\? : : \w+/g, '?')
+      .replaceAll(/\?(?: , \?)+/g, '?')
+      .replaceAll(/(\( [^()]* \))(?: , \1)+/g, '$1'),
+  ),
+);
 
 /** Whether it touches no data. Drivers send these on new and idle connections, so they vary. */
 export function isHousekeeping({ protocol, text }: Request): boolean {
   const { kind, reads, locks } = accessOf(protocol, text);
-  if (kind !== 'read' || locks || protocol === 'http' || protocol === 'redis')
-    return kind === 'session';
+  if (kind !== 'read' || locks || !isSql(protocol)) return kind === 'session';
   const isCatalog = /\b(FROM|JOIN)\s+(pg_catalog|information_schema)\./i.test(text);
   return isCatalog || reads.every((table) => /^(pg_|dual$)/i.test(table));
 }

@@ -1,8 +1,9 @@
 /** Keeps the live view of the links, for the relay and the simulator. */
 import type { Writable } from '../../core/data/writable.ts';
 import { type Link, linkName } from '../../core/model/ids.ts';
+import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { Consumer, IdleTransaction, LinkActivity } from '../../core/seams/activity.ts';
-import type { Protocol } from '../../core/wire/exchange.ts';
+import type { ProtocolName } from '../../core/wire/exchange.ts';
 import {
   isBlockingPop,
   isClaim,
@@ -17,7 +18,7 @@ import type { Result } from '../../core/protocols/common/reader.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
 
 interface Totals extends Link {
-  protocol?: Protocol | undefined;
+  protocol?: ProtocolName | undefined;
   requests: number;
   writes: number;
   durable?: number;
@@ -54,7 +55,7 @@ export class Activity implements TapObserver {
     const session = this.#sessionOf(tap);
     const { protocol, text } = request.exchange;
     if (!result.isError) updateSubscriptions(session.subscriptions, request.exchange);
-    if (protocol === 'redis' || !tap.isInTransaction) session.transaction = undefined;
+    if (isKeyValue(protocol) || !tap.isInTransaction) session.transaction = undefined;
     else {
       const { kind, locks = false } = request.access;
       const earlier = request.isInTransaction ? session.transaction : undefined;

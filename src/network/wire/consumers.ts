@@ -1,4 +1,5 @@
 /** Recognises the requests with which a consumer asks for work. */
+import { isSql, protocolOfRequest } from '../../core/protocols/registry.ts';
 import { accessOf } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import { splitTags } from '../../core/wire/tags.ts';
@@ -6,10 +7,10 @@ import { splitTags } from '../../core/wire/tags.ts';
 type Request = Pick<Exchange, 'protocol' | 'text'>;
 
 export const isBlockingPop = ({ protocol, text }: Request): boolean =>
-  protocol === 'redis' && /^(B[LRZ]M?(POP|MOVE)|XREAD.* '?BLOCK\b)/i.test(text);
+  protocolOfRequest(protocol, text).isBlockingPop?.(text) ?? false;
 
 export const isClaim = ({ protocol, text }: Request): boolean =>
-  (protocol === 'redis' ? /^(B?[LRSZ]M?POP|B?LMOVE|XREAD)/ : /\bSKIP\s+LOCKED\b/i).test(text);
+  protocolOfRequest(protocol, text).isClaim?.(text) ?? false;
 
 export const isEmptyResult = (result: string): boolean =>
   /(^|; )((no|0) rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
@@ -19,8 +20,7 @@ const sqlValues = /(\b(?:name|queue\w*)["`]? ?= ?'[^'\d]*')|'[^']*'|\d+/gi;
 
 /** The request without its values. */
 export function shapeOf({ protocol, text }: Request): string {
-  if (protocol === 'postgresql' || protocol === 'mysql')
-    return splitTags(text)[1].replaceAll(sqlValues, '$1?');
+  if (isSql(protocol)) return splitTags(text)[1].replaceAll(sqlValues, '$1?');
   const { reads, writes } = accessOf(protocol, text);
   return `${text.split(' ', 1)[0]} ${writes[0] ?? reads[0]}`.replaceAll(/\d+/g, '?');
 }

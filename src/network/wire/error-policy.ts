@@ -1,5 +1,7 @@
 /** The policy of `error-reply` and `failover`: decides which requests fail, and counts them. */
 import { type Link, linkName } from '../../core/model/ids.ts';
+import type { ErrorCode } from '../../core/protocols/protocol.ts';
+import { isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
 import {
   type ErrorFamily,
   type ErrorFault,
@@ -9,9 +11,7 @@ import {
   type KeptConnection,
 } from '../../core/seams/errors.ts';
 import { nsPerSecond } from '../../core/time.ts';
-import type { ErrorCode } from './error-messages.ts';
 import type { ErrorDecision, OpenExchange, Policy } from './policy.ts';
-import { asksForRole, readOnlyErrorOf } from '../../core/protocols/common/sql-errors.ts';
 
 interface ErrorWorld {
   /** A random number from 0 up to 1, for a request that arrives on the link now. */
@@ -44,19 +44,19 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
     );
 
   function error(link: Link, request: OpenExchange, conflicts: () => readonly ErrorCode[]) {
-    const { protocol, connection } = request.exchange;
-    if (protocol !== 'http' && isDemoted(link, connection)) {
+    const { protocol, connection, text } = request.exchange;
+    if (!isServiceCall(protocol) && isDemoted(link, connection)) {
       // The real server would claim to be the primary. A failover may also break a connection.
-      const code = readOnlyErrorOf(request) ?? (asksForRole(request) ? 'reset' : undefined);
+      const { readOnlyErrorOf, asksForRole } = protocolNamed(protocol!).errors!;
+      const code = readOnlyErrorOf?.(request) ?? (asksForRole?.(text) ? 'reset' : undefined);
       if (code) refusals.add(link, request);
       return code && decide('failover', code);
     }
     const fraction = isFailing(link) ? world.fraction(link) / fault.share : 1;
     if (fraction >= 1) return undefined;
-    const possible =
-      protocol === 'http'
-        ? httpErrors(fault)
-        : conflicts().map((code) => decide('error-reply', code));
+    const possible = isServiceCall(protocol)
+      ? httpErrors(fault)
+      : conflicts().map((code) => decide('error-reply', code));
     return possible[Math.floor(fraction * possible.length)];
   }
 

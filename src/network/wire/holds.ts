@@ -2,6 +2,7 @@
  * Holds some statements back, so that others overtake their transaction. For the server and its
  * client this is only a slow packet, but it comes where a race is most likely to be lost.
  */
+import { isServiceCall } from '../../core/protocols/registry.ts';
 import type { Random } from '../../core/random.ts';
 import type { Policy } from './policy.ts';
 
@@ -17,7 +18,7 @@ export const holdPolicy = (random: Random, share: number): Policy => ({
   request(request) {
     const { protocol, arrivedNs } = request.exchange;
     const fraction = random.fractionAt(Math.round(arrivedNs / 1000));
-    if (fraction >= share || protocol === 'http') return undefined;
+    if (fraction >= share || isServiceCall(protocol)) return undefined;
     if (!request.isInTransaction && request.access.kind !== 'write') return undefined;
     return { kind: 'hold', ms: holdMsMin * (holdMsMax / holdMsMin) ** (fraction / share) };
   },

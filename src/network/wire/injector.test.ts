@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import type { ErrorFault } from '../../core/seams/errors.ts';
 import { conversations } from './conversations.fixture.ts';
-import { marker } from './error-messages.ts';
+import { errorMarker } from '../../core/protocols/common/error-marker.ts';
 import { errorPolicy } from './error-policy.ts';
 import {
   column,
@@ -50,7 +50,7 @@ function connection(login: readonly Turn[] = [], size = Infinity) {
   return { turn, fail, errors, seen };
 }
 
-const failure = pg('E', `SERROR\0C34000\0Mportal "${marker}" does not exist\0\0`);
+const failure = pg('E', `SERROR\0C34000\0Mportal "${errorMarker}" does not exist\0\0`);
 const query = (sql: string): string => pg('Q', `${sql}\0`);
 const serializable = 'BEGIN ISOLATION LEVEL SERIALIZABLE';
 const insert = 'INSERT INTO t VALUES (1)';
@@ -97,7 +97,7 @@ describe.each([1, 7, Infinity])('in chunks of %d bytes', (size) => {
       parse('COMMIT') + execute() + sync,
       pg('1') + pg('2') + pg('C', 'ROLLBACK\0') + ready + failure + ready,
     );
-    expect(sent).toContain(query('ROLLBACK') + pg('E', `${marker}\0\0\0\0\0`) + sync);
+    expect(sent).toContain(query('ROLLBACK') + pg('E', `${errorMarker}\0\0\0\0\0`) + sync);
     expect(received.replace(/E.*C40001.*dsp../s, '!')).toBe(`${pg('1')}${pg('2')}!${ready}`);
     expect(seen.log.at(-1)).toMatchObject({ text: 'COMMIT', injectedBy: 'error-reply' });
   });
@@ -131,7 +131,9 @@ describe.each([1, 7, Infinity])('in chunks of %d bytes', (size) => {
       commands('GET a', 'DEL a', 'PUBLISH c m'),
       ':1\r\n-ERR\r\n:0\r\n',
     );
-    expect(sent).toBe(`${commands('GET a')}*1\r\n$21\r\n${marker}\r\n${commands('PUBLISH c m')}`);
+    expect(sent).toBe(
+      `${commands('GET a')}*1\r\n$21\r\n${errorMarker}\r\n${commands('PUBLISH c m')}`,
+    );
     expect(received).toMatch(/^:1\r\n-READONLY .*\r\n:0\r\n$/);
   });
 

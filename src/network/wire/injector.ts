@@ -6,31 +6,21 @@
  * to that is replaced. The readers know where messages begin and end, and say what to replace.
  */
 import type { Link } from '../../core/model/ids.ts';
-import { errorReply } from './error-messages.ts';
+import type { ErrorInjector, Injection } from '../../core/protocols/common/reader.ts';
+import type { ConflictTracker, ProtocolErrors } from '../../core/protocols/protocol.ts';
+import { protocolNamed } from '../../core/protocols/registry.ts';
 import type { OpenExchange, Policy } from './policy.ts';
-import { SqlState } from '../../core/protocols/common/sql-errors.ts';
 import { Splicer } from './splicer.ts';
 
-export interface Injection {
-  /** The request passes unchanged. */
-  readonly isAfter: boolean;
-  /** The error ends the transaction. */
-  readonly rollsBack: boolean;
-  /** Puts the error in place of this range of the receiver's bytes. */
-  replaceReply(start: number, end: number, replacedStatus?: number): void;
-  /** Sends the error in the receiver's name. */
-  respond(): void;
-}
-
-export class Injector {
+export class Injector implements ErrorInjector {
   readonly requests = new Splicer();
   readonly replies = new Splicer();
-  /** What the current chunk causes besides its delivery. */
   response: Uint8Array | 'reset' | undefined;
   readonly #link: Link;
   readonly #connection: number;
   readonly #policies: readonly Policy[];
-  readonly #sql = new SqlState();
+  #errors: ProtocolErrors | undefined;
+  #conflicts: ConflictTracker | undefined;
   #request: OpenExchange | undefined;
   #hasInjected = false;
 
@@ -49,21 +39,20 @@ export class Injector {
   }
 
   began(request: OpenExchange): void {
-    const { protocol } = (this.#request = request).exchange;
-    if (protocol === 'postgresql' || protocol === 'mysql') this.#sql.follow(request, protocol);
+    if (this.#request === undefined) {
+      this.#errors = protocolNamed(request.exchange.protocol!).errors;
+      this.#conflicts = this.#errors?.trackConflicts?.();
+    }
+    this.#request = request;
+    this.#conflicts?.follow(request);
   }
 
-  /**
-   * Decides on the request that began last, at `start`. `mayRollBack` is false if its transaction
-   * may have failed already.
-   */
   decide(start: number, mayRollBack = true): Injection | undefined {
-    if (!this.isActive) return undefined;
+    const errors = this.#errors;
+    if (errors === undefined || !this.isActive) return undefined;
     const request = this.#request!;
     const { exchange } = request;
-    const protocol = exchange.protocol!;
-    const isSql = protocol === 'postgresql' || protocol === 'mysql';
-    const conflicts = () => (isSql ? this.#sql.conflictsOf(request, protocol) : []);
+    const conflicts = () => this.#conflicts?.conflictsOf(request) ?? [];
     const [decision] = this.#policies.flatMap(
       (policy) => policy.error?.(this.#link, request, conflicts) ?? [],
     );
@@ -75,12 +64,12 @@ export class Injector {
       injected();
       return undefined;
     }
-    const rollsBack = code === '1213' || request.access.kind === 'commit';
+    const rollsBack = errors.rollsBack?.(code) || request.access.kind === 'commit';
     if (!isAfter && !this.requests.canReplaceFrom(start)) return undefined;
     if (rollsBack && !mayRollBack) return undefined;
     this.#hasInjected = true;
     const inject = (replacedStatus?: number): Buffer => {
-      const { text, bytes } = errorReply(protocol, code, exchange.text);
+      const { text, bytes } = errors.encode(code, exchange.text);
       exchange.injectedBy = by;
       exchange.result = text;
       if (replacedStatus !== undefined) exchange.replacedStatus = replacedStatus;

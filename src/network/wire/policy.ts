@@ -1,11 +1,11 @@
 /** A policy decides what happens to each exchange. Without a decision, the exchange passes. */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Link } from '../../core/model/ids.ts';
+import type { CallIdentity } from '../../core/protocols/common/reader.ts';
+import type { ErrorCode } from '../../core/protocols/protocol.ts';
 import type { ErrorFamily } from '../../core/seams/errors.ts';
 import type { Access } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
-import type { CallIdentity } from '../../core/protocols/http/call-identity.ts';
-import type { ErrorCode } from './error-messages.ts';
 
 /** An exchange that has begun. */
 export interface OpenExchange {

@@ -1,32 +1,27 @@
 /** The reader of a connection: detects its protocol, and stops at bytes that it cannot read. */
-import type { Protocol } from '../../core/wire/exchange.ts';
-import { HttpReader } from '../../core/protocols/http/reader.ts';
-import { MysqlReader } from '../../core/protocols/mysql/reader.ts';
-import { PostgresReader } from '../../core/protocols/postgres/reader.ts';
-import { type Listener, type ProtocolReader, type Reader, Unreadable } from '../../core/protocols/common/reader.ts';
-import { RedisReader } from '../../core/protocols/redis/reader.ts';
+import { protocolNamed, protocols } from '../../core/protocols/registry.ts';
+import type { ProtocolName } from '../../core/wire/exchange.ts';
+import {
+  type Listener,
+  type ProtocolReader,
+  type Reader,
+  Unreadable,
+} from '../../core/protocols/common/reader.ts';
 
-const readers = {
-  postgresql: PostgresReader,
-  mysql: MysqlReader,
-  redis: RedisReader,
-  http: HttpReader,
-} satisfies Record<Protocol, new (listener: Listener) => ProtocolReader>;
-
-export const readerFor = (listener: Listener, protocol?: Protocol): Reader =>
+export const readerFor = (listener: Listener, protocol?: ProtocolName): Reader =>
   new ConnectionReader(listener, protocol);
 
 /** The shortest first message, `PING\r\n`, has this many. */
 const openingBytes = 6;
 
 class ConnectionReader implements Reader {
-  protocol: Protocol | undefined;
+  protocol: ProtocolName | undefined;
   readonly #listener: Listener;
   #reader: ProtocolReader | undefined;
   #opening = Buffer.alloc(0);
   #hasStopped = false;
 
-  constructor(listener: Listener, protocol: Protocol | undefined) {
+  constructor(listener: Listener, protocol: ProtocolName | undefined) {
     this.#listener = listener;
     this.protocol = protocol;
   }
@@ -57,8 +52,8 @@ class ConnectionReader implements Reader {
         this.#opening = Buffer.from(bytes.subarray(0, openingBytes));
         if (bytes.length < openingBytes) return;
         if (isClient && bytes[0] === 0x16 && bytes[1] === 3) throw new Unreadable('TLS');
-        this.protocol ??= protocolOf(this.#opening, isClient);
-        this.#reader = new readers[this.protocol](this.#listener);
+        this.protocol ??= detectProtocol(this.#opening, isClient);
+        this.#reader = protocolNamed(this.protocol).createReader(this.#listener);
       }
       if (isClient) this.#reader.fromClient(bytes);
       else this.#reader.fromServer(bytes);
@@ -75,15 +70,8 @@ class ConnectionReader implements Reader {
   }
 }
 
-function protocolOf(opening: Buffer, isClient: boolean): Protocol {
-  const text = opening.toString('latin1');
-  if (isClient) {
-    // A length, and the major version or the code of a request for encryption or cancellation.
-    if (text.startsWith('\0\0') && [3, 1234].includes(opening.readUInt16BE(4))) return 'postgresql';
-    if (/^(?:\*\d+\r|PING\r\n)/i.test(text)) return 'redis';
-    if (text === 'PRI * ') throw new Unreadable('HTTP/2');
-    if (HttpReader.canStartWith(text)) return 'http';
-    // Only MySQL's server speaks first: packet 0, with the version 10 or with an error.
-  } else if (opening.readUInt16BE(2) === 0 && [10, 0xff].includes(opening[4]!)) return 'mysql';
-  throw new Unreadable('an unknown protocol');
+function detectProtocol(opening: Buffer, isClient: boolean): ProtocolName {
+  const detected = protocols.find((protocol) => protocol.detect(opening, isClient));
+  if (detected === undefined) throw new Unreadable('an unknown protocol');
+  return detected.name;
 }

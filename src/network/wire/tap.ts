@@ -10,15 +10,21 @@
  *     if (tap.fromReceiver(bytes)) sender.write(tap.editedReply ?? bytes);
  */
 import type { Link } from '../../core/model/ids.ts';
+import type {
+  CallIdentity,
+  Listener,
+  Reader,
+  Result,
+  Sent,
+} from '../../core/protocols/common/reader.ts';
+import { isKeyValue, protocolNamed } from '../../core/protocols/registry.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { nsPerMs } from '../../core/time.ts';
 import { type Access, accessOf } from '../../core/wire/access.ts';
 import { briefOf } from '../../core/wire/brief.ts';
-import type { Protocol, UnreadLink } from '../../core/wire/exchange.ts';
-import type { CallIdentity } from '../../core/protocols/http/call-identity.ts';
+import type { ProtocolName, UnreadLink } from '../../core/wire/exchange.ts';
 import { Injector } from './injector.ts';
 import type { OpenExchange, Policy } from './policy.ts';
-import type { Listener, Reader, Result, Sent } from '../../core/protocols/common/reader.ts';
 import { readerFor } from './readers.ts';
 
 export interface TapOptions {
@@ -26,7 +32,7 @@ export interface TapOptions {
   /** Unique in the run. */
   readonly connection: number;
   /** Detected if absent. With `none`, nothing is read. */
-  readonly protocol?: Protocol | 'none' | undefined;
+  readonly protocol?: ProtocolName | 'none' | undefined;
   readonly policies: readonly Policy[];
   readonly nowNs: () => number;
   readonly reset: () => void;
@@ -111,7 +117,7 @@ export class Tap {
   }
 
   /** Undefined while the connection is not read. */
-  get protocol(): Protocol | undefined {
+  get protocol(): ProtocolName | undefined {
     return this.#reader?.protocol;
   }
 
@@ -188,11 +194,16 @@ export class Tap {
 
   #edited(data: Uint8Array, isClient: boolean): Uint8Array | undefined {
     const { requests, replies, isActive } = this.#injector;
-    // Kafka can begin like PostgreSQL, and would wait forever for the rest of a message.
-    const mayHold = isActive && (this.protocol !== 'postgresql' || this.session !== undefined);
+    const mayHold = isActive && this.#isProtocolConfirmed();
     const holdFrom = mayHold ? this.#reader?.holdFrom(isClient) : undefined;
     const bytes = (isClient ? requests : replies).pass(data, holdFrom);
     return bytes === data ? undefined : bytes;
+  }
+
+  /** A connection that was misdetected would wait forever for the rest of a message. */
+  #isProtocolConfirmed(): boolean {
+    if (this.protocol === undefined) return false;
+    return this.session !== undefined || !protocolNamed(this.protocol).isConfirmedBySession;
   }
 
   /** Returns whether to reset. That waits until the reply is read, since it may close the tap. */
@@ -215,7 +226,7 @@ export class Tap {
   #brief(): string {
     const first = this.open.values().take(briefRequestsMax).toArray();
     const briefs = first.map(({ exchange }) => briefOf(exchange.protocol, exchange.text));
-    return shortened(briefs.join(this.#reader?.protocol === 'redis' ? ', ' : '; '), briefCharsMax);
+    return shortened(briefs.join(isKeyValue(this.protocol) ? ', ' : '; '), briefCharsMax);
   }
 
   /** Reads the clock once for all the exchanges in a chunk. */
@@ -281,6 +292,8 @@ class Request implements OpenExchange {
   }
 }
 
-/** For Redis the command's name decides, and unlike the whole text it is found in the cache. */
-const transactionAfter = ({ exchange: { protocol, text } }: OpenExchange): Access['transaction'] =>
-  accessOf(protocol, protocol === 'redis' ? text.split(' ', 1)[0]! : text).transaction;
+function transactionAfter({ exchange }: OpenExchange): Access['transaction'] {
+  const protocol = protocolNamed(exchange.protocol!);
+  if (protocol.transactionAfter) return protocol.transactionAfter(exchange.text);
+  return protocol.classify(exchange.text).transaction;
+}

@@ -2,7 +2,7 @@
 import { clientsHost, type Link, type NodeId } from '../../core/model/ids.ts';
 import { type Deployment, roleAt } from '../../core/model/roles.ts';
 import { roleOf } from '../../core/model/topology.ts';
-import { isStore, storeKindOf } from './refusals.ts';
+import { isStore, storeProtocolOf } from './refusals.ts';
 
 /**
  * Those from services to MySQL. A client that verifies its server fails on such a link, so the
@@ -14,5 +14,5 @@ export function decryptedLinks(deployment: Deployment): (link: Link) => boolean 
   return ({ from, to }) =>
     from !== clientsHost &&
     isService(from) &&
-    storeKindOf(roleAt(deployment, to))?.name === 'mysql';
+    storeProtocolOf(roleAt(deployment, to))?.isTlsTerminated === true;
 }

@@ -6,21 +6,15 @@ import { messageOf, usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { type Deployment, roleAt } from '../../core/model/roles.ts';
 import { roleOf } from '../../core/model/topology.ts';
+import { protocolOfUrl } from '../../core/protocols/registry.ts';
 import type { GuardedNode, StartGuard } from '../../core/seams/start-guard.ts';
 import { Unexplorable } from '../../explore/seams.ts';
-import { type ServerKind, serverKindOf } from '../../explore/state/kinds.ts';
 import type { Origin } from '../../core/protocols/common/store.ts';
 import { urlAt } from '../phases/actions-run.ts';
 import { isStore } from './refusals.ts';
 
 /** Servers count their uptime in whole seconds, or from the start of one. */
 const uptimeSlackSeconds = 2;
-
-const commandHints: Readonly<Record<ServerKind['name'], string>> = {
-  postgresql: 'use postgres(), or run initdb and postgres -D in the dataFolder',
-  mysql: 'use mysql(), or keep --datadir and the logs in the dataFolder',
-  redis: "use redis(), or pass --save '' --appendonly no, or set --dir to the dataFolder",
-};
 
 /** Create it just before the cluster starts. */
 export function ownDataGuard(deployment: Deployment): StartGuard {
@@ -32,11 +26,12 @@ export function ownDataGuard(deployment: Deployment): StartGuard {
       .map(({ name }) => name),
     async check(guarded, when) {
       const url = urlAt(roleAt(deployment, guarded.node), guarded.address, 'adminUrl');
-      const kind = serverKindOf(url);
-      if (kind === undefined) return;
+      const state = protocolOfUrl(url)?.state;
+      if (state === undefined) return;
+      const { readOrigin } = await state.load();
       let origin: Origin;
       try {
-        origin = await kind.readOrigin(url, guarded.foreignPath !== undefined);
+        origin = await readOrigin(url, guarded.foreignPath !== undefined);
       } catch (cause) {
         // A job or `setUp` may still create the account.
         if (when === 'at-start') return;
@@ -48,7 +43,7 @@ export function ownDataGuard(deployment: Deployment): StartGuard {
           `dsp explore changes its databases, and the server behind ${guarded.node} was running before dsp started it`,
           `let the command of roles.${role} start a new server instead of forwarding to one`,
         );
-      refuseForeignFiles(guarded, role, origin, kind);
+      refuseForeignFiles(guarded, role, origin, state.dataFolderHint);
     },
   };
 }
@@ -57,13 +52,13 @@ function refuseForeignFiles(
   { node, foreignPath }: GuardedNode,
   role: string,
   { paths }: Origin,
-  kind: ServerKind,
+  dataFolderHint: string,
 ): void {
   const path = foreignPath?.(paths);
   if (path === undefined) return;
   throw usageError(
     `dsp explore changes its databases, and ${node} keeps data in ${path}, which is not part of this run`,
-    `in roles.${role}, ${commandHints[kind.name]} that dsp passes to the command. To start from your data, copy it there, or set privateFiles: true if it is in the role's working folder`,
+    `in roles.${role}, ${dataFolderHint} that dsp passes to the command. To start from your data, copy it there, or set privateFiles: true if it is in the role's working folder`,
   );
 }
 

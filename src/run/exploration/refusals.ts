@@ -10,22 +10,26 @@ import { formatOutside } from '../../core/model/outside.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import { topologyOf } from '../../core/model/topology.ts';
+import {
+  type RestorableProtocol,
+  restorableProtocolOfUrl,
+  restorableProtocols,
+} from '../../core/protocols/registry.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
-import { type ServerKind, serverKindOf } from '../../explore/state/kinds.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 import { readsLinks } from '../plan/wire-options.ts';
 
 const sample = { host: 'node.invalid', port: 1 };
-const storePorts = new Set([5432, 3306, 6379]);
+const storePorts = new Set(restorableProtocols.map(({ state }) => state.defaultPort));
 const urlHint = 'url: ({ host, port }) => `postgres://USER:PASSWORD@${host}:${port}/DATABASE`';
 
 /** Whether dsp can restore the role's data. */
-export const isStore = (role: Role): boolean => storeKindOf(role) !== undefined;
+export const isStore = (role: Role): boolean => storeProtocolOf(role) !== undefined;
 
-export const storeKindOf = (role: Role): ServerKind | undefined =>
-  serverKindOf(role.url?.(sample) ?? '');
+export const storeProtocolOf = (role: Role): RestorableProtocol | undefined =>
+  restorableProtocolOfUrl(role.url?.(sample) ?? '');
 
 export function validateExploration(plan: Plan, resolved: ResolvedPlan): void {
   const { system, workload, runtime } = resolved;

@@ -10,6 +10,7 @@ import { asUserCode } from '../../core/host/user-code.ts';
 import { roleAt } from '../../core/model/roles.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import { clientNodes } from '../../core/model/topology.ts';
+import { protocolOfUrl } from '../../core/protocols/registry.ts';
 import type { Cluster } from '../../core/seams/runtime.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { Address, System } from '../../core/seams/system.ts';
@@ -112,9 +113,7 @@ export function directUrl(
 
 export function urlAt(role: Role, address: Address, account: 'url' | 'adminUrl'): string {
   const url = role[role.adminUrl ? account : 'url']!(address);
-  // Without TLS, MySQL 8 sends a key for the password. Trust it only from a server we started.
-  if (role.external || !url.startsWith('mysql:')) return url;
-  return `${url}${url.includes('?') ? '&' : '?'}allowPublicKeyRetrieval=true`;
+  return role.external ? url : (protocolOfUrl(url)?.trustedUrl?.(url) ?? url);
 }
 
 const firstErrorMessage = (failures: ReadonlyMap<NodeId, unknown>): string =>

@@ -5,6 +5,7 @@
 import type { NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
 import type { RoleNodes } from '../../core/model/topology.ts';
+import { isServiceCall } from '../../core/protocols/registry.ts';
 import type { UsedLink } from './leaks/leaks.ts';
 
 export interface Fault {
@@ -78,7 +79,7 @@ export const linkFaults = {
   }),
   'error-reply': ({ protocol, requests, writes }) => ({
     family: 'error-reply',
-    value: { share: shareForOneOf(protocol === 'http' ? requests : writes) },
+    value: { share: shareForOneOf(isServiceCall(protocol) ? requests : writes) },
     seconds: 2,
     isSampled: true,
   }),

@@ -9,6 +9,7 @@ import type { Plan } from '../../core/model/plan.ts';
 import { isDatabase } from '../../core/model/roles.ts';
 import type { SweepMarks, SweepStep } from '../../core/model/sweep.ts';
 import { type RoleNodes, type Topology, topologyOf } from '../../core/model/topology.ts';
+import { isServiceCall, isSql } from '../../core/protocols/registry.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
 import { reachOf } from '../external/reach.ts';
 import { suitsWorkload } from '../plan/families.ts';
@@ -178,8 +179,8 @@ const obstacles =
 
 function whyNoErrors({ protocol, writes }: UsedLink): string | undefined {
   if (protocol === undefined) return 'dsp cannot read this link';
-  if (protocol === 'http') return undefined;
-  if (protocol !== 'postgresql' && protocol !== 'mysql') return 'only HTTP and SQL get errors';
+  if (isServiceCall(protocol)) return undefined;
+  if (!isSql(protocol)) return 'only HTTP and SQL get errors';
   return writes > 0 ? undefined : 'the link carried no write';
 }
 
@@ -198,7 +199,7 @@ const onlyByName = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =
       why: 'most services fail it',
       flags: `--nemesis ${family}${more} --option ${family}.target=${name}`,
     });
-    const isStore = incoming.some(({ protocol }) => protocol && protocol !== 'http');
+    const isStore = incoming.some(({ protocol }) => protocol && !isServiceCall(protocol));
     return [
       ...(isStore ? [entry('failover', 'failover')] : []),
       ...(external ? [] : [entry('silent', 'vanish', ' --option vanish.connections=silent')]),

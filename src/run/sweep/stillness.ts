@@ -1,5 +1,6 @@
 /** Decides whether a failing invariant can still come true, so that the calm step need not wait. */
 import { clientsHost } from '../../core/model/ids.ts';
+import { isSql } from '../../core/protocols/registry.ts';
 import type { LinkActivity } from '../../core/seams/activity.ts';
 
 /** `hasUsedService`: the inspections sent requests to it, rather than queries to a database. */
@@ -19,8 +20,8 @@ export function watchStillness(activity: () => Promise<readonly LinkActivity[]>)
     const total = used.reduce((sum, { requests }) => sum + requests, 0);
     const isExpected = before === undefined || total > before === hasUsedService;
     const isBusy = after === 'pause' && used.some(({ waiting }) => waiting > 0);
-    const isSql = used.every(({ protocol }) => protocol === 'postgresql' || protocol === 'mysql');
+    const usesOnlySql = used.every(({ protocol }) => isSql(protocol));
     before = total;
-    return (isStill &&= total > 0 && isSql && isExpected && !isBusy);
+    return (isStill &&= total > 0 && usesOnlySql && isExpected && !isBusy);
   };
 }

@@ -10,7 +10,7 @@
  */
 import type { Link } from '../../core/model/ids.ts';
 import { nsPerMs } from '../../core/time.ts';
-import type { Protocol } from '../../core/wire/exchange.ts';
+import type { ProtocolName } from '../../core/wire/exchange.ts';
 import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
 import type { Injected } from '../../core/model/simulated-record.ts';
@@ -42,7 +42,7 @@ export class SimulatedNetwork {
   /** The wire policies that new connections get. */
   readonly policies: Policy[] = [];
   /** The protocol of each database host. Their connections always get a tap, to hold requests. */
-  readonly databases = new Map<SimulatedHostId, Protocol>();
+  readonly databases = new Map<SimulatedHostId, ProtocolName>();
   hasWireLayer = true;
   readonly late = new LateMessages();
   readonly activity = new Activity();

@@ -1,7 +1,6 @@
 /** What the readers of the wire protocols have in common. */
-import type { Protocol, Sent } from '../../wire/exchange.ts';
-import type { CallIdentity } from '../http/call-identity.ts';
-import type { Injector } from '../../../network/wire/injector.ts';
+import type { Statement } from '../../model/explore.ts';
+import type { ProtocolName, Sent } from '../../wire/exchange.ts';
 
 export type { Sent };
 
@@ -16,7 +15,7 @@ export interface Result {
 
 /** Gets values as they are on the wire: redaction comes later. Logins are never among them. */
 export interface Listener {
-  readonly injector?: Injector;
+  readonly injector?: ErrorInjector;
   /** Whether HTTP calls are to have an `identity`, which costs a hash of each body. */
   readonly identifiesCalls?: (() => boolean) | undefined;
   /** `endOffset`: where it ends in the client's bytes. The returned function takes its result. */
@@ -31,6 +30,42 @@ export interface Listener {
   login?(): void;
 }
 
+/** Shows whether two HTTP calls are the same, without keeping their headers or bodies. */
+export type CallIdentity = Pick<Statement, 'digest' | 'hasIdempotencyKey'>;
+
+/** Lets a reader, which knows where messages begin and end, carry out an injected error. */
+export interface ErrorInjector {
+  readonly requests: ByteEditor;
+  readonly replies: ByteEditor;
+  /** What the current chunk causes besides its delivery: a forged response, or a reset. */
+  response: Uint8Array | 'reset' | undefined;
+  /**
+   * Decides whether to fail the request that began last, at the offset `start`. `mayRollBack` is
+   * false if its transaction may have failed already.
+   */
+  decide(start: number, mayRollBack?: boolean): Injection | undefined;
+}
+
+/** Edits one direction of a connection. Offsets count the original bytes. */
+export interface ByteEditor {
+  /** False if bytes from `start` on have already been forwarded or replaced. */
+  canReplaceFrom(start: number): boolean;
+  /** Ranges must be given in order. Without `bytes`, the range is removed. */
+  replace(start: number, end: number, bytes?: Uint8Array): void;
+}
+
+/** An error that is to be injected into one request. */
+export interface Injection {
+  /** Whether the request passes unchanged, so that only its reply is replaced. */
+  readonly isAfter: boolean;
+  /** Whether the error ends the transaction. */
+  readonly rollsBack: boolean;
+  /** Puts the error in place of this range of the receiver's bytes. */
+  replaceReply(start: number, end: number, replacedStatus?: number): void;
+  /** Sends the error without involving the receiver. */
+  respond(): void;
+}
+
 export type UnreadReason =
   | 'TLS'
   | 'compression'
@@ -43,7 +78,7 @@ export type UnreadReason =
 /** Reads both directions of one connection, in any chunks. It never throws, and keeps no chunk. */
 export interface Reader {
   /** Undefined until the first bytes have shown it. */
-  readonly protocol: Protocol | undefined;
+  readonly protocol: ProtocolName | undefined;
   fromClient(bytes: Uint8Array): void;
   fromServer(bytes: Uint8Array): void;
   /** Where the incomplete message of a side begins, if it can wait for its end. */

@@ -1,70 +1,73 @@
 /**
- * Which errors a real server could raise for a request. In doubt there are none: a service need not
- * handle what cannot happen.
+ * Helps the SQL protocols decide which errors a real server could return for a statement. In doubt
+ * the answer is none, because a service need not handle an error that cannot happen.
  */
-import { accessOf } from '../../wire/access.ts';
+import { cachedSqlAccess } from '../../wire/sql-access.ts';
+import { splitTags } from '../../wire/tags.ts';
 import { type Dialect, keywords, sqlTokens } from '../../wire/tokens.ts';
-import type { ErrorCode } from '../../../network/wire/error-messages.ts';
-import type { OpenExchange } from '../../../network/wire/policy.ts';
+import type { ClassifiedRequest, ConflictTracker, ErrorCode } from '../protocol.ts';
 
-/** What the statements of one connection have shown. A default of the server is not visible. */
-export class SqlState {
-  #sessionLevel: string | undefined;
-  #level: string | undefined;
-  #hasWritten = false;
+type ConflictRule = (request: ClassifiedRequest, session: SqlSession) => ErrorCode[];
+
+/** Tracks the isolation level that a connection sets. The server's default is not visible. */
+export class SqlSession implements ConflictTracker {
+  /** The current transaction's level, if it is `REPEATABLE READ` or `SERIALIZABLE`. */
+  isolation: string | undefined;
+  /** Whether the current transaction has written. Tracked only if it is serializable. */
+  hasWritten = false;
+  readonly #dialect: Dialect;
+  readonly #rule: ConflictRule;
+  #defaultIsolation: string | undefined;
   /** Temporary and locked tables have no conflicts, and ROLLBACK does not end XA transactions. */
   #isExempt = false;
 
-  /** Called for each statement, before `conflictsOf`. */
-  follow(request: OpenExchange, dialect: Dialect): void {
+  constructor(dialect: Dialect, rule: ConflictRule) {
+    this.#dialect = dialect;
+    this.#rule = rule;
+  }
+
+  follow(request: ClassifiedRequest): void {
     const { text } = request.exchange;
     if (!request.isInTransaction) {
-      this.#level = this.#sessionLevel;
-      this.#hasWritten = false;
+      this.isolation = this.#defaultIsolation;
+      this.hasWritten = false;
     }
-    if (this.#level === 'SERIALIZABLE') this.#hasWritten ||= request.access.writes.length > 0;
+    if (this.isolation === 'SERIALIZABLE') this.hasWritten ||= request.access.writes.length > 0;
     if (!/isolation|\b(DISCARD|RESET|XA|LOCK|TEMP|TEMPORARY)\b/i.test(text)) return;
-    for (const words of wordsOf(text, dialect)) {
+    for (const words of statementWords(text, this.#dialect)) {
       this.#isExempt ||= /^(XA|LOCK|CREATE (\w+ )?TEMP(ORARY)?) /.test(words);
       if (!/^(BEGIN|START|SET) .*ISOLATION|^(DISCARD|RESET) /.test(words)) continue;
       const level = /SERIALIZABLE|REPEATABLE READ/.exec(words)?.[0];
-      if (!/CHARACTERISTICS|DEFAULT_|^(DISCARD|RESET) /.test(words)) this.#level = level;
-      // A rollback would undo the setting.
-      else this.#sessionLevel = request.isInTransaction ? undefined : level;
+      const setsDefault = /CHARACTERISTICS|DEFAULT_|^(DISCARD|RESET) /.test(words);
+      // A default that is set inside a transaction is uncertain, since a rollback would undo it.
+      if (setsDefault) this.#defaultIsolation = request.isInTransaction ? undefined : level;
+      else this.isolation = level;
     }
   }
 
-  conflictsOf({ exchange: { text }, access }: OpenExchange, dialect: Dialect): ErrorCode[] {
-    if (this.#isExempt) return [];
-    const [words = ''] = wordsOf(text, dialect);
-    const isSerializable = dialect === 'postgresql' && this.#level === 'SERIALIZABLE';
-    if (/^(COMMIT|END)( WORK| TRANSACTION)?$/.test(words))
-      return isSerializable && this.#hasWritten && access.kind === 'commit' ? ['40001'] : [];
-    if (!rowAccessOf(text, dialect) || /\b(SKIP LOCKED|NOWAIT)\b/.test(words)) return [];
-    if (dialect === 'mysql') return ['1213'];
-    const mayBeStale = this.#level !== undefined && /\b(UPDATE|DELETE|SHARE)\b/.test(words);
-    return isSerializable || mayBeStale ? ['40001', '40P01'] : ['40P01'];
+  conflictsOf(request: ClassifiedRequest): ErrorCode[] {
+    return this.#isExempt ? [] : this.#rule(request, this);
   }
 }
 
-/** The error with which a replica refuses the request, if it does. */
-export function readOnlyErrorOf(request: OpenExchange): ErrorCode | undefined {
-  const { protocol, text } = request.exchange;
-  if (protocol === 'postgresql') return rowAccessOf(text, protocol) && '25006';
-  if (protocol === 'mysql') return rowAccessOf(text, protocol) === 'write' ? '1290' : undefined;
-  const isWrite = protocol === 'redis' && request.access.kind === 'write';
-  return isWrite && !/^S?PUBLISH /.test(text) ? 'READONLY' : undefined;
-}
+/** Whether the request is a plain query, which a timeout or an operator could cancel. */
+export const isCancellableRead = ({ exchange, access }: ClassifiedRequest): boolean =>
+  access.transaction === undefined &&
+  access.kind === 'read' &&
+  /^[\s(]*(SELECT|WITH)\b/i.test(splitTags(exchange.text)[1]);
 
-/** Whether it asks if the server is a replica, as a pool's health check may. */
-export const asksForRole = ({ exchange: { protocol, text } }: OpenExchange): boolean =>
-  protocol === 'redis' ? /^(ROLE|INFO( '?replication'?)?)$/i.test(text) : sqlRole.test(text);
+/** Whether the first statement may wait for row locks, and so could be a deadlock's victim. */
+export const mayWaitForRows = (sql: string, dialect: Dialect): boolean =>
+  rowAccessOf(sql, dialect) !== undefined &&
+  !/\b(SKIP LOCKED|NOWAIT)\b/.test(statementWords(sql, dialect)[0]!);
 
-const sqlRole =
+const roleQuery =
   /pg_is_in_recovery|in_hot_standby|(SHOW\s+|setting\(')transaction_read_only|(@@(global\.)?|LIKE\s+'%?)(innodb_|super_)?read_only/i;
 
-/** Each statement in upper case, without comments. Only `SET` keeps its strings. */
-function wordsOf(sql: string, dialect: Dialect): string[] {
+export const asksForSqlRole = (sql: string): boolean => roleQuery.test(sql);
+
+/** Returns each statement in upper case, without comments. Only `SET` keeps its strings. */
+export function statementWords(sql: string, dialect: Dialect): string[] {
   const tokens = sqlTokens(sql, dialect);
   const keepsStrings = tokens[0]?.key === 'SET';
   const words = tokens.map(({ key, text }) => key || (keepsStrings ? text.toUpperCase() : '?'));
@@ -73,13 +76,16 @@ function wordsOf(sql: string, dialect: Dialect): string[] {
 
 const rowVerbs = keywords('INSERT UPDATE DELETE MERGE REPLACE WITH SELECT');
 
-/** Only the first statement of a text can fail without the others having run. */
-function rowAccessOf(sql: string, dialect: Dialect): 'write' | 'lock' | undefined {
+/**
+ * Says whether the first statement writes or locks rows. Later statements are ignored, because they
+ * cannot fail unless the first one has run.
+ */
+export function rowAccessOf(sql: string, dialect: Dialect): 'write' | 'lock' | undefined {
   const tokens = sqlTokens(sql, dialect);
   if (!rowVerbs.has(tokens[0]?.key)) return undefined;
   const first = sql.slice(0, tokens.find(({ key }) => key === ';')?.start);
-  const { reads, writes } = accessOf(dialect, first);
+  const { reads, writes } = cachedSqlAccess(first, dialect);
   if (writes.length > 0 && tokens[0]!.key !== 'SELECT') return 'write';
-  const locks = / (FOR|IN) (NO )?(KEY )?(UPDATE|SHARE)\b/.test(wordsOf(sql, dialect)[0]!);
+  const locks = / (FOR|IN) (NO )?(KEY )?(UPDATE|SHARE)\b/.test(statementWords(sql, dialect)[0]!);
   return locks && reads.length > 0 ? 'lock' : undefined;
 }

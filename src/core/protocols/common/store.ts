@@ -1,7 +1,12 @@
 /** What the state needs from one database. */
 import type { TableShape } from '../../model/explore.ts';
-import { Unexplorable } from '../../../explore/seams.ts';
 import type { Ledger } from './ledger.ts';
+
+/** The exports of a protocol's `state.ts`. */
+export interface StateDriver {
+  readonly openStores: OpenServer;
+  readonly readOrigin: ReadOrigin;
+}
 
 export interface Store {
   readonly tables: readonly Table[];
@@ -41,11 +46,14 @@ export const statementMsMax = 60_000;
 /** Each line describes one object, and has its name before a tab. */
 export function requireSameSchema(before: ReadonlySet<string>, after: ReadonlySet<string>): void {
   const [line] = after.symmetricDifference(before);
-  if (line !== undefined) throw schemaChanged(line.split('\t')[0]!);
+  if (line !== undefined) throw new SchemaChanged(line.split('\t')[0]!);
 }
 
-export const schemaChanged = (what: string): Unexplorable =>
-  new Unexplorable(
-    'schema-changed',
-    `the service created, altered or dropped ${what}, which dsp cannot undo: change the schema in setUp, or leave that action out`,
-  );
+/** A store throws this when the schema has changed, because it can restore only rows. */
+export class SchemaChanged extends Error {
+  constructor(object: string) {
+    super(
+      `the service created, altered or dropped ${object}, which dsp cannot undo: change the schema in setUp, or leave that action out`,
+    );
+  }
+}

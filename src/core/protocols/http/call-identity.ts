@@ -1,8 +1,6 @@
 /** Tells whether two HTTP calls are the same, without keeping their headers or bodies. */
 import { createHmac, randomBytes } from 'node:crypto';
-import type { Statement } from '../../model/explore.ts';
-
-export type CallIdentity = Pick<Statement, 'digest' | 'hasIdempotencyKey'>;
+import type { CallIdentity } from '../common/reader.ts';
 
 /** `X-Request-Id` is not among them: it is for tracing. */
 const keyHeader = /idempoten|dedup|^(paypal|repeatability)-request-id$|client-token$/i;

@@ -1,11 +1,16 @@
 /** Reads requests and responses of HTTP/1.1. Of the headers, only an action's id is recorded. */
 import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
 import { actionOfTraceparent } from '../../wire/tags.ts';
+import {
+  type Injection,
+  type Listener,
+  type ProtocolReader,
+  type Result,
+  Unreadable,
+} from '../common/reader.ts';
 import { CallHasher } from './call-identity.ts';
-import type { Injection } from '../../../network/wire/injector.ts';
 import { isBinary, startOf } from '../common/literals.ts';
 import { Queue } from '../common/queue.ts';
-import { type Listener, type ProtocolReader, type Result, Unreadable } from '../common/reader.ts';
 
 type Head = Parameters<OnHeadersCompleteParser>[0];
 

@@ -1,6 +1,13 @@
 /** The fields of one packet of the MySQL protocol, in their order. */
 import { Fields, Frames } from '../common/frames.ts';
-import { float32Text, literalOf, padded, skipped, timeText, valueBytesMax } from '../common/literals.ts';
+import {
+  float32Text,
+  literalOf,
+  padded,
+  skipped,
+  timeText,
+  valueBytesMax,
+} from '../common/literals.ts';
 import type { Result } from '../common/reader.ts';
 import { columnName } from '../common/rows.ts';
 

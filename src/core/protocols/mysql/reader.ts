@@ -1,12 +1,18 @@
 /** Reads statements and their results from the protocol of MySQL and MariaDB. */
 import { sqlTokens } from '../../wire/tokens.ts';
-import { mysqlHeader, mysqlSubstitute } from '../../../network/wire/error-messages.ts';
-import type { Injection } from '../../../network/wire/injector.ts';
+import {
+  type Injection,
+  type Listener,
+  type ProtocolReader,
+  type Result,
+  Unreadable,
+} from '../common/reader.ts';
+import { mysqlDialect } from './dialect.ts';
+import { mysqlHeader, mysqlSubstitute } from './errors.ts';
 import { skipped } from '../common/literals.ts';
 import { type Packet, packets, type ValueType } from './packet.ts';
 import { type Reply, Session, type Statement } from './session.ts';
 import { Queue } from '../common/queue.ts';
-import { type Listener, type ProtocolReader, type Result, Unreadable } from '../common/reader.ts';
 import { parametersMax } from '../common/rows.ts';
 import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
 
@@ -116,7 +122,9 @@ export class MysqlReader implements ProtocolReader {
         const prepared = this.#prepared.get(packet.integer(4));
         if (prepared === undefined)
           return this.#run({ sql: unknownStatement, columns: [] }, [], true);
-        prepared.count ??= sqlTokens(prepared.sql, 'mysql').filter((t) => t.text === '?').length;
+        prepared.count ??= sqlTokens(prepared.sql, mysqlDialect).filter(
+          (t) => t.text === '?',
+        ).length;
         this.#typesAt = undefined;
         const values =
           command === commands.bulk

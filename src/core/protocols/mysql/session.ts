@@ -1,5 +1,6 @@
 /** What a MySQL client and its server have agreed on, and the replies, which depend on that. */
-import { accessOf } from '../../wire/access.ts';
+import { cachedSqlAccess } from '../../wire/sql-access.ts';
+import { mysqlDialect } from './dialect.ts';
 import type { Column, Packet } from './packet.ts';
 import { type Result, Unreadable } from '../common/reader.ts';
 import { Results } from '../common/rows.ts';
@@ -137,6 +138,6 @@ export class Session {
 }
 
 const changedText = (sql: string, count: number): string =>
-  count > 0 || accessOf('mysql', sql).kind === 'write'
+  count > 0 || cachedSqlAccess(sql, mysqlDialect).kind === 'write'
     ? `${count} row${count === 1 ? '' : 's'}`
     : 'OK';

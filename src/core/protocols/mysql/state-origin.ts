@@ -6,7 +6,7 @@ import type { ReadOrigin } from '../common/store.ts';
 
 type Variable = Readonly<Record<'Variable_name' | 'Value', string>>;
 
-export const mysqlOrigin: ReadOrigin = async (url, needsPaths) => {
+export const readOrigin: ReadOrigin = async (url, needsPaths) => {
   await using stack = new AsyncDisposableStack();
   // A migration may be about to create the database of the URL.
   const server = new URL(url);

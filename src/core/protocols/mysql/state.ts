@@ -5,7 +5,9 @@ import { allRows, Mirror } from './state-mirror.ts';
 import * as sql from './state-sql.ts';
 import { requireSameSchema, type OpenServer, type Store } from '../common/store.ts';
 
-export const openMysql: OpenServer = async (url, stack) => {
+export { readOrigin } from './state-origin.ts';
+
+export const openStores: OpenServer = async (url, stack) => {
   const query = await connectMysql(url, stack);
   await query(sql.install);
   return [await new Server(query, await sql.readTables(query)).open()];

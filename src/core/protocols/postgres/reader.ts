@@ -4,12 +4,18 @@
  * A statement that a Sync follows ends with ReadyForQuery, not with CommandComplete: the Sync
  * commits it, so `INSERT 0 1` can still be followed by the error of a deferred constraint.
  */
-import { marker, postgresSubstitute } from '../../../network/wire/error-messages.ts';
+import { errorMarker } from '../common/error-errorMarker.ts';
+import {
+  type Injection,
+  type Listener,
+  type ProtocolReader,
+  type Result,
+  Unreadable,
+} from '../common/reader.ts';
+import { postgresSubstitute } from './errors.ts';
 import { Frames } from '../common/frames.ts';
-import type { Injection } from '../../../network/wire/injector.ts';
 import { type Column, framingOf, Message } from './message.ts';
 import { Queue } from '../common/queue.ts';
-import { type Listener, type ProtocolReader, type Result, Unreadable } from '../common/reader.ts';
 import { parametersMax, Results } from '../common/rows.ts';
 import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
 
@@ -188,7 +194,7 @@ export class PostgresReader implements ProtocolReader {
     else if (type === 'W') throw new Unreadable('replication');
     else if (type === 'E') {
       const { error, isFatal } = message.error();
-      if (error.text.includes(marker)) first?.injection?.replaceReply(start, offset);
+      if (error.text.includes(errorMarker)) first?.injection?.replaceReply(start, offset);
       this.#error ??= error;
       if (isFatal) this.#ready('closed');
     } else if (first === undefined) return;

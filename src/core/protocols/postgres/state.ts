@@ -9,7 +9,7 @@ import { copies, Ledger, parseExactly, type Delta } from '../common/ledger.ts';
 import * as sql from './state-sql.ts';
 import {
   requireSameSchema,
-  schemaChanged,
+  SchemaChanged,
   statementMsMax,
   type OpenServer,
   type Origin,
@@ -17,7 +17,7 @@ import {
   type Store,
 } from '../common/store.ts';
 
-export const openPostgres: OpenServer = async (url, stack) => {
+export const openStores: OpenServer = async (url, stack) => {
   const connect = async (database?: string): Promise<Client> => {
     const client = await connectTo(url, database, stack);
     await client.query(sql.session);
@@ -38,7 +38,7 @@ export const openPostgres: OpenServer = async (url, stack) => {
 const errors = { unknownDatabase: '3D000', startingUp: '57P03' };
 const startupPollMs = 100;
 
-export const postgresOrigin: ReadOrigin = async (url) => {
+export const readOrigin: ReadOrigin = async (url) => {
   await using stack = new AsyncDisposableStack();
   let database: string | undefined;
   for (let waitedMs = 0; ; waitedMs += startupPollMs)
@@ -203,7 +203,7 @@ class Database implements Store {
       else if (kind !== 'databases') this.#hasSeenDdl = true;
       else if (image !== (this.#databases ??= image)) this.#lost = 'a database';
     }
-    if (this.#lost !== undefined) throw schemaChanged(this.#lost);
+    if (this.#lost !== undefined) throw new SchemaChanged(this.#lost);
     if (this.#hasSeenDdl) requireSameSchema(this.#schema, await this.#readSchema());
     this.#hasSeenDdl = false;
   }

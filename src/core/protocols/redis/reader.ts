@@ -1,8 +1,13 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
-import { redisSubstitute } from '../../../network/wire/error-messages.ts';
-import type { Injection } from '../../../network/wire/injector.ts';
+import {
+  type Injection,
+  type Listener,
+  type ProtocolReader,
+  type Result,
+  Unreadable,
+} from '../common/reader.ts';
+import { redisSubstitute } from './errors.ts';
 import { Queue } from '../common/queue.ts';
-import { type Listener, type ProtocolReader, type Result, Unreadable } from '../common/reader.ts';
 import { type Collection, textOf, Values } from './values.ts';
 
 /** How many words are recorded of the commands whose arguments or replies may be passwords. */

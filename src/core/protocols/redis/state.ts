@@ -7,15 +7,15 @@ import { join } from 'node:path';
 import type { ChainableCommander, Redis } from 'ioredis';
 import { statementMsMax, type OpenServer, type ReadOrigin, type Store } from '../common/store.ts';
 
-export const openRedis: OpenServer = async (url, stack) => {
+export const openStores: OpenServer = async (url, stack) => {
   const client = await connect(url, stack);
   // A server without settings would save dump.rdb in the user's project. CONFIG may be disabled.
   await client.config('SET', 'save', '').catch(() => {});
   return [await new Keyspace(client, await connect(url, stack)).open()];
 };
 
-/** A dump that does not exist yet is not listed, because `openRedis` turns snapshots off. */
-export const redisOrigin: ReadOrigin = async (url, needsPaths) => {
+/** A dump that does not exist yet is not listed, because `openStores` turns snapshots off. */
+export const readOrigin: ReadOrigin = async (url, needsPaths) => {
   await using stack = new AsyncDisposableStack();
   const client = await connect(url, stack);
   const uptimeSeconds = Number(/^uptime_in_seconds:(\d+)/m.exec(await client.info('server'))![1]);

@@ -5,6 +5,7 @@
 import { clientsHost } from '../../../core/model/ids.ts';
 import { present } from '../../../core/data/present.ts';
 import type { SequenceStep } from '../../../core/findings/sequence.ts';
+import { isServiceCall } from '../../../core/protocols/registry.ts';
 import { shortened } from '../../../core/text/visible-text.ts';
 import { type Action, type Copy, hasStatus, outcomeWords, requestsText } from './action.ts';
 import type { Strike } from './strikes.ts';
@@ -83,7 +84,7 @@ export function stepsOfStatements(
       return [step, { ...replyBase, kind: 'lost', text: fateOf(each, strikes) }];
     if (each.injectedBy !== undefined)
       return [step, { ...replyBase, kind: 'reply', text: fateOf(each, strikes), stressed: true }];
-    const reply = each.protocol === 'http' ? result.slice(0, 3) : shortened(result, 30);
+    const reply = isServiceCall(each.protocol) ? result.slice(0, 3) : shortened(result, 30);
     if (from === client || (statements[i + 1]?.arrivedNs ?? Infinity) < replyBase.timeNs)
       return [step, { ...replyBase, kind: 'reply', text: reply || 'reply' }];
     return [{ ...step, text: reply === '' ? step.text : `${step.text} → ${reply}` }];

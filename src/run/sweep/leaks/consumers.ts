@@ -4,6 +4,7 @@
  */
 import { clientsHost, linkName } from '../../../core/model/ids.ts';
 import type { Leftover } from '../../../core/model/sweep.ts';
+import { isKeyValue } from '../../../core/protocols/registry.ts';
 import type { Consumer } from '../../../core/seams/activity.ts';
 import { type LinkView, quoted, sumBy, viewLinks, type WatchContext, watchUntil } from './view.ts';
 
@@ -24,7 +25,7 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
     const countOf = (usual: Seen): number => {
       // A restarted instance may choose a new name for its channel or queue.
       const isRenamed = (each: Seen): boolean =>
-        (each.isListening || (each.link.protocol === 'redis' && each.emptyReplies > 0)) &&
+        (each.isListening || (isKeyValue(each.link.protocol) && each.emptyReplies > 0)) &&
         !calmKeys.has(each.key) &&
         each.kind === usual.kind &&
         each.link.route === usual.link.route;

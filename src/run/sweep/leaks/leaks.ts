@@ -1,6 +1,6 @@
 /** Finds what a fault leaves behind, by comparing the live connections with the calm step's. */
 import type { Leftover } from '../../../core/model/sweep.ts';
-import type { Protocol } from '../../../core/wire/exchange.ts';
+import type { ProtocolName } from '../../../core/wire/exchange.ts';
 import { watchConsumers } from './consumers.ts';
 import { watchPools } from './pools.ts';
 import { watchTransactions } from './transactions.ts';
@@ -10,7 +10,7 @@ import { sumBy, viewLinks, type WatchContext } from './view.ts';
 export interface UsedLink {
   readonly from: string;
   readonly to: string;
-  readonly protocol?: Protocol | undefined;
+  readonly protocol?: ProtocolName | undefined;
   readonly requests: number;
   readonly writes: number;
   readonly durable?: number;

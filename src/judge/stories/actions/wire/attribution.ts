@@ -9,6 +9,7 @@
  */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { clientsHost } from '../../../../core/model/ids.ts';
+import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
 import { nsPerSecond } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
 import { type Choice, guesses, type Span, type Transaction } from './guess.ts';
@@ -70,7 +71,7 @@ function spreadTags(transaction: Transaction): void {
 /** The history stands in for requests that are not in the log. */
 function spansOf(all: readonly Statement[], performed: readonly PerformedAction[]): Span[] {
   const byId = new Map(performed.map((action) => [action.id, action]));
-  const requests = all.filter(({ protocol }) => protocol === 'http');
+  const requests = all.filter(({ protocol }) => isServiceCall(protocol));
   const logged = new Set(requests.map(({ action }) => action));
   const ofRequests = requests.map((request): Span => {
     const action = byId.get(request.action!);
@@ -116,7 +117,7 @@ function isOnOtherKey(
   { action, values }: Span,
   keys: ReadonlyMap<string, number>,
 ): boolean {
-  if (first!.protocol !== 'redis' || !hasValue(values, action?.key)) return false;
+  if (!isKeyValue(first!.protocol) || !hasValue(values, action?.key)) return false;
   const { reads, writes } = first!.access;
   const named = wordsIn([...reads, ...writes].join(' ')).filter(([, word]) => keys.has(word));
   return named.length > 0 && !named.some(([, word]) => hasValue(values, word));

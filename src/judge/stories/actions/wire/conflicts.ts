@@ -3,6 +3,7 @@
  * row, and ended before the write was committed. If each action has missed a write of the other,
  * no serial order explains them: a lost update, a write skew, or a check before an insert.
  */
+import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
 import { endNs, type Statement, tookEffect } from './statement.ts';
 import { isColumn, valuesOf } from './values.ts';
 
@@ -20,7 +21,7 @@ export function overlapOf(one: Statement, write: Statement): number {
   const { reads, writes } = one.access;
   const isShared = (name: string): boolean => reads.includes(name) || writes.includes(name);
   if (one.to !== write.to || !write.access.writes.some(isShared)) return 0;
-  if (write.protocol === 'redis' || write.protocol === 'http') return 2;
+  if (isKeyValue(write.protocol) || isServiceCall(write.protocol)) return 2;
   const { rows, returned } = valuesOf(one);
   const written = Map.groupBy(valuesOf(write).rows, ([column]) => column);
   // In a join, an `id` is usually that of the first table.

@@ -1,5 +1,6 @@
 /** Chooses among the requests that a node was serving when it began a transaction. */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
+import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { overlapOf } from './conflicts.ts';
 import { endNs, sentNs, type Statement, tookEffect } from './statement.ts';
 import { type Cell, valuesOf } from './values.ts';
@@ -99,10 +100,9 @@ function likeliest(
   const seen = [...allValues(transaction)].flatMap((value) => seenBy.get(value) ?? []);
   const hasWritten = transaction.some(tookEffect);
   // A lock is requested, retried and released with one random value.
-  const token =
-    first.protocol === 'redis'
-      ? / [\da-f-]{20,}\b/.exec(first.text.replace(/^EVALSHA \w+/, ''))?.[0]
-      : undefined;
+  const token = isKeyValue(first.protocol)
+    ? / [\da-f-]{20,}\b/.exec(first.text.replace(/^EVALSHA \w+/, ''))?.[0]
+    : undefined;
   const scoreOf = (span: Span): number => {
     const { action, request, toNs, values } = span;
     const own = span.own.slice(-recentMax);
@@ -138,6 +138,6 @@ function likeliest(
 }
 
 const shapeOf = ({ protocol, text }: Statement): string =>
-  protocol === 'redis' ? text.split(' ', 2).join(' ') : text;
+  isKeyValue(protocol) ? text.split(' ', 2).join(' ') : text;
 
 const recentMax = 50;

@@ -4,6 +4,7 @@ import { counted } from '../../../../../checkers/claims/shown.ts';
 import type { CheckResult, Finding } from '../../../../core/findings/verdict.ts';
 import { eachEntry } from '../../../../core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../../../core/history/performed-actions.ts';
+import { isServiceCall } from '../../../../core/protocols/registry.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import { nsPerSecond } from '../../../../core/time.ts';
 import type { WireLog } from '../../../../core/wire/exchange.ts';
@@ -54,11 +55,11 @@ function nothingWritten(performed: readonly PerformedAction[], wire: WireLog): F
     for (const each of statementsOf(wire.between(fromNs, toNs))) {
       if (isRequest(each)) unseen.delete(each.action!);
       else if (each.access.kind === 'write' || each.access.kind === 'other') return [];
-      else hasDatabase ||= each.protocol !== 'http';
+      else hasDatabase ||= !isServiceCall(each.protocol);
     }
     fromNs = toNs;
   }
-  hasDatabase ||= wire.between(0, first.callNs).some(({ protocol }) => protocol !== 'http');
+  hasDatabase ||= wire.between(0, first.callNs).some(({ protocol }) => !isServiceCall(protocol));
   // A log that lacks requests may lack writes too.
   if (!hasDatabase || unseen.size > 0) return [];
   const summary = `${counted(writers.length, 'action')} succeeded (${last.requests.at(-1)}), but dsp saw no write to a database: check the login and the responses`;

@@ -1,4 +1,5 @@
 /** Ranks the statements of a picture, so that the best ten of several hundred show the bug. */
+import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { foldedText } from '../../../../core/wire/folded.ts';
 import { type Miss, missesOf, overlapOf } from './conflicts.ts';
 import { isTroubled, type Statement, tookEffect } from './statement.ts';
@@ -108,7 +109,7 @@ export function rankStatements(
       texts.add(each.text);
       const isContext =
         own.length <= fewMax ||
-        (isWrite && (isNew || each.protocol !== 'redis')) ||
+        (isWrite && (isNew || !isKeyValue(each.protocol))) ||
         (isNew && (conflicts || hasValue));
       raise(each, isContext ? ranks.context : ranks.folded);
       if (isNew && conflicts && own.length <= fewMax) raise(each, ranks.related);
@@ -149,7 +150,7 @@ function leadingUpTo(read: Statement, columns: readonly (readonly Statement[])[]
   );
   const others = columns.filter((some) => some !== own).flat();
   const lock = before.findLast((each) =>
-    each.protocol === 'redis'
+    isKeyValue(each.protocol)
       ? others.some((other) => overlapOf(other, each) === 2)
       : each.access.locks && each.access.reads.length === 0,
   );

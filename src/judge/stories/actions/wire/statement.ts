@@ -1,4 +1,5 @@
 /** An exchange of the wire log, with what it does and the transaction that it is part of. */
+import { isServiceCall } from '../../../../core/protocols/registry.ts';
 import { type Access, accessOf } from '../../../../core/wire/access.ts';
 import { briefOf } from '../../../../core/wire/brief.ts';
 import type { Exchange } from '../../../../core/wire/exchange.ts';
@@ -57,4 +58,6 @@ export const isTroubled = (statement: Statement): boolean =>
 /** Its sender cannot know whether it took effect. */
 const isInDoubt = ({ access, protocol, result, isReplyLost }: Statement): boolean =>
   ['write', 'commit', 'other'].includes(access.kind) &&
-  (isReplyLost === true || result === undefined || (protocol === 'http' && result.startsWith('5')));
+  (isReplyLost === true ||
+    result === undefined ||
+    (isServiceCall(protocol) && result.startsWith('5')));

@@ -3,6 +3,7 @@ import { marksIn } from '../../../../core/history/entry-columns.ts';
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { actionMarks } from '../../../../core/model/action-marks.ts';
 import { clientsHost } from '../../../../core/model/ids.ts';
+import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
 import { nsPerSecond } from '../../../../core/time.ts';
 import type { StoryInput } from '../../story-input.ts';
 import { attribute } from './attribution.ts';
@@ -48,7 +49,7 @@ export function trafficReader(
 }
 
 export const isRequest = ({ from, protocol }: Statement): boolean =>
-  from === clientsHost && protocol === 'http';
+  from === clientsHost && isServiceCall(protocol);
 
 function trafficOf(
   all: readonly Statement[],
@@ -87,7 +88,7 @@ function trafficOf(
       // Queues in Redis number their jobs, and those numbers look like ids.
       const found = inner
         .filter((each) => each.action === undefined || isLate(each))
-        .filter((each) => each.arrivedNs >= callNs && each.protocol !== 'redis')
+        .filter((each) => each.arrivedNs >= callNs && !isKeyValue(each.protocol))
         .filter((each) => each.access.kind === 'write' && hasValue(valuesOf(each).sent, id));
       return [...new Set(found.map(({ transaction }) => transaction))].slice(0, mentionsMax).flat();
     },

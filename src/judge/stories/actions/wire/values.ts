@@ -1,9 +1,15 @@
 /** The values in a statement and its result, which show what rows and actions it is about. */
-import { memoize } from '../../../../core/data/memoize.ts';
+import { dialectOf, isServiceCall } from '../../../../core/protocols/registry.ts';
 import type { Exchange } from '../../../../core/wire/exchange.ts';
 import { nameOf, tablesIn } from '../../../../core/wire/tables.ts';
 import { splitTags } from '../../../../core/wire/tags.ts';
-import { type Dialect, sqlTokens, type Token, unquoted } from '../../../../core/wire/tokens.ts';
+import {
+  type Dialect,
+  memoizeSql,
+  sqlTokens,
+  type Token,
+  unquoted,
+} from '../../../../core/wire/tokens.ts';
 
 /** The column is in lower case, or empty if it is not known. */
 export type Cell = readonly [column: string, value: string];
@@ -33,9 +39,10 @@ export const wordsIn = (text: string): Cell[] =>
   (text.match(/[\w@.-]+/g) ?? []).map((word) => ['', word]);
 
 function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
-  if (protocol !== 'postgresql' && protocol !== 'mysql') {
+  const dialect = dialectOf(protocol);
+  if (dialect === undefined) {
     const sent = wordsIn([text, ...parameters].join(' ')).slice(1);
-    return { sent, rows: [], returned: wordsIn(result).slice(protocol === 'http' ? 1 : 0) };
+    return { sent, rows: [], returned: wordsIn(result).slice(isServiceCall(protocol) ? 1 : 0) };
   }
   const cellsOf = (slots: readonly Slot[]): Cell[] =>
     slots
@@ -44,7 +51,7 @@ function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
       .flatMap(([column, literal]) =>
         itemsOf(literal).map((item): Cell => [column.toLowerCase(), item]),
       );
-  const { sent, rows } = slotsOf[protocol](splitTags(text)[1]);
+  const { sent, rows } = slotsOf(splitTags(text)[1], dialect);
   const returned = cellsOf(resultCells(result));
   const generated = result.startsWith('INSERT') ? returned : [];
   return { sent: cellsOf(sent), rows: [...cellsOf(rows), ...generated], returned };
@@ -64,10 +71,7 @@ export const resultCells = (result: string): Cell[] =>
 /** A column with a literal, or with the index of a parameter. */
 type Slot = readonly [column: string, value: string | number];
 
-const slotsOf = {
-  postgresql: memoize((sql) => slotsIn(sql, 'postgresql')),
-  mysql: memoize((sql) => slotsIn(sql, 'mysql')),
-};
+const slotsOf = memoizeSql(slotsIn);
 
 function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } {
   const [sent, rows]: [Slot[], Slot[]] = [[], []];

@@ -1,0 +1,28 @@
+/** The error responses that dsp injects into HTTP calls. */
+import { errorMarker } from '../common/error-marker.ts';
+import type { ErrorCode, ErrorReply, ProtocolErrors } from '../protocol.ts';
+
+const reasonPhrases: Readonly<Record<ErrorCode, string>> = {
+  '429': 'Too Many Requests',
+  '500': 'Internal Server Error',
+  '503': 'Service Unavailable',
+};
+
+export const httpErrors: ProtocolErrors = { encode, outagesOf: () => ['503', '500 after'] };
+
+function encode(code: ErrorCode, request: string): ErrorReply {
+  const message = reasonPhrases[code];
+  const text = `${code} ${message}`;
+  const body = JSON.stringify({ message, error: { message: errorMarker } });
+  const lines = [
+    `HTTP/1.1 ${text}`,
+    'Content-Type: application/json',
+    `Content-Length: ${body.length}`,
+    // The two ends no longer agree on the state of the connection, or on how long it was idle.
+    'Connection: close',
+    ...(code === '429' ? ['Retry-After: 1'] : []),
+    '',
+    request.startsWith('HEAD ') ? '' : body,
+  ];
+  return { text, bytes: Buffer.from(lines.join('\r\n')) };
+}

@@ -1,0 +1,29 @@
+/** The protocol of PostgreSQL. */
+import { sqlProtocol } from '../common/sql-protocol.ts';
+import type { Protocol } from '../protocol.ts';
+import { postgresDialect } from './dialect.ts';
+import { postgresErrors } from './errors.ts';
+import { PostgresReader } from './reader.ts';
+
+/** The major version of the protocol, and the code of a request for encryption or cancellation. */
+const startupCodes = [3, 1234];
+
+export const postgres: Protocol = {
+  ...sqlProtocol(postgresDialect),
+  name: 'postgresql',
+  urlSchemes: ['postgres', 'postgresql'],
+  // The client's first message has a 32-bit length, which is small, and then a startup code.
+  detect: (opening, isClient) =>
+    isClient && opening.readUInt16BE(0) === 0 && startupCodes.includes(opening.readUInt16BE(4)),
+  createReader: (listener) => new PostgresReader(listener),
+  // Kafka can begin with the same bytes.
+  isConfirmedBySession: true,
+  resembles: () => true,
+  driverPackage: 'pg',
+  errors: postgresErrors,
+  state: {
+    defaultPort: 5432,
+    dataFolderHint: 'use postgres(), or run initdb and postgres -D in the dataFolder',
+    load: () => import('./state.ts'),
+  },
+};

@@ -1,0 +1,119 @@
+/**
+ * Everything that dsp knows about one wire protocol. Each protocol implements this interface in its
+ * own folder, and other code asks the object instead of comparing protocol names.
+ */
+import type { ProtocolName, Sent } from '../wire/exchange.ts';
+import type { Access } from '../wire/sql-access.ts';
+import type { Dialect } from '../wire/tokens.ts';
+import type { Listener, ProtocolReader } from './common/reader.ts';
+import type { Redactable, Redacted } from './common/redaction.ts';
+import type { StateDriver } from './common/store.ts';
+
+/**
+ * The form of a protocol's requests and results. Stories and the scheduler rely on this form.
+ *
+ * - `sql`: a request is a statement in the protocol's `dialect`, and a result lists rows.
+ * - `key-value`: a request is a command name followed by keys and values, such as `SET n 5`.
+ * - `service-call`: a request is `METHOD target`, and a result starts with an HTTP status.
+ */
+export type Family = 'sql' | 'key-value' | 'service-call';
+
+export interface Protocol {
+  /** Wire logs and marks store this name, so it must never change. */
+  readonly name: ProtocolName;
+  readonly family: Family;
+  /** The schemes, without the colon, that identify the protocol in a role's `url`. */
+  readonly urlSchemes: readonly string[];
+
+  /**
+   * Whether a connection speaks this protocol, given its first six bytes and the side that sent
+   * them. Throws `Unreadable` for a variant that it recognises but cannot read.
+   */
+  detect(opening: Buffer, isClient: boolean): boolean;
+  /** Creates the reader for one connection. */
+  createReader(listener: Listener): ProtocolReader;
+  /** Whether `detect` also matches other protocols, so that only a session id confirms it. */
+  readonly isConfirmedBySession?: boolean;
+
+  /** Says what a request reads and writes. A request that may write counts as a write. */
+  classify(text: string): Access;
+  /** A faster equivalent of `classify(text).transaction`, which the tap needs for each request. */
+  transactionAfter?(text: string): Access['transaction'];
+  /** Whether a request that was stored without its protocol looks like one of this protocol. */
+  resembles(text: string): boolean;
+  /** Whether a request takes a job from a queue. */
+  isClaim?(text: string): boolean;
+  /** Whether a request waits on the server until a job arrives. */
+  isBlockingPop?(text: string): boolean;
+  /** Removes the secrets from a request, and says how to remove them from its result. */
+  redact(exchange: Redactable): Redacted;
+
+  /** Present for the `sql` family only. */
+  readonly dialect?: Dialect;
+  /** Whether a transaction can start without `BEGIN`, which only the server's reply then shows. */
+  readonly hasImplicitTransactions?: boolean;
+  /** The npm package through which a workload's SQL queries reach the server. */
+  readonly driverPackage?: string;
+  /** Adds the connection options that are safe only for a server that dsp started. */
+  trustedUrl?(url: string): string;
+  /** Whether `dsp explore` terminates TLS on the links from services to such a server. */
+  readonly isTlsTerminated?: boolean;
+
+  /** Absent if dsp injects no errors into the protocol. */
+  readonly errors?: ProtocolErrors;
+  /** Absent if `dsp explore` cannot restore the data of such a server. */
+  readonly state?: ProtocolState;
+}
+
+/** The code of an error as the server reports it: `40001`, `READONLY` or `503`. */
+export type ErrorCode = string;
+
+/** A request, with the facts that decide which errors a real server could return for it. */
+export interface ClassifiedRequest {
+  readonly exchange: Pick<Sent, 'text'>;
+  readonly access: Access;
+  /** Whether a transaction was open before the request. */
+  readonly isInTransaction: boolean;
+}
+
+/**
+ * The errors that dsp can inject. Only errors that a real server could return are offered, because
+ * a service need not handle the others.
+ */
+export interface ProtocolErrors {
+  /** Builds the server's error reply. Drivers match some messages, so those do not mention dsp. */
+  encode(code: ErrorCode, request: string): ErrorReply;
+  /** The errors that need no concurrent transaction. `500 after` lets the server do the work. */
+  outagesOf(request: ClassifiedRequest): string[];
+  /** Creates the tracker for one connection. */
+  trackConflicts?(): ConflictTracker;
+  /** Whether an error, given as its code or its text, rolls back the whole transaction. */
+  rollsBack?(error: string): boolean;
+  /** The error with which a replica would refuse the request, if any. */
+  readonly readOnlyErrorOf?: (request: ClassifiedRequest) => ErrorCode | undefined;
+  /** Whether a request asks if the server is a replica, as a pool's health check may. */
+  readonly asksForRole?: (text: string) => boolean;
+}
+
+export interface ErrorReply {
+  readonly bytes: Buffer;
+  /** The result that the protocol's reader reports for `bytes`. */
+  readonly text: string;
+}
+
+/** Follows the requests of one connection, to know which conflicts are possible. */
+export interface ConflictTracker {
+  /** Must be called for every request, before `conflictsOf`. */
+  follow(request: ClassifiedRequest): void;
+  /** The errors that a concurrent transaction could cause for the request. */
+  conflictsOf(request: ClassifiedRequest): ErrorCode[];
+}
+
+export interface ProtocolState {
+  /** A role that listens on this port is taken for a database, and must have a `url`. */
+  readonly defaultPort: number;
+  /** Tells the user how to keep the server's files inside the run. Ends with "the dataFolder". */
+  readonly dataFolderHint: string;
+  /** Imports the driver. Only `dsp explore` needs it, so other commands do not load it. */
+  load(): Promise<StateDriver>;
+}

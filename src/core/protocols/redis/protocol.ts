@@ -1,0 +1,30 @@
+/** The protocol of Redis and Valkey. */
+import type { Protocol } from '../protocol.ts';
+import { classifyCommand, resemblesCommand } from './classify.ts';
+import { redisErrors } from './errors.ts';
+import { RedisReader } from './reader.ts';
+import { redactCommand } from './redaction.ts';
+
+export const redis: Protocol = {
+  name: 'redis',
+  family: 'key-value',
+  urlSchemes: ['redis', 'valkey'],
+  // The client starts with an array, or with an inline PING.
+  detect: (opening, isClient) =>
+    isClient && /^(?:\*\d+\r|PING\r\n)/i.test(opening.toString('latin1')),
+  createReader: (listener) => new RedisReader(listener),
+  classify: classifyCommand,
+  // The command's name decides, and unlike the whole text it is usually in the cache.
+  transactionAfter: (text) => classifyCommand(text.split(' ', 1)[0]!).transaction,
+  resembles: resemblesCommand,
+  isClaim: (text) => /^(B?[LRSZ]M?POP|B?LMOVE|XREAD)/.test(text),
+  isBlockingPop: (text) => /^(B[LRZ]M?(POP|MOVE)|XREAD.* '?BLOCK\b)/i.test(text),
+  redact: redactCommand,
+  errors: redisErrors,
+  state: {
+    defaultPort: 6379,
+    dataFolderHint:
+      "use redis(), or pass --save '' --appendonly no, or set --dir to the dataFolder",
+    load: () => import('./state.ts'),
+  },
+};
