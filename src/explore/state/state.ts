@@ -1,61 +1,86 @@
-/** The databases of a cluster as one state, which can be compared and restored. */
+/**
+ * Combines the databases of a cluster into one `State`. An exploration uses it to see which rows a
+ * trial changed, and to undo those changes before the next trial.
+ *
+ * The work is done by stores, which each protocol implements in its folder of `src/core/protocols`.
+ * This module forwards each call to all stores, gives their tables unique names, and turns their
+ * errors into `Unexplorable`.
+ */
 import assert from 'node:assert';
 import { messageOf } from '../../core/errors.ts';
-import type { Row, RowChange, TableShape } from '../../core/model/explore.ts';
+import type { RowChange, TableShape } from '../../core/model/explore.ts';
 import type { NodeId } from '../../core/model/ids.ts';
+import { type Delta, expandDeltas } from '../../core/protocols/common/ledger.ts';
 import { SchemaChanged, type Store, type Table } from '../../core/protocols/common/store.ts';
 import { protocolOfUrl, restorableProtocols } from '../../core/protocols/registry.ts';
 import { Unexplorable, type State } from '../seams.ts';
-import { copies, type Delta } from '../../core/protocols/common/ledger.ts';
 
-interface Located {
+interface Server {
+  readonly node: NodeId;
+  /** Logs in as a superuser. */
+  readonly url: string;
+}
+
+interface NodeStore {
   readonly node: NodeId;
   readonly store: Store;
 }
 
-/** The URLs are a superuser's. Servers of other kinds are left out of `nodes`. */
-export async function openState(servers: readonly { node: NodeId; url: string }[]): Promise<State> {
+/** Connects to the servers and starts tracking. Servers that cannot be restored are ignored. */
+export async function openState(servers: readonly Server[]): Promise<State> {
   await using stack = new AsyncDisposableStack();
-  const all: Located[] = [];
-  for (const protocol of restorableProtocols)
-    for (const { node, url } of servers.filter((each) => protocolOfUrl(each.url) === protocol)) {
-      const { openStores } = await protocol.state.load();
-      for (const store of await at(node, () => openStores(url, stack))) all.push({ node, store });
-    }
-  const names = tableNames(all);
-  const each = async (work: (store: Store) => Promise<void> | void): Promise<void> => {
-    for (const { node, store } of all) await at(node, async () => work(store));
+  const stores = await openAllStores(servers, stack);
+  const names = uniqueTableNames(stores);
+  const forEachStore = async (work: (store: Store) => Promise<void> | void): Promise<void> => {
+    for (const { node, store } of stores) await orUnexplorable(node, async () => work(store));
   };
-  let depth = 0;
+  let addedCheckpoints = 0;
   const connections = stack.move();
   return {
-    tables: Object.fromEntries(all.flatMap(({ store }) => shapesOf(store.tables, names))),
-    nodes: [...new Set(all.map(({ node }) => node))],
+    tables: Object.fromEntries(stores.flatMap(({ store }) => tableShapes(store.tables, names))),
+    nodes: [...new Set(stores.map(({ node }) => node))],
     async changes() {
-      await each((store) => store.ledger && store.sync());
-      const deltas = all.flatMap(({ store }) => store.ledger?.deltas ?? []);
+      await forEachStore((store) => store.ledger && store.sync());
+      const deltas = stores.flatMap(({ store }) => store.ledger?.deltas ?? []);
       return rowChanges(deltas, names);
     },
-    reset: () => each((store) => store.reset()),
+    reset: () => forEachStore((store) => store.reset()),
     async checkpoint() {
-      await each((store) => store.sync());
-      await each((store) => store.checkpoint());
-      depth++;
+      await forEachStore((store) => store.sync());
+      await forEachStore((store) => store.checkpoint());
+      addedCheckpoints++;
     },
     async rollBack() {
-      assert(depth-- > 0, 'the first checkpoint cannot be dropped');
-      await each((store) => store.reset());
-      await each((store) => store.dropCheckpoint());
+      assert(addedCheckpoints-- > 0, 'the first checkpoint cannot be dropped');
+      await forEachStore((store) => store.reset());
+      await forEachStore((store) => store.dropCheckpoint());
     },
     async isBlocked(node, session) {
-      const store = all.find((located) => located.node === node)?.store;
-      return await at(node, async () => store?.isBlocked?.(session) ?? false);
+      const store = stores.find((each) => each.node === node)?.store;
+      return await orUnexplorable(node, async () => store?.isBlocked?.(session) ?? false);
     },
     [Symbol.asyncDispose]: () => connections.disposeAsync(),
   };
 }
 
-async function at<Result>(node: NodeId, work: () => Promise<Result>): Promise<Result> {
+/** Returns the stores in the registry's order, which is the order in which they are reset. */
+async function openAllStores(
+  servers: readonly Server[],
+  stack: AsyncDisposableStack,
+): Promise<NodeStore[]> {
+  const stores: NodeStore[] = [];
+  for (const protocol of restorableProtocols)
+    for (const { node, url } of servers) {
+      if (protocolOfUrl(url) !== protocol) continue;
+      const { openStores } = await protocol.state.load();
+      const opened = await orUnexplorable(node, () => openStores(url, stack));
+      stores.push(...opened.map((store) => ({ node, store })));
+    }
+  return stores;
+}
+
+/** Runs `work` on a node's store, and rethrows any error as an `Unexplorable`. */
+async function orUnexplorable<Result>(node: NodeId, work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();
   } catch (cause) {
@@ -65,44 +90,58 @@ async function at<Result>(node: NodeId, work: () => Promise<Result>): Promise<Re
   }
 }
 
-type Names = ReadonlyMap<Table, string>;
+type TableNames = ReadonlyMap<Table, string>;
 
-/** A name has those parts of the path in which its namesakes differ. */
-function tableNames(all: readonly Located[]): Names {
-  const tables = all.flatMap(({ node, store }) =>
-    store.tables.map((table) => ({ table, scope: [node, ...table.path.slice(0, 2)] })),
+/**
+ * Gives each table its bare name. Tables that share a name are qualified with those of node,
+ * database and schema in which they differ: `shop.users` and `billing.users`.
+ */
+function uniqueTableNames(stores: readonly NodeStore[]): TableNames {
+  const tables = stores.flatMap(({ node, store }) =>
+    store.tables.map((table) => {
+      const [database, schema, bareName] = table.path;
+      return { table, bareName, qualifiers: [node, database, schema] };
+    }),
   );
   const names = new Map<Table, string>();
-  for (const [name, group] of Map.groupBy(tables, ({ table }) => table.path[2])) {
-    const differs = [0, 1, 2].map((i) => new Set(group.map(({ scope }) => scope[i])).size > 1);
-    for (const { table, scope } of group)
-      names.set(table, [...scope.filter((part, i) => part && differs[i]), name].join('.'));
+  for (const [bareName, namesakes] of Map.groupBy(tables, (each) => each.bareName)) {
+    const differsAt = (index: number): boolean =>
+      new Set(namesakes.map(({ qualifiers }) => qualifiers[index])).size > 1;
+    for (const { table, qualifiers } of namesakes) {
+      const needed = qualifiers.filter((qualifier, index) => qualifier && differsAt(index));
+      names.set(table, [...needed, bareName].join('.'));
+    }
   }
   return names;
 }
 
-function shapesOf(tables: readonly Table[], names: Names): [string, TableShape][] {
-  const byId = new Map(tables.map((table) => [table.id, names.get(table)!]));
+/** Describes one store's tables by name. Their foreign keys then refer to names instead of ids. */
+function tableShapes(tables: readonly Table[], names: TableNames): [string, TableShape][] {
+  const nameById = new Map(tables.map((table) => [table.id, names.get(table)!]));
   return tables.map(({ id, key, times, generated, references }) => {
     const named = Object.entries(references).map(
-      ([from, to]) => [from, byId.get(to) ?? to] as const,
+      ([column, targetId]) => [column, nameById.get(targetId) ?? targetId] as const,
     );
-    return [byId.get(id)!, { key, times, generated, references: Object.fromEntries(named) }];
+    return [nameById.get(id)!, { key, times, generated, references: Object.fromEntries(named) }];
   });
 }
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** Pairs the images that share a key. Sorted by table and key. */
-function rowChanges(deltas: readonly Delta<Table>[], names: Names): RowChange[] {
+/**
+ * Turns removed and added rows into changes, sorted by table and key. A removed and an added row
+ * with the same primary key form one update. Rows without a primary key are never paired.
+ */
+function rowChanges(deltas: readonly Delta<Table>[], names: TableNames): RowChange[] {
   const changes = new Map<string, RowChange>();
-  for (const delta of [...copies(deltas, -1), ...copies(deltas, 1)]) {
-    const row: Row | undefined = delta.row?.();
+  for (const delta of [...expandDeltas(deltas, -1), ...expandDeltas(deltas, 1)]) {
+    const row = delta.row?.();
     if (row === undefined) continue;
     const table = names.get(delta.table)!;
     const key = delta.table.key.map((column) => row[column]);
     const id = JSON.stringify([table, key.length > 0 ? key : [row, changes.size]]);
-    changes.set(id, { table, ...changes.get(id), [delta.count < 0 ? 'before' : 'after']: row });
+    const side = delta.count < 0 ? 'before' : 'after';
+    changes.set(id, { table, ...changes.get(id), [side]: row });
   }
   return [...changes.keys()].toSorted(collator.compare).map((id) => changes.get(id)!);
 }

@@ -5,8 +5,9 @@ import { roleOf } from '../../core/model/topology.ts';
 import { isStore, storeProtocolOf } from './refusals.ts';
 
 /**
- * Those from services to MySQL. A client that verifies its server fails on such a link, so the
- * links whose statements are not explored stay as they are: those of jobs and of replicas.
+ * Selects the links from services to databases whose protocol has `isTlsTerminated`. A client that
+ * verifies its server's certificate fails on such a link. So the links of jobs and replicas, whose
+ * statements are not explored, stay encrypted.
  */
 export function decryptedLinks(deployment: Deployment): (link: Link) => boolean {
   const isService = (node: NodeId): boolean =>

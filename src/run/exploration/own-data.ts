@@ -1,6 +1,7 @@
 /**
- * An exploration installs triggers and rewrites rows, so each database must be the run's own. A
- * role's command can name any folder or forward to any server, so the server itself is asked.
+ * Refuses to explore a database that does not belong to the run, because an exploration installs
+ * triggers and rewrites rows. A role's command can name any folder or forward to any server, so the
+ * check asks the server for its uptime and its files.
  */
 import { messageOf, usageError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -13,10 +14,10 @@ import type { Origin } from '../../core/protocols/common/store.ts';
 import { urlAt } from '../phases/actions-run.ts';
 import { isStore } from './refusals.ts';
 
-/** Servers count their uptime in whole seconds, or from the start of one. */
+/** Allows for servers that round their uptime or their start time to whole seconds. */
 const uptimeSlackSeconds = 2;
 
-/** Create it just before the cluster starts. */
+/** Call this just before the cluster starts: uptimes are compared with the time of the call. */
 export function ownDataGuard(deployment: Deployment): StartGuard {
   const { system, topology } = deployment;
   const startMs = performance.now();
@@ -35,7 +36,7 @@ export function ownDataGuard(deployment: Deployment): StartGuard {
       } catch (cause) {
         // A job or `setUp` may still create the account.
         if (when === 'at-start') return;
-        throw cannotAsk(guarded.node, cause);
+        throw originUnreadable(guarded.node, cause);
       }
       const role = roleOf(topology, guarded.node)!.name;
       if (origin.uptimeSeconds > (performance.now() - startMs) / 1000 + uptimeSlackSeconds)
@@ -62,7 +63,7 @@ function refuseForeignFiles(
   );
 }
 
-const cannotAsk = (node: NodeId, cause: unknown): Unexplorable =>
+const originUnreadable = (node: NodeId, cause: unknown): Unexplorable =>
   new Unexplorable(
     'not-restored',
     `cannot track and restore the data of ${node}: ${messageOf(cause)}; give its role an adminUrl with a superuser's name and password`,

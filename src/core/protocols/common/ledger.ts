@@ -1,22 +1,26 @@
 /**
- * The net change of rows since each checkpoint. A table is a multiset of row images, so neither
- * keys nor the order of writes matter: an update counts -1 for one image and +1 for another.
+ * Counts the net change of a database's rows since each checkpoint.
+ *
+ * An image is a string from which a row can be restored exactly. The ledger treats a table as a
+ * multiset of images, so neither keys nor the order of writes matter: an update counts -1 for the
+ * old image and +1 for the new one, and a change that is undone cancels out.
  */
 import type { Row } from '../../model/explore.ts';
 
 export interface Delta<Table> {
   readonly table: Table;
-  /** Restores the row exactly. */
   readonly image: string;
+  /** The number of rows with this image that were added, or removed if it is negative. */
   readonly count: number;
-  /** Absent if it is not compared. */
+  /** Parses the image. Absent if the row is restored but not compared between trials. */
   readonly row?: () => Row;
 }
 
 export class Ledger<Table extends { readonly id: string }> {
+  /** The changes after each checkpoint, oldest first, by table and image. */
   readonly #levels = [new Map<string, Delta<Table>>()];
 
-  /** Since the newest checkpoint. */
+  /** The changes since the newest checkpoint. */
   get deltas(): Delta<Table>[] {
     return [...this.#levels.at(-1)!.values()];
   }
@@ -33,13 +37,14 @@ export class Ledger<Table extends { readonly id: string }> {
     this.#levels.push(new Map());
   }
 
+  /** Merges the changes since the newest checkpoint into those of the previous one. */
   dropCheckpoint(): void {
     for (const delta of this.#levels.pop()!.values()) this.add(delta);
   }
 }
 
-/** Each delta with this sign, as often as it counts. */
-export const copies = <Table>(deltas: readonly Delta<Table>[], sign: 1 | -1): Delta<Table>[] =>
+/** Returns one element for each row that was added (`sign` 1) or removed (`sign` -1). */
+export const expandDeltas = <Table>(deltas: readonly Delta<Table>[], sign: 1 | -1): Delta<Table>[] =>
   deltas.flatMap((delta) => Array.from({ length: delta.count * sign }, () => delta));
 
 /** Parses JSON. Numbers that a double cannot hold become strings. */
@@ -51,5 +56,6 @@ export const parseExactly = (json: string): unknown =>
     return isSafe && digitsOf(source) === digitsOf(String(value)) ? value : source;
   });
 
+/** The significant digits of a number, without sign, point and exponent. */
 const digitsOf = (number: string): string =>
   number.replaceAll(/e.*|\D/gi, '').replaceAll(/^0+|0+$/g, '');

@@ -1,49 +1,57 @@
-/** What the state needs from one database. */
+/**
+ * What a protocol implements so that `dsp explore` can compare and restore a server's data.
+ * `src/explore/state` combines the stores of all servers.
+ */
 import type { TableShape } from '../../model/explore.ts';
 import type { Ledger } from './ledger.ts';
 
 /** The exports of a protocol's `state.ts`. */
 export interface StateDriver {
-  readonly openStores: OpenServer;
+  readonly openStores: OpenStores;
   readonly readOrigin: ReadOrigin;
 }
 
+/** Tracks the changes to one database, and undoes them. Opening it takes the first checkpoint. */
 export interface Store {
   readonly tables: readonly Table[];
-  /** Absent if its data is restored, but not compared. */
+  /** The changed rows. Absent if the data is restored but not compared between trials. */
   readonly ledger?: Ledger<Table>;
-  /** Catches up with what has been committed. */
+  /** Reads the changes that were committed since the last call. */
   sync(): Promise<void>;
-  /** Follows a `sync`. */
+  /** Makes the current data the target of `reset`. The caller calls `sync` first. */
   checkpoint(): Promise<void> | void;
+  /** Makes the previous checkpoint the target of `reset` again. */
   dropCheckpoint(): void;
+  /** Restores the data of the newest checkpoint. */
   reset(): Promise<void>;
+  /** Whether the server's session with this id is waiting for a lock. */
   isBlocked?(session: number): Promise<boolean>;
 }
 
-/** Registers its connections in `stack`. */
-export type OpenServer = (url: string, stack: AsyncDisposableStack) => Promise<Store[]>;
+/** Opens the stores of one server, and adds their connections to `stack` for closing. */
+export type OpenStores = (url: string, stack: AsyncDisposableStack) => Promise<Store[]>;
 
-/** What shows whether a server belongs to the run. */
+/** The facts that show whether the run started a server and owns its files. */
 export interface Origin {
   readonly uptimeSeconds: number;
-  /** The files and folders to which it writes data, as absolute paths in its own view. */
+  /** The files and folders to which the server writes data, as absolute paths that it sees. */
   readonly paths: readonly string[];
 }
 
-/** Changes nothing. Without `needsPaths`, the paths may be left out. */
+/** Must not change the server. If `needsPaths` is false, `paths` may be empty. */
 export type ReadOrigin = (url: string, needsPaths: boolean) => Promise<Origin>;
 
-/** Its `references` are ids. */
+/** A table as its store knows it. The values of `references` are table ids, not names. */
 export interface Table extends TableShape {
   readonly id: string;
   /** Database, schema and name. A partition has the path of its root. */
   readonly path: readonly [string, string, string];
 }
 
+/** The timeout for a store's own statements. */
 export const statementMsMax = 60_000;
 
-/** Each line describes one object, and has its name before a tab. */
+/** Throws if the schemas differ. Each line describes one object: its name, a tab, and details. */
 export function requireSameSchema(before: ReadonlySet<string>, after: ReadonlySet<string>): void {
   const [line] = after.symmetricDifference(before);
   if (line !== undefined) throw new SchemaChanged(line.split('\t')[0]!);

@@ -1,20 +1,20 @@
-/** dsp's own connection to a MySQL or MariaDB server of the run. */
+/** Opens dsp's administrative connection to a MySQL or MariaDB server of the run. */
 import type { Query } from './state-sql.ts';
 import { statementMsMax } from '../common/store.ts';
 
-/** A server or an account that requires TLS refuses a plain login with one of these. */
-const mayNeedTls = new Set([1045, 3159]);
+/** The error numbers with which a server or an account that requires TLS refuses a plain login. */
+const tlsRequiredErrors = new Set([1045, 3159]);
 
 export async function connectMysql(url: string, stack: AsyncDisposableStack): Promise<Query> {
   const { createConnection } = await import('mysql2/promise');
   const options = { uri: url, multipleStatements: true };
   const connection = await createConnection(options).catch((error: unknown) => {
-    if (!mayNeedTls.has((error as { errno: number }).errno)) throw error;
+    if (!tlsRequiredErrors.has((error as { errno: number }).errno)) throw error;
     // The server has just generated its certificate, so nothing could verify it.
     const ssl = { rejectUnauthorized: false };
     return createConnection({ ...options, ssl }).catch(() => Promise.reject(error));
   });
-  // An error of the connection also rejects its queries.
+  // A connection error also rejects the pending queries, which report it.
   connection.on('error', () => {});
   stack.defer(() => connection.destroy());
   return async <Result>(text: string): Promise<Result[]> =>

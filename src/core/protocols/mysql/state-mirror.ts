@@ -1,24 +1,29 @@
 /**
- * A copy of MySQL's rows. Cascades and TRUNCATE fire no triggers, so nothing else could tell what
- * they removed. Rows that may have changed are marked, read again, and compared with the copy.
+ * Keeps a copy of all rows of a MySQL server in memory. Cascades and TRUNCATE fire no triggers, so
+ * only a copy can show what they removed.
+ *
+ * The store marks the rows that may have changed. `refresh` reads those again, and adds their
+ * differences from the copy to the ledger.
  */
 import { Ledger } from '../common/ledger.ts';
 import { rowOf, select, type MysqlTable, type Query, type StoredRow } from './state-sql.ts';
 
-/** As a key. It is also the only key of a table that has no primary key. */
+/** The key that stands for a whole table. All rows of a table without a primary key have it. */
 export const allRows = '';
 
 export class Mirror {
   readonly ledger = new Ledger<MysqlTable>();
+  /** The copy, by table and primary key. */
   readonly #rows = new Map<MysqlTable, Map<string, readonly StoredRow[]>>();
-  /** The keys of the rows that have this token among their `parents`. */
-  readonly #holders = new Map<string, Set<string>>();
+  /** For each foreign key token (see `StoredRow`), the keys of the child rows that have it. */
+  readonly #childKeys = new Map<string, Set<string>>();
   readonly #marked = new Map<MysqlTable, Set<string>>();
 
   mark(table: MysqlTable, key: string): void {
     this.#marked.set(table, (this.#marked.get(table) ?? new Set<string>()).add(key));
   }
 
+  /** Marks the rows that a cascade from this row would reach, directly or through other rows. */
   markDescendants(table: MysqlTable, key: string): void {
     const queue = new Map(
       this.#rows
@@ -28,13 +33,15 @@ export class Mirror {
     );
     for (const [row, { children }] of queue)
       for (const [i, { child }] of children.entries())
-        for (const holder of this.#holders.get(row.children.split(';')[i]!) ?? []) {
-          this.mark(child, holder);
-          for (const next of this.#rows.get(child)!.get(holder)!) queue.set(next, child);
+        for (const childKey of this.#childKeys.get(row.children.split(';')[i]!) ?? []) {
+          this.mark(child, childKey);
+          for (const next of this.#rows.get(child)!.get(childKey)!) queue.set(next, child);
         }
   }
 
-  /** A cascading update can give rows new keys, which only a scan finds. */
+  /**
+   * Marks all tables that a cascading update can reach. It may change keys, so they are scanned.
+   */
   markDescendantTables(table: MysqlTable): void {
     const queue = new Set(table.children);
     for (const { child } of queue) {
@@ -43,37 +50,38 @@ export class Mirror {
     }
   }
 
-  /** The first read of a table does not count as a change. */
+  /** Reads the marked rows and records their changes. A table's first read is not a change. */
   async refresh(query: Query): Promise<void> {
     for (const [table, marked] of this.#marked) {
       const isWhole = marked.has(allRows) || marked.size > 1000;
       const rows = await query<StoredRow>(select(table, isWhole ? [allRows] : [...marked]));
       this.#marked.delete(table);
       const found = Map.groupBy(rows, ({ rowKey }) => rowKey);
-      const isFirst = !this.#rows.has(table);
-      if (isFirst) this.#rows.set(table, new Map());
+      const isFirstRead = !this.#rows.has(table);
+      if (isFirstRead) this.#rows.set(table, new Map());
       const known = this.#rows.get(table)!;
       for (const key of new Set([...(isWhole ? known.keys() : marked), ...found.keys()])) {
         if (!found.has(key)) this.markDescendants(table, key);
-        for (const row of known.get(key) ?? []) this.#count(table, row, -1, isFirst);
-        for (const row of found.get(key) ?? []) this.#count(table, row, 1, isFirst);
+        for (const row of known.get(key) ?? []) this.#record(table, row, -1, isFirstRead);
+        for (const row of found.get(key) ?? []) this.#record(table, row, 1, isFirstRead);
         if (found.has(key)) known.set(key, found.get(key)!);
         else known.delete(key);
       }
     }
   }
 
-  #count(
+  /** Records that a row was added (`count` 1) or removed (-1). */
+  #record(
     table: MysqlTable,
     { rowKey, image, parents }: StoredRow,
     count: number,
-    isFirst: boolean,
+    isFirstRead: boolean,
   ): void {
-    if (!isFirst) this.ledger.add({ table, image, count, row: () => rowOf(table, image) });
+    if (!isFirstRead) this.ledger.add({ table, image, count, row: () => rowOf(table, image) });
     for (const token of parents.split(';').filter(Boolean)) {
-      const holders = this.#holders.get(token) ?? new Set();
-      if (count > 0) this.#holders.set(token, holders.add(rowKey));
-      else if (holders.delete(rowKey) && holders.size === 0) this.#holders.delete(token);
+      const childKeys = this.#childKeys.get(token) ?? new Set();
+      if (count > 0) this.#childKeys.set(token, childKeys.add(rowKey));
+      else if (childKeys.delete(rowKey) && childKeys.size === 0) this.#childKeys.delete(token);
     }
   }
 }

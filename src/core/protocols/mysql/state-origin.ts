@@ -16,7 +16,7 @@ export const readOrigin: ReadOrigin = async (url, needsPaths) => {
   return { uptimeSeconds: Number(uptime!.Value), paths: needsPaths ? await pathsOf(query) : [] };
 };
 
-/** Each is empty or relative to `datadir` by default. */
+/** Server variables that name a folder. By default each is empty or relative to `datadir`. */
 const folderVariables = [
   'innodb_data_home_dir',
   'innodb_log_group_home_dir',
@@ -27,12 +27,12 @@ const folderVariables = [
 async function pathsOf(query: Query): Promise<string[]> {
   const rows = await query<Variable>('SHOW GLOBAL VARIABLES');
   const variables = new Map(rows.map((row) => [row.Variable_name, row.Value]));
-  // Tables with a DATA DIRECTORY, and general tablespaces.
+  // These files include tables with a DATA DIRECTORY, and general tablespaces.
   const files = await query<{ path: string }>(
     variables.get('version')!.includes('MariaDB')
       ? 'SELECT FILENAME path FROM information_schema.INNODB_SYS_TABLESPACES'
       : "SELECT FILE_NAME path FROM information_schema.FILES WHERE FILE_TYPE <> 'TEMPORARY'",
-  ).catch(unlessUnknown);
+  ).catch(ignoreMissingCatalog);
   const binaryLog = variables.get('log_bin_basename');
   const paths = [
     '.',
@@ -43,8 +43,8 @@ async function pathsOf(query: Query): Promise<string[]> {
   return paths.flatMap((path) => (path ? [resolve(variables.get('datadir')!, path)] : []));
 }
 
-/** MariaDB before 10.6 has no such column, and a server may have turned the table's plugin off. */
-function unlessUnknown(error: unknown): [] {
+/** MariaDB before 10.6 lacks the column, and a server may have disabled the table's plugin. */
+function ignoreMissingCatalog(error: unknown): [] {
   const unknownColumn = 1054;
   const unknownTable = 1109;
   if ([unknownColumn, unknownTable].includes((error as { errno: number }).errno)) return [];

@@ -1,60 +1,73 @@
-/** What dsp reads from the catalog of MySQL and MariaDB, and the triggers that it installs. */
+/**
+ * The SQL with which `state.ts` reads the catalog of MySQL or MariaDB, installs its triggers, and
+ * reads and restores rows.
+ *
+ * A row's image is a comma-separated list of SQL literals, and its key is the same for its primary
+ * key. Strings are written in hexadecimal, so no literal contains a comma.
+ */
 import type { Row } from '../../model/explore.ts';
 import { parseExactly } from '../common/ledger.ts';
 import type { Table } from '../common/store.ts';
 
 export type Query = <Result>(text: string) => Promise<Result[]>;
 
+/** `owner` is the column's table, and `role` is `PRI` for a part of the primary key. */
 type Column = Readonly<
   Record<'db' | 'owner' | 'name' | 'type' | 'role' | 'extra' | 'engine', string>
 > & {
   readonly collation: string | null;
 };
 
-/** Its id is its quoted name. An image is a list of SQL literals, none of which has a comma. */
+/** The `id` is the quoted name of the database and the table. */
 export interface MysqlTable extends Table {
   readonly columns: readonly Column[];
-  /** The cascading foreign keys that it has, and those that point to it. */
+  /** The cascading foreign keys of this table. */
   readonly parents: Cascade[];
+  /** The cascading foreign keys that refer to this table. */
   readonly children: Cascade[];
 }
 
+/** One end of a foreign key with a CASCADE or SET rule. Both ends have the same `index`. */
 interface Cascade {
   readonly index: number;
   readonly child: MysqlTable;
   readonly columns: readonly Column[];
 }
 
-const mode = "sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'";
+const sqlMode = "sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'";
 
-export const install = `SET @dsp_undo = 1, ${mode}, time_zone = '+00:00', foreign_key_checks = 0,
+/** Configures dsp's session and creates the log. Triggers do nothing while `@dsp_undo` is set. */
+export const install = `SET @dsp_undo = 1, ${sqlMode}, time_zone = '+00:00', foreign_key_checks = 0,
     autocommit = 1, sql_safe_updates = 0, lock_wait_timeout = 2, innodb_lock_wait_timeout = 1,
     wait_timeout = 2000000, GLOBAL innodb_flush_log_at_trx_commit = 2, GLOBAL sync_binlog = 0;
   SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED;
   CREATE DATABASE _dsp;
   CREATE TABLE _dsp.log (id bigint unsigned PRIMARY KEY, source int, rowKey text, event char(6)) ENGINE InnoDB`;
 
-const ofUser = "NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', '_dsp')";
+const isUserSchema = "NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', '_dsp')";
 const quoted = (...names: string[]): string =>
   names.map((name) => `\`${name.replaceAll('`', '``')}\``).join('.');
 
+/** Reads the user's tables with their columns and foreign keys. */
 export async function readTables(query: Query): Promise<MysqlTable[]> {
-  const all = await query<Column>(`SELECT TABLE_SCHEMA db, TABLE_NAME owner, COLUMN_NAME name,
+  const allColumns =
+    await query<Column>(`SELECT TABLE_SCHEMA db, TABLE_NAME owner, COLUMN_NAME name,
       DATA_TYPE type, COLUMN_KEY role, COLLATION_NAME \`collation\`, ENGINE engine,
       CONCAT(EXTRA, IF(LOWER(COLUMN_DEFAULT) RLIKE '(uuid|rand|nextval)[a-z0-9_]*[(]', ' auto_increment', '')) extra
     FROM information_schema.COLUMNS JOIN information_schema.TABLES USING (TABLE_SCHEMA, TABLE_NAME)
-    WHERE TABLE_SCHEMA ${ofUser} AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY ORDINAL_POSITION`);
-  type Link = Record<
+    WHERE TABLE_SCHEMA ${isUserSchema} AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY ORDINAL_POSITION`);
+  type ForeignKeyColumn = Record<
     'db' | 'owner' | 'id' | 'name' | 'toDb' | 'toTable' | 'toName' | 'rules',
     string
   >;
-  const links = await query<Link>(`SELECT TABLE_SCHEMA db, TABLE_NAME owner, CONSTRAINT_NAME id,
+  const foreignKeyColumns =
+    await query<ForeignKeyColumn>(`SELECT TABLE_SCHEMA db, TABLE_NAME owner, CONSTRAINT_NAME id,
       COLUMN_NAME name, REFERENCED_TABLE_SCHEMA toDb, k.REFERENCED_TABLE_NAME toTable,
       REFERENCED_COLUMN_NAME toName, CONCAT(UPDATE_RULE, DELETE_RULE) rules
     FROM information_schema.KEY_COLUMN_USAGE k JOIN information_schema.REFERENTIAL_CONSTRAINTS
     USING (CONSTRAINT_SCHEMA, TABLE_NAME, CONSTRAINT_NAME) WHERE REFERENCED_COLUMN_NAME IS NOT NULL`);
   const tables = new Map<string, MysqlTable & { references: Record<string, string> }>();
-  for (const [id, columns] of Map.groupBy(all, ({ db, owner }) => quoted(db, owner))) {
+  for (const [id, columns] of Map.groupBy(allColumns, ({ db, owner }) => quoted(db, owner))) {
     const names = (field: 'role' | 'type' | 'extra', pattern: RegExp): string[] =>
       columns.filter((column) => pattern.test(column[field])).map(({ name }) => name);
     tables.set(id, {
@@ -69,8 +82,8 @@ export async function readTables(query: Query): Promise<MysqlTable[]> {
       children: [],
     });
   }
-  const keys = Map.groupBy(links, ({ db, owner, id }) => quoted(db, owner, id));
-  for (const [index, parts] of [...keys.values()].entries()) {
+  const foreignKeys = Map.groupBy(foreignKeyColumns, ({ db, owner, id }) => quoted(db, owner, id));
+  for (const [index, parts] of [...foreignKeys.values()].entries()) {
     const { db, owner, toDb, toTable, rules } = parts[0]!;
     const child = tables.get(quoted(db, owner));
     const parent = tables.get(quoted(toDb, toTable));
@@ -90,6 +103,7 @@ export async function readTables(query: Query): Promise<MysqlTable[]> {
 const columnOf = ({ columns }: MysqlTable, wanted: string): Column =>
   columns.find(({ name }) => name.toLowerCase() === wanted.toLowerCase())!;
 
+/** Lists the objects of the schema, so that a change can be detected. */
 export const schema = [
   ['COLUMNS', 'TABLE_SCHEMA', 'TABLE_NAME, COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE, COLUMN_DEFAULT'],
   ['STATISTICS', 'TABLE_SCHEMA', 'TABLE_NAME, INDEX_NAME, COLUMN_NAME'],
@@ -100,32 +114,38 @@ export const schema = [
 ]
   .map(
     ([view, db, fields]) =>
-      `SELECT ${fields}, ${db} FROM information_schema.${view} WHERE ${db} ${ofUser}`,
+      `SELECT ${fields}, ${db} FROM information_schema.${view} WHERE ${db} ${isUserSchema}`,
   )
   .join(';');
 
-/** Triggers cannot be turned off, so each of the user's is created again with a condition. */
+/**
+ * Recreates the user's triggers with a condition, so that they do not fire while dsp restores rows.
+ * MySQL cannot disable a trigger.
+ */
 export async function guardTriggers(query: Query): Promise<void> {
   const guard = 'IF @dsp_undo IS NULL THEN';
   const triggers = await query<Record<'db' | 'name' | 'body', string>>(`SELECT TRIGGER_SCHEMA db,
     TRIGGER_NAME name, ACTION_STATEMENT body FROM information_schema.TRIGGERS
-    WHERE TRIGGER_SCHEMA ${ofUser} AND TRIGGER_NAME NOT LIKE '~dsp%' ORDER BY ACTION_ORDER`);
+    WHERE TRIGGER_SCHEMA ${isUserSchema} AND TRIGGER_NAME NOT LIKE '~dsp%' ORDER BY ACTION_ORDER`);
   if (triggers.every(({ body }) => body.includes(guard))) return;
   for (const { db, name, body } of triggers) {
-    const shown = (
+    const definition = (
       await query<Record<string, string>>(`SHOW CREATE TRIGGER ${quoted(db, name)}`)
     )[0]!;
-    const original = shown['SQL Original Statement']!;
+    const original = definition['SQL Original Statement']!;
     const guarded = original.replace(
       /(\bFOR\s+EACH\s+ROW\b)(.*?)[\s;]*$/is,
       `$1 ${guard} $2\n; END IF`,
     );
     await query(`USE ${quoted(db)}; DROP TRIGGER ${quoted(name)};
-      SET sql_mode = '${shown['sql_mode']}'; ${body.includes(guard) ? original : guarded}; SET ${mode}`);
+      SET sql_mode = '${definition['sql_mode']}'; ${body.includes(guard) ? original : guarded}; SET ${sqlMode}`);
   }
 }
 
-/** An update is a `MOVE` if it changes a column that a cascade follows. */
+/**
+ * Returns the statements that create a table's logging triggers. An update is logged as `MOVE` if
+ * it changes a column that a cascading foreign key refers to.
+ */
 export function watch(table: MysqlTable, index: number): string[] {
   const referenced = table.children.flatMap(({ columns }) => columns);
   const update = `IF(${imageOf(referenced, 'OLD.')} = ${imageOf(referenced, 'NEW.')}, 'UPDATE', 'MOVE')`;
@@ -144,7 +164,7 @@ export function watch(table: MysqlTable, index: number): string[] {
   );
 }
 
-/** An expression for the literal of a column's value, which is the same in every session. */
+/** Returns a SQL expression that writes a column's value as a literal, alike in every session. */
 function literalOf({ name, type }: Column, row = ''): string {
   const value = row + quoted(name);
   if (/^(float|double)/.test(type)) return `${value} + 0e0`;
@@ -155,10 +175,10 @@ function literalOf({ name, type }: Column, row = ''): string {
   return `CONCAT('_utf8mb4 X''', HEX(CONVERT(${type === 'timestamp' ? utc : value} USING utf8mb4)), '''')`;
 }
 
-const joined = (parts: readonly string[], by = ','): string =>
+const joined = (parts: readonly string[], separator = ','): string =>
   parts.length === 0
     ? "''"
-    : `CONCAT_WS('${by}', ${parts.map((part) => `IFNULL(CONCAT(${part}), 'NULL')`).join()})`;
+    : `CONCAT_WS('${separator}', ${parts.map((part) => `IFNULL(CONCAT(${part}), 'NULL')`).join()})`;
 
 const imageOf = (columns: readonly Column[], row = ''): string =>
   joined(columns.map((column) => literalOf(column, row)));
@@ -169,10 +189,14 @@ const keyOf = (table: MysqlTable, row = ''): string =>
     row,
   );
 
-/** A row's `parents` and its parent's `children` share a token, which follows the collation. */
+/**
+ * A row as `select` returns it. `parents` and `children` have one token for each cascading foreign
+ * key, separated by semicolons. A child row and its parent have the same token, also if their
+ * values are equal only under the column's collation.
+ */
 export type StoredRow = Readonly<Record<'rowKey' | 'image' | 'parents' | 'children', string>>;
 
-/** The empty key stands for all rows. */
+/** Selects the `StoredRow`s with these keys. The empty key selects all rows. */
 export function select(table: MysqlTable, keys: readonly string[]): string {
   const weight = (column: Column): string =>
     column.collation ? `HEX(WEIGHT_STRING(RTRIM(${quoted(column.name)})))` : literalOf(column);
@@ -182,16 +206,18 @@ export function select(table: MysqlTable, keys: readonly string[]): string {
       ';',
     );
   return `SELECT ${keyOf(table)} rowKey, ${imageOf(table.columns)} image, ${tokens(table.parents)} parents,
-    ${tokens(table.children)} children FROM ${table.id} WHERE ${keys.map((key) => matching(table, key) || 'TRUE').join(' OR ')}`;
+    ${tokens(table.children)} children FROM ${table.id} WHERE ${keys.map((key) => keyCondition(table, key) || 'TRUE').join(' OR ')}`;
 }
 
-const matching = (table: MysqlTable, key: string): string =>
+/** Returns the condition for a primary key, or an empty string for the empty key. */
+const keyCondition = (table: MysqlTable, key: string): string =>
   key &&
   key
     .split(',')
     .map((value, i) => `${quoted(table.key[i]!)} = ${value}`)
     .join(' AND ');
 
+/** Extracts the primary key from an image. */
 export const keyIn = ({ columns }: MysqlTable, image: string): string =>
   image
     .split(',')
@@ -199,10 +225,12 @@ export const keyIn = ({ columns }: MysqlTable, image: string): string =>
     .join();
 
 export function remove(table: MysqlTable, image: string): string {
-  const where = matching(table, keyIn(table, image)) || `${imageOf(table.columns)} = "${image}"`;
+  const where =
+    keyCondition(table, keyIn(table, image)) || `${imageOf(table.columns)} = "${image}"`;
   return `DELETE FROM ${table.id} WHERE ${where} LIMIT 1`;
 }
 
+/** Generated columns are left out, because they cannot be assigned. */
 export function insert({ id, columns }: MysqlTable, image: string): string {
   const assignments = image.split(',').map((value, i) => `${quoted(columns[i]!.name)} = ${value}`);
   return `INSERT INTO ${id} SET ${assignments.filter((_, i) => !/VIRTUAL|STORED/.test(columns[i]!.extra)).join()}`;

@@ -1,30 +1,36 @@
-/** MySQL and MariaDB: triggers log the keys of written rows, and a mirror has their old values. */
-import { copies, type Delta } from '../common/ledger.ts';
+/**
+ * Tracks and restores the data of a MySQL or MariaDB server for `dsp explore`.
+ *
+ * Triggers write the key of each changed row to a log table. `sync` empties the log, and the
+ * mirror, an in-memory copy of all rows, finds what changed. `reset` deletes the added rows and
+ * inserts the removed ones, in one transaction.
+ */
+import { expandDeltas, type Delta } from '../common/ledger.ts';
 import { connectMysql } from './state-connection.ts';
 import { allRows, Mirror } from './state-mirror.ts';
 import * as sql from './state-sql.ts';
-import { requireSameSchema, type OpenServer, type Store } from '../common/store.ts';
+import { requireSameSchema, type OpenStores, type Store } from '../common/store.ts';
 
 export { readOrigin } from './state-origin.ts';
 
-export const openStores: OpenServer = async (url, stack) => {
+export const openStores: OpenStores = async (url, stack) => {
   const query = await connectMysql(url, stack);
   await query(sql.install);
-  return [await new Server(query, await sql.readTables(query)).open()];
+  return [await new MysqlStore(query, await sql.readTables(query)).open()];
 };
 
-const errors = { duplicate: 1062, lockTimeout: 1205, deadlock: 1213 };
+const retriedErrors = { duplicate: 1062, lockTimeout: 1205, deadlock: 1213 };
 const attemptsMax = 30;
-/** A poller may insert rows as fast as they are undone. */
+/** Limits the passes of an undo, since a background job may insert rows as fast as they go. */
 const passesMax = 5;
 
-class Server implements Store {
+class MysqlStore implements Store {
   readonly tables: readonly sql.MysqlTable[];
   readonly #mirror = new Mirror();
   readonly ledger = this.#mirror.ledger;
   readonly #query: sql.Query;
   #schema: Set<string> | undefined;
-  #counters = new Set<string>();
+  #ddlCounters = new Set<string>();
 
   constructor(query: sql.Query, tables: readonly sql.MysqlTable[]) {
     this.#query = query;
@@ -41,7 +47,7 @@ class Server implements Store {
   checkpoint = (): void => this.ledger.checkpoint();
   dropCheckpoint = (): void => this.ledger.dropCheckpoint();
 
-  /** INNODB_TRX would not do: it is a cache, which stays stale while it is polled. */
+  /** Avoids INNODB_TRX, which is a cache that stays stale for as long as it is polled. */
   async isBlocked(session: number): Promise<boolean> {
     const [engine, waiting] = await this.#query<{ Status: string }>(`SHOW ENGINE INNODB STATUS;
       SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = ${session} AND STATE RLIKE '^(User|Waiting for .*) lock'`);
@@ -53,20 +59,23 @@ class Server implements Store {
   }
 
   async sync(): Promise<void> {
-    await this.#noticeDdl();
-    await this.#drain();
+    await this.#checkDdl();
+    await this.#drainLog();
   }
 
   async reset(): Promise<void> {
-    await this.#noticeDdl();
+    await this.#checkDdl();
     await this.#retry(async () => {
       // The lock waits for uncommitted writes.
-      await this.#drain('FOR UPDATE');
+      await this.#drainLog('FOR UPDATE');
       if (this.ledger.deltas.length > 0) await this.#undo();
     }, 'trx_lock_structs > 0');
   }
 
-  /** Restored rows stay locked, so each pass only has to undo what others wrote meanwhile. */
+  /**
+   * Undoes the ledger's changes. Restored rows stay locked, so each further pass only has to undo
+   * what other sessions wrote in the meantime.
+   */
   async #undo(): Promise<void> {
     const passes: Delta<sql.MysqlTable>[][] = [];
     const mark = (deltas: readonly Delta<sql.MysqlTable>[]): void => {
@@ -78,11 +87,11 @@ class Server implements Store {
         const { deltas } = this.ledger;
         passes.push(deltas);
         await this.#inBatches([
-          ...copies(deltas, 1).map(({ table, image }) => sql.remove(table, image)),
-          ...copies(deltas, -1).map(({ table, image }) => sql.insert(table, image)),
+          ...expandDeltas(deltas, 1).map(({ table, image }) => sql.remove(table, image)),
+          ...expandDeltas(deltas, -1).map(({ table, image }) => sql.insert(table, image)),
         ]);
         mark(deltas);
-        await this.#drain();
+        await this.#drainLog();
       }
       const undone = new Set(passes[0]!.map(({ table, image }) => table.id + image));
       const stuck = this.ledger.deltas.find(({ table, image }) => undone.has(table.id + image));
@@ -95,7 +104,8 @@ class Server implements Store {
     }
   }
 
-  async #drain(lock = ''): Promise<void> {
+  /** Empties the log, marks the logged rows in the mirror, and refreshes the mirror. */
+  async #drainLog(lock = ''): Promise<void> {
     type Entry = { id: string; source: number; rowKey: string; event: string };
     const entries = await this.#query<Entry>(
       `SELECT CONCAT(id) id, source, rowKey, event FROM _dsp.log ${lock}`,
@@ -107,42 +117,45 @@ class Server implements Store {
       // An insert may replace a row that a cascade has removed, with its children.
       else if (event !== 'UPDATE') this.#mirror.markDescendants(table, rowKey);
     }
-    // One by one, since a scan would wait for the entries of open transactions.
+    // Entries are deleted one by one, since a scan would wait for those of open transactions.
     await this.#inBatches(entries.map(({ id }) => `DELETE FROM _dsp.log WHERE id = ${id}`));
     await this.#mirror.refresh(this.#query);
   }
 
-  /** DDL fires no triggers, but the server counts it. */
-  async #noticeDdl(): Promise<void> {
-    const counters = await this.#lines(
+  /** Detects schema changes and TRUNCATE, which fire no triggers, by the server's counters. */
+  async #checkDdl(): Promise<void> {
+    const counters = await this.#queryLines(
       "SHOW GLOBAL STATUS WHERE Variable_name RLIKE '^Com_(truncate|alter|create|drop|rename)'",
     );
-    const changed = [...counters.difference(this.#counters)].join();
+    const changed = [...counters.difference(this.#ddlCounters)].join();
     if (changed) {
       await sql.guardTriggers(this.#query);
-      const schema = await this.#lines(sql.schema);
+      const schema = await this.#queryLines(sql.schema);
       requireSameSchema((this.#schema ??= schema), schema);
     }
-    this.#counters = counters;
-    // In other engines, a write outlasts the rollback of its log entry.
+    this.#ddlCounters = counters;
+    // Other engines have no rollback, so a write may remain although its log entry is gone.
     for (const table of this.tables)
       if (/truncate|alter_table/.test(changed) || table.columns[0]!.engine !== 'InnoDB')
         this.#mirror.mark(table, allRows);
   }
 
-  /** After a lock timeout, ends the old transactions that meet `isInTheWay`. */
-  async #retry(work: () => Promise<unknown>, isInTheWay: string, attempt = 1): Promise<void> {
+  /**
+   * Retries `work` after a conflict. After a lock timeout, it first kills the transactions that are
+   * older than a second and meet the SQL condition `blockerCondition`.
+   */
+  async #retry(work: () => Promise<unknown>, blockerCondition: string, attempt = 1): Promise<void> {
     try {
       await work();
     } catch (error) {
       const { errno } = error as { errno: number };
-      if (!Object.values(errors).includes(errno) || attempt === attemptsMax) throw error;
-      const leaked = `SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX WHERE ${isInTheWay}
+      if (!Object.values(retriedErrors).includes(errno) || attempt === attemptsMax) throw error;
+      const leaked = `SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX WHERE ${blockerCondition}
         AND trx_state = 'RUNNING' AND trx_started < CONVERT_TZ(NOW(), '+00:00', 'SYSTEM') - INTERVAL 1 SECOND`;
-      for (const id of errno === errors.lockTimeout ? await this.#lines(leaked) : [])
-        // It may have ended meanwhile.
+      for (const id of errno === retriedErrors.lockTimeout ? await this.#queryLines(leaked) : [])
+        // The session may have ended in the meantime.
         await this.#query(`KILL ${id}`).catch(() => {});
-      await this.#retry(work, isInTheWay, attempt + 1);
+      await this.#retry(work, blockerCondition, attempt + 1);
     }
   }
 
@@ -151,7 +164,8 @@ class Server implements Store {
       await this.#query(statements.slice(i, i + 50).join(';'));
   }
 
-  async #lines(text: string): Promise<Set<string>> {
+  /** Returns each row of a query as one line, with tabs between its values. */
+  async #queryLines(text: string): Promise<Set<string>> {
     return new Set((await this.#query<object>(text)).map((row) => Object.values(row).join('\t')));
   }
 }

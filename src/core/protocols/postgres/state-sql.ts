@@ -1,15 +1,19 @@
-/** What dsp reads from PostgreSQL's catalog, and the triggers that it installs. */
+/**
+ * The SQL with which `state.ts` reads PostgreSQL's catalog, installs its triggers and restores
+ * rows. A row's image is the row cast to text.
+ */
 import type { Table } from '../common/store.ts';
 
 export interface PostgresTable extends Table {
-  /** A table or partition, a partitioned table, or a materialized view. */
+  /** `r` is a table or partition, `p` a partitioned table, and `m` a materialized view. */
   readonly kind: 'r' | 'p' | 'm';
-  /** Quoted, like `columns`, which lists those that can be written. */
+  /** The quoted name. */
   readonly name: string;
+  /** The quoted names of the writable columns, separated by commas. */
   readonly columns: string | null;
 }
 
-/** With these, a row has the same text in every session. */
+/** These settings give a row the same text in every session. */
 const formats = [
   'search_path = pg_catalog',
   "timezone = 'UTC'",
@@ -20,7 +24,7 @@ const formats = [
   "lc_monetary = 'C'",
 ].map((setting) => `SET ${setting}`);
 
-/** The replica role turns off foreign keys, rules and the user's triggers. */
+/** Configures dsp's session. The replica role disables foreign keys, rules and user triggers. */
 export const session = `${formats.join(';')}; SET session_replication_role = replica;
   SET default_transaction_isolation = 'read committed'; SET default_transaction_read_only = off;
   SET synchronous_commit = off; SET jit = off; SET lock_timeout = '1s';
@@ -29,13 +33,14 @@ export const session = `${formats.join(';')}; SET session_replication_role = rep
 
 export const databases = 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate';
 
-/** The location of a built-in tablespace is empty, and that of an in-place one is relative. */
+/** Selects the `Origin`. Built-in and in-place tablespaces have no absolute path of their own. */
 export const origin = `SELECT extract(epoch FROM now() - pg_postmaster_start_time())::float8 AS "uptimeSeconds",
   current_setting('data_directory') || ARRAY(SELECT location FROM pg_tablespace,
     pg_tablespace_location(oid) location WHERE location LIKE '/%') AS paths`;
 
 const userSchemas = `(SELECT oid FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$|_dsp$)')`;
 
+/** Selects the user's tables and materialized views as `PostgresTable`s. */
 export const tables = `SELECT c.oid::text AS id, c.relkind AS kind, c.oid::regclass::text AS name,
     ARRAY[current_database(), nspname, root.relname]::text[] AS path, shape.*,
     (SELECT coalesce(json_object_agg(attname, confrelid::text), '{}') FROM pg_constraint
@@ -55,7 +60,10 @@ export const tables = `SELECT c.oid::text AS id, c.relkind AS kind, c.oid::regcl
     WHERE attrelid = root.oid AND attnum > 0) shape
   WHERE c.relkind IN ('r', 'p', 'm') AND c.relnamespace IN ${userSchemas}`;
 
-/** Unchanged by temporary tables, and by the idempotent DDL that services run when they start. */
+/**
+ * Selects one line for each object of the schema. Temporary tables do not change the lines, and
+ * neither does the idempotent DDL that services run when they start.
+ */
 export const schema = `SELECT concat_ws(chr(9), c.oid::regclass, CASE WHEN relkind IN ('r', 'm') THEN c.oid END,
     relrowsecurity, pg_get_expr(relpartbound, c.oid), CASE relkind WHEN 'v' THEN pg_get_viewdef(c.oid) END,
     ARRAY(SELECT (attnum, attname, atttypid, atttypmod, attnotnull) FROM pg_attribute
@@ -69,6 +77,16 @@ export const schema = `SELECT concat_ws(chr(9), c.oid::regclass, CASE WHEN relki
   UNION ALL SELECT concat_ws(chr(9), enumtypid::regtype, enumlabel) FROM pg_enum
   UNION ALL SELECT oid::regnamespace::text FROM ${userSchemas} n`;
 
+/**
+ * A result row of the prepared statement `drain`. Its `kind` says what it reports:
+ *
+ * - `row`: the row with this `image` and `ctid` was added or removed. `data` is its JSON.
+ * - `sequence`: a table was truncated while the sequence `id` had the value `image`.
+ * - `refresh`: the materialized view `id` was refreshed.
+ * - `ddl_command_end`, `table_rewrite`: DDL ran, or it rewrote the table `id`.
+ * - `databases`: `image` lists the server's databases. Every drain has this entry.
+ * - `full`: the log's file has grown, and should be truncated.
+ */
 export interface LogEntry {
   readonly kind:
     | 'row'
@@ -88,9 +106,12 @@ export interface LogEntry {
 const definer = `LANGUAGE plpgsql SECURITY DEFINER ${formats.join(' ')}`;
 
 /**
- * The service only appends to the log, so serializable transactions get no new conflicts. It has
- * no sequence, which would change `lastval()`. JSON cannot serve as the image: it confuses NULL
- * with JSON's null, and loses the bounds of arrays.
+ * Creates the log, the trigger functions, and the prepared statement `drain`, which empties the log
+ * and returns its net entries.
+ *
+ * The service only appends to the log, so serializable transactions get no new conflicts. The log
+ * has no sequence, because that would change `lastval()`. JSON cannot serve as the image: it
+ * confuses NULL with JSON's null, and loses the bounds of arrays.
  */
 export const install = `CREATE SCHEMA _dsp;
   CREATE UNLOGGED TABLE _dsp.log (kind text, id oid, image text COLLATE "C", data text COLLATE "C", tuple tid, sign int);
@@ -126,12 +147,13 @@ export const install = `CREATE SCHEMA _dsp;
     UNION ALL SELECT 'databases', '', string_agg(datname, ',' ORDER BY datname), '', NULL, 0 FROM (${databases}) d
     UNION ALL SELECT 'full', '', '', '', NULL, 0 WHERE pg_relation_size('_dsp.log') > 500000`;
 
-/** Triggers fire in the order of their names, so these come after the user's. */
+/** Creates a table's triggers. Triggers fire in name order, so `~` puts these after the user's. */
 export const watch = ({ name }: PostgresTable): string => `
   CREATE TRIGGER "~dsp_row" AFTER INSERT OR UPDATE OR DELETE ON ${name} FOR EACH ROW EXECUTE FUNCTION _dsp.on_row();
   CREATE TRIGGER "~dsp_truncate" BEFORE TRUNCATE ON ${name} EXECUTE FUNCTION _dsp.on_truncate();
   ALTER TABLE ${name} ENABLE ALWAYS TRIGGER "~dsp_row", ENABLE ALWAYS TRIGGER "~dsp_truncate"`;
 
+/** Creates the event triggers that log DDL. */
 export const watchSchema = ['ddl_command_end', 'table_rewrite']
   .map(
     (event) => `CREATE EVENT TRIGGER dsp_${event} ON ${event} EXECUTE FUNCTION _dsp.on_ddl();
@@ -141,13 +163,14 @@ export const watchSchema = ['ddl_command_end', 'table_rewrite']
 
 export const literal = (text: string): string => `E'${text.replaceAll(/['\\]/g, '$&$&')}'`;
 
+/** Inserts rows from `array`, a SQL expression for an array of images. */
 export const insert = ({ name, columns }: PostgresTable, array: string): string =>
   `INSERT INTO ${name} ${columns ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE
     SELECT ${columns ?? ''} FROM unnest(${array}::${name}[])`;
 
 /**
- * Another refresh would not restore a view that was stale at the checkpoint. It can only be
- * written as a table, which it is for a moment that no other transaction sees.
+ * Restores the content of a materialized view. A refresh would not restore a view that was stale at
+ * the checkpoint. A view cannot be written, so it becomes a table within the transaction.
  */
 export function refill(view: PostgresTable, content: string): string {
   const clear = `REFRESH MATERIALIZED VIEW ${view.name} WITH NO DATA`;
@@ -158,7 +181,7 @@ export function refill(view: PostgresTable, content: string): string {
     : clear;
 }
 
-/** Ends the transactions that have held write locks for a whole lock timeout. */
+/** Terminates the sessions whose transactions hold write locks and are older than a second. */
 export const endLeaked = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
   WHERE datname = current_database() AND xact_start < now() - interval '1s'
   AND pid IN (SELECT pid FROM pg_locks WHERE locktype = 'relation' AND mode <> 'AccessShareLock')`;

@@ -1,36 +1,41 @@
 /**
- * PostgreSQL: triggers log the image and the ctid of each row that is written. A reset deletes by
- * ctid, so it needs no key and no scan. Its writes are logged too: an empty ledger proves it.
+ * Tracks and restores the data of a PostgreSQL server for `dsp explore`, with one store for each of
+ * its databases.
+ *
+ * Triggers log the image and the ctid (physical address) of each written row, and `sync` moves the
+ * log into the ledger. `reset` deletes the added rows by ctid, which needs no key and no scan, and
+ * inserts the removed ones. These writes are logged too, so an empty ledger proves that the data is
+ * restored.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'pg';
 import type { Row } from '../../model/explore.ts';
-import { copies, Ledger, parseExactly, type Delta } from '../common/ledger.ts';
+import { expandDeltas, Ledger, parseExactly, type Delta } from '../common/ledger.ts';
 import * as sql from './state-sql.ts';
 import {
   requireSameSchema,
   SchemaChanged,
   statementMsMax,
-  type OpenServer,
+  type OpenStores,
   type Origin,
   type ReadOrigin,
   type Store,
 } from '../common/store.ts';
 
-export const openStores: OpenServer = async (url, stack) => {
+export const openStores: OpenStores = async (url, stack) => {
   const connect = async (database?: string): Promise<Client> => {
     const client = await connectTo(url, database, stack);
     await client.query(sql.session);
     return client;
   };
   const main = await connect();
-  // So short that the victim is always the transaction that closes the cycle.
+  // With so short a timeout, the victim is always the transaction that closes the cycle.
   await main.query("ALTER SYSTEM SET deadlock_timeout = '1ms'");
   await main.query('SELECT pg_reload_conf()');
   const stores: Store[] = [];
   for (const { datname } of (await main.query<{ datname: string }>(sql.databases)).rows)
     stores.push(
-      await new Database(datname === main.database ? main : await connect(datname)).open(),
+      await new PostgresStore(datname === main.database ? main : await connect(datname)).open(),
     );
   return stores;
 };
@@ -55,7 +60,7 @@ export const readOrigin: ReadOrigin = async (url) => {
     }
 };
 
-/** `database` replaces that of the URL. */
+/** Connects to `database`, or to the URL's database if that is undefined. */
 async function connectTo(
   url: string,
   database: string | undefined,
@@ -63,37 +68,39 @@ async function connectTo(
 ): Promise<Client> {
   const { default: pg } = await import('pg');
   // Only the URL counts: the shell's PGSSLMODE is meant for another server.
-  const { host, port, user, password, database: named } = new pg.Client(url);
+  const { host, port, user, password, database: urlDatabase } = new pg.Client(url);
   const limits = { connectionTimeoutMillis: statementMsMax, query_timeout: statementMsMax };
-  const account = { user, password, database: database ?? named };
+  const account = { user, password, database: database ?? urlDatabase };
   const client = new pg.Client({ host, port, ...account, ssl: false, ...limits });
-  // An error of the connection also rejects its queries.
+  // A connection error also rejects the pending queries, which report it.
   await client.on('error', () => {}).connect();
   stack.defer(() => client.end());
   return client;
 }
 
-/** Waiting for locks could make a poller the victim of a deadlock, so the first attempts do not. */
+/** The first attempts use NOWAIT, since waiting could make a background job a deadlock's victim. */
 const attemptsWithoutWait = 10;
 const attemptsMax = 20;
-/** A trigger that is enabled ALWAYS fires on undo, and the next pass undoes what it wrote. */
+/** A trigger that is enabled ALWAYS also fires during an undo, so its writes need another pass. */
 const passesMax = 5;
 
-class Database implements Store {
+class PostgresStore implements Store {
   tables: sql.PostgresTable[] = [];
   readonly ledger = new Ledger<sql.PostgresTable>();
   readonly #client: Client;
   readonly #byId = new Map<string, sql.PostgresTable>();
-  /** Of the live rows that have been logged, by table and image. */
+  /** The ctids of the logged rows that still exist, by table id and image. */
   readonly #ctids = new Map<string, Set<string>>();
-  /** A materialized view has one image for all its rows, which is empty if it is not populated. */
+  /** The content of each materialized view as one image, which is empty if it is not populated. */
   readonly #views = new Map<sql.PostgresTable, string>();
-  /** Statements for the next reset. */
-  readonly #chores = new Set<string>();
+  /** Extra statements that the next reset must run. */
+  readonly #resetStatements = new Set<string>();
   #schema = new Set<string>();
+  /** The names of the server's databases at the first sync. */
   #databases: string | undefined;
   #hasSeenDdl = false;
-  #lost: string | undefined;
+  /** An object whose change cannot be undone: a rewritten table, or the list of databases. */
+  #unrestorable: string | undefined;
 
   constructor(client: Client) {
     this.#client = client;
@@ -111,7 +118,7 @@ class Database implements Store {
     }
     await this.#query(sql.watchSchema);
     this.#schema = await this.#readSchema();
-    // A transaction from before the last trigger may be logged in part.
+    // A transaction that began before the last trigger existed may be logged only in part.
     await this.sync();
     this.checkpoint();
     return this;
@@ -141,32 +148,33 @@ class Database implements Store {
         const names = [...new Set(tables.map(({ name }) => `ONLY ${name}`)), '_dsp.log'];
         return `LOCK ${names.join()} IN EXCLUSIVE MODE ${mayWait ? '' : 'NOWAIT'}`;
       };
-      const step = async (statements: readonly string[]): Promise<void> =>
+      const runAndDrain = async (statements: readonly string[]): Promise<void> =>
         this.#record(
           await this.#query([...statements, 'EXECUTE drain; SAVEPOINT drained'].join(';')),
         );
       try {
-        await step(['BEGIN; SAVEPOINT drained', lock()]);
-        for (let pass = 0; this.ledger.deltas.length + this.#chores.size > 0; pass++) {
+        await runAndDrain(['BEGIN; SAVEPOINT drained', lock()]);
+        for (let pass = 0; this.ledger.deltas.length + this.#resetStatements.size > 0; pass++) {
           const byTable = Map.groupBy(this.ledger.deltas, ({ table }) => table);
           if (pass === passesMax)
             throw new Error(`${[...byTable.keys()][0]?.name} differs after it was restored`);
-          await step([
+          await runAndDrain([
             lock(),
-            ...this.#chores,
-            ...[...byTable].flatMap((each) => this.#undo(...each)),
+            ...this.#resetStatements,
+            ...[...byTable].flatMap((each) => this.#undoStatements(...each)),
           ]);
-          this.#chores.clear();
+          this.#resetStatements.clear();
         }
       } finally {
-        // What the ledger has counted must not return to the log.
+        // Keep the last drain: entries that the ledger has counted must not return to the log.
         await this.#query('ROLLBACK TO drained; COMMIT');
       }
     });
   }
 
-  #undo(table: sql.PostgresTable, deltas: readonly Delta<sql.PostgresTable>[]): string[] {
-    const images = copies(deltas, -1).map(({ image }) => image);
+  /** Returns the statements that undo one table's changes. */
+  #undoStatements(table: sql.PostgresTable, deltas: readonly Delta<sql.PostgresTable>[]): string[] {
+    const images = expandDeltas(deltas, -1).map(({ image }) => image);
     if (table.kind === 'm') return [sql.refill(table, images[0]!)];
     const ctids = deltas.flatMap(({ image, count }) =>
       count > 0 ? [...this.#ctids.get(table.id + image)!].slice(-count) : [],
@@ -180,6 +188,7 @@ class Database implements Store {
     ];
   }
 
+  /** Applies log entries to the ledger. Throws `SchemaChanged` if they cannot be undone. */
   async #record(entries: readonly sql.LogEntry[]): Promise<void> {
     for (const { kind, id, image, data, ctid, count } of entries) {
       const table = this.#byId.get(id);
@@ -195,19 +204,20 @@ class Database implements Store {
         this.#views.set(table, content);
       } else if (kind === 'sequence')
         // After RESTART IDENTITY, new rows would collide with the restored ones.
-        this.#chores.add(
+        this.#resetStatements.add(
           `DO 'BEGIN PERFORM setval(${id}, greatest(${image}, pg_sequence_last_value(${id}))); END'`,
         );
-      else if (kind === 'full') this.#chores.add('TRUNCATE _dsp.log');
-      else if (kind === 'table_rewrite') this.#lost ??= table?.name;
+      else if (kind === 'full') this.#resetStatements.add('TRUNCATE _dsp.log');
+      else if (kind === 'table_rewrite') this.#unrestorable ??= table?.name;
       else if (kind !== 'databases') this.#hasSeenDdl = true;
-      else if (image !== (this.#databases ??= image)) this.#lost = 'a database';
+      else if (image !== (this.#databases ??= image)) this.#unrestorable = 'a database';
     }
-    if (this.#lost !== undefined) throw new SchemaChanged(this.#lost);
+    if (this.#unrestorable !== undefined) throw new SchemaChanged(this.#unrestorable);
     if (this.#hasSeenDdl) requireSameSchema(this.#schema, await this.#readSchema());
     this.#hasSeenDdl = false;
   }
 
+  /** Retries `work` after a lock timeout or a deadlock. Late attempts end leaked transactions. */
   async #retry(work: (mayWait: boolean) => Promise<unknown>, attempt = 0): Promise<void> {
     const mayWait = attempt >= attemptsWithoutWait;
     try {

@@ -1,17 +1,20 @@
 /**
- * Redis and Valkey: client tracking names the keys that change, and a reset restores their dumps.
- * Other keys, scripts and blocked clients are left alone, so an idle worker notices nothing.
+ * Tracks and restores the data of a Redis or Valkey server for `dsp explore`.
+ *
+ * Client tracking reports the keys that change. A checkpoint saves their dumps, and `reset`
+ * restores or deletes them. Other keys, scripts and blocked clients are left alone, so an idle
+ * worker notices nothing. The data is not compared between trials, so the store has no ledger.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ChainableCommander, Redis } from 'ioredis';
-import { statementMsMax, type OpenServer, type ReadOrigin, type Store } from '../common/store.ts';
+import { statementMsMax, type OpenStores, type ReadOrigin, type Store } from '../common/store.ts';
 
-export const openStores: OpenServer = async (url, stack) => {
+export const openStores: OpenStores = async (url, stack) => {
   const client = await connect(url, stack);
   // A server without settings would save dump.rdb in the user's project. CONFIG may be disabled.
   await client.config('SET', 'save', '').catch(() => {});
-  return [await new Keyspace(client, await connect(url, stack)).open()];
+  return [await new RedisStore(client, await connect(url, stack)).open()];
 };
 
 /** A dump that does not exist yet is not listed, because `openStores` turns snapshots off. */
@@ -34,7 +37,7 @@ export const readOrigin: ReadOrigin = async (url, needsPaths) => {
 
 async function connect(url: string, stack: AsyncDisposableStack): Promise<Redis> {
   const { Redis: Client } = await import('ioredis');
-  // A new connection would have missed changes.
+  // Never reconnect, because changes would be missed in between.
   const options = { lazyConnect: true, retryStrategy: () => null, commandTimeout: statementMsMax };
   const client = new Client(url.replace(/^valkey/, 'redis'), options).on('error', () => {});
   stack.defer(() => client.disconnect());
@@ -42,23 +45,27 @@ async function connect(url: string, stack: AsyncDisposableStack): Promise<Redis>
   return client;
 }
 
-interface Saved {
+interface SavedKey {
   readonly database: number;
   readonly dump: Buffer;
-  /** What was left at the checkpoint, or 0 for no expiry. */
+  /** The remaining time to live at the checkpoint, or 0 for no expiry. */
   readonly ttlMs: number;
 }
 
-/** Keys are binary, and kept as Latin-1. Tracking does not say in which database a key is. */
-class Keyspace implements Store {
+/**
+ * Keys are binary, so they are kept as Latin-1 strings. Tracking does not report a key's database,
+ * so each changed key is saved and restored in all databases.
+ */
+class RedisStore implements Store {
   readonly tables = [];
   readonly #client: Redis;
   readonly #listener: Redis;
-  /** For each checkpoint, the keys that have changed since the one before. */
-  readonly #levels: Map<string, Saved[]>[] = [];
+  /** For each checkpoint, the dumps of the keys that changed since the previous checkpoint. */
+  readonly #checkpoints: Map<string, SavedKey[]>[] = [];
   readonly #streams = new Set<string>();
   readonly #databases = new Set<number>();
-  #touched = new Set<string>();
+  /** The keys that may differ from the newest checkpoint. */
+  #dirtyKeys = new Set<string>();
   #stats: string | undefined;
 
   constructor(client: Redis, listener: Redis) {
@@ -70,7 +77,7 @@ class Keyspace implements Store {
     const id = await this.#listener.client('ID');
     await this.#listener.subscribe('__redis__:invalidate');
     this.#listener.on('messageBuffer', (_, keys: unknown) => {
-      if (Array.isArray(keys)) this.#touch(keys as Buffer[]);
+      if (Array.isArray(keys)) this.#markDirty(keys as Buffer[]);
     });
     await this.#client.call('CLIENT', 'TRACKING', 'ON', 'REDIRECT', id, 'BCAST', 'NOLOOP');
     await this.sync();
@@ -79,27 +86,30 @@ class Keyspace implements Store {
   }
 
   async sync(): Promise<void> {
-    // The reply comes after all earlier notifications.
+    // The reply to PING arrives after all earlier notifications.
     await this.#listener.ping();
-    const stats = (await run(this.#client.pipeline().info('commandstats').info('keyspace'))).join();
+    const stats = (
+      await execAll(this.#client.pipeline().info('commandstats').info('keyspace'))
+    ).join();
     for (const [, index] of stats.matchAll(/^db(\d+):/gm)) this.#databases.add(Number(index));
-    // Tracking names no keys for these commands.
+    // Tracking reports no keys for some commands, so their call counts are compared.
     const wasCalled = (commands: string): boolean => {
       const calls = new RegExp(`^cmdstat_(${commands})[^,]*`, 'gm');
       return String(stats.match(calls)) !== String(this.#stats?.match(calls));
     };
-    if (wasCalled('xreadgroup|xack|xclaim|xautoclaim|xgroup|xsetid')) this.#touch(this.#streams);
-    if (wasCalled('flush|swapdb')) await this.#touchAll();
+    if (wasCalled('xreadgroup|xack|xclaim|xautoclaim|xgroup|xsetid'))
+      this.#markDirty(this.#streams);
+    if (wasCalled('flush|swapdb')) await this.#markAllDirty();
     this.#stats = stats;
   }
 
   async checkpoint(): Promise<void> {
-    const level = new Map(this.#take().map((key) => [key, [] as Saved[]]));
-    this.#levels.push(level);
+    const level = new Map(this.#takeDirtyKeys().map((key) => [key, [] as SavedKey[]]));
+    this.#checkpoints.push(level);
     for (const database of this.#databases) {
       const reads = this.#client.multi().select(database);
       for (const key of level.keys().map(bytesOf)) reads.dumpBuffer(key).pttl(key).type(key);
-      const replies = await run(reads);
+      const replies = await execAll(reads);
       for (const [i, [key, saved]] of [...level].entries()) {
         const [dump, ttlMs, type] = replies.slice(3 * i + 1, 3 * i + 4) as [
           Buffer | null,
@@ -113,52 +123,52 @@ class Keyspace implements Store {
   }
 
   dropCheckpoint(): void {
-    this.#touch(this.#levels.pop()!.keys());
+    this.#markDirty(this.#checkpoints.pop()!.keys());
   }
 
-  /** A worker's script that runs just before a pass is undone in part, so another pass follows. */
+  /** A worker's script that runs just before a pass is undone only in part, so passes repeat. */
   async reset(): Promise<void> {
     for (let pass = 0; pass < 3; pass++) {
       await this.sync();
-      if (this.#touched.size === 0) return;
+      if (this.#dirtyKeys.size === 0) return;
       const writes = this.#client.multi();
-      const keys = this.#take();
+      const keys = this.#takeDirtyKeys();
       for (const database of this.#databases) {
         writes.select(database);
         for (const key of keys) {
-          const level = this.#levels.findLast((each) => each.has(key));
+          const level = this.#checkpoints.findLast((each) => each.has(key));
           const saved = level?.get(key)!.find((each) => each.database === database);
           if (saved) writes.restore(bytesOf(key), saved.ttlMs, saved.dump, 'REPLACE');
           else writes.del(bytesOf(key));
         }
       }
-      await run(writes);
+      await execAll(writes);
     }
   }
 
-  async #touchAll(): Promise<void> {
-    for (const level of this.#levels) this.#touch(level.keys());
+  async #markAllDirty(): Promise<void> {
+    for (const level of this.#checkpoints) this.#markDirty(level.keys());
     for (const database of this.#databases) {
       await this.#client.select(database);
       for await (const keys of this.#client.scanBufferStream({ count: 1000 }))
-        this.#touch(keys as Buffer[]);
+        this.#markDirty(keys as Buffer[]);
     }
   }
 
-  #touch(keys: Iterable<Buffer | string>): void {
-    for (const key of keys) this.#touched.add(key.toString('latin1'));
+  #markDirty(keys: Iterable<Buffer | string>): void {
+    for (const key of keys) this.#dirtyKeys.add(key.toString('latin1'));
   }
 
-  #take(): string[] {
-    const keys = [...this.#touched];
-    this.#touched = new Set();
+  #takeDirtyKeys(): string[] {
+    const keys = [...this.#dirtyKeys];
+    this.#dirtyKeys = new Set();
     return keys;
   }
 }
 
 const bytesOf = (key: string): Buffer => Buffer.from(key, 'latin1');
 
-async function run(commands: ChainableCommander): Promise<unknown[]> {
+async function execAll(commands: ChainableCommander): Promise<unknown[]> {
   return (await commands.exec())!.map(([error, reply]) => {
     if (error) throw error;
     return reply;
