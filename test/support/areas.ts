@@ -7,7 +7,11 @@ const below = (folders: string): string => `{${folders.split(' ').join(',')}}/**
 /** A file belongs to the first area that matches it. CONTRIBUTING.md lists their source folders. */
 const areas: Readonly<Record<string, readonly string[]>> = {
   drivers: [e2e('*drivers* *versions* *sdks* examples postgresql redis-sentinel')],
-  explore: ['src/explore/**/*.test.ts', 'test/e2e/explore*.test.ts'],
+  explore: [
+    'src/explore/**/*.test.ts',
+    'test/e2e/explore*.test.ts',
+    'test/e2e/new-protocol.test.ts',
+  ],
   docker: ['src/runtimes/docker/**/*.test.ts', 'test/e2e/docker*.test.ts'],
   checkers: [
     below('checkers workloads src/store src/judge'),

@@ -44,7 +44,10 @@ export class Ledger<Table extends { readonly id: string }> {
 }
 
 /** Returns one element for each row that was added (`sign` 1) or removed (`sign` -1). */
-export const expandDeltas = <Table>(deltas: readonly Delta<Table>[], sign: 1 | -1): Delta<Table>[] =>
+export const expandDeltas = <Table>(
+  deltas: readonly Delta<Table>[],
+  sign: 1 | -1,
+): Delta<Table>[] =>
   deltas.flatMap((delta) => Array.from({ length: delta.count * sign }, () => delta));
 
 /** Parses JSON. Numbers that a double cannot hold become strings. */
