@@ -1,6 +1,9 @@
 /**
  * Reads `wire.jsonl` by period, through a small index of its blocks. No verdict depends on the log,
  * so damaged lines are skipped, and an unreadable file counts as absent.
+ *
+ * To save space, a line may refer to repeated pieces of its text by number. Each such part is
+ * defined by an earlier line.
  */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,12 +39,13 @@ const lineSchema = exchangeSchema.extend({ text: text.or(z.array(text.or(amount)
 const partSchema = object({ text });
 const unreadSchema = object({ unread: object({ ...link, reason: text }) });
 
+/** A range of the file, with the period in which its exchanges arrived. */
 interface Block {
   readonly offset: number;
   readonly length: number;
   fromNs: number;
   toNs: number;
-  /** The highest number of a part up to its end. */
+  /** The highest part number that is defined in this block or before it. */
   lastPart: number;
 }
 
@@ -50,7 +54,8 @@ export const readWireLog = (folder: string): WireLog | undefined =>
 
 function openLog(path: string): WireLog | undefined {
   if (!statSync(path).isFile()) return undefined;
-  const [blocks, unread]: [Block[], UnreadLink[]] = [[], []];
+  const blocks: Block[] = [];
+  const unread: UnreadLink[] = [];
   let offset = 0;
   let lastPart = 0;
   let full: { fullAtNs: number } | undefined;
@@ -73,7 +78,7 @@ function openLog(path: string): WireLog | undefined {
   return { between, unread, ...full };
 }
 
-/** The first field of a line says what it is. */
+/** Reads a line's first field, which shows the line's type, without parsing the JSON. */
 function headOf(line: string): [key: string | undefined, value: number] {
   const head = /^\{"(\w+)":([\d.e+-]+)?/.exec(line);
   return [head?.[1], Number(head?.[2])];
@@ -131,7 +136,7 @@ const callSchema = object({
   end: text,
 });
 
-/** For a run that has only `statements.json` and `calls.json`. */
+/** Builds the log of a run that has only `statements.json` and `calls.json`. */
 function convertedLog(folder: string): WireLog | undefined {
   const read = <T>(name: string, schema: z.ZodType<T[]>): T[] =>
     attempt(() => readJson(join(folder, name), schema)) ?? [];
@@ -165,6 +170,7 @@ const byArrival = (a: Exchange, b: Exchange): number => a.arrivedNs - b.arrivedN
 
 const parsed = <T>(line: string, schema: z.ZodType<T>): T => schema.parse(JSON.parse(line));
 
+/** Returns undefined if `read` throws. */
 function attempt<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -1,7 +1,7 @@
 /**
- * The redactor of the current run. Secrets turn up far from where output is written, in a node's
- * environment or an action's request, so it belongs to the process. It outlives its run, whose
- * result is printed afterwards. Runs that overlap share one.
+ * Holds the redactor of the current run. It is global to the process, because secrets appear far
+ * from where output is written, such as in a node's environment or an action's request. It outlives
+ * its run, whose result is printed afterwards. Runs that overlap share one redactor.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,14 +9,17 @@ import { parseEnv } from 'node:util';
 import { Redactor } from './redactor.ts';
 
 let current = new Redactor();
-let runs = 0;
+let activeRuns = 0;
 
 export const redactor = (): Redactor => current;
 
-/** A new redactor for each run keeps its placeholders reproducible, and memory bounded. */
+/**
+ * Starts a new redactor unless a run is active. That keeps placeholders reproducible. It also
+ * bounds memory.
+ */
 export function redactionScope(): Disposable {
-  if (runs++ === 0) current = new Redactor();
-  return { [Symbol.dispose]: () => void runs-- };
+  if (activeRuns++ === 0) current = new Redactor();
+  return { [Symbol.dispose]: () => void activeRuns-- };
 }
 
 /** Adds the secrets of the shell, and of the `.env` that a program in each folder may load. */
@@ -30,12 +33,12 @@ export function addEnvironment(folders: readonly string[], to: Redactor = curren
 
 function variablesIn(path: string): NodeJS.Dict<string> {
   try {
-    // Password managers mount a pipe here, which would block.
+    // A password manager may mount a pipe at this path, and reading that would block.
     return statSync(path, { throwIfNoEntry: false })?.isFile()
       ? parseEnv(readFileSync(path, 'utf8'))
       : {};
   } catch {
-    // The nodes cannot read it either.
+    // An unreadable file has no secrets that could leak, since the nodes cannot read it either.
     return {};
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Hides the values that a database quotes in a message. A value with a column's name is as secret
- * as that column. One without may be anything, so only short numbers, times and constants stay.
+ * Hides the values that a database quotes in an error message, such as `Key (token)=(abc)`. If the
+ * message names a value's column, the value is as secret as that column. Otherwise it may be
+ * anything, so only short numbers, times and constants stay visible.
  */
 import { postgresDialect } from '../protocols/postgres/dialect.ts';
 import { sqlTokens } from '../wire/tokens.ts';
@@ -19,7 +20,7 @@ import { isSecret } from './values.ts';
 export interface Hiders {
   readonly names: SecretNames;
   readonly hide: Hide;
-  /** Returns a placeholder, but does not make the value a secret elsewhere: it may be an id. */
+  /** Returns a placeholder, but does not hide the value elsewhere, because it may be an id. */
   readonly conceal: (value: string) => string;
 }
 
@@ -35,7 +36,7 @@ export function hideDatabaseValues(text: string, hiders: Hiders): string {
   return result + text.slice(copied);
 }
 
-/** Nine digits may be a social security number, and more a card's. */
+/** At most eight digits: nine may be a social security number, and more a card number. */
 const number = String.raw`[-+$]?\d{1,8}(?:\.\d{1,20})?`;
 const time = String.raw`\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d(?::\d\d)?)?`;
 const harmless = new RegExp(
@@ -46,7 +47,7 @@ const lineBreaks = /((?:\r?\n)[\t ]*)/;
 
 const isHarmless = (value: string): boolean => !isSecret(value, 'always') || harmless.test(value);
 
-/** Values and separators alternate. */
+/** Returns values at the even indexes, and their separators at the odd ones. */
 const split = (values: string, separator?: RegExp): string[] =>
   separator === undefined ? [values] : values.split(separator);
 
@@ -62,18 +63,18 @@ function hideValues(text: string, found: QuotedValues, hiders: Hiders): string {
   const values = text.slice(start, end);
   const byLine = (value: string, change: (line: string) => string): string =>
     mapValues(value.split(lineBreaks), change);
-  const unnamed = (value: string): string =>
+  const hideUnnamed = (value: string): string =>
     mapValues(split(value, form.separator), (part) => (isHarmless(part) ? part : conceal(part)));
-  const concealed = (line: string): string => (isSecret(line, 'always') ? conceal(line) : line);
-  const named = (value: string, secrecy: Secrecy): string =>
-    secrecy && /\s/.test(value) ? byLine(value, concealed) : hide(value, secrecy);
+  const concealLine = (line: string): string => (isSecret(line, 'always') ? conceal(line) : line);
+  const hideNamed = (value: string, secrecy: Secrecy): string =>
+    secrecy && /\s/.test(value) ? byLine(value, concealLine) : hide(value, secrecy);
 
   if (form.isLiteralList)
-    return values.replaceAll(stringLiteral, (literal) => mapContent(literal, unnamed));
-  if (form.sql === 'rows') return mapLiterals(values, (value) => byLine(value, unnamed));
+    return values.replaceAll(stringLiteral, (literal) => mapContent(literal, hideUnnamed));
+  if (form.sql === 'rows') return mapLiterals(values, (value) => byLine(value, hideUnnamed));
   if (form.sql === 'excerpt' && !stringInSql.test(values)) return values;
-  if (names.secrecyOf(groups['key'] ?? '') === 'always') return named(values, 'always');
-  if (groups['columns'] === undefined) return byLine(values, unnamed);
+  if (names.secrecyOf(groups['key'] ?? '') === 'always') return hideNamed(values, 'always');
+  if (groups['columns'] === undefined) return byLine(values, hideUnnamed);
 
   const columns = columnSecrecies(
     groups['columns'],
@@ -82,13 +83,15 @@ function hideValues(text: string, found: QuotedValues, hiders: Hiders): string {
   );
   const parts = split(values, form.separator);
   if (parts.length === 2 * columns.length - 1)
-    return mapValues(parts, (value, i) => named(value, columns[i]));
+    return mapValues(parts, (value, i) => hideNamed(value, columns[i]));
   if (!columns.some(Boolean)) return values;
-  // A value has a comma, or the list is cut short. No secret can precede its column's position.
+  // The counts differ if a value has a comma or the list is truncated. So everything from the
+  // position of the first secret column on is hidden.
   const kept = 2 * columns.findIndex(Boolean);
-  return parts.slice(0, kept).join('') + byLine(parts.slice(kept).join(''), concealed);
+  return parts.slice(0, kept).join('') + byLine(parts.slice(kept).join(''), concealLine);
 }
 
+/** Changes the text between a literal's quotes. The closing quote may be missing. */
 function mapContent(literal: string, change: (content: string) => string): string {
   const quote = literal.charAt(0);
   const closing = literal.length > 1 && literal.endsWith(quote) ? quote : '';
@@ -106,7 +109,7 @@ function mapLiterals(sql: string, change: (value: string) => string): string {
   return result + sql.slice(copied);
 }
 
-/** An excerpt may begin or end inside a string. */
+/** Matches if an excerpt may contain part of a string. It may begin or end inside one. */
 const stringInSql = /'|&#|u0027|^\.\.\./;
 
 /** A column may be qualified, or be an expression such as `lower(token::text)`. */
@@ -128,8 +131,9 @@ const tableBefore = new RegExp(String.raw`(?:constraint|index|relation) ${anyQuo
 const tableAfter = new RegExp(String.raw`\btable(?:_name)?${anyQuote}?:? ?${anyQuote}(\w+)`);
 
 /**
- * `Key (id)=(…)` is a secret in `sessions`. The error before it names a constraint, which usually
- * begins with the table, and drivers print the table after it.
+ * Guesses the table that a message is about, because `Key (id)=(…)` is a secret in `sessions`. The
+ * error before it names a constraint, whose name usually starts with the table's. Drivers print the
+ * table after it.
  */
 function tableNear(text: string, { start, end }: QuotedValues): string {
   const before = text.slice(Math.max(0, start - contextCharsMax), start);

@@ -1,7 +1,8 @@
 /**
- * Redacts the marks of an exploration, which are judged from the history by comparing their values.
- * So equal values must stay equal and different ones different, which the redactor alone does not
- * ensure: it learns secrets as it goes, and gives all encodings of one the same placeholder.
+ * Redacts the marks of an exploration. The checker reads them from the history and compares their
+ * values, so equal values must stay equal and different ones different. The redactor alone does not
+ * ensure that: it learns secrets over time, and gives all encodings of a secret the same
+ * placeholder.
  */
 import { hash } from 'node:crypto';
 import { present } from '../data/present.ts';
@@ -21,23 +22,26 @@ type Redact = <Name extends keyof ExploreMarks>(
   value: ExploreMarks[Name],
 ) => ExploreMarks[Name];
 
+/** Longer values are shortened. */
 const lengthMax = 1000;
+/** Only this many characters of a value are searched for secrets. */
 const searchedLengthMax = 20_000;
+/** From this length on, any value under a secret name is hidden. */
 const sessionLengthMin = 40;
 
 export function exploreRedactor(): Redact {
   const ids = new Map<string, string>();
-  // An id may contain a secret key, and guesses could be tested against a digest.
+  // Ids become serial numbers: an id may contain a secret key, and a digest allows guessing.
   const opaque = (id: string): string => ids.get(id) ?? ids.set(id, `#${ids.size + 1}`).get(id)!;
-  let values = new Values();
+  let values = new ValueRedactor();
 
   const statement = (sent: Statement): Statement => ({
     ...redactExchange(sent),
     id: opaque(sent.id),
     ...(sent.digest && { digest: opaque(sent.digest) }),
   });
-  const replies = (all: Observation['replies']): Observation['replies'] =>
-    all.map((reply) => reply && { ...values.fields(reply), outcome: reply.outcome });
+  const replies = (original: Observation['replies']): Observation['replies'] =>
+    original.map((reply) => reply && { ...values.fields(reply), outcome: reply.outcome });
   const observation = (seen: Observation): Observation => ({
     ...seen,
     statements: seen.statements.map(statement),
@@ -50,29 +54,35 @@ export function exploreRedactor(): Redact {
     reads: values.fields(seen.reads, (name) => redactor().names.secrecyOf(name) && 'if-random'),
     broken: values.fields(seen.broken),
     ...present({
-      openTransaction: seen.openTransaction && inStatement(seen.openTransaction),
-      crash: seen.crash && inText(seen.crash),
+      openTransaction: seen.openTransaction && redactStatement(seen.openTransaction),
+      crash: seen.crash && redactText(seen.crash),
     }),
   });
-  const inReferences = (all: References): References => ({
-    ...all,
-    nothing: all.nothing.map(observation),
-    alone: all.alone.map((some) => some.map(observation)),
-    serial: all.serial.map((some) => some.map(observation)),
-    later: all.later.map(replies),
+  const redactReferences = (original: References): References => ({
+    ...original,
+    nothing: original.nothing.map(observation),
+    alone: original.alone.map((runs) => runs.map(observation)),
+    serial: original.serial.map((runs) => runs.map(observation)),
+    later: original.later.map(replies),
   });
 
   const marks: { [Name in keyof ExploreMarks]: (mark: ExploreMarks[Name]) => ExploreMarks[Name] } =
     {
       'explore-subject': ({ subject, references, ...rest }) => {
         // Nothing is compared across this mark, so memory stays bounded.
-        values = new Values();
-        [references.nothing, ...references.alone, ...references.serial].flat().forEach(learn);
-        const requests = subject.requests.map((each) => ({ ...each, line: inText(each.line) }));
-        return { ...rest, subject: { ...subject, requests }, references: inReferences(references) };
+        values = new ValueRedactor();
+        [references.nothing, ...references.alone, ...references.serial]
+          .flat()
+          .forEach(learnSecrets);
+        const requests = subject.requests.map((each) => ({ ...each, line: redactText(each.line) }));
+        return {
+          ...rest,
+          subject: { ...subject, requests },
+          references: redactReferences(references),
+        };
       },
       'explore-trial': ({ disturbance, observed, again, unrecovered, ...rest }) => {
-        for (const each of [observed, again, unrecovered]) if (each) learn(each);
+        for (const each of [observed, again, unrecovered]) if (each) learnSecrets(each);
         return {
           ...rest,
           disturbance:
@@ -84,22 +94,22 @@ export function exploreRedactor(): Redact {
           ...(unrecovered && { unrecovered: observation(unrecovered) }),
         };
       },
-      'explore-doubt': (doubt) => ({ ...doubt, why: inText(doubt.why) }),
+      'explore-doubt': (doubt) => ({ ...doubt, why: redactText(doubt.why) }),
       'explore-ended': (ended) => ended,
     };
   return (name, value) => marks[name](value);
 }
 
-/** Remembers what each value became, and numbers those that would become the same. */
-class Values {
+/** Redacts values consistently. If two would get the same text, the later one gets a suffix. */
+class ValueRedactor {
   readonly #plain = new Map<string, string>();
   readonly #hidden = new Map<string, string>();
   readonly #uses = new Map<string, number>();
 
-  /** Keeps the names, which are those of columns, actions or invariants. */
-  fields<T extends object>(all: T, secrecyOf?: (name: string) => Secrecy): T {
+  /** Redacts the values of an object. Its keys name columns, actions or invariants, and stay. */
+  fields<T extends object>(record: T, secrecyOf?: (name: string) => Secrecy): T {
     return Object.fromEntries(
-      Object.entries(all).map(([name, value]) => [name, this.#data(value, secrecyOf?.(name))]),
+      Object.entries(record).map(([name, value]) => [name, this.#data(value, secrecyOf?.(name))]),
     ) as T;
   }
 
@@ -130,19 +140,24 @@ class Values {
       secrecy && text.length >= sessionLengthMin ? 'always' : secrecy,
     );
     const isLong = text.length > lengthMax;
-    // Times are not compared, and the checker cannot mask those that it does not see.
-    const core = isHidden || isLong || hasDatabaseMessage(text) ? withoutTimes(text) : text;
-    const key = `${typeof value} ${isLong ? hash('sha256', core) : core}`;
+    // Times are not compared, and the checker cannot mask the times inside a value that is hidden.
+    const compared = isHidden || isLong || hasDatabaseMessage(text) ? withoutTimes(text) : text;
+    const key = `${typeof value} ${isLong ? hash('sha256', compared) : compared}`;
     // The PIN 1234 is hidden in its column, and an amount of 1234 elsewhere is not.
-    const [own, other] = isHidden ? [this.#hidden, this.#plain] : [this.#plain, this.#hidden];
-    if (!own.has(key)) {
+    const [cache, otherCache] = isHidden
+      ? [this.#hidden, this.#plain]
+      : [this.#plain, this.#hidden];
+    if (!cache.has(key)) {
       const start = shortened(text, searchedLengthMax);
       const shown = isHidden
         ? redactor().hide(isLong ? key : text, 'always')
-        : shortened(inText(start), lengthMax);
-      own.set(key, other.get(key)?.startsWith(shown) ? other.get(key)! : this.#unique(shown));
+        : shortened(redactText(start), lengthMax);
+      cache.set(
+        key,
+        otherCache.get(key)?.startsWith(shown) ? otherCache.get(key)! : this.#unique(shown),
+      );
     }
-    return own.get(key)!;
+    return cache.get(key)!;
   }
 
   #unique(shown: string): string {
@@ -152,7 +167,7 @@ class Values {
   }
 }
 
-/** ORMs store JSON in text columns, and the checker compares its parts. */
+/** Parses a string that holds JSON. ORMs store JSON as text, and the checker compares its parts. */
 function jsonIn(value: unknown): unknown {
   try {
     return typeof value === 'string' && /^[[{]/.test(value) ? JSON.parse(value) : undefined;
@@ -161,7 +176,7 @@ function jsonIn(value: unknown): unknown {
   }
 }
 
-/** A number alone may be an amount. */
+/** Masks timestamps, unless the whole string is a number, which may be an amount. */
 const withoutTimes = (text: string): string =>
   Number.isNaN(Number(text))
     ? text.replaceAll(timeAsText, '\0').replaceAll(timeAsNumber, '\0')
@@ -170,8 +185,11 @@ const withoutTimes = (text: string): string =>
 const secrecyIn = (table: string, column: string): Secrecy =>
   redactor().names.secrecyIn(table, column);
 
-/** A token may be copied to a harmless column, or be quoted, before its own column comes. */
-function learn({ rows, reads }: Observation): void {
+/**
+ * Teaches the redactor an observation's secrets before any of it is written. A token may appear in
+ * a harmless column or a message before it appears in its own column.
+ */
+function learnSecrets({ rows, reads }: Observation): void {
   const inRow = (table: string, row: Row = {}): void => {
     const names = Object.values(row).filter((value) => typeof value === 'string');
     const ofSetting = settingSecrecy(names);
@@ -188,8 +206,8 @@ function learn({ rows, reads }: Observation): void {
   redactor().learn(reads);
 }
 
-/** Also hides what only the statements have shown to be secret. */
-const inText = (text: string): string => redactor().onWire(() => redactor().text(text));
+/** Redacts free text, including the secrets that were learned only from statements. */
+const redactText = (text: string): string => redactor().onWire(() => redactor().text(text));
 
-const inStatement = (text: string): string =>
+const redactStatement = (text: string): string =>
   redactExchange({ protocol: guessProtocol(text).name, text, parameters: [] }).text;

@@ -1,8 +1,12 @@
 /** Finds the JSON or logfmt string that a message is in, so that redaction keeps JSON valid. */
 
-/** The function gives the end of the string around a position. The positions must ascend. */
+/**
+ * Returns a function that finds the end of the string around a position, or undefined if the
+ * position is not in a string. It must be called with ascending positions.
+ */
 export function jsonStringFinder(text: string): (position: number) => number | undefined {
   const edges = /\\.|["\n]/g;
+  // The nearest unescaped quotes or line breaks on both sides of the position.
   let before = -1;
   let after = -1;
   return (position) => {

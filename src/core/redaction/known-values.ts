@@ -1,12 +1,13 @@
 /**
- * Finds known secrets in a string. A run may learn a new token with every action, so they are
- * indexed by their first characters, and a search takes the same time however many there are.
+ * Finds known secrets in a string. Each secret is stored in all its encodings, called forms. A run
+ * may learn a new token with every action, so forms are indexed by a rolling hash of their first
+ * characters, and a search takes the same time however many there are.
  */
 import { encodingsOf } from './values.ts';
 
 /** The forms whose first characters have the same hash. */
 interface Bucket {
-  /** Descending. */
+  /** The distinct lengths of the forms, longest first. */
   lengths: number[];
   /** The first and the latest forms: only these are recognised when they are truncated. */
   readonly samples: string[];
@@ -15,7 +16,7 @@ interface Bucket {
 const prefixLength = 6;
 const samplesMax = 128;
 
-/** Five bits a character, so that the seventh pushes the first out of the 30 bits. */
+/** Shifts by five bits for each character, so the seventh pushes the first out of the 30 bits. */
 const roll = (hash: number, code: number): number => ((hash << 5) ^ code) & 0x3f_ff_ff_ff;
 
 export class KnownValues {
@@ -37,7 +38,7 @@ export class KnownValues {
     }
   }
 
-  /** The secret of which this is an encoding. */
+  /** Returns the secret of which `form` is an encoding. */
   secretOf(form: string): string | undefined {
     return this.#secretsByForm.get(form);
   }

@@ -1,6 +1,6 @@
 /**
- * Redacts a log, in which a quoted value or a statement may span lines. It works on blocks, so
- * memory is bounded, and they overlap, so that a message at the end of one is whole in the next.
+ * Redacts a log, in which a quoted value or a statement may span lines. The log is processed in
+ * blocks to bound memory. Blocks overlap, so a message at the end of one is complete in the next.
  */
 import { redactor } from './current.ts';
 import { lookaheadCharsMax } from './quoted-values.ts';
@@ -11,29 +11,33 @@ const blockChars = 16 * overlapChars;
 /** PostgreSQL's entries, which continue after a tab, stay in one block up to this size. */
 const blockCharsMax = 16 * blockChars;
 
-/** Takes lines without their ends, and yields one for each. */
-export function* redactLines(lines: Iterable<string>, by: Redactor): Generator<string, void> {
+/** Takes lines without line breaks, and yields one redacted line for each. */
+export function* redactLines(
+  lines: Iterable<string>,
+  logRedactor: Redactor,
+): Generator<string, void> {
   let block: string[] = [];
   let chars = 0;
   for (const line of lines) {
     if (chars > (line.startsWith('\t') ? blockCharsMax : blockChars)) {
-      block = by.acrossLines(block);
+      block = logRedactor.acrossLines(block);
       let overlapStart = block.length;
       for (chars = 0; overlapStart > 0 && chars + block[overlapStart - 1]!.length < overlapChars;)
         chars += block[--overlapStart]!.length + 1;
-      for (const done of block.splice(0, overlapStart)) yield by.text(done);
+      for (const done of block.splice(0, overlapStart)) yield logRedactor.text(done);
     }
     block.push(line);
     chars += line.length + 1;
   }
-  for (const done of by.acrossLines(block)) yield by.text(done);
+  for (const done of logRedactor.acrossLines(block)) yield logRedactor.text(done);
 }
 
 const quotableLinesMax = 1000;
 
 /**
- * Splits output from whose end a message will be picked. A line from the middle of a value cannot
- * be recognised later, so those are hidden here. The message still needs `Redactor.text`.
+ * Splits a program's output into lines, from the last of which an error message will be picked. A
+ * line from the middle of a multi-line value cannot be recognised on its own, so such values are
+ * hidden here. The picked message still needs `Redactor.text`.
  */
 export function linesToQuote(output: string): string[] {
   const lines = output.split(/\r?\n/);

@@ -7,11 +7,11 @@
  */
 
 export interface MessageForm {
-  /** What precedes the values. */
+  /** The pattern for the text before the values. */
   readonly start: string;
-  /** What follows them. Without it they reach to the end of the line. */
+  /** The pattern for the text after the values. By default they reach to the end of the line. */
   readonly end?: string;
-  /** Between two values. Without it there is one. */
+  /** Matches the text between two values. Absent if the message quotes only one. */
   readonly separator?: RegExp;
   /** Whether `end` also occurs between the values, so that only its last match counts. */
   readonly isEndRepeated?: true;
@@ -21,7 +21,7 @@ export interface MessageForm {
   readonly sql?: 'rows' | 'excerpt';
 }
 
-/** As they are, and escaped for JSON, JSON in JSON, a string literal, HTML or by .NET. */
+/** A quote character, plain or escaped for JSON, JSON in JSON, a string literal, HTML or .NET. */
 const double = String.raw`(?:\\{0,7}"|&quot;|&#34;|\\{1,4}u0022)`;
 const single = String.raw`(?:(?:\\{4}|\\{1,2})?'|&#0?39;|&#x27;|\\{1,4}u0027)`;
 export const anyQuote = `(?:${double}|${single}|\x60)`;
@@ -39,12 +39,12 @@ const listItems = separatedBy(
   String.raw`^[ (]{0,8}${anyQuote}?`,
   String.raw`${anyQuote}[ ,)]{0,8}$`,
 );
-/** A placeholder ends in a bracket too. */
+/** A closing bracket, unless it belongs to a placeholder. */
 const listEnd = String.raw`(?<!\[secret-\d{1,9})\]`;
 
 const postgresql: readonly MessageForm[] = [
   {
-    // It names the columns for a partition key, and if the user may not read all of them.
+    // The message names the columns for a partition key, or if the user may not read them all.
     start: String.raw`[Ff]ailing row contains (?:${columnList} = )?\(`,
     end: String.raw`\)\.`,
     separator: comma,
@@ -90,7 +90,7 @@ const postgresql: readonly MessageForm[] = [
 
 const mysql: readonly MessageForm[] = [
   {
-    // The key's name need not mention each of its columns, so it clears none of the values.
+    // The key's name need not mention all its columns, so it cannot show that a value is harmless.
     start: `Duplicate entry ${inSingle}`,
     end: String.raw`%q for key(?: %q(?<key>[\w.$-]{1,200}))?`,
   },
@@ -101,7 +101,7 @@ const mysql: readonly MessageForm[] = [
   { start: `syntax to use near ${inSingle}`, end: '%q at line', sql: 'excerpt' },
 ];
 
-/** Its constraint errors name columns, but quote no values. */
+/** SQLite's constraint errors are not listed, because they name columns but quote no values. */
 const sqlite: readonly MessageForm[] = [
   { start: `near ${inDouble}(?=${single})`, end: '%q: syntax error' },
   { start: `unrecognized token: ${inDouble}`, end: '%q' },

@@ -33,12 +33,12 @@ const ifRandom = either(
 );
 const endsInAmbiguousWord = either(atEnd(words.ambiguousWord), atEnd(words.shortWord));
 
-/** Few words exempt a name that the user added: `tax` means `tax_id`, and `birth` `birth_date`. */
+/** Only these suffixes exempt a name that the user added, so `tax` also covers `tax_id`. */
 const notMetadataOfAdded = '(?!.*_(?:at|count|enabled|required|valid|verified)$)';
 
 const cachedMax = 10_000;
 const nameLengthMax = 128;
-/** A shorter name ends too many other words, as `age` ends `message`. */
+/** A shorter added name must start a word, or else `age` would match `message`. */
 const suffixLengthMin = 4;
 
 export class SecretNames {
@@ -47,6 +47,7 @@ export class SecretNames {
   #addedPattern: RegExp | undefined;
   #stems = new RegExp(words.stems, 'i');
 
+  /** Adds names that the user has declared secret. */
   add(names: readonly string[]): void {
     for (const name of names) this.#added.add(snakeCase(name).slice(1));
     if (this.#added.size === 0) return;
@@ -69,6 +70,7 @@ export class SecretNames {
     return this.#cache.get(name);
   }
 
+  /** The secrecy of a column, which may also follow from its table's name. */
   secrecyIn(table: string, column: string): Secrecy {
     const isContent = this.secrecyOf(table) !== undefined && contentColumn.test(column);
     return this.secrecyOf(column) ?? (isContent ? 'if-random' : undefined);
@@ -87,7 +89,7 @@ export class SecretNames {
   }
 }
 
-/** Also matches the plural, and the words without separators. */
+/** Returns a pattern for an added name that also matches its plural, and it without separators. */
 function patternOf(added: string): string {
   const start = added.length < suffixLengthMin ? '_' : '';
   const singular = added.replaceAll('_', '_?');

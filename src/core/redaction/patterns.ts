@@ -12,20 +12,22 @@ const keyInQuery = /([?&](?:key|code)=)([\w-]+)/g;
 /** JSON Web Tokens, and the keys of Stripe, GitHub, Slack and AWS. */
 const formats =
   /(?<![\w-])(?:eyJ[\w-]{10,}\.[\w.-]+|(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|xox[abp]-)[\w-]{10,}|AKIA[A-Z\d]{16})/g;
-/** Of bcrypt, Argon2, scrypt, crypt(3), Django and PostgreSQL. */
+/** The hashes of bcrypt, Argon2, scrypt, crypt(3), Django and PostgreSQL. */
 const passwordHashes =
   /(?:\$(?:2[abxy]|argon2i?d?|scrypt|pbkdf2[\w-]{0,9}|[56y])|pbkdf2_sha\d+|SCRAM-SHA-256)\$(?:[\w$./+=:-]|,(?=[a-z]=)){20,500}/g;
+/** A fast test that rules out most strings. */
 const anyFormat =
   /\w\$|:\/\/|earer |Basic |eyJ|k_[lt]|whsec_|gh._|_pat_|xox|AKIA|key=|code=|cookie|rization/i;
 
+/** Hides the secrets that have a well-known format, such as a URL's password or an API key. */
 export function hideFormats(text: string, hide: Hide): string {
   if (!anyFormat.test(text)) return text;
-  const second = (secrecy: Secrecy) => (_: string, before: string, value: string) =>
+  const hideSecondGroup = (secrecy: Secrecy) => (_: string, before: string, value: string) =>
     before + hide(value, secrecy);
   return text
-    .replace(urlPassword, second('always'))
-    .replace(credentials, second('if-random'))
-    .replace(cookies, (all) => all.replaceAll(/(=)([^;\s]+)/g, second('if-random')))
+    .replace(urlPassword, hideSecondGroup('always'))
+    .replace(credentials, hideSecondGroup('if-random'))
+    .replace(cookies, (all) => all.replaceAll(/(=)([^;\s]+)/g, hideSecondGroup('if-random')))
     .replace(keyInQuery, (all, before: string, value: string) =>
       looksGenerated(value) ? before + hide(value, 'always') : all,
     )
@@ -39,7 +41,7 @@ const label = new RegExp(
   String.raw`(?<![\w-])([\w-]{2,64})(\\{0,3}["'\x60]|\]|%5D)?${colour}( ?(?:=>|[:=])\s{0,8}|[/>]|(?<=--[\w-]{2,64}) )(\[ ?(?=\\?["']))?${colour}`,
   'g',
 );
-/** A string may have lost its end. One that a dot and a name follow is a table of SQL. */
+/** Quoted values, whose end may be cut off. `"users".id` is a SQL table and does not match. */
 const strings = [
   /(")(?!\w+"\.["\w])((?:[^"\\\n…]|\\.){0,16384})/y,
   /(')((?:[^'\\\n…]|\\.|''){0,16384})/y,
@@ -60,8 +62,9 @@ export function hideNamed(text: string, names: SecretNames, hide: Hide): string 
       const isJsonNumber = quote === '' && closing?.endsWith('"') === true && sign!.startsWith(':');
       // "cannot read password: permission denied" has no secret, nor has the path /password/reset.
       const isData = quote !== '' || isJsonNumber || sign === '=' || sign === '>';
-      const isLeft = sign === '/' ? !looksGenerated(value) : /^\d+\/|^\/\//.test(value) && !isData;
-      const hidden = isLeft ? value : hide(value, isData ? secrecy : 'if-random');
+      const isHarmless =
+        sign === '/' ? !looksGenerated(value) : /^\d+\/|^\/\//.test(value) && !isData;
+      const hidden = isHarmless ? value : hide(value, isData ? secrecy : 'if-random');
       const end: number = start + quote.length + value.length;
       // Searching inside every long value would take quadratic time on `token:token:…`.
       if (hidden !== value || (quote === '' && value.length > 200)) {

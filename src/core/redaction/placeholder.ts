@@ -1,6 +1,6 @@
 /**
- * What stands for a secret. Placeholders are numbered in order of appearance: with a hash, anyone
- * who has the report could test guesses of a password.
+ * The text that replaces a secret. Placeholders are numbered in order of appearance. A hash would
+ * let anyone who has the report test guesses of a password.
  */
 
 export const placeholder = (number: number): string => `[secret-${number}]`;
@@ -16,6 +16,7 @@ export const hasPlaceholder = (text: string): boolean => text.includes('[secret-
 export const equalIgnoringSecrets = (one: string, other: string): boolean =>
   one === other || covers(one, other) || covers(other, one);
 
+/** Whether `line` equals `redacted` with some text in place of each placeholder. */
 function covers(redacted: string, line: string): boolean {
   // A redacted number has become a string.
   const [first = '', ...rest] = redacted.split(/"\[secret-\d+\]"|\[secret-\d+\]/);

@@ -1,11 +1,12 @@
 /**
  * Finds where the values in a database's message begin and end. Servers do not escape what they
  * quote, so a value may contain the words that end it: in `Failing row contains (1, a). b, c).`
- * only the last `).` does. When in doubt, more is taken for a value.
+ * only the last `).` ends the values. In doubt, the longer value is assumed.
  *
- * A message ends with the JSON string that it is in, or else with its line. It goes on in the next
- * line if PostgreSQL or Node.js has marked that as a continuation, or if its end is missing.
- * So in other logs, a value that has the closing words before a line break is hidden only in part.
+ * A message ends with the JSON string that contains it, or else with its line. It continues on the
+ * next line if PostgreSQL or Node.js has marked that line as a continuation, or if its end is
+ * missing. So in other logs, a value that has the closing words before a line break is hidden only
+ * in part.
  *
  * The time is linear: a search stops at the next message, or else consumes what it has scanned.
  */
@@ -32,7 +33,7 @@ const endPattern = memoize((source) => new RegExp(source, 'g'));
 
 export const hasDatabaseMessage = (text: string): boolean => anyStart.test(text);
 
-/** `isHarmless` tells whether values need no hiding, as after an earlier pass. */
+/** `isHarmless` returns true for values that need no hiding, such as those already redacted. */
 export function* quotedValues(
   text: string,
   isHarmless: (values: string, form: MessageForm) => boolean,
@@ -42,9 +43,9 @@ export function* quotedValues(
   let consumed = 0;
   for (const [i, match] of matches.entries()) {
     if (match.index < consumed) continue;
-    const which = match.indexOf(match[0], 1) - 1;
-    const form = messageForms[which]!;
-    const pattern = starts[which]!;
+    const formIndex = match.indexOf(match[0], 1) - 1;
+    const form = messageForms[formIndex]!;
+    const pattern = starts[formIndex]!;
     pattern.lastIndex = match.index;
     const groups = { ...pattern.exec(text)!.groups };
     const start = match.index + match[0].length;
@@ -64,11 +65,12 @@ export function* quotedValues(
 }
 
 interface Search {
-  /** From the first value on. */
+  /** The text from the first value on. */
   readonly rest: string;
   /** Where the next message starts in `rest`. */
   readonly next: number;
   readonly end: RegExp | undefined;
+  /** Whether the first match of `end` can be trusted, given the values before it. */
   readonly isComplete: (values: string) => boolean;
 }
 
@@ -83,10 +85,11 @@ function endOfLiterals({ rest }: Search): End {
   return { index: last === undefined ? 0 : last.index + last[0].length };
 }
 
+/** Tries the message's own line, then the whole line, and then the following lines. */
 function endOfValues({ rest, next, end, isComplete }: Search): End {
   if (end === undefined) return { index: firstLine(rest, escapedLineEnd).length };
-  const own = rest.slice(0, next);
-  const line = firstLine(own);
+  const message = rest.slice(0, next);
+  const line = firstLine(message);
   const [first] = line.matchAll(end);
   // What follows hidden values is not part of them, even if it has quotes.
   if (first && !/\w/.test(line.charAt(first.index + first[0].length)))
@@ -99,7 +102,7 @@ function endOfValues({ rest, next, end, isComplete }: Search): End {
   const whole = firstLine(rest);
   const beyond = lastMatch(whole, end) ?? lastMatch(whole, ellipsis);
   if (beyond) return beyond;
-  const following = own.slice(0, whole.length + lookaheadCharsMax);
+  const following = message.slice(0, whole.length + lookaheadCharsMax);
   const [later] = following.matchAll(end);
   if (later === undefined) return { index: whole.length };
   const toLineEnd = later.index + firstLine(following.slice(later.index)).length;
@@ -109,7 +112,7 @@ function endOfValues({ rest, next, end, isComplete }: Search): End {
 /** PostgreSQL's log continues after a tab, and so does Java's with frames. Node.js uses ` +`. */
 const lineEnd = /(?<!['"`] \+|\r)\r?\n(?!\t(?!at ))/;
 const escapedLineEnd = new RegExp(String.raw`${lineEnd.source}|(?<!\\)\\n(?= +(?:at |\^))`);
-/** dsp shortens messages with this. */
+/** dsp ends a shortened message with an ellipsis. */
 const ellipsis = /…/g;
 
 function firstLine(text: string, end: RegExp = lineEnd): string {

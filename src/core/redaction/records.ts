@@ -3,19 +3,21 @@ import { redactor } from './current.ts';
 import { placeholders } from './placeholder.ts';
 import type { Redactor } from './redactor.ts';
 
-/** Programs compare these. */
+/** The fields that programs compare, which must therefore never change. */
 const identifiers = /^(?:name|action|node|from|to|f|type|checker|verdict|seed|replay|recheck)$/;
 
-/** Field names do not count here: in `{ secrets: 'running' }`, `secrets` is a node. */
+/**
+ * Field names do not make a value secret here: in `{ secrets: 'running' }`, `secrets` is a node.
+ */
 export const redactRecord = <T>(record: T): T => redactField(record, '') as T;
 
-/** For a record made from a run's files, whose placeholders another process may have numbered. */
+/** Redacts a record from a run's files, which may have the placeholders of another process. */
 export function redactStored<T>(record: T): T {
   redactor().skipPlaceholdersIn(JSON.stringify(record));
   return redactRecord(record);
 }
 
-/** The `details` of a finding may be the user's data. */
+/** Within a finding's `details`, which may be the user's data, field names do count. */
 function redactField(value: unknown, name: string, isDetail = false): unknown {
   if (typeof value === 'string') {
     if (identifiers.test(name)) return value;
@@ -31,7 +33,7 @@ function redactField(value: unknown, name: string, isDetail = false): unknown {
   return Object.fromEntries(fields);
 }
 
-/** A title is the same in every run, so it has `_` for a secret as for any other value. */
+/** A title must be the same in every run, so a secret becomes `_`, like any other value in it. */
 export const redactTitle = (title: string, by: Redactor = redactor()): string =>
   by
     .text(title)

@@ -38,8 +38,9 @@ export class Redactor {
   #lastNumber = 0;
 
   /**
-   * What `redact` learns is searched for only in other traffic, so the history hides the same
-   * whether links are read or not. To bound memory, secrets beyond a limit share the number 0.
+   * Runs `redact` in the mode for wire traffic. Secrets learned in this mode are searched for only
+   * in other traffic, so the history is redacted alike whether or not links are read. To bound
+   * memory, secrets beyond a limit share the placeholder number 0.
    */
   onWire<T>(redact: () => T): T {
     this.#isOnWire = true;
@@ -54,21 +55,26 @@ export class Redactor {
     return this.#isOnWire && this.#numbers.size >= wireSecretsMax;
   }
 
-  /** Names that must stay readable, such as a role's, even if a password is the same. */
+  /**
+   * Registers words that must stay readable, such as a role's name, even if a password equals one.
+   */
   addPublic(words: Iterable<string>): void {
     for (const word of words) this.#public.add(word);
   }
 
-  /** From here on it is hidden wherever it occurs, unless it is too common for that. */
+  /** Hides the value wherever it occurs from this call on, unless it is too common for that. */
   addSecret(value: string): void {
     if (this.#known.secretOf(value) !== undefined || hasPlaceholder(value) || this.#isFull) return;
     const known = this.#isOnWire ? this.#knownOnWire : this.#known;
-    // Without its scheme, so that x has the same placeholder alone and in `Bearer x`.
+    // The scheme is removed, so that x has the same placeholder alone and in `Bearer x`.
     for (const each of [value.replace(scheme, ''), ...partsOf(value)])
       if (isSearchable(each) && !this.#public.has(each)) known.add(each);
   }
 
-  /** A shell has many generated values that are not secret, such as commits and host names. */
+  /**
+   * Adds the secrets among environment variables. In the `shell`, looking generated is not enough,
+   * since it has many such values that are not secret, such as commits and host names.
+   */
   addVariables(variables: Variables, source: 'shell' | 'project'): void {
     for (const [name, value] of Object.entries(variables)) {
       if (typeof value !== 'string' || name === 'PWD') continue;
@@ -85,15 +91,16 @@ export class Redactor {
   /** Remembers the secrets in data that is not written itself, but may be quoted later. */
   learn(data: unknown, secrecy?: Secrecy, depth = 0): void {
     if (typeof data === 'string')
-      this.#byContext(this.#remember(data, secrecy), this.#remember, (value) => value);
+      this.#hideByContext(this.#remember(data, secrecy), this.#remember, (value) => value);
     else if (typeof data !== 'object' || data === null || depth > depthMax) return;
     else if (Array.isArray(data)) for (const item of data) this.learn(item, secrecy, depth + 1);
     else
       for (const [name, value] of Object.entries(data))
-        if (typeof value !== 'number') this.learn(value, this.#within(secrecy, name), depth + 1);
+        if (typeof value !== 'number')
+          this.learn(value, this.#fieldSecrecy(secrecy, name), depth + 1);
   }
 
-  /** For output that already has the placeholders of another process. */
+  /** Continues the numbering after the placeholders that another process has put into `text`. */
   skipPlaceholdersIn(text: string): void {
     for (const [found] of text.matchAll(placeholders))
       this.#lastNumber = Math.max(this.#lastNumber, Number(found.replaceAll(/\D/g, '')));
@@ -106,10 +113,11 @@ export class Redactor {
     return whole.slice(0, -value.length) + this.#placeholderOf(this.#remember(value, secrecy));
   };
 
+  /** Redacts free text: known secrets, and those that a name, a format or a message reveals. */
   text(text: string): string {
     // Known values go first: only they can be followed past a space or a quote.
     const known = this.knownValues(text);
-    const redacted = this.#byContext(known, this.hide, this.#placeholderOf);
+    const redacted = this.#hideByContext(known, this.hide, this.#placeholderOf);
     return redacted === known ? known : this.knownValues(redacted);
   }
 
@@ -126,13 +134,17 @@ export class Redactor {
       );
   }
 
-  /** For dsp's own messages, in which `password: 'example'` is advice. */
+  /**
+   * Hides only known secrets. This suits dsp's own messages, where `password: 'example'` is advice.
+   */
   knownValues(text: string): string {
-    const rest = this.#known.replaceIn(text, this.#placeholderOf);
-    return this.#isOnWire ? this.#knownOnWire.replaceIn(rest, this.#placeholderOf) : rest;
+    const partlyHidden = this.#known.replaceIn(text, this.#placeholderOf);
+    return this.#isOnWire
+      ? this.#knownOnWire.replaceIn(partlyHidden, this.#placeholderOf)
+      : partlyHidden;
   }
 
-  /** A value of a database, which may be in quotes. */
+  /** Redacts one database value, which may be in quotes. */
   literal(literal: string, secrecy: Secrecy): string {
     if (secrecy === undefined) return literal.length < 7 ? literal : this.text(literal);
     // A truncated secret keeps its number, but a known part must not leave the rest readable.
@@ -150,22 +162,27 @@ export class Redactor {
     return Object.fromEntries(
       Object.entries(data).map(([name, value]) => [
         this.knownValues(name),
-        this.data(value, this.#within(secrecy, name)),
+        this.data(value, this.#fieldSecrecy(secrecy, name)),
       ]),
     );
   }
 
-  #within(outer: Secrecy, name: string): Secrecy {
+  /** The secrecy of a field of an object whose own secrecy is `outer`. */
+  #fieldSecrecy(outer: Secrecy, name: string): Secrecy {
     return this.names.secrecyOf(name) ?? (outer === 'always' ? 'if-random' : undefined);
   }
 
-  #byContext(text: string, hide: Hide, conceal: (value: string) => string): string {
-    const rest = hideFormats(hideDatabaseValues(text, { names: this.names, hide, conceal }), hide);
-    if (!this.names.mayOccurIn(rest) && !/identified/i.test(rest)) return rest;
-    return hideNamed(hideQuotedSql(rest, this.names, hide), this.names, hide);
+  #hideByContext(text: string, hide: Hide, conceal: (value: string) => string): string {
+    const partlyHidden = hideFormats(
+      hideDatabaseValues(text, { names: this.names, hide, conceal }),
+      hide,
+    );
+    if (!this.names.mayOccurIn(partlyHidden) && !/identified/i.test(partlyHidden))
+      return partlyHidden;
+    return hideNamed(hideQuotedSql(partlyHidden, this.names, hide), this.names, hide);
   }
 
-  /** `{"password":"is required"}` must not make those words a secret everywhere. */
+  /** Adds only random-looking values, or `{"password":"is required"}` would hide those words. */
   readonly #remember: Hide = (value, secrecy) => {
     if (secrecy === undefined || !looksRandom(value)) return value;
     if (value.includes('%')) this.addSecret(unescape(value));

@@ -6,13 +6,15 @@
 
 const anyOf = (words: string): string => `(?:${words.trim().split(/\s+/).join('|')})`;
 
-/** How a secret is stored, or which one it is. These may follow without a separator. */
+/**
+ * Words that say how a secret is stored, or which one it is. They need no separator before them.
+ */
 export const formWord = anyOf(String.raw`
   hash(?:ed|es)? digest enc encrypted crypt(?:ed)? cipher(?:text)? plain(?:text)? clear raw hex b64
   base(?:_?64)? sha md bcrypt bidx value data json text string bytes blob pem number num no code
   confirm(?:ation)? again repeat old new current previous prev next backup v \d+`);
 
-/** These end the name of a value that only describes a secret. */
+/** Words that end the name of a value that only describes a secret. */
 export const metadataWord = anyOf(`
   at on date time timestamp ts unix utc ms sec second minute hour day age ttl expir(?:y|es|ation|ed)
   expires_in lifespan lifetime timeout duration interval period window since until after before
@@ -29,7 +31,7 @@ export const metadataWord = anyOf(`
 const keyKind = 'access|refresh|auth|api|session|reset|private|priv|secret|signing|encryption';
 const secondFactor = '[th]?otp|mfa|tfa|2_?fa|two_?factor';
 
-/** Any value is secret. Most may end a longer word, as in `PGPASSWORD`. */
+/** Words that make any value secret. Most may end a longer word, as in `PGPASSWORD`. */
 export const strongWord = anyOf(`
   passw(?:or)?d pass_?phrase passcode requirepass masterauth _pwd secret
   (?:${keyKind})_?(?:token|key)
@@ -37,25 +39,27 @@ export const strongWord = anyOf(`
   _(?:recovery|backup|scratch|verification|reset|security|auth|authorization)_?code
   _code_?verifier _(?:seed|recovery)_?phrase _wallet_?seed _mnemonic`);
 
-/** Strong at the end of a name. Elsewhere they may be the subject: `authorization_flow`. */
+/**
+ * Words that are strong at the end of a name, but may be a topic elsewhere: `authorization_flow`.
+ */
 export const topicWord = anyOf('credential authorization _[th]?otp _cv[cv]');
 
-/** A value is secret if it looks random. */
+/** Words that make a value secret only if it looks random. */
 export const ambiguousWord = anyOf(`
   token cookie signature session sess(?:ion)?_?id _salt _jwt _[cx]srf _encrypted _ciphertext
   _(?:hmac|master|recovery|activation|license|ssh|hashed)_?key _key_?(?:hash|digest)
   _scratch_?hash`);
 
-/** Ambiguous, and too common to count before any but a form word: `auth_user`, `pass_rate`. */
+/** Ambiguous words that are so common that only a form word may follow: not `auth_user`. */
 export const shortWord = anyOf('_pass _pw _sess _sid _sig _auth');
 
-/** Strong, but only in the singular and before form words: not `pins` or `pin_board`. */
+/** A strong word, but only in the singular and before form words: not `pins` or `pin_board`. */
 export const pinWord = '_pin';
 
-/** The tokens of locks, retries and language models are evidence, whatever they look like. */
+/** The tokens of locks, retries and language models are never secret, and are useful evidence. */
 export const publicToken = /_(?:fenc(?:e|ing)|idempotency|max|min|num|total)_?tokens?(?=_|$)/g;
 
-/** As in `must_change_password`, whose value may be `t` or `1`. */
+/** Starts the name of a flag such as `must_change_password`, whose value may be `t` or `1`. */
 export const flagPrefix = /^_(?:is|has|must|needs)_/;
 
 /** A name without any of these has no secret word. */

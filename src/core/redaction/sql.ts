@@ -12,9 +12,9 @@ import type { Hide } from './patterns.ts';
 
 export interface RedactedSql {
   readonly text: string;
-  /** By index, from 0. */
+  /** The secrecy of the secret parameters, by their index from 0. */
   readonly parameters: ReadonlyMap<number, Secrecy>;
-  /** Of `password AS p`, by the alias in lower case. */
+  /** The secrecy of aliases such as `password AS p`, by the alias in lower case. */
   readonly aliases: ReadonlyMap<string, Secrecy>;
 }
 
@@ -23,7 +23,7 @@ type Names = Pick<SecretNames, 'secrecyOf'>;
 const endsExpression =
   /^(?:and|or|where|from|set|values?|select|limit|offset|order|group|having|returning|on|join|valid|;)$/i;
 
-/** `redact` gets each literal with its quotes, and each comment. */
+/** Rewrites a statement. `redact` is called for each literal, with its quotes, and each comment. */
 export function redactSql(sql: string, dialect: Dialect, names: Names, redact: Hide): RedactedSql {
   const tokens = sqlTokens(dialect === logDialect ? withoutEscapedSpace(sql) : sql, dialect);
   const words = tokens.map((token) => token.text);
@@ -35,18 +35,21 @@ export function redactSql(sql: string, dialect: Dialect, names: Names, redact: H
   let depth = 0;
   let namedDepth = 0;
   let questionMarks = 0;
-  let named: Secrecy;
+  // The secrecy of the last secret name in the current expression, found at `namedDepth`.
+  let nameSecrecy: Secrecy;
   const rewrite = (start: number, end: number, secrecy?: Secrecy): void => {
     text += sql.slice(copied, start) + redact(sql.slice(start, end), secrecy);
     copied = end;
   };
   let end = 0;
   for (const [i, { kind, text: word, start }] of tokens.entries()) {
+    // A long gap between two tokens may be a comment.
     if (start > end + 2) rewrite(end, start);
     end = start + word.length;
-    const [before = '', after] = [words[i - 1], words[i + 1]];
+    const before = words[i - 1] ?? '';
+    const after = words[i + 1];
     if (word === '.' || (after === '.' && (kind === 'name' || kind === 'word'))) continue;
-    const secrecy = positional.get(i) ?? named ?? comparedWith(words, i, names);
+    const secrecy = positional.get(i) ?? nameSecrecy ?? comparedWith(words, i, names);
     const isString =
       word[0] === '"'
         ? dialect.hasDoubleQuotedStrings &&
@@ -57,7 +60,8 @@ export function redactSql(sql: string, dialect: Dialect, names: Names, redact: H
         : kind === 'string';
     if (word === '(') depth++;
     else if (word === ')') namedDepth = Math.min(namedDepth, --depth);
-    else if (word === ',' ? depth <= namedDepth : endsExpression.test(word)) named = undefined;
+    else if (word === ',' ? depth <= namedDepth : endsExpression.test(word))
+      nameSecrecy = undefined;
     else if (kind === 'parameter') {
       const index = word === '?' ? questionMarks++ : Number(word.slice(1)) - 1;
       if (secrecy !== undefined) parameters.set(index, secrecy);
@@ -67,16 +71,16 @@ export function redactSql(sql: string, dialect: Dialect, names: Names, redact: H
     ) {
       rewrite(start, end, secrecy);
       // As in `set_config('app.secret', 'x')`.
-      if (named === undefined && after === ',' && /^'[\w.]+'$/.test(word))
+      if (nameSecrecy === undefined && after === ',' && /^'[\w.]+'$/.test(word))
         positional.set(i + 2, positional.get(i + 2) ?? names.secrecyOf(word));
-    } else if (named !== undefined && /^as$/i.test(before))
-      aliases.set(word.replaceAll(/["`]/g, '').toLowerCase(), named);
+    } else if (nameSecrecy !== undefined && /^as$/i.test(before))
+      aliases.set(word.replaceAll(/["`]/g, '').toLowerCase(), nameSecrecy);
     else if (
-      named === undefined &&
+      nameSecrecy === undefined &&
       after !== '.' &&
       !/^(?:into|table|from|update)$/i.test(before)
     ) {
-      named = /^(?:identified|crypt)$/i.test(word) ? 'always' : names.secrecyOf(word);
+      nameSecrecy = /^(?:identified|crypt)$/i.test(word) ? 'always' : names.secrecyOf(word);
       namedDepth = depth;
     }
   }
@@ -84,7 +88,7 @@ export function redactSql(sql: string, dialect: Dialect, names: Names, redact: H
   return { text, parameters, aliases };
 }
 
-/** Keeps the quotes, and the ellipsis of a truncated value. */
+/** Hides a literal's content. It keeps the quotes, and the ellipsis of a truncated value. */
 export function hideLiteral(literal: string, secrecy: Secrecy, hide: Hide): string {
   if (secrecy === undefined || /^\(\d+ bytes\)$/.test(literal)) return literal;
   const [, open, , value, close] = /^((?:[eE](?='))?(['"]|\$(?!\d)\w*\$|))(.*?)(…?\2?)$/s.exec(
@@ -93,13 +97,13 @@ export function hideLiteral(literal: string, secrecy: Secrecy, hide: Hide): stri
   return open! + hide(value!, secrecy) + close!;
 }
 
-/** For `$1 = users.token`. */
+/** The secrecy of the column to the right of a value, as in `$1 = users.token`. */
 const comparedWith = (words: readonly string[], i: number, names: Names): Secrecy =>
   words[i + 1] === '=' && !words[i]!.startsWith('"')
     ? names.secrecyOf(words[words[i + 3] === '.' ? i + 4 : i + 2] ?? '')
     : undefined;
 
-/** The secrecy of the tokens that follow a list of columns, by their index. */
+/** Pairs values with a preceding list of columns. Returns their secrecy by token index. */
 function byPosition(words: readonly string[], names: Names): Map<number, Secrecy> {
   const found = new Map<number, Secrecy>();
   for (let i = 0, open = 0; i < words.length; i++) {
@@ -134,7 +138,7 @@ const statementStart =
   /\b(?:(?:insert|replace) (?:ignore )?into|(?:create|alter) (?:user|role)|update \S{1,100} set|set password)\b|(?<=(?:STATEMENT|QUERY): {2}|LOG: {2}(?:duration: \S{1,20} ms {2})?(?:statement|execute \S{1,100}): |SQL statement \\?")/gi;
 const firstTable = /\b(?:into|update|from)\s+([\w."`\\]{1,200})/i;
 
-/** For a log line or a message that may quote a statement. The result has the same line breaks. */
+/** Redacts the statements that a log line or a message quotes. Line breaks are preserved. */
 export function hideQuotedSql(text: string, names: SecretNames, hide: Hide): string {
   const stringEndAt = jsonStringFinder(text);
   let result = '';
@@ -161,6 +165,6 @@ function hideInStatement(sql: string, names: SecretNames, hide: Hide): string {
   return redactSql(sql, logDialect, { secrecyOf }, redact).text;
 }
 
-/** A statement in JSON has `\n` between its words. The result has the same length. */
+/** Turns the `\n` between the words of a statement in JSON into space of the same length. */
 const withoutEscapedSpace = (sql: string): string =>
   sql.replaceAll(/\\{1,2}[nrt]/g, (escape) => '\n'.padStart(escape.length));

@@ -9,7 +9,7 @@ export const isSecret = (value: string, secrecy: Secrecy): boolean =>
     ? !/^(?:null|nil|none|undefined|true|false|[?_]|\$\d+|\**|…|\[secret-\d+\]…?)$/i.test(value)
     : secrecy === 'if-random' && looksRandom(value);
 
-/** Not a word, a number, a date, a host with its port, or the name of an error. */
+/** False for a word, a number, a date, a host with its port, and the name of an error. */
 export const looksRandom = (value: string): boolean =>
   value.length >= 7 &&
   !/\s|^\d{4}-\d\d-\d\d|^[a-z]+[-_:]\d{1,5}$|(?:Error|Exception):?$/.test(value) &&
@@ -24,14 +24,14 @@ export const looksRandom = (value: string): boolean =>
 export const isSearchable = (value: string): boolean =>
   looksRandom(value) || (value.length >= 8 && !/^(?:[a-z]{0,12}|[\d.]{0,15})$/i.test(value));
 
-/** Whether a value is taken for a generated key without any name that says so. */
+/** Whether a value looks like a generated key, even without a name that says so. */
 export const looksGenerated = (value: string): boolean =>
   /^(?:\w[\w.:=-]*|[a-z\d][a-z\d+/]+=*)$/i.test(value) &&
   (value.match(/[a-z\d]{12,}/gi) ?? []).some((run) => looksRandom(run) && !camelCase.test(run));
 
 const camelCase = /^[A-Z]?[a-z]+(?:[A-Z][a-z]+)*\d{0,2}$/;
 
-/** As it is, in a URL, a form, JSON, JSON within JSON, SQL and base64. */
+/** Returns the value itself, and as encoded in a URL, a form, JSON, nested JSON, SQL and base64. */
 export function encodingsOf(value: string): ReadonlySet<string> {
   const base64 = Buffer.from(value)
     .toString('base64')
@@ -51,7 +51,9 @@ export function encodingsOf(value: string): ReadonlySet<string> {
   ]);
 }
 
-/** What also occurs alone: the credentials after a scheme, cookies, and the lines of a key. */
+/**
+ * Returns the parts of a secret that also occur alone: credentials, cookies, the lines of a key.
+ */
 export function partsOf(value: string): string[] {
   const [, scheme, credentials] = /^(\w+) (\S+)$/.exec(value) ?? [];
   if (credentials === undefined)

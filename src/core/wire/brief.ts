@@ -8,7 +8,7 @@ import { sqlTokens, type Token } from './tokens.ts';
 
 const charsMax = 80;
 
-/** A secret in a path or a key remains, and is redacted where the words are stored. */
+/** A secret in a path or a key remains, so the result must be redacted before it is stored. */
 export const briefOf = (protocol: ProtocolName | undefined, text: string): string =>
   shortened(
     wordsOf(protocolOfRequest(protocol, text), text)

@@ -8,13 +8,13 @@ export type ProtocolName = string;
 export interface Sent {
   /** `UPDATE t SET n = $1`, `SETEX lock 5 'a'` or `POST /charges`. */
   readonly text: string;
-  /** As literals: `117`, `'paid'`, `NULL`. For HTTP, the start of the body. */
+  /** The values as literals, such as `117`, `'paid'` or `NULL`. For HTTP, the start of the body. */
   readonly parameters: readonly string[];
-  /** The `id` of its action, where a header, a comment or the simulator gives it. */
+  /** The id of the action that caused it, if a header, a comment or the simulator gives that. */
   readonly action?: number;
 }
 
-/** Times count from the run's origin. */
+/** A request with its route, times and result. Times count from the run's origin. */
 export interface Exchange extends Sent {
   /** Absent for a simulated call in a protocol without a reader. */
   readonly protocol?: ProtocolName;
@@ -22,7 +22,7 @@ export interface Exchange extends Sent {
   readonly to: string;
   /** Unique in the run. */
   readonly connection: number;
-  /** The code that it comes from, innermost first: `server.js:40`. */
+  /** The code locations that sent it, innermost first, such as `server.js:40`. */
   readonly frames?: readonly string[];
   /** When it was passed on to the receiver. */
   readonly arrivedNs: number;
@@ -34,7 +34,7 @@ export interface Exchange extends Sent {
   readonly isError?: true;
   /** The sender never got the result. */
   readonly isReplyLost?: true;
-  /** The nemesis that has caused its error or, without a result, reset its connection. */
+  /** The nemesis that injected its error or, if there is no result, reset its connection. */
   readonly injectedBy?: string;
   /** The HTTP status that the receiver had responded with, before dsp replaced it. */
   readonly replacedStatus?: number;
@@ -45,13 +45,13 @@ export interface Exchange extends Sent {
 export interface UnreadLink {
   readonly from: string;
   readonly to: string;
-  /** `TLS`, `an unknown protocol`. */
+  /** For example `TLS` or `an unknown protocol`. */
   readonly reason: string;
 }
 
 /** What a run has recorded of its links. */
 export interface WireLog {
-  /** Those that arrived in this period, in the order of their arrival. */
+  /** Returns the exchanges that arrived in this period, in the order of their arrival. */
   between(fromNs: number, toNs: number): readonly Exchange[];
   readonly unread: readonly UnreadLink[];
   /** When the log reached its limit. */

@@ -1,6 +1,6 @@
 /**
- * Shortens the SQL of ORMs to what a person would have written. Each step blanks tokens, and `…`
- * marks where content is missing. No condition of a `WHERE` and no assignment is ever dropped.
+ * Shortens (folds) the SQL of ORMs to what a person would have written. Each step blanks some
+ * tokens, and `…` marks missing content. No `WHERE` condition and no assignment is ever dropped.
  */
 import { protocolOfRequest } from '../protocols/registry.ts';
 import { shortened } from '../text/visible-text.ts';
@@ -8,10 +8,11 @@ import type { Exchange } from './exchange.ts';
 import { clauses, endOf, joins, listAt, nameOf, tablesIn, type TableUse } from './tables.ts';
 import { keywords, sqlTokens, type Token, unquoted } from './tokens.ts';
 
+/** A token with the text that is shown for it, which is empty once it is folded away. */
 interface Piece extends Token {
   shown: string;
   isSpaced: boolean;
-  /** Part of a `WHERE`. */
+  /** True inside a `WHERE`, where nothing may be dropped. */
   isKept: boolean;
 }
 
@@ -20,7 +21,7 @@ const joinsCharsMax = 70;
 const rowCharsMax = 110;
 const valueCharsMax = 40;
 
-/** One line, with the parameters in their places. */
+/** Returns a request as one line, with its parameters filled in. */
 export function foldedText(sent: Pick<Exchange, 'protocol' | 'text' | 'parameters'>): string {
   const { protocol, text, parameters } = sent;
   const { dialect } = protocolOfRequest(protocol, text);
@@ -56,7 +57,7 @@ function piecesOf(tokens: readonly Token[], parameters: readonly string[]): Piec
     if (kind === 'parameter')
       shown = parameters[text === '?' ? position++ : Number(text.slice(1)) - 1] ?? text;
     if (!isKept && shown[0] === "'" && shown.length > valueCharsMax)
-      // Lists that grow differ at their ends.
+      // The end is kept, because that is where growing lists differ.
       shown = shortened(shown, valueCharsMax - 14) + shown.slice(-14).toWellFormed();
     return { kind, text, key, start, isSpaced, shown, isKept };
   });
@@ -79,10 +80,12 @@ function textOf(pieces: readonly Piece[]): string {
   return text;
 }
 
+/** Shows `by` in place of all the pieces. */
 function replace(pieces: readonly Piece[], by = ''): void {
   for (const [i, piece] of pieces.entries()) piece.shown = i === 0 ? by : '';
 }
 
+/** Like `replace`, but leaves the pieces alone if any belongs to a `WHERE`. */
 function fold(pieces: readonly Piece[], by: string): void {
   if (!pieces.some(({ isKept }) => isKept)) replace(pieces, by);
 }
@@ -92,22 +95,24 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
   const byName = Map.groupBy(uses, ({ name }) => name);
   const byAlias = Map.groupBy(uses, ({ name, alias }) => alias ?? name);
   const main = uses.filter(({ clause }) => clause !== 'JOIN');
-  const only = main.length === 1 ? main[0] : undefined;
+  const mainTable = main.length === 1 ? main[0] : undefined;
   const qualifiers = new Map<string, string>();
   for (const use of uses) {
     const { name, alias = name, start, at, end } = use;
     replace(pieces.slice(start, at));
-    // A self-join needs its aliases, and one that a person chose is shorter than the name.
+    // A self-join needs its aliases, and a short alias is easier to read than the table's name.
     const isAmbiguous = byName.get(name)!.length > 1 || byAlias.get(alias)!.length > 1;
-    if (uses.length > 1 && (alias.length <= 2 || (isAmbiguous && use !== only))) continue;
+    if (uses.length > 1 && (alias.length <= 2 || (isAmbiguous && use !== mainTable))) continue;
     replace(pieces.slice(at + 1, end));
     qualifiers.set(alias, pieces[at]!.shown);
   }
-  const [joinsStart, joinsEnd] = only ? [only.end, endOf(pieces, only.end, clauses)] : [0, 0];
+  const [joinsStart, joinsEnd] = mainTable
+    ? [mainTable.end, endOf(pieces, mainTable.end, clauses)]
+    : [0, 0];
   for (const [i, piece] of pieces.entries()) {
     if (pieces[i + 1]?.shown !== '.') continue;
     const isObvious =
-      nameOf(piece) === (only?.alias ?? only?.name) &&
+      nameOf(piece) === (mainTable?.alias ?? mainTable?.name) &&
       qualifiers.has(nameOf(piece)) &&
       (i < joinsStart || i > joinsEnd);
     const qualifier = isObvious || pieces[i + 3]?.key === '.' ? '' : qualifiers.get(nameOf(piece));
@@ -115,7 +120,7 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
   }
 }
 
-/** A long list keeps its first column, unless that is bookkeeping, and its first computed one. */
+/** A long list keeps its first column, unless that is `created_at`, and its first computed one. */
 function foldColumns(pieces: readonly Piece[], start: number): void {
   const items = listAt(pieces, start);
   const isLong = textOf(items.flat()).length > listCharsMax;
@@ -145,7 +150,7 @@ function foldCast(pieces: readonly Piece[], start: number): void {
 
 const joinEnds = conditionEnds.union(joins).union(keywords(', CONFLICT DUPLICATE'));
 
-/** A join that compares with a value is a filter, and stays. */
+/** Folds long joins. A join that compares with a value is a filter, so it stays. */
 function foldJoins(pieces: readonly Piece[], from: number, uses: readonly TableUse[]): void {
   const plain: { readonly name: string; readonly join: Piece[] }[] = [];
   for (let end = endOf(pieces, from, joinEnds); joins.has(pieces[end]?.key);) {

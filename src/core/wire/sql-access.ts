@@ -1,10 +1,10 @@
-/** What SQL statements do to tables and to their transaction. */
+/** Classifies SQL: which tables a statement reads and writes, and what it does to a transaction. */
 import { endOf, listAt, nameOf, tablesIn, verbs } from './tables.ts';
 import { splitTags } from './tags.ts';
 import { type Dialect, keywords, memoizeSql, sqlTokens, type Token } from './tokens.ts';
 
 export interface Access {
-  /** Of several statements, the one with the most effect. `session`: a login, `SET` or `PING`. */
+  /** For several statements, the strongest kind. `session` covers a login, `SET` and `PING`. */
   readonly kind: 'read' | 'write' | 'begin' | 'commit' | 'rollback' | 'session' | 'other';
   /** The state of the transaction afterwards, if the request decides it. */
   readonly transaction?: 'open' | 'closed';
@@ -13,7 +13,9 @@ export interface Access {
   readonly writes: readonly string[];
   /** The columns that an `UPDATE` assigns. */
   readonly assigns?: readonly string[];
-  /** It takes or releases a lock explicitly: `FOR UPDATE`, `LOCK TABLE`, an advisory lock. */
+  /**
+   * Set if it takes or releases a lock explicitly: `FOR UPDATE`, `LOCK TABLE`, an advisory lock.
+   */
   readonly locks?: true;
 }
 
@@ -46,7 +48,7 @@ function sqlAccess(sql: string, dialect: Dialect): Access {
 
 const unique = (names: readonly string[]): string[] => [...new Set(names)];
 
-/** By the first words; the first match counts. */
+/** Classifies statements that touch no table by their first words. The first match wins. */
 const controls: readonly (readonly [RegExp, Access['kind'], Access['transaction']?])[] = [
   [/^BEGIN NOT ATOMIC/, 'write'],
   [/^(BEGIN|START TRANSACTION|XA (START|BEGIN))\b/, 'begin', 'open'],
@@ -63,16 +65,17 @@ const controls: readonly (readonly [RegExp, Access['kind'], Access['transaction'
   [/^EXPLAIN(?!.* ANALYZE)/, 'session'],
 ];
 
-const queries = keywords('SELECT WITH VALUES TABLE FETCH DECLARE EXPLAIN COPY (');
-/** What a procedure does is unknown, so it counts as a write. */
-const changes = verbs.union(
+const readKeywords = keywords('SELECT WITH VALUES TABLE FETCH DECLARE EXPLAIN COPY (');
+/** The first words of writes. A procedure's effect is unknown, so calling one counts as a write. */
+const writeKeywords = verbs.union(
   keywords('CALL DO EXECUTE NOTIFY LOAD CREATE ALTER DROP RENAME REFRESH GRANT REVOKE'),
 );
 const lockFunction = /^(PG_(TRY_)?ADVISORY_\w+|(GET|RELEASE)_LOCK)$/;
 const writeFunctions = keywords('NEXTVAL SETVAL PG_NOTIFY');
-const builtIn =
+const builtInFunction =
   /^((PG|CURRENT|JSONB?|TO|TXID|GEN|GENERATE|DATE|ARRAY|UTC)_\w+|\w+_TIMESTAMP|SET_CONFIG|CONVERT_TZ)$/;
-const harmless = keywords(`NOW VERSION DATABASE SCHEMA USER LAST_INSERT_ID LASTVAL CURRVAL ROW_COUNT
+const harmlessFunctions =
+  keywords(`NOW VERSION DATABASE SCHEMA USER LAST_INSERT_ID LASTVAL CURRVAL ROW_COUNT
   FOUND_ROWS CONNECTION_ID SLEEP EXISTS NOT CAST COALESCE COUNT SUM MIN MAX CONCAT EXTRACT UNNEST
   RANDOM RAND UUID LOWER UPPER LENGTH REPEAT REPLACE MD5 TIMEDIFF ARRAY ROW IF`);
 
@@ -82,7 +85,7 @@ function statementAccess(tokens: readonly Token[]): Access {
     const inner = tokens.slice(endOf(tokens, 0, keywords('FOR')) + 1);
     if (inner[0] && inner[0].key !== 'SET') return statementAccess(inner);
   }
-  if (first !== 'SELECT' && !changes.has(first)) {
+  if (first !== 'SELECT' && !writeKeywords.has(first)) {
     const head = tokens.slice(0, 9).map(({ key, text }) => key || text.slice(0, 1));
     const [, kind, transaction] = controls.find(([words]) => words.test(head.join(' '))) ?? [];
     if (kind) return { kind, reads: [], writes: [], ...(transaction && { transaction }) };
@@ -91,18 +94,22 @@ function statementAccess(tokens: readonly Token[]): Access {
   const assigns = targets.map(({ column }) => column);
   const uses = tablesIn(tokens);
   const isImport = first === 'COPY' && endOf(tokens, 0, keywords('FROM')) < tokens.length;
-  const [reads, writes]: [string[], string[]] = [[], []];
+  const reads: string[] = [];
+  const writes: string[] = [];
   for (const { name, alias = name, clause } of uses)
     if (clause === 'DELETE') writes.push(uses.find((use) => use.alias === name)?.name ?? name);
     else if (verbs.has(clause) || clause === 'INTO' || isImport) writes.push(name);
-    else if (clause === 'TABLE' && changes.has(first)) writes.push(name);
+    else if (clause === 'TABLE' && writeKeywords.has(first)) writes.push(name);
     else if (targets.some(({ table }) => table === alias)) writes.push(name);
     else if (!temporary.has(name)) reads.push(name);
   // `SELECT transfer(1, 2)` is how PostgreSQL's functions are called.
   const isWrite =
-    writes.length > 0 || changes.has(first) || callsWriter || (callsUnknown && uses.length === 0);
+    writes.length > 0 ||
+    writeKeywords.has(first) ||
+    callsWriter ||
+    (callsUnknown && uses.length === 0);
   return {
-    kind: isWrite ? 'write' : queries.has(first) ? 'read' : 'other',
+    kind: isWrite ? 'write' : readKeywords.has(first) ? 'read' : 'other',
     reads: unique(reads),
     writes: unique(writes),
     ...(assigns.length > 0 && { assigns: unique(assigns) }),
@@ -110,6 +117,7 @@ function statementAccess(tokens: readonly Token[]): Access {
   };
 }
 
+/** A column that a statement assigns. */
 interface Target {
   readonly table: string | undefined;
   readonly column: string;
@@ -124,6 +132,7 @@ interface Scanned {
   readonly callsUnknown: boolean;
 }
 
+/** Collects, in one pass, the facts about a statement that its table names do not show. */
 function scan(tokens: readonly Token[]): Scanned {
   const temporary = new Set<string>();
   const targets = [] as Target[];
@@ -134,25 +143,26 @@ function scan(tokens: readonly Token[]): Scanned {
   for (let i = 0; i < tokens.length; i++) {
     const { key, kind } = tokens[i]!;
     if (kind !== 'word' && kind !== 'name') continue;
-    const [before, after = ''] = [tokens[i - 1]?.key, tokens[i + 1]?.key];
+    const before = tokens[i - 1]?.key;
+    const after = tokens[i + 1]?.key ?? '';
     isUpdate ||= key === 'UPDATE';
     if (key === 'WITH')
       for (const [one, two] of listAt(tokens, i + (after === 'RECURSIVE' ? 2 : 1)))
         temporary.add(one && two ? nameOf(one.key === ',' ? two : one) : '');
     else if (key === 'SET' ? isUpdate : key === 'UPDATE' && tokens[i - 2]?.key === 'DUPLICATE')
-      for (const item of listAt(tokens, i + 1)) targets.push(...assigned(item));
+      for (const item of listAt(tokens, i + 1)) targets.push(...assignedColumns(item));
     else if (key === 'FOR' || key === 'IN') locks ||= /^(UPDATE|SHARE|NO|KEY)$/.test(after);
     else if (after !== '(') continue;
     else if (lockFunction.test(key)) locks = true;
     else if (writeFunctions.has(key)) callsWriter = true;
     else if (before === 'SELECT' || before === 'FROM' || before === '.')
-      callsUnknown ||= !builtIn.test(key) && !harmless.has(key);
+      callsUnknown ||= !builtInFunction.test(key) && !harmlessFunctions.has(key);
   }
   return { temporary, targets, locks, callsWriter, callsUnknown };
 }
 
 /** The columns of `t.a = 1` or `(a, b) = (1, 2)`. */
-function assigned(item: readonly Token[]): Target[] {
+function assignedColumns(item: readonly Token[]): Target[] {
   const end = item.findIndex(({ key }) => key === '=' || key === '[');
   const table = end > 2 && item[end - 2]!.key === '.' ? nameOf(item[end - 3]!) : undefined;
   return item

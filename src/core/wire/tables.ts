@@ -6,9 +6,11 @@ export interface TableUse {
   readonly alias: string | undefined;
   /** The keyword that introduces it, such as `JOIN`. `DELETE` stands for `DELETE FROM`. */
   readonly clause: string;
-  /** Indexes of tokens: of its schema, of its name, and after its alias. */
+  /** The token index of the schema, or of the name if there is no schema. */
   readonly start: number;
+  /** The token index of the name. */
   readonly at: number;
+  /** The token index after the name and its alias. */
   readonly end: number;
 }
 
@@ -31,27 +33,27 @@ const isName = (token: Token | undefined): token is Token =>
 
 export function tablesIn(tokens: readonly Token[]): TableUse[] {
   const uses: TableUse[] = [];
-  /** The current clause at each depth. There is none in `extract(day FROM d)`. */
-  const open = [''];
+  /** The current clause at each depth of parentheses. It is empty in `extract(day FROM d)`. */
+  const clauseStack = [''];
   for (let i = 0; i < tokens.length; i++) {
     const { key } = tokens[i]!;
     const before = tokens[i - 1]?.key ?? ';';
-    const current = open.at(-1)!;
+    const current = clauseStack.at(-1)!;
     if (key === '' || before === '.') continue;
     let clause: string | undefined;
     if (key === '(') {
       // As in `FROM (a JOIN b)`.
       clause = before === 'FROM' || before === 'JOIN' ? current || undefined : undefined;
-      open.push('');
-    } else if (key === ')') open.length = Math.max(1, open.length - 1);
+      clauseStack.push('');
+    } else if (key === ')') clauseStack.length = Math.max(1, clauseStack.length - 1);
     else if (key === ',') clause = sources.has(current) || verbs.has(current) ? current : undefined;
     else if (verbs.has(key) && beforeVerb.has(before) && tokens[i + 1]?.key !== '(') clause = key;
     else if (key === 'FROM' && (current === '' || before === 'DISTINCT')) continue;
     else if (key === 'FROM' && current === 'DELETE' && uses.at(-1)?.end !== i) clause = current;
     else if (sources.has(key) && (key !== 'COPY' || before === ';')) clause = key;
-    else if (clauses.has(key) || key === 'UPDATE') open[open.length - 1] = 'SELECT';
+    else if (clauses.has(key) || key === 'UPDATE') clauseStack[clauseStack.length - 1] = 'SELECT';
     if (clause === undefined) continue;
-    open[open.length - 1] = clause;
+    clauseStack[clauseStack.length - 1] = clause;
     const use = tableAt(tokens, i + 1, clause);
     if (use === undefined) continue;
     uses.push(use);
@@ -60,19 +62,27 @@ export function tablesIn(tokens: readonly Token[]): TableUse[] {
   return uses;
 }
 
+/** Reads `schema.name AS alias` at the index `from`. Returns undefined for a function or query. */
 function tableAt(tokens: readonly Token[], from: number, clause: string): TableUse | undefined {
   let start = from;
   while (start < from + 5 && modifiers.has(tokens[start]?.key)) start++;
   if (!isName(tokens[start])) return undefined;
-  let at = start;
-  while (tokens[at + 1]?.key === '.' && at + 2 < tokens.length) at += 2;
-  if (tokens[at + 1]?.key === '(' && /FROM|JOIN|USING/.test(clause)) return undefined;
-  const next = at + (tokens[at + 1]?.key === 'AS' ? 2 : 1);
+  let nameIndex = start;
+  while (tokens[nameIndex + 1]?.key === '.' && nameIndex + 2 < tokens.length) nameIndex += 2;
+  if (tokens[nameIndex + 1]?.key === '(' && /FROM|JOIN|USING/.test(clause)) return undefined;
+  const next = nameIndex + (tokens[nameIndex + 1]?.key === 'AS' ? 2 : 1);
   const alias = isName(tokens[next]) && clause !== 'TABLE' ? nameOf(tokens[next]) : undefined;
-  return { name: nameOf(tokens[at]!), alias, clause, start, at, end: (alias ? next : at) + 1 };
+  return {
+    name: nameOf(tokens[nameIndex]!),
+    alias,
+    clause,
+    start,
+    at: nameIndex,
+    end: (alias ? next : nameIndex) + 1,
+  };
 }
 
-/** The index of the first of `stops` outside of parentheses, or of the enclosing `)`. */
+/** Finds the first of `stops` outside of parentheses, or else the enclosing `)` or the end. */
 export function endOf(tokens: readonly Token[], start: number, stops?: typeof clauses): number {
   for (let i = start, depth = 0; i < tokens.length; i++) {
     const { key } = tokens[i]!;

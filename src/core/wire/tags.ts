@@ -1,6 +1,7 @@
 /**
- * Reads the comments that frameworks put before or after SQL: `key='url%20encoded',…` of
- * sqlcommenter, and `key:value,…` of Rails and Marginalia.
+ * Reads tags, the comments that frameworks put before or after SQL: sqlcommenter's
+ * `key='url%20encoded',…`, and the `key:value,…` of Rails and Marginalia. They show which action
+ * and which code sent a statement.
  */
 import { unescape } from 'node:querystring';
 
@@ -23,7 +24,7 @@ export function actionOfTraceparent(traceparent: string): number | undefined {
   return digits === undefined ? undefined : Number.parseInt(digits, 16);
 }
 
-/** Tags differ from request to request, so caches use the statement between them. */
+/** Splits off the comments at both ends. They vary by request, so caches key on the middle part. */
 export function splitTags(sql: string): [before: string, statement: string, after: string] {
   if (!sql.includes('/*')) return ['', sql, ''];
   const start = /^(?:\s*\/\*(?:(?!\/\*).){0,4096}?\*\/)*/s.exec(sql)![0].length;

@@ -1,4 +1,4 @@
-/** How long the effects of a step may take to arrive. */
+/** Decides how long a sweep waits for the effects of a step, which a job queue may delay. */
 import { defaultRecoveryBoundSeconds, type Plan } from '../../core/model/plan.ts';
 import type { SweepStep } from '../../core/model/sweep.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
@@ -7,6 +7,7 @@ import type { UsedLink } from './leaks/leaks.ts';
 /** BullMQ hands out an interrupted job again after its lock of 30 s and two checks 30 s apart. */
 const redeliverySeconds = 100;
 
+/** Extends the default bound if the step may interrupt a job. A bound that the user set stays. */
 export function effectBoundSeconds(
   { recoveryBoundSeconds: bound, given }: Pick<Plan, 'recoveryBoundSeconds' | 'given'>,
   { target }: Pick<SweepStep, 'target'>,

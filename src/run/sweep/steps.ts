@@ -1,6 +1,7 @@
 /**
- * Lists the steps of a sweep. Those that restart the service come first, because a restart would
- * cure the damage of earlier steps. The rest are ordered by bugs found per second.
+ * Lists the steps of a sweep, each of which injects one fault into one role or link. Steps that
+ * restart the service come first, because a restart would repair the damage of earlier steps. The
+ * rest are ordered by bugs found per second.
  */
 import { nemeses } from '../../../nemeses/registry.ts';
 import { usageError } from '../../core/errors.ts';
@@ -22,12 +23,12 @@ export interface PlannedStep extends Fault {
 }
 
 type NotTried = SweepMarks['sweep-planned']['notTried'];
-/** `why` is the reason not to try it. */
+/** `why` is the reason why the step cannot run, if there is one. */
 type Candidate = PlannedStep & { readonly why: string | undefined };
 
 export const calmStep: SweepStep = { id: 'calm', fault: 'calm', target: '' };
 
-/** The steps after the calm one. One that `sweep.only` names runs even if its link was idle. */
+/** Plans the steps after the calm one. A step in `sweep.only` runs even if its link was idle. */
 export function stepsOf(
   plan: Plan,
   resolved: ResolvedPlan,
@@ -57,12 +58,12 @@ export function stepsOf(
     steps: checked.filter(({ why }) => why === undefined),
     notTried: [
       ...checked.flatMap(({ step, why }) => (why === undefined ? [] : [{ ...step, why }])),
-      ...(only ? [] : [...idleRoles(topology, links), ...onlyByName(topology, links)]),
+      ...(only ? [] : [...idleRoles(topology, links), ...optInFaults(topology, links)]),
     ],
   };
 }
 
-/** Rejects a sweep without steps, and ids that no traffic would make valid. */
+/** Rejects a sweep without steps, and ids in `sweep.only` that no traffic could make valid. */
 export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
   const topology = topologyOf(plan);
   const all = candidates(plan, resolved, topology, possibleLinks(topology));
@@ -78,7 +79,7 @@ export function validateSteps(plan: Plan, resolved: ResolvedPlan): void {
   );
 }
 
-/** Ports may be detected only when the run starts, so every role counts as a receiver. */
+/** Lists all links that could carry traffic. Any role may receive, as ports are detected later. */
 function possibleLinks({ roles }: Topology): UsedLink[] {
   const services = roles.filter(({ job }) => !job);
   const inner = services.flatMap((from) =>
@@ -112,19 +113,21 @@ function candidates(
   const whyNot = obstacles(plan, resolved, topology);
   const hostsOf = (name: string): readonly string[] =>
     roles.find((role) => role.name === name)?.nodes ?? [name];
-  const aimed = (fault: Fault, some: readonly UsedLink[]): Fault => {
-    const hosts = (end: 'from' | 'to') => [...new Set(some.flatMap((link) => hostsOf(link[end])))];
+  const aimAt = (fault: Fault, targets: readonly UsedLink[]): Fault => {
+    const hosts = (end: 'from' | 'to') => [
+      ...new Set(targets.flatMap((link) => hostsOf(link[end]))),
+    ];
     const aim = { target: 'all', order: hosts('to'), senders: hosts('from') };
     return { ...fault, value: { ...fault.value, ...aim } };
   };
-  const onRoles = (name: keyof typeof roleFaults, some: readonly RoleNodes[]) =>
-    some.map((role) => {
+  const onRoles = (name: keyof typeof roleFaults, targets: readonly RoleNodes[]) =>
+    targets.map((role) => {
       const fault = roleFaults[name](role);
       return { ...fault, step: stepAt(name, role.name), why: whyNot(fault, role.name) };
     });
-  const onLinks = (name: keyof typeof linkFaults, some: readonly UsedLink[]) =>
-    some.map((link) => ({
-      ...aimed(linkFaults[name](link), [link]),
+  const onLinks = (name: keyof typeof linkFaults, targets: readonly UsedLink[]) =>
+    targets.map((link) => ({
+      ...aimAt(linkFaults[name](link), [link]),
       step: stepAt(name, link.from, link.to),
       why:
         whyNot(linkFaults[name](link), link.from, link.to) ??
@@ -136,15 +139,15 @@ function candidates(
     why,
   });
   const slowed = [inner, outer]
-    .map((some) => some.filter(({ from, to }) => !whyNot(giveUp, from, to)))
-    .find((some) => some.length > 0);
+    .map((group) => group.filter(({ from, to }) => !whyNot(giveUp, from, to)))
+    .find((group) => group.length > 0);
   return [
     ...onRoles('restart', services),
     ...onRoles('kill', services),
     ...onLinks('lost-reply', inner),
     onClients('duplicate', duplicate),
     ...onLinks('error-reply', inner),
-    onClients('give-up', aimed(giveUp, slowed ?? []), slowed ? undefined : 'no link allows faults'),
+    onClients('give-up', aimAt(giveUp, slowed ?? []), slowed ? undefined : 'no link allows faults'),
     ...onLinks('slow', inner),
     ...onLinks('reset', inner),
     ...onLinks('lost-reply', outer),
@@ -160,7 +163,7 @@ const stepAt = (fault: string, ...roles: readonly string[]): SweepStep => ({
   target: roles.join(' → '),
 });
 
-/** Why a fault cannot be injected into a role, or into its link to `receiver`. */
+/** Returns a function that says why a fault cannot hit a role, or its link to `receiver`. */
 const obstacles =
   ({ runtime }: Plan, resolved: ResolvedPlan, topology: Topology) =>
   ({ family }: Fault, role?: string, receiver?: string): string | undefined => {
@@ -190,7 +193,8 @@ const idleRoles = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
     .filter(({ name }) => links.every(({ from, to }) => from !== name && to !== name))
     .map(({ name }) => Object.assign(stepAt('lost-reply', name), { why: 'its links were idle' }));
 
-const onlyByName = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
+/** Lists the faults that a sweep leaves out, with the flags that run them. */
+const optInFaults = ({ roles }: Topology, links: readonly UsedLink[]): NotTried =>
   roles.flatMap(({ name, faults, external }) => {
     const incoming = links.filter(({ from, to }) => to === name && from !== clientsHost);
     if (!faults || incoming.length === 0) return [];

@@ -1,4 +1,8 @@
-/** Finds what a fault leaves behind, by comparing the live connections with the calm step's. */
+/**
+ * Finds leftovers: damage that outlasts a fault, such as a stopped consumer, an idle transaction or
+ * a shrunken pool. It compares the live connections after each step of a sweep with a baseline from
+ * the calm step, which has no fault.
+ */
 import type { Leftover } from '../../../core/model/sweep.ts';
 import type { ProtocolName } from '../../../core/wire/exchange.ts';
 import { watchConsumers } from './consumers.ts';
@@ -17,7 +21,7 @@ export interface UsedLink {
   readonly takesJobs?: boolean;
 }
 
-/** `baseline` and `check` need idle clients, and send bursts. */
+/** `baseline` and `check` require idle clients, and send bursts of actions themselves. */
 export interface LeftoverWatcher {
   usedLinks(actions: number): Promise<UsedLink[]>;
   baseline(): Promise<void>;
@@ -25,11 +29,11 @@ export interface LeftoverWatcher {
   check(): Promise<Leftover[]>;
 }
 
-/** Traffic counts from this call on. */
+/** Starts to count traffic, and returns the watcher. */
 export async function watchLeftovers(context: WatchContext): Promise<LeftoverWatcher> {
   await viewLinks(context);
   const checks: (() => Promise<Leftover[]>)[] = [];
-  // An interrupted run still heals and ends in order.
+  // An abort is not an error here, so that an interrupted run still heals and shuts down.
   const unlessAborted = (error: unknown): [] => {
     if (!context.signal.aborted) throw error;
     return [];

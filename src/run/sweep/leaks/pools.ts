@@ -1,13 +1,14 @@
 /**
- * Finds pools that have lost slots. Open connections say nothing, since pools grow and shrink. So
- * replies are delayed during a burst, which makes a pool use every slot that it has.
+ * Finds connection pools that have lost slots after a fault. The number of open connections proves
+ * nothing, since pools grow and shrink. So replies are delayed during a burst of actions, which
+ * makes a pool use every slot that it has.
  */
 import { clientsHost, type HostId } from '../../../core/model/ids.ts';
 import type { Leftover } from '../../../core/model/sweep.ts';
 import { type LinkView, pause, sumBy, viewLinks, type WatchContext, watchUntil } from './view.ts';
 
-/** Of one instance in one burst. */
-interface Use {
+/** How one instance used its pool during one burst. */
+interface PoolUsage {
   readonly node: HostId;
   /** The most connections that awaited a reply at once. */
   slots: number;
@@ -16,20 +17,22 @@ interface Use {
 }
 
 interface Pool {
-  /** From all instances of one role to another role. */
+  /** The links from all instances of one role to another role. */
   readonly links: readonly LinkView[];
-  usual: readonly Use[];
+  /** The baseline for each instance. */
+  usual: readonly PoolUsage[];
 }
 
-/** No longer than a held statement, so that it trips no timeout that the calm step would not. */
+/** No longer than dsp holds a statement, so it triggers no timeout that the calm step would not. */
 const delay = { kind: 'delay', latencyMs: 200, jitterMs: 0 } as const;
-/** How long the count must not grow, at first and when a loss is to be confirmed. */
+/** A measurement ends when the count has not grown for this long, or longer to confirm a loss. */
 const steadyMs = 150;
 const confirmingMs = 500;
 const burstMsMax = 2000;
-/** The pauses before each measurement, as shares of the bound. */
+/** The pause before each measurement, as a fraction of `boundSeconds`. */
 const pauses = [0, 0, 0.1, 0.3, 0.6];
 
+/** Measures each pool's size, and returns a check that none has become smaller. */
 export async function watchPools(context: WatchContext): Promise<() => Promise<Leftover[]>> {
   const used = (await viewLinks(context)).filter(({ requests }) => requests > 0);
   const serving = used.filter(
@@ -39,10 +42,10 @@ export async function watchPools(context: WatchContext): Promise<() => Promise<L
   for (const links of Map.groupBy(serving, ({ route }) => route).values()) {
     const first = await measure(context, links, steadyMs);
     if (first.every(({ slots }) => slots < 2)) continue;
-    // The first burst fills a lazy pool. In the others, a timer may add a connection of its own.
-    const rounds: Use[][] = [];
+    // The first burst fills a lazy pool. A timer may add a connection later, so take the minimum.
+    const rounds: PoolUsage[][] = [];
     while (rounds.length < 3) rounds.push(await measure(context, links, steadyMs));
-    const least = (i: number): Use =>
+    const least = (i: number): PoolUsage =>
       rounds.map((uses) => uses[i]!).toSorted((a, b) => a.slots - b.slots)[0]!;
     pools.push({ links, usual: first.map((_, i) => least(i)) });
   }
@@ -55,9 +58,9 @@ export async function watchPools(context: WatchContext): Promise<() => Promise<L
 
 async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]> {
   const { links, usual } = pool;
-  const isShort = ({ slots, demand }: Use, i: number): boolean =>
+  const isShort = ({ slots, demand }: PoolUsage, i: number): boolean =>
     slots < usual[i]!.slots && demand >= usual[i]!.slots;
-  const rounds: Use[][] = [];
+  const rounds: PoolUsage[][] = [];
   for (const share of pauses) {
     await pause(context, share * context.boundSeconds * 1000);
     const patienceMs = rounds.length === 0 ? steadyMs : confirmingMs;
@@ -78,13 +81,15 @@ async function checkPool(context: WatchContext, pool: Pool): Promise<Leftover[]>
   return [{ type: 'pool-shrunk', ...roles, summary, isCertain: protocol !== undefined }];
 }
 
-/** Ends the delay as soon as `enough` connections are in use. */
+/**
+ * Sends a burst with delayed replies. The delay ends as soon as `enough` connections are in use.
+ */
 async function measure(
   context: WatchContext,
   links: readonly LinkView[],
   patienceMs: number,
   enough = Infinity,
-): Promise<Use[]> {
+): Promise<PoolUsage[]> {
   const uses = [...new Set(links.map(({ from }) => from))].map((node) => ({
     node,
     slots: 0,
@@ -126,4 +131,4 @@ async function measure(
   return uses;
 }
 
-const total = (uses: readonly Use[]): number => sumBy(uses, ({ slots }) => slots);
+const total = (uses: readonly PoolUsage[]): number => sumBy(uses, ({ slots }) => slots);

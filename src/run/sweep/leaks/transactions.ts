@@ -3,22 +3,23 @@ import type { Leftover } from '../../../core/model/sweep.ts';
 import type { IdleTransaction } from '../../../core/seams/activity.ts';
 import { type LinkView, quoted, type WatchContext, watchUntil } from './view.ts';
 
-type Idle = IdleTransaction & { readonly link: LinkView };
+type IdleOnLink = IdleTransaction & { readonly link: LinkView };
 
 const calmIdleMs = 1000;
 
+/** Records the idle transactions that are normal, and returns a check for new ones. */
 export async function watchTransactions(context: WatchContext): Promise<() => Promise<Leftover[]>> {
   // A leader may hold its lock in a transaction, and some drivers leave one open after any read.
-  const usual = await stayingIdle(context, calmIdleMs, () => true);
+  const baseline = await stayingIdle(context, calmIdleMs, () => true);
   const reported = new Set<number>();
-  const isNew = ({ id, link, shape, hasLocks }: Idle): boolean =>
+  const isNew = ({ id, link, shape, hasLocks }: IdleOnLink): boolean =>
     !reported.has(id) &&
-    !usual.some((each) => each.link.route === link.route && (each.shape === shape || !hasLocks));
+    !baseline.some((each) => each.link.route === link.route && (each.shape === shape || !hasLocks));
   return async () => {
     const idle = await stayingIdle(context, context.boundSeconds * 1000, isNew);
     for (const { id } of idle) reported.add(id);
-    // A mere warning is not worth this wait after every step.
-    usual.push(...idle.filter(({ hasLocks }) => !hasLocks));
+    // A transaction without locks is only a warning, and not worth this wait after every step.
+    baseline.push(...idle.filter(({ hasLocks }) => !hasLocks));
     return Array.from(Map.groupBy(idle, ({ link }) => link.route).values(), (all) => {
       const { link, text, hasLocks } = all.find((each) => each.hasLocks) ?? all[0]!;
       const more = all.length > 1 ? `, and ${all.length - 1} more` : '';
@@ -32,13 +33,13 @@ export async function watchTransactions(context: WatchContext): Promise<() => Pr
   };
 }
 
-/** The wanted transactions that are idle now, and stay so for `ms`. */
+/** Returns the wanted transactions that are idle at the call and stay idle for `ms`. */
 async function stayingIdle(
   context: WatchContext,
   ms: number,
-  isWanted: (idle: Idle) => boolean,
-): Promise<Idle[]> {
-  let idle: Idle[] | undefined;
+  isWanted: (idle: IdleOnLink) => boolean,
+): Promise<IdleOnLink[]> {
+  let idle: IdleOnLink[] | undefined;
   await watchUntil(context, ms, (links) => {
     const now = links.flatMap((link) => link.idleTransactions.map((each) => ({ ...each, link })));
     const ids = new Set(now.map(({ id }) => id));

@@ -1,4 +1,4 @@
-/** What the checks for leftovers share: the links by their roles, and waiting for a change. */
+/** Helpers for the leak checks: a snapshot of the links with their roles, and polling of it. */
 import { redactExchange } from '../../../core/redaction/exchange.ts';
 import type { LinkActivity } from '../../../core/seams/activity.ts';
 import type { Cluster } from '../../../core/seams/runtime.ts';
@@ -16,7 +16,7 @@ export interface WatchContext {
 
 export interface LinkView extends LinkActivity {
   readonly roles: { readonly from: string; readonly to: string };
-  /** The same for all links between these roles. */
+  /** Identifies the pair of roles, so it is the same for all links between their instances. */
   readonly route: string;
 }
 
@@ -32,7 +32,7 @@ export async function viewLinks({ cluster }: WatchContext): Promise<LinkView[]> 
 export const pause = ({ cluster, signal }: WatchContext, ms: number): Promise<void> =>
   sleep(cluster.clock, ms * nsPerMs, signal);
 
-/** Shows the links to `isDone` until it agrees, or `limitMs` have passed. Returns its last word. */
+/** Polls the links until `isDone` returns true. Returns false if `limitMs` pass first. */
 export async function watchUntil(
   context: WatchContext,
   limitMs: number,
@@ -47,7 +47,7 @@ export async function watchUntil(
   }
 }
 
-/** Redaction comes first, because it would not recognise a secret that has been cut short. */
+/** Formats a request for a message. It redacts first, since a shortened secret would be missed. */
 export function quoted({ protocol = 'redis' }: LinkView, text: string): string {
   const redacted = redactExchange({ protocol, text, parameters: [] }).text;
   return `\`${/^[PS]?SUBSCRIBE /.test(text) ? redacted : briefOf(protocol, redacted)}\``;

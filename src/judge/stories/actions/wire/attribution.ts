@@ -1,9 +1,10 @@
 /**
- * Which action each statement belongs to. A transaction is attributed as a whole, by the first of:
+ * Finds the action that caused each statement. A transaction is attributed as a whole, by the first
+ * of these that applies:
  *
  * 1. A tag: from the simulator, an HTTP header, or a `traceparent` in a SQL comment.
  * 2. The id of exactly one of the actions that its node was serving, among its values.
- * 3. A guess among those actions, which is marked.
+ * 3. A guess among those actions (`guess.ts`), which is marked with `isGuess`.
  *
  * What a node sends while it serves no request, as a worker does, belongs to no action.
  */
@@ -16,10 +17,12 @@ import { type Choice, guesses, type Span, type Transaction } from './guess.ts';
 import { sentNs, type Statement } from './statement.ts';
 import { hasValue, valuesOf, wordsIn } from './values.ts';
 
-/** How long a node may go on with a request whose client has left. */
+/** How long a node may keep working on a request after its client has given up. */
 const lingerNs = 2 * nsPerSecond;
 
-/** Sets `action` and `isGuess`. `sendsId` has the names of the actions that pass their id on. */
+/**
+ * Sets `action` and `isGuess` on the statements. `sendsId` names the actions that send their id.
+ */
 export function attribute(
   all: readonly Statement[],
   performed: readonly PerformedAction[],
@@ -30,26 +33,26 @@ export function attribute(
   const tagged = new Set(all.filter(({ action }) => action !== undefined).map(linkOf));
   // Where tags are in use, a statement without one is background work.
   const untagged = transactions.filter(([first]) => !tagged.has(linkOf(first!)));
-  const keysSinceNs = new Map(
+  const firstUseNsByKey = new Map(
     performed.toReversed().map(({ key, callNs }) => [String(key), callNs]),
   );
-  // A number that is also a key in use says nothing.
-  const isTelling = ({ action, id, returnNs }: PerformedAction): boolean =>
-    sendsId.has(action) && (keysSinceNs.get(String(id)) ?? Infinity) >= returnNs + lingerNs;
-  const rest: Choice[] = [];
+  // An id that is also a workload key in use is ambiguous, so it identifies no action.
+  const hasDistinctId = ({ action, id, returnNs }: PerformedAction): boolean =>
+    sendsId.has(action) && (firstUseNsByKey.get(String(id)) ?? Infinity) >= returnNs + lingerNs;
+  const undecided: Choice[] = [];
   for (const [transaction, open] of withSpans(untagged, spansOf(all, performed))) {
-    const spans = open.filter((span) => !isOnOtherKey(transaction, span, keysSinceNs));
+    const spans = open.filter((span) => !isOnOtherKey(transaction, span, firstUseNsByKey));
     const named = spans.filter(
       ({ action }) =>
         action &&
-        isTelling(action) &&
+        hasDistinctId(action) &&
         transaction.some((each) => hasValue(valuesOf(each).sent, action.id)),
     );
     if (new Set(named.map(({ action }) => action)).size === 1)
       assign(transaction, named[0]!, false);
-    else if (spans.length > 0) rest.push([transaction, named.length > 0 ? named : spans]);
+    else if (spans.length > 0) undecided.push([transaction, named.length > 0 ? named : spans]);
   }
-  for (const [transaction, span] of guesses(rest)) assign(transaction, span, true);
+  for (const [transaction, span] of guesses(undecided)) assign(transaction, span, true);
 }
 
 function assign(transaction: Transaction, span: Span, isGuess: boolean): void {
@@ -61,14 +64,15 @@ function assign(transaction: Transaction, span: Span, isGuess: boolean): void {
 
 const linkOf = ({ from, to }: Statement): string => `${from} ${to}`;
 
-/** Drivers send `BEGIN` and `COMMIT` without a comment. */
+/** Extends a tag to the whole transaction, since drivers send `BEGIN` and `COMMIT` without one. */
 function spreadTags(transaction: Transaction): void {
   const tags = transaction.map((each) => each.action ?? tagsOf(each.text).action);
   const first = tags.find((tag) => tag !== undefined);
-  if (first !== undefined) transaction.forEach((each, at) => (each.action = tags[at] ?? first));
+  if (first !== undefined)
+    transaction.forEach((each, index) => (each.action = tags[index] ?? first));
 }
 
-/** The history stands in for requests that are not in the log. */
+/** Lists the periods in which nodes served requests. The history supplies those not in the log. */
 function spansOf(all: readonly Statement[], performed: readonly PerformedAction[]): Span[] {
   const byId = new Map(performed.map((action) => [action.id, action]));
   const requests = all.filter(({ protocol }) => isServiceCall(protocol));
@@ -93,7 +97,7 @@ function spansOf(all: readonly Statement[], performed: readonly PerformedAction[
   return [...ofRequests, ...ofHistory].toSorted((a, b) => a.fromNs - b.fromNs);
 }
 
-/** Each transaction, with the requests that its node was serving when it began. */
+/** Yields each transaction with the requests that its node was serving when it began. */
 function* withSpans(
   transactions: readonly Transaction[],
   spans: readonly Span[],
@@ -111,7 +115,7 @@ function* withSpans(
   }
 }
 
-/** A Redis key such as `lock:cart:3` is not for a request about cart 5. */
+/** Whether a Redis key is about other data, as `lock:cart:3` is for a request about cart 5. */
 function isOnOtherKey(
   [first]: Transaction,
   { action, values }: Span,

@@ -1,5 +1,5 @@
 /**
- * How the statements of two actions conflict. A read has missed a write if it covers the written
+ * Finds the conflicts between two actions. A read has missed a write if it covers the written
  * row, and ended before the write was committed. If each action has missed a write of the other,
  * no serial order explains them: a lost update, a write skew, or a check before an insert.
  */
@@ -7,40 +7,44 @@ import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.t
 import { endNs, type Statement, tookEffect } from './statement.ts';
 import { isColumn, valuesOf } from './values.ts';
 
+/** A read that did not see another action's write. */
 export interface Miss {
   readonly read: Statement;
   readonly write: Statement;
-  /** Of `overlapOf`. */
+  /** The result of `overlapOf` for the two. */
   readonly overlap: number;
-  /** Otherwise the read and the commit were in the database at the same time. */
+  /** False if the read and the write's commit overlapped in time, so their order is unknown. */
   readonly isCertain: boolean;
 }
 
-/** 2 for the same row or key, 1 if that is not known, 0 for different rows or tables. */
-export function overlapOf(one: Statement, write: Statement): number {
-  const { reads, writes } = one.access;
+/** Returns 2 if both touch the same row or key, 0 if they do not, and 1 if that is not known. */
+export function overlapOf(statement: Statement, write: Statement): number {
+  const { reads, writes } = statement.access;
   const isShared = (name: string): boolean => reads.includes(name) || writes.includes(name);
-  if (one.to !== write.to || !write.access.writes.some(isShared)) return 0;
+  if (statement.to !== write.to || !write.access.writes.some(isShared)) return 0;
   if (isKeyValue(write.protocol) || isServiceCall(write.protocol)) return 2;
-  const { rows, returned } = valuesOf(one);
+  const { rows, returned } = valuesOf(statement);
   const written = Map.groupBy(valuesOf(write).rows, ([column]) => column);
   // In a join, an `id` is usually that of the first table.
   if (!write.access.writes.includes(writes[0] ?? reads[0]!) && written.has('id'))
     written.set(`${write.access.writes[0]!.toLowerCase()}_id`, written.get('id')!).delete('id');
+  // For each of the write's identifying columns that `cells` has too: do the values agree?
   const agreementWith = (cells: typeof rows, isSame: typeof isColumn): boolean[] =>
-    [...written].flatMap(([column, own]) => {
+    [...written].flatMap(([column, writtenCells]) => {
       const others = cells.filter(([name]) => isSame(name, column));
       if (others.length === 0) return [];
-      return others.some((other) => own.some((cell) => cell[1] === other[1]));
+      return others.some((other) => writtenCells.some((cell) => cell[1] === other[1]));
     });
-  const asked = agreementWith(rows, (a, b) => a === b);
-  if (asked.length > 0) return asked.every(Boolean) ? 2 : 0;
-  // A new row is in no result, but an updated one would be.
-  const got = write.access.assigns?.length ? agreementWith(returned, isColumn) : [];
-  return got.length === 0 ? 1 : got.every(Boolean) ? 2 : 0;
+  const byCondition = agreementWith(rows, (a, b) => a === b);
+  if (byCondition.length > 0) return byCondition.every(Boolean) ? 2 : 0;
+  // An inserted row cannot be in the read's result, but an updated one would be.
+  const byResult = write.access.assigns?.length ? agreementWith(returned, isColumn) : [];
+  return byResult.length === 0 ? 1 : byResult.every(Boolean) ? 2 : 0;
 }
 
-/** The reads of `reader` that missed a write of `writer`, and after which it went on to write. */
+/**
+ * Returns the reads of `reader` that missed a write of `writer` and preceded its own last write.
+ */
 export function missesOf(reader: readonly Statement[], writer: readonly Statement[]): Miss[] {
   const lastNs = reader.findLast(tookEffect)?.arrivedNs ?? -Infinity;
   const reads = reader.filter(

@@ -1,4 +1,8 @@
-/** The actions behind a finding, judged by who wrote the rows that it is about. */
+/**
+ * Picks the actions that most likely caused a finding, among those that wrote the rows that it is
+ * about (its subject). It prefers two actions that raced, then one that a fault interrupted, and
+ * then the last writers. The choice only shapes the story, never the verdict.
+ */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
 import { overlaps, type Strike } from '../strikes.ts';
@@ -10,10 +14,10 @@ import type { Traffic } from './traffic.ts';
 import { hasValue, valuesOf } from './values.ts';
 
 export interface Culprits {
-  /** One, or two that raced or wrote last. */
+  /** One action, or two that raced or wrote last. */
   readonly actions: readonly PerformedAction[];
   readonly subject: Subject;
-  /** Others that wrote the row while these ran. */
+  /** Other successful actions that wrote the row while these ran. */
   readonly others: readonly PerformedAction[];
   /** The strength of the evidence; 0 if they only wrote to the invariant's tables. */
   readonly score: number;
@@ -24,51 +28,52 @@ export interface Culprits {
 interface Writer {
   readonly action: PerformedAction;
   readonly statements: readonly Statement[];
+  /** How well the action's writes fit the subject; see `matchOf`. */
   readonly match: number;
-  /** It is among the best matches. The others have the row's values in other columns. */
+  /** Whether it is among the best matches. Other writers have the values in other columns. */
   readonly isClose: boolean;
 }
 
-/** Comparing all pairs on a hot row would take quadratic time. */
+/** These limit the search, because comparing all pairs on a hot row would take quadratic time. */
 const writersMax = 300;
 const partnersMax = 8;
 
 type IndexRange = Readonly<Record<'from' | 'to', number>>;
 
-/** Among the actions that began in this range of the history. */
+/** Returns at most one result, from the actions that began in this range of the history. */
 export function culpritsOf(
   subject: Subject,
   traffic: Traffic,
   range: IndexRange,
   strikes: readonly Strike[],
 ): Culprits[] {
-  const all = writersOf(subject, traffic, range);
-  const writers = all.filter(({ isClose }) => isClose);
+  const allWriters = writersOf(subject, traffic, range);
+  const writers = allWriters.filter(({ isClose }) => isClose);
   if (writers.length === 0) return [];
-  const culprits = (some: readonly Writer[], bonus: number, hasRaced = false): Culprits => {
-    const actions = some.map(({ action }) => action);
+  const culprits = (chosen: readonly Writer[], bonus: number, hasRaced = false): Culprits => {
+    const actions = chosen.map(({ action }) => action);
     const others = writers
       .map(({ action }) => action)
       .filter((each) => each.outcome === 'ok' && !actions.includes(each))
       .filter((each) =>
         actions.some((one) => one.callNs < each.returnNs && each.callNs < one.returnNs),
       );
-    const score = Math.min(keyMatch, Math.max(...some.map(({ match }) => match))) * (1 + bonus);
+    const score = Math.min(keyMatch, Math.max(...chosen.map(({ match }) => match))) * (1 + bonus);
     return { actions, subject, others, hasRaced, isOnlyWriter: writers.length === 1, score };
   };
-  // A reader would blame a fault that merely coincided with the race.
+  // Prefer races without a fault: a reader would blame one that merely coincided with the race.
   const clarityOf = ({ action: { outcome, callNs, returnNs } }: Writer): number =>
     2 * Number(outcome === 'ok') +
     Number(!strikes.some((each) => overlaps(each, callNs, returnNs)));
-  const cutOff =
+  const interrupted =
     writers.findLast(({ statements }) => statements.some(isTroubled)) ??
     writers.findLast(({ action }) => action.outcome === 'info');
-  const races = all.flatMap((one, at) =>
-    all.slice(at + 1, at + 1 + partnersMax).flatMap((other) => {
+  const races = allWriters.flatMap((one, index) =>
+    allWriters.slice(index + 1, index + 1 + partnersMax).flatMap((other) => {
       if (one.action.outcome !== 'info' && other.action.callNs > one.action.returnNs) return [];
       if (!(one.isClose || other.isClose)) return [];
-      // A shared check with a single write is weaker evidence than a request that was cut off.
-      if (cutOff && !haveRaced(one.statements, other.statements)) return [];
+      // A shared check with a single write is weaker evidence than an interrupted request.
+      if (interrupted && !haveRaced(one.statements, other.statements)) return [];
       const misses = leadingMisses([one.statements, other.statements], subject);
       if (misses.length < 2) return [];
       const weight = Math.min(...misses.map((miss) => weightOf(miss, misses, subject)));
@@ -84,24 +89,24 @@ export function culpritsOf(
       };
     }),
   );
-  // Of equal races the last is shown, since a limit is only passed at the end.
+  // Among equal races the last one wins, since a limit is exceeded only at the end.
   const race = races.toSorted((a, b) => a.score - b.score).at(-1);
   if (race !== undefined) return [culprits(race.pair, 2 + race.clarity, true)];
-  return [cutOff ? culprits([cutOff], 1) : culprits(writers.slice(-2), 0)];
+  return [interrupted ? culprits([interrupted], 1) : culprits(writers.slice(-2), 0)];
 }
 
-/** The headline, with the row that the picture shows in place of the first. */
+/** Rewrites a finding's headline to quote the culprits' row instead of the first rejected row. */
 export function withRow(summary: string, { subject, score }: Culprits): string {
   const { columns, values, isFirst } = subject;
   if (isFirst || score === 0) return summary;
-  const cells = values.map((value, at) =>
-    columns.length === values.length ? `${columns[at]}=${value}` : value,
+  const cells = values.map((value, index) =>
+    columns.length === values.length ? `${columns[index]}=${value}` : value,
   );
   const row = `${shortened(cells.join(', '), 60)} and more`;
   return summary.replace(/(?<=: found ).*?(?=( \([^()]*\))?$)/, () => row);
 }
 
-/** What the picture leaves open, or an empty string. */
+/** Returns a caveat about other actions that may be responsible, or an empty string. */
 export function othersSentence({ others, score, hasRaced }: Culprits): string {
   if (score === 0)
     return "The statements have none of the invariant's values, so others may have broken it.";
@@ -111,6 +116,7 @@ export function othersSentence({ others, score, hasRaced }: Culprits): string {
   return `Meanwhile ${first.action} ${first.id}${more} wrote the same data.`;
 }
 
+/** Finds the actions that wrote to the subject's tables, and scores how well each fits it. */
 function writersOf(subject: Subject, traffic: Traffic, { from, to }: IndexRange): Writer[] {
   // The query may read a view, which no write names.
   const hasTables = traffic.all.some((each) => tookEffect(each) && isOnTables(each, subject));
@@ -127,26 +133,29 @@ function writersOf(subject: Subject, traffic: Traffic, { from, to }: IndexRange)
     return hasTables || match > 0 ? { action, statements, match } : [];
   });
   const best = writers.reduce((most, { match }) => Math.max(most, match), 0);
-  const least = best < keyMatch ? 0.6 * best : best - (best % keyMatch);
+  const closeThreshold = best < keyMatch ? 0.6 * best : best - (best % keyMatch);
   return writers
-    .filter(({ match }) => match >= Math.min(least, 1))
-    .map((each) => Object.assign(each, { isClose: each.match >= least }))
+    .filter(({ match }) => match >= Math.min(closeThreshold, 1))
+    .map((each) => Object.assign(each, { isClose: each.match >= closeThreshold }))
     .slice(-writersMax);
 }
 
 /**
- * The action that most likely interfered with `action`: one that missed its write and then wrote
- * the same row, or raced with it. With `orWriter`, also the last one to write what it read.
+ * Returns the id of the action that most likely interfered with this one: one that raced with it,
+ * or missed its write and then wrote the same row. With `orWriter`, the last action that wrote what
+ * this one read also qualifies.
  */
 export function rivalOf(
   { id, callNs, returnNs }: PerformedAction,
   traffic: Traffic,
   orWriter: boolean,
 ): number | undefined {
-  const own = traffic.statementsOf(id);
-  // Only the row with its id can have lost it; a lock or a counter is shared with many.
-  const withId = own.filter((each) => tookEffect(each) && hasValue(valuesOf(each).sent, id));
-  const exposed = orWriter || withId.length === 0 ? own : withId;
+  const ownStatements = traffic.statementsOf(id);
+  // Only a row with the action's id can have lost it. Many actions share a lock or a counter.
+  const withId = ownStatements.filter(
+    (each) => tookEffect(each) && hasValue(valuesOf(each).sent, id),
+  );
+  const exposed = orWriter || withId.length === 0 ? ownStatements : withId;
   const scored = [...traffic.actions.values()]
     .filter((other) => other.id !== id && other.callNs <= returnNs)
     .filter((other) => orWriter || other.returnNs >= callNs || other.outcome === 'info')
@@ -156,11 +165,13 @@ export function rivalOf(
       const shared = statements
         .filter((write) => tookEffect(write) && (orWriter || write.arrivedNs >= callNs))
         .findLast((write) => exposed.some((each) => overlapOf(each, write) === 2));
-      const hasRaced = haveRaced(own, statements);
+      const hasRaced = haveRaced(ownStatements, statements);
       const lastNs = exposed.findLast((each) => shared && overlapOf(each, shared) === 2)?.arrivedNs;
       const isLater = shared !== undefined && shared.arrivedNs > lastNs!;
       const hasOverwritten =
-        isLater && !hasValue(valuesOf(shared).sent, id) && missesOf(statements, own).length > 0;
+        isLater &&
+        !hasValue(valuesOf(shared).sent, id) &&
+        missesOf(statements, ownStatements).length > 0;
       const score =
         2 * Number(hasRaced && shared !== undefined) +
         2 * Number(hasOverwritten) +

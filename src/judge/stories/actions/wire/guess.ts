@@ -1,19 +1,27 @@
-/** Chooses among the requests that a node was serving when it began a transaction. */
+/**
+ * Guesses which request caused a transaction, when its node was serving several at once and no tag
+ * or id decides.
+ *
+ * A first pass learns which words of a request usually end up in which columns. Then transactions
+ * are assigned one by one, those with the most evidence first, each to the request with the best
+ * heuristic score.
+ */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { overlapOf } from './conflicts.ts';
 import { endNs, sentNs, type Statement, tookEffect } from './statement.ts';
 import { type Cell, valuesOf } from './values.ts';
 
-/** The time in which a node serves one request. A hook's request has no action. */
+/** The period in which a node serves one request. A hook's request has no action. */
 export interface Span {
   readonly action: PerformedAction | undefined;
   readonly node: string | undefined;
   readonly fromNs: number;
   readonly toNs: number;
   readonly request: Statement | undefined;
+  /** The words of the request and of its response. */
   readonly values: readonly Cell[];
-  /** The transactions that it has got so far. */
+  /** The transactions that have been attributed to the request so far. */
   readonly own: Transaction[];
 }
 
@@ -21,17 +29,18 @@ export type Transaction = readonly Statement[];
 
 export type Choice = readonly [Transaction, candidates: readonly Span[]];
 
-/** Yields each transaction with its likeliest request. The caller adds it to that one's `own`. */
+/** Yields each transaction with its likeliest request. The caller must add it to `span.own`. */
 export function* guesses(choices: readonly Choice[]): Generator<[Transaction, Span]> {
   const copies = usualCopies(choices);
+  // For each value, the actions whose transactions contained it.
   const seenBy = new Map<string, Set<unknown>>();
-  // What says least about its request may be background work, and must not displace the rest.
-  const turnOf = ([transaction, spans]: Choice): number =>
+  // A transaction with little evidence may be background work, so it is assigned last.
+  const priorityOf = ([transaction, spans]: Choice): number =>
     spans.some((span) => copiesOf(transaction, span).some((each) => copies.has(each)))
       ? 0
       : 1 + Number(transaction.length === 1);
   const ordered = choices
-    .map((choice) => ({ choice, turn: turnOf(choice), atNs: endNs(choice[0].at(-1)!) }))
+    .map((choice) => ({ choice, turn: priorityOf(choice), atNs: endNs(choice[0].at(-1)!) }))
     .toSorted((a, b) => a.turn - b.turn || a.atNs - b.atNs);
   for (const [transaction, spans] of ordered.map(({ choice }) => choice)) {
     const span = likeliest(transaction, spans, seenBy, copies);
@@ -42,8 +51,8 @@ export function* guesses(choices: readonly Choice[]): Generator<[Transaction, Sp
 }
 
 /**
- * The columns that nearly always get the same word of a request. They tell a transfer from 1 to 2
- * from one from 2 to 1, which has the same values.
+ * Finds the columns that nearly always receive the same word of a request. These distinguish a
+ * transfer from 1 to 2 from a transfer from 2 to 1, which has the same values.
  */
 function usualCopies(choices: readonly Choice[]): Set<string> {
   const counts = new Map<string, number>();
@@ -60,19 +69,22 @@ function usualCopies(choices: readonly Choice[]): Set<string> {
   return new Set(counts.keys().filter(isUsual));
 }
 
-/** `0 accounts.id ← 2`: the first write has the third word of the request in this column. */
+/**
+ * Lists the request's words that the transaction wrote. `0 accounts.id ← 2` means that the first
+ * write has the third word in the column `accounts.id`.
+ */
 const copiesOf = (transaction: Transaction, { values }: Span): string[] =>
   writtenCells(transaction).flatMap(([column, value]) =>
-    values.flatMap(([, word], at) => (word === value ? `${column} ← ${at}` : [])),
+    values.flatMap(([, word], index) => (word === value ? `${column} ← ${index}` : [])),
   );
 
 const writtenCells = (transaction: Transaction): Cell[] =>
   transaction
     .filter(({ access }) => access.kind === 'write')
     .slice(0, 8)
-    .flatMap((write, at) =>
+    .flatMap((write, index) =>
       valuesOf(write).rows.map(([name, value]): Cell => [
-        `${at} ${write.access.writes[0]}.${name}`,
+        `${index} ${write.access.writes[0]}.${name}`,
         value,
       ]),
     );
@@ -85,8 +97,9 @@ const allValues = (transaction: Transaction): Set<string> =>
   );
 
 /**
- * A request usually runs one transaction at a time, each once, and ends them before it replies.
- * Among equals the one that replies first is taken, which leaves the others the most room.
+ * Scores each candidate request. A request usually runs its transactions one at a time, each once,
+ * and ends them before it replies. On a tie, the request that replies first wins, which leaves the
+ * most time for the others.
  */
 function likeliest(
   transaction: Transaction,
@@ -105,30 +118,32 @@ function likeliest(
     : undefined;
   const scoreOf = (span: Span): number => {
     const { action, request, toNs, values } = span;
-    const own = span.own.slice(-recentMax);
-    const given = new Set(values.map(([, value]) => value)).intersection(sent).size;
+    const earlier = span.own.slice(-recentMax);
+    const sharedValues = new Set(values.map(([, value]) => value)).intersection(sent).size;
     const copied = copiesOf(transaction, span).filter((each) => copies.has(each)).length;
-    // A session or an order's code, which only this action has come across.
-    const learned = seen.filter((by) => by.size === 1 && by.has(action ?? span)).length;
-    const isBusy = own.some(
+    // Counts values that only this action has seen, such as a session id or an order's code.
+    const learned = seen.filter(
+      (viewers) => viewers.size === 1 && viewers.has(action ?? span),
+    ).length;
+    const overlapsEarlier = earlier.some(
       (each) => sentNs(each[0]!) < endNs(last) && sentNs(first) < endNs(each.at(-1)!),
     );
-    const isRepeat = own.some(
+    const isRepeat = earlier.some(
       (each) => shapeOf(each[0]!) === shapeOf(first) && each[1]?.text === transaction[1]?.text,
     );
     const precedesWrite =
       first.access.kind === 'read' &&
-      own.some(([each]) => each!.arrivedNs > endNs(last) && overlapOf(first, each!) === 2);
-    const hasToken = token !== undefined && own.some(([each]) => each!.text.includes(token));
+      earlier.some(([each]) => each!.arrivedNs > endNs(last) && overlapOf(first, each!) === 2);
+    const hasToken = token !== undefined && earlier.some(([each]) => each!.text.includes(token));
     return (
-      3 * Math.min(given, 3) +
+      3 * Math.min(sharedValues, 3) +
       3 * Math.min(copied, 2) +
       6 * Number(hasToken) +
       2 * Number(precedesWrite) +
       Math.min(learned, 4) / 2 +
-      Number(own.at(-1)?.[0]!.connection === first.connection) / 4 -
+      Number(earlier.at(-1)?.[0]!.connection === first.connection) / 4 -
       2.5 * Number(isRepeat) -
-      (transaction.length === 1 ? 2 : isRepeat ? 12 : 6) * Number(isBusy) -
+      (transaction.length === 1 ? 2 : isRepeat ? 12 : 6) * Number(overlapsEarlier) -
       8 * Number(hasWritten && request?.result?.startsWith('4') === true) -
       12 * Number(last.arrivedNs > toNs && request?.isError !== true && action?.outcome !== 'info')
     );

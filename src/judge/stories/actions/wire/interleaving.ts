@@ -1,4 +1,8 @@
-/** The statements behind a finding, with a column for each action that took part. */
+/**
+ * Builds the picture that explains a finding: a table of statements in time order, with one column
+ * for each action that took part. Each row gets a relevance, and the least relevant rows are left
+ * out.
+ */
 import { present } from '../../../../core/data/present.ts';
 import type { SequenceStep } from '../../../../core/findings/sequence.ts';
 import type { Interleaving, InterleavingRow } from '../../../../core/findings/statements.ts';
@@ -8,14 +12,15 @@ import { endNs, type Statement } from './statement.ts';
 import type { Subject } from './subject.ts';
 import type { Traffic } from './traffic.ts';
 
-/** What a picture is about. */
+/** Selects what a picture shows. */
 export interface Focus {
+  /** The ids of the actions. */
   readonly ids: readonly number[];
   readonly subject: Subject;
   /** The statements that the story names. */
   readonly central: readonly Statement[];
   readonly faults: readonly SequenceStep[];
-  /** Besides those that count what is left out. */
+  /** The row limit, not counting the rows that stand for omitted statements. */
   readonly rowsMax: number;
 }
 
@@ -27,18 +32,20 @@ interface Column {
 
 const columnsMax = 3;
 
-/** `deposit 17`. */
+/** Returns an action's label, such as `deposit 17`. */
 export const nameIn = ({ actions }: Traffic, id: number): string =>
   `${actions.get(id)?.action ?? 'action'} ${id}`;
 
-/** Undefined if the actions have no statements in a protocol that dsp reads. */
+/** Returns undefined if the actions have no statements in a protocol that dsp reads. */
 export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | undefined {
   const { subject, central, faults, rowsMax } = focus;
   const columns = columnsOf(focus, traffic);
   const statements = columns.map((column) => column.statements);
   if (!statements.flat().some(({ protocol }) => protocol !== undefined)) return undefined;
   const ranked = rankStatements(statements, central, subject);
-  const columnOf = new Map(statements.flatMap((own, at) => own.map((each) => [each, at] as const)));
+  const columnOf = new Map(
+    statements.flatMap((ofColumn, index) => ofColumn.map((each) => [each, index] as const)),
+  );
   const assigned = central.flatMap(({ access }) => access.assigns ?? []);
   const wanted = [...assigned, ...subject.columns].map((name) => name.toLowerCase());
   const rowsOf = (statement: Statement): InterleavingRow[] => {
@@ -60,8 +67,8 @@ export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | u
   );
   const ofFaults = faults.map(({ timeNs, text }) => ({ timeNs, text, relevance: ranks.evidence }));
   const rows = [...ofRequests, ...traffic.all.flatMap(rowsOf), ...ofFaults];
-  const guesses = statements.map((own) =>
-    own.some(({ isGuess }) => isGuess) ? 'matched by values, node and time' : '',
+  const guesses = statements.map((ofColumn) =>
+    ofColumn.some(({ isGuess }) => isGuess) ? 'matched by values, node and time' : '',
   );
   return {
     columns: columns.map(({ name }) => name),
@@ -70,6 +77,7 @@ export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | u
   };
 }
 
+/** The columns are the actions, then workers that wrote their ids, then holders of their locks. */
 function columnsOf({ ids }: Focus, traffic: Traffic): Column[] {
   const ofAction = (id: number): Column => ({
     name: nameIn(traffic, id),
@@ -82,7 +90,7 @@ function columnsOf({ ids }: Focus, traffic: Traffic): Column[] {
       ([from, statements]) => ({ name: `${from}, with the value ${id}`, statements }),
     ),
   );
-  // Beside two actions that raced, one that only delayed them would be a bystander.
+  // When two actions raced, a third that only delayed them is irrelevant.
   const holders = (ids.length > 1 ? [] : traffic.statementsOf(ids[0]!))
     .flatMap((waiter) => holderOf(waiter, traffic) ?? [])
     .map(({ action, from, transaction }) =>
@@ -92,34 +100,36 @@ function columnsOf({ ids }: Focus, traffic: Traffic): Column[] {
   return [...new Map(all.map((column) => [column.name, column])).values()].slice(0, columnsMax);
 }
 
+/** Finds the last statement of the connection whose lock `waiter` waited for. */
 const holderOf = (waiter: Statement, { all }: Traffic): Statement | undefined =>
   waiter.waitedFor &&
   all.findLast(
     (each) => each.connection === waiter.waitedFor!.connection && each.arrivedNs <= endNs(waiter),
   );
 
-/** In one instant, a waiter resumes after the statement or the error that has released its lock. */
+/** Sorts by time. On a tie, a waiter follows the statement or error that released its lock. */
 export function inOrder(rows: readonly InterleavingRow[]): InterleavingRow[] {
   const rank = ({ kind, connection, trouble }: InterleavingRow): number =>
     kind === 'reply' ? 3 : connection === undefined ? (trouble ? 1 : 2) : 0;
   return rows.toSorted((a, b) => a.timeNs - b.timeNs || rank(a) - rank(b));
 }
 
-/** Keeps the most relevant rows, and among equals those nearest to the best. */
+/** Keeps the most relevant rows, preferring those near the best. A count replaces each gap. */
 export function limited(rows: readonly InterleavingRow[], rowsMax: number): InterleavingRow[] {
   const byRelevance = (a: number, b: number): number => rows[b]!.relevance! - rows[a]!.relevance!;
   const best = [...rows.keys()].toSorted(byRelevance).slice(0, 4);
-  const distance = (at: number): number => Math.min(...best.map((each) => Math.abs(each - at)));
+  const distance = (index: number): number =>
+    Math.min(...best.map((each) => Math.abs(each - index)));
   const kept = [...rows.keys()]
     .toSorted((a, b) => byRelevance(a, b) || distance(a) - distance(b))
     .slice(0, rowsMax)
     .toSorted((a, b) => a - b);
-  return [...kept, rows.length].flatMap((at, i) => {
+  return [...kept, rows.length].flatMap((index, i) => {
     const from = (kept[i - 1] ?? -1) + 1;
-    const omitted = at - from;
-    if (omitted < 2) return rows.slice(from, at + 1);
+    const omitted = index - from;
+    if (omitted < 2) return rows.slice(from, index + 1);
     const text = `${omitted} more statements`;
     const gap: InterleavingRow = { timeNs: rows[from]!.timeNs, text, relevance: 0, omitted };
-    return [gap].concat(rows.slice(at, at + 1));
+    return [gap].concat(rows.slice(index, index + 1));
   });
 }

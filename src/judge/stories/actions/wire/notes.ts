@@ -1,4 +1,7 @@
-/** What the wire log says about a run as a whole. None of it changes the verdict. */
+/**
+ * Adds notes about the wire log as a whole: unread links, a full log, and a run that wrote to no
+ * database. They never change the verdict.
+ */
 import { mayHaveWritten } from '../../../../../checkers/actions/suspects.ts';
 import { counted } from '../../../../../checkers/claims/shown.ts';
 import type { CheckResult, Finding } from '../../../../core/findings/verdict.ts';
@@ -38,9 +41,14 @@ const note = (type: string, summary: string): Finding => ({
   entries: [],
 });
 
+/** The log is read in periods of this length, so that the search can stop at the first write. */
 const stepNs = 2 * nsPerSecond;
 
-/** A login form answers a wrong password with 200, and every later request with a redirect. */
+/**
+ * Warns if actions that should write succeeded, but no database saw a write. A failed login can
+ * cause this: a form may respond to a wrong password with 200, and to every later request with a
+ * redirect.
+ */
 function nothingWritten(performed: readonly PerformedAction[], wire: WireLog): Finding[] {
   const writers = performed.filter(
     (each) => each.outcome === 'ok' && each.requests.length > 0 && mayHaveWritten(each),

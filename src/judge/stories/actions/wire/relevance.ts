@@ -1,4 +1,8 @@
-/** Ranks the statements of a picture, so that the best ten of several hundred show the bug. */
+/**
+ * Ranks the statements in a finding's picture, so that the best ten of several hundred show the
+ * bug. A miss is a read that did not see another action's write (`conflicts.ts`), and the subject
+ * is the data that the finding is about (`subject.ts`).
+ */
 import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { foldedText } from '../../../../core/wire/folded.ts';
 import { type Miss, missesOf, overlapOf } from './conflicts.ts';
@@ -19,20 +23,21 @@ export const ranks = {
   central: 5,
 };
 
-/** An action with no more statements than this is shown whole. */
+/** An action with at most this many statements is shown in full. */
 const fewMax = 8;
 
-/** How well a miss explains the subject. `all` has the misses of both actions. */
+/** Scores how well a miss explains the subject. `all` has the misses of both actions. */
 export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): number {
   const { read, write, overlap, isCertain } = miss;
   const { writes, assigns = [] } = write.access;
   const mutual = all.filter(
-    (back) => back.write.action === read.action && back.write.access.writes[0] === writes[0],
+    (reverse) =>
+      reverse.write.action === read.action && reverse.write.access.writes[0] === writes[0],
   );
   const readsAssigned = valuesOf(read).returned.some(([name]) =>
     assigns.some((column) => isColumn(name, column.toLowerCase())),
   );
-  // A lost update is plainest if both have read the same value.
+  // A lost update is clearest if both actions have read the same value.
   const overwrites = valuesOf(write).sent.some(([name]) =>
     assigns.some((column) => name === column.toLowerCase()),
   );
@@ -50,7 +55,7 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
   );
 }
 
-/** For each action, the miss that explains most: the first such of its latest transaction. */
+/** Returns each action's most telling miss. On a tie, the first of its latest transaction wins. */
 export function leadingMisses(
   [one = [], other = []]: readonly (readonly Statement[])[],
   subject: Subject,
@@ -58,25 +63,28 @@ export function leadingMisses(
   const sides = [missesOf(one, other), missesOf(other, one)];
   const all = sides.flat();
   const leading = sides.flatMap((misses, side) => {
-    const own = (side === 0 ? one : other).filter(tookEffect);
-    // A read after the action's own write of that table has not led to it.
-    const hasLed = ({ read, write }: Miss): boolean =>
-      own.some((each) => each.arrivedNs >= read.arrivedNs && isAlike(each, write));
+    const effectiveWrites = (side === 0 ? one : other).filter(tookEffect);
+    // A read cannot have caused the action's write of that table if it came afterwards.
+    const precedesOwnWrite = ({ read, write }: Miss): boolean =>
+      effectiveWrites.some((each) => each.arrivedNs >= read.arrivedNs && isAlike(each, write));
     return misses
-      .map((miss) => ({ miss, weight: weightOf(miss, all, subject) + 2 * Number(hasLed(miss)) }))
+      .map((miss) => ({
+        miss,
+        weight: weightOf(miss, all, subject) + 2 * Number(precedesOwnWrite(miss)),
+      }))
       .toSorted((a, b) => b.weight - a.weight || beganNs(b.miss) - beganNs(a.miss))
       .slice(0, 1)
       .map(({ miss }) => miss);
   });
   const onSameRow = leading.filter(({ overlap }) => overlap === 2);
   const onKey = onSameRow.filter(({ read }) => matchOf([read], subject) >= keyMatch);
-  const [sure, ...more] = onKey.length > 0 ? onKey : onSameRow;
-  if (sure === undefined || more.length > 0) return leading;
+  const [best, ...more] = onKey.length > 0 ? onKey : onSameRow;
+  if (best === undefined || more.length > 0) return leading;
   // Both passed the same check, and only one of them changed the row, as when a limit is reached.
-  const twin = (one.includes(sure.write) ? one : other).findLast(
-    (each) => each.arrivedNs <= sure.write.arrivedNs && isSameRead(each, sure.read),
+  const twin = (one.includes(best.write) ? one : other).findLast(
+    (each) => each.arrivedNs <= best.write.arrivedNs && isSameRead(each, best.read),
   );
-  return twin === undefined ? leading : [sure, { ...sure, read: twin }];
+  return twin === undefined ? leading : [best, { ...best, read: twin }];
 }
 
 const isSameRead = (a: Statement, b: Statement): boolean =>
@@ -87,7 +95,7 @@ const beganNs = ({ read }: Miss): number => read.transaction[0]!.arrivedNs;
 const isAlike = (a: Statement, b: Statement): boolean =>
   String([a.access.writes, a.access.assigns]) === String([b.access.writes, b.access.assigns]);
 
-/** `central` are the statements that the story names. */
+/** Gives each statement one of the `ranks`. `central` has the statements that the story names. */
 export function rankStatements(
   columns: readonly (readonly Statement[])[],
   central: readonly Statement[],
@@ -97,10 +105,10 @@ export function rankStatements(
   const raise = (statement: Statement | undefined, rank: number): void => {
     if (statement) ranked.set(statement, Math.max(rank, ranked.get(statement) ?? 0));
   };
-  for (const own of columns) {
-    const others = columns.flatMap((each) => (each === own ? [] : each.filter(tookEffect)));
+  for (const column of columns) {
+    const others = columns.flatMap((each) => (each === column ? [] : each.filter(tookEffect)));
     const texts = new Set<string>();
-    for (const each of own) {
+    for (const each of column) {
       const isWrite = each.access.kind === 'write';
       const conflicts = others.some((write) => overlapOf(each, write) === 2);
       const isAbout = subject.tables.length === 0 || isOnTables(each, subject);
@@ -108,20 +116,20 @@ export function rankStatements(
       const isNew = !texts.has(each.text);
       texts.add(each.text);
       const isContext =
-        own.length <= fewMax ||
+        column.length <= fewMax ||
         (isWrite && (isNew || !isKeyValue(each.protocol))) ||
         (isNew && (conflicts || hasValue));
       raise(each, isContext ? ranks.context : ranks.folded);
-      if (isNew && conflicts && own.length <= fewMax) raise(each, ranks.related);
+      if (isNew && conflicts && column.length <= fewMax) raise(each, ranks.related);
       if (each.waitedFor || each.isError || each.isReplyLost) raise(each, ranks.related);
       if (isTroubled(each)) raise(each, ranks.evidence);
     }
-    const writes = own.filter(
+    const writes = column.filter(
       (each) => tookEffect(each) && (subject.tables.length === 0 || isOnTables(each, subject)),
     );
     const matches = writes.map((each) => Math.min(keyMatch, matchOf([each], subject)));
     const best = Math.max(subject.tables.length > 0 ? 0 : Number.MIN_VALUE, ...matches);
-    for (const each of writes.filter((_, at) => matches[at] === best).slice(0, 2))
+    for (const each of writes.filter((_, index) => matches[index] === best).slice(0, 2))
       raise(each, ranks.evidence);
   }
   for (const each of central) {
@@ -140,15 +148,15 @@ export function rankStatements(
   return ranked;
 }
 
-/** What may have let an action go ahead: the same read with another result, or a lock. */
+/** Finds what may have let an action proceed: the same read with another result, or a lock. */
 function leadingUpTo(read: Statement, columns: readonly (readonly Statement[])[]): Statement[] {
-  const own = columns.find((some) => some.includes(read));
-  if (read.access.kind !== 'read' || own === undefined) return [];
-  const before = own.slice(0, own.indexOf(read));
+  const column = columns.find((statements) => statements.includes(read));
+  if (read.access.kind !== 'read' || column === undefined) return [];
+  const before = column.slice(0, column.indexOf(read));
   const first = before.find(
     ({ text, parameters }) => text === read.text && String(parameters) === String(read.parameters),
   );
-  const others = columns.filter((some) => some !== own).flat();
+  const others = columns.filter((statements) => statements !== column).flat();
   const lock = before.findLast((each) =>
     isKeyValue(each.protocol)
       ? others.some((other) => overlapOf(other, each) === 2)

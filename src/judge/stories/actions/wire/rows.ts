@@ -1,4 +1,4 @@
-/** The rows of one statement or request in an interleaving. */
+/** Formats one statement or HTTP request as rows of a finding's picture (`interleaving.ts`). */
 import { firstField } from '../../../../actions/http-request.ts';
 import { present } from '../../../../core/data/present.ts';
 import type { InterleavingRow } from '../../../../core/findings/statements.ts';
@@ -16,11 +16,12 @@ const textLengthMax = 4000;
 const foldedLengthMax = 600;
 const resultLengthMax = 80;
 
+/** Returns a row for the request and one for its response. GraphQL is named by its first field. */
 export function requestRows(request: Statement, position: Position): InterleavingRow[] {
   const { from, to, arrivedNs, endedNs, result, isReplyLost } = request;
   const body = request.parameters.join(' ');
   const fullText = `${request.text} ${body}`.trim();
-  // The body may be cut, so it is not parsed as JSON.
+  // The body may be truncated, so it is not parsed as JSON.
   const query = /"query": ?"((?:[^"\\]|\\.)*)/.exec(body)?.[1] ?? '';
   const field = firstField(query.replaceAll('\\n', '\n').replaceAll('\\"', '"'));
   const text = shortened(field ? `${request.text} ${field}` : fullText, 160);
@@ -34,7 +35,7 @@ export function requestRows(request: Statement, position: Position): Interleavin
     ...(text !== fullText && { fullText }),
   } as const;
   if (endedNs === undefined || result === undefined) return [{ ...start, trouble: 'no reply' }];
-  // The start of an HTML page says nothing.
+  // The start of an HTML page is not informative, so only the status remains.
   const reply = shortened(result.replace(/(?<=^\d+) +<.*/s, ''), resultLengthMax);
   const end = { kind: 'reply', timeNs: endedNs, text: reply } as const;
   const outcome = isReplyLost
@@ -44,8 +45,8 @@ export function requestRows(request: Statement, position: Position): Interleavin
 }
 
 /**
- * A statement that has waited for `holder` gets a second row, without a connection, for its
- * result. A long result is reduced to the `wanted` columns.
+ * Returns one row, or two if the statement waited for the lock of `holder`. The second row has the
+ * result and no connection. A long result is reduced to the `wanted` columns.
  */
 export function statementRows(
   statement: Statement,
@@ -85,8 +86,8 @@ export function statementRows(
   const relevance = outcome.trouble
     ? position.relevance
     : Math.min(position.relevance, ranks.related);
-  const again = { timeNs: endNs(statement), text: `${/\S*/.exec(text)![0]} …`, note };
-  return [first, { ...position, ...again, ...outcome, relevance }];
+  const resumed = { timeNs: endNs(statement), text: `${/\S*/.exec(text)![0]} …`, note };
+  return [first, { ...position, ...resumed, ...outcome, relevance }];
 }
 
 function outcomeOf(
@@ -95,23 +96,30 @@ function outcomeOf(
 ): Pick<InterleavingRow, 'result' | 'trouble'> {
   if (result === undefined) return { trouble: 'no reply' };
   const troubles = [isError && `error ${result}`, isReplyLost && `${from} never got this reply`];
-  // PostgreSQL answers BEGIN with BEGIN.
+  // PostgreSQL replies to BEGIN with BEGIN, which is shown as OK.
   const isEcho = text.toUpperCase().startsWith(result) && !/\d/.test(result);
   return present({
-    result: isError ? undefined : isEcho ? 'OK' : reduced(result, access.reads, wanted),
+    result: isError ? undefined : isEcho ? 'OK' : shortenResult(result, access.reads, wanted),
     trouble: troubles.filter(Boolean).join('; ') || undefined,
   });
 }
 
-/** Without the table in each name. A long one has the wanted columns first, and then amounts. */
-function reduced(result: string, tables: readonly string[], wanted: readonly string[]): string {
+/**
+ * Removes the table prefix from column names. A long result keeps three columns: the wanted ones
+ * first, and then amounts.
+ */
+function shortenResult(
+  result: string,
+  tables: readonly string[],
+  wanted: readonly string[],
+): string {
   const bare = (name: string): string => name.toLowerCase().replaceAll('_', '');
   const plain = result.replaceAll(/(?<=^|[,;:] )\w+(?==)/g, (name) => {
     const parts = name.split('_');
-    const at = parts.findIndex(
+    const prefixLength = parts.findIndex(
       (_, i) => bare(parts.slice(0, i).join('')) === bare(tables[0] ?? ''),
     );
-    return parts.slice(Math.max(at, 0)).join('_');
+    return parts.slice(Math.max(prefixLength, 0)).join('_');
   });
   const cells = resultCells(plain.split('; ', 1)[0]!);
   if (plain.length <= resultLengthMax || cells.length < 3)
@@ -119,7 +127,7 @@ function reduced(result: string, tables: readonly string[], wanted: readonly str
   const weight = ([name, value]: Cell): number =>
     2 * Number(wanted.some((each) => isColumn(name.toLowerCase(), each))) +
     Number(/^-?\d+$/.test(value) && !/id$/i.test(name));
-  // Every update of an ORM assigns a timestamp, which says least.
+  // An ORM assigns a timestamp in every update, so timestamps are dropped.
   const kept = cells
     .filter(([, value]) => !/^'\d{4}-\d\d-\d\d.\d/.test(value))
     .toSorted((a, b) => weight(b) - weight(a))

@@ -1,4 +1,4 @@
-/** An exchange of the wire log, with what it does and the transaction that it is part of. */
+/** Turns the exchanges of the wire log into statements, which know their effect and transaction. */
 import { isServiceCall } from '../../../../core/protocols/registry.ts';
 import { type Access, accessOf } from '../../../../core/wire/access.ts';
 import { briefOf } from '../../../../core/wire/brief.ts';
@@ -6,13 +6,14 @@ import type { Exchange } from '../../../../core/wire/exchange.ts';
 
 export interface Statement extends Exchange {
   readonly access: Access;
-  /** In order. Outside of a transaction, only the statement itself. */
+  /** The statements of its transaction in order, or only itself if it is outside of one. */
   readonly transaction: readonly Statement[];
   action?: number;
-  /** Its action follows only from its values, node and time. */
+  /** Set if `action` was guessed from the statement's values, node and time. */
   isGuess?: true;
 }
 
+/** Leaves out logins and other session commands, unless they are inside a transaction. */
 export function statementsOf(exchanges: readonly Exchange[]): Statement[] {
   const open = new Map<number, Statement[]>();
   return exchanges.flatMap((exchange) => {
@@ -29,6 +30,7 @@ export function statementsOf(exchanges: readonly Exchange[]): Statement[] {
   });
 }
 
+/** When the sender sent the request, before dsp held it. */
 export const sentNs = ({ arrivedNs, heldNs = 0 }: Exchange): number => arrivedNs - heldNs;
 
 export const endNs = ({ arrivedNs, endedNs = arrivedNs }: Exchange): number => endedNs;
@@ -36,7 +38,7 @@ export const endNs = ({ arrivedNs, endedNs = arrivedNs }: Exchange): number => e
 export const brief = ({ protocol, text }: Exchange): string =>
   protocol === undefined ? text : briefOf(protocol, text);
 
-/** A write that may have changed something, and was not rolled back. */
+/** Whether the statement is a write that may have changed something and was not rolled back. */
 export const tookEffect = ({
   access,
   isError,
@@ -51,11 +53,11 @@ export const tookEffect = ({
       transaction.at(-1)!.access.kind !== 'rollback' &&
       !transaction.at(-1)!.isError));
 
-/** Its sender had to deal with a fault. */
+/** Whether the statement's sender had to deal with a fault. */
 export const isTroubled = (statement: Statement): boolean =>
   isInDoubt(statement) || statement.injectedBy !== undefined;
 
-/** Its sender cannot know whether it took effect. */
+/** Whether the sender cannot know if the statement took effect. */
 const isInDoubt = ({ access, protocol, result, isReplyLost }: Statement): boolean =>
   ['write', 'commit', 'other'].includes(access.kind) &&
   (isReplyLost === true ||

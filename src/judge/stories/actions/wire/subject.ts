@@ -1,4 +1,7 @@
-/** The data that a broken invariant is about: its tables, and the rows that it rejected. */
+/**
+ * Finds the subjects of a broken invariant, which are the rows that it rejected and their tables,
+ * and scores how well statements match one.
+ */
 import { fields } from '../../../../core/data/fields.ts';
 import type { Finding } from '../../../../core/findings/verdict.ts';
 import { marksIn } from '../../../../core/history/entry-columns.ts';
@@ -14,7 +17,7 @@ export interface Subject {
   readonly tables: readonly string[];
   readonly columns: readonly string[];
   readonly values: readonly string[];
-  /** It is the row that the headline quotes. */
+  /** Whether this is the row that the finding's headline quotes. */
   readonly isFirst?: boolean;
 }
 
@@ -29,20 +32,23 @@ export function subjectsOf({ details }: Finding, history: History): Subject[] {
   const names = new Set(String(message).match(/\w+(?=":)/g));
   const columns = [...names].filter((name) => !amountColumn.test(name));
   const rejected: unknown[][] = Array.isArray(rows) ? rows.filter(Array.isArray) : [];
-  return (rejected.length > 0 ? rejected : [[]]).map((row, at) => ({
+  return (rejected.length > 0 ? rejected : [[]]).map((row, index) => ({
     tables,
     columns,
     values: storedValues(row),
-    isFirst: at === 0,
+    isFirst: index === 0,
   }));
 }
 
-/** A recorded row follows `5@example.org` with a 5, which may be a key but is not in a column. */
+/**
+ * In a recorded row, the numbers inside a string follow it: `5@example.org`, then 5. They may be
+ * workload keys, but are not column values, so they are dropped.
+ */
 function storedValues(row: readonly unknown[]): string[] {
-  let parts: unknown[] = [];
+  let embeddedNumbers: unknown[] = [];
   return row.flatMap((value) => {
-    if (parts.shift() === value) return [];
-    parts = typeof value === 'string' ? (value.match(/\b\d+\b/g) ?? []).map(Number) : [];
+    if (embeddedNumbers.shift() === value) return [];
+    embeddedNumbers = typeof value === 'string' ? (value.match(/\b\d+\b/g) ?? []).map(Number) : [];
     return String(value);
   });
 }
@@ -54,28 +60,28 @@ export const isOnTables = ({ access }: Statement, { tables }: Subject): boolean 
 export const keyMatch = 3;
 
 /**
- * How well statements fit the subject. For `product=2, stock=86`, `WHERE product_id = 2` is strong
- * evidence, whereas `SET stock = 86` may be about any product.
+ * Scores how well statements fit the subject. For `product=2, stock=86`, `WHERE product_id = 2` is
+ * strong evidence, whereas `SET stock = 86` may be about any product.
  */
 export function matchOf(statements: readonly Statement[], { columns, values }: Subject): number {
-  const scoreOf = (statement: Statement, value: string, at: number): number => {
+  const scoreOf = (statement: Statement, value: string, index: number): number => {
     const { sent, rows, returned } = valuesOf(statement);
     const table = statement.access.writes[0] ?? statement.access.reads[0] ?? '';
     const isNamed = ([name]: Cell): boolean =>
-      (columns.length === values.length ? [columns[at]!] : columns).some(
+      (columns.length === values.length ? [columns[index]!] : columns).some(
         (column) => stem(column) === stem(name) || (name === 'id' && stem(column) === stem(table)),
       );
     const keys = rows.filter((cell) => cell[1] === value);
     if (keys.some(isNamed)) return keyMatch;
     const isFound = hasValue(sent, value) || hasValue(returned, value);
-    return (Number(isFound) + Number(keys.length > 0)) / (at === 0 ? 2 : 8);
+    return (Number(isFound) + Number(keys.length > 0)) / (index === 0 ? 2 : 8);
   };
   return values
-    .map((value, at) =>
-      statements.reduce((most, each) => Math.max(most, scoreOf(each, value, at)), 0),
+    .map((value, index) =>
+      statements.reduce((most, each) => Math.max(most, scoreOf(each, value, index)), 0),
     )
     .reduce((sum, score) => sum + score, 0);
 }
 
-/** `product` for `product_id`, `productId` and `products`. */
+/** Returns `product` for `product_id`, `productId` and `products`. */
 const stem = (name: string): string => name.toLowerCase().replaceAll(/_|(?<=.)(id|s)$/g, '');

@@ -1,4 +1,7 @@
-/** The attributed statements of a run, one period at a time, so that memory stays bounded. */
+/**
+ * Reads the wire log and attributes its statements to actions. It handles one period at a time, so
+ * that memory stays bounded.
+ */
 import { marksIn } from '../../../../core/history/entry-columns.ts';
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { actionMarks } from '../../../../core/model/action-marks.ts';
@@ -11,24 +14,24 @@ import { type Statement, statementsOf } from './statement.ts';
 import { hasValue, valuesOf } from './values.ts';
 
 export interface Traffic {
-  /** In the order of their arrival. */
+  /** All statements of the period, in the order of their arrival. */
   readonly all: readonly Statement[];
   readonly actions: ReadonlyMap<number, PerformedAction>;
   /** The HTTP requests of an action's client. */
   requestsOf(id: number): readonly Statement[];
-  /** What was sent to serve them. */
+  /** The statements that nodes sent to serve an action. */
   statementsOf(id: number): readonly Statement[];
-  /** The first transactions of no action that write its id, such as a worker's. */
+  /** The first few background transactions, such as a worker's, that write an action's id. */
   mentionsOf(id: number): readonly Statement[];
 }
 
 export const periodNs = 60 * nsPerSecond;
-/** A queue may hand a stalled job to another worker after half a minute. */
+/** Margins around a period. A queue may give a stalled job to another worker after 30 s. */
 const beforeNs = 10 * nsPerSecond;
 const afterNs = 45 * nsPerSecond;
 const mentionsMax = 4;
 
-/** Returns a function that gives the traffic around a time. Without a log that is empty. */
+/** Returns a function that loads the traffic around a time. Without a log, that is empty. */
 export function trafficReader(
   { wire, history }: StoryInput,
   performed: readonly PerformedAction[],
@@ -48,6 +51,7 @@ export function trafficReader(
   };
 }
 
+/** Whether the statement is an HTTP request from a client, as opposed to one between nodes. */
 export const isRequest = ({ from, protocol }: Statement): boolean =>
   from === clientsHost && isServiceCall(protocol);
 
@@ -59,15 +63,15 @@ function trafficOf(
   const requests = Map.groupBy(all.filter(isRequest), ({ action }) => action);
   // An action that does not send its id could only match a serial number by chance.
   const sendsId = new Set(withOnce);
-  for (const [name, alike] of Map.groupBy(performed, ({ action }) => action)) {
-    const sent = alike.flatMap(
+  for (const [name, sameName] of Map.groupBy(performed, ({ action }) => action)) {
+    const sent = sameName.flatMap(
       ({ id }) => requests.get(id)?.some((each) => hasValue(valuesOf(each).sent, id)) ?? [],
     );
     if (sent.filter(Boolean).length > 0.8 * sent.length) sendsId.add(name);
   }
   attribute(all, performed, sendsId);
-  const inner = all.filter((each) => !isRequest(each));
-  const statements = Map.groupBy(inner, ({ action }) => action);
+  const internal = all.filter((each) => !isRequest(each));
+  const statements = Map.groupBy(internal, ({ action }) => action);
   const actions = new Map(performed.map((action) => [action.id, action]));
   const keys = new Set(performed.map(({ key }) => String(key)));
   return {
@@ -78,7 +82,7 @@ function trafficOf(
     mentionsOf(id) {
       const { action = '', callNs = 0, returnNs = 0 } = actions.get(id) ?? {};
       if (!sendsId.has(action)) return [];
-      // A background loop of a node that also serves requests has been guessed to be one of those.
+      // A background job on a node that also serves requests may have been attributed to one.
       const isLate = (each: Statement): boolean =>
         each.isGuess === true &&
         each.action !== id &&
@@ -86,7 +90,7 @@ function trafficOf(
         !keys.has(String(id)) &&
         hasValue(valuesOf(each).rows, id);
       // Queues in Redis number their jobs, and those numbers look like ids.
-      const found = inner
+      const found = internal
         .filter((each) => each.action === undefined || isLate(each))
         .filter((each) => each.arrivedNs >= callNs && !isKeyValue(each.protocol))
         .filter((each) => each.access.kind === 'write' && hasValue(valuesOf(each).sent, id));

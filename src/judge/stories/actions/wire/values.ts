@@ -1,4 +1,7 @@
-/** The values in a statement and its result, which show what rows and actions it is about. */
+/**
+ * Extracts the values from a statement and its result. They show which rows and actions it is
+ * about.
+ */
 import { dialectOf, isServiceCall } from '../../../../core/protocols/registry.ts';
 import type { Exchange } from '../../../../core/wire/exchange.ts';
 import { nameOf, tablesIn } from '../../../../core/wire/tables.ts';
@@ -16,7 +19,7 @@ export type Cell = readonly [column: string, value: string];
 
 export interface Values {
   readonly sent: readonly Cell[];
-  /** Those that identify its rows: the equalities after `WHERE`, or what an `INSERT` adds. */
+  /** The values that identify rows: the equalities after `WHERE`, or what an `INSERT` adds. */
   readonly rows: readonly Cell[];
   readonly returned: readonly Cell[];
 }
@@ -31,7 +34,7 @@ export function valuesOf(exchange: Exchange): Values {
 export const hasValue = (cells: readonly Cell[], value: unknown): boolean =>
   cells.some((cell) => cell[1] === String(value));
 
-/** ORMs prefix the columns of a result with their table: `Order_id`. */
+/** Whether `alias` names the column. ORMs prefix a result's columns with the table: `Order_id`. */
 export const isColumn = (alias: string, column: string): boolean =>
   column !== '' && (alias === column || alias.endsWith(`_${column}`));
 
@@ -46,7 +49,10 @@ function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
   }
   const cellsOf = (slots: readonly Slot[]): Cell[] =>
     slots
-      .map(([column, at]): Cell => [column, typeof at === 'string' ? at : (parameters[at] ?? '')])
+      .map(([column, source]): Cell => [
+        column,
+        typeof source === 'string' ? source : (parameters[source] ?? ''),
+      ])
       .filter(([, literal]) => !/^(NULL|true|false|''|)$/.test(literal))
       .flatMap(([column, literal]) =>
         itemsOf(literal).map((item): Cell => [column.toLowerCase(), item]),
@@ -57,11 +63,11 @@ function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
   return { sent: cellsOf(sent), rows: [...cellsOf(rows), ...generated], returned };
 }
 
-/** The elements of an array such as `'{1,2}'`, or else the one value. */
+/** Returns the elements of an array literal such as `'{1,2}'`, or else the single value. */
 const itemsOf = (literal: string): string[] =>
   /^'\{[^:]*$/.test(literal) ? (literal.match(/[^{}'",]+/g) ?? []) : [unquoted(literal)];
 
-/** As they are written: `Order_state` and `'paid'`. */
+/** Splits a result into cells, keeping case and quotes: `Order_state` and `'paid'`. */
 export const resultCells = (result: string): Cell[] =>
   Array.from(result.matchAll(/\b(\w+)=('[^']*(?:''[^']*)*'|[^,;]*)/g), (cell) => [
     cell[1]!,
@@ -73,45 +79,57 @@ type Slot = readonly [column: string, value: string | number];
 
 const slotsOf = memoizeSql(slotsIn);
 
+/**
+ * Pairs each value of a statement with its column, in one pass over the tokens. In `VALUES`, the
+ * value's position gives the column. Elsewhere the name before `=` or `IN` does.
+ */
 function slotsIn(sql: string, dialect: Dialect): { sent: Slot[]; rows: Slot[] } {
-  const [sent, rows]: [Slot[], Slot[]] = [[], []];
-  const inserted: string[] = [];
+  const sent: Slot[] = [];
+  const rows: Slot[] = [];
+  const insertedColumns: string[] = [];
   let clause = '';
-  let name = '';
+  let lastName = '';
   let column = '';
   let depth = 0;
   let position = 0;
-  let marks = 0;
+  let questionMarks = 0;
   const tokens = sqlTokens(sql, dialect);
   const columnAt = columnNames(tokens);
-  for (const [at, { kind, text, key }] of tokens.entries()) {
+  for (const [index, { kind, text, key }] of tokens.entries()) {
     if (kind === 'parameter' || kind === 'string' || kind === 'number') {
       const value =
-        kind !== 'parameter' ? text : text === '?' ? marks++ : Number(text.slice(1)) - 1;
-      const slot = [clause === 'VALUES' ? (inserted[position] ?? '') : column, value] as const;
+        kind !== 'parameter' ? text : text === '?' ? questionMarks++ : Number(text.slice(1)) - 1;
+      const slot = [
+        clause === 'VALUES' ? (insertedColumns[position] ?? '') : column,
+        value,
+      ] as const;
       if (clause !== 'LIMIT') sent.push(slot);
       if (slot[0] !== '' && (clause === 'VALUES' || clause === 'WHERE')) rows.push(slot);
     } else if (key === '(') position = depth++ === 0 ? 0 : position;
     else if (key === ')') depth -= 1;
     else if (key === ',') position += Number(depth === 1);
-    else if (key === '=' || key === 'IN') column = name;
+    else if (key === '=' || key === 'IN') column = lastName;
     else if (/^(INSERT|VALUES|SET|WHERE|LIMIT|RETURNING)$/.test(key)) clause = key;
-    else if (clause === 'INSERT' && depth === 1) inserted.push(unquoted(text));
+    else if (clause === 'INSERT' && depth === 1) insertedColumns.push(unquoted(text));
     else if (key !== 'ANY') {
-      name = kind === 'sign' ? '' : columnAt(at);
+      lastName = kind === 'sign' ? '' : columnAt(index);
       column = '';
     }
   }
   return { sent, rows };
 }
 
-/** The `id` of a joined table is `order_id`, so that it is not taken for that of the main one. */
+/**
+ * Returns a function that names the column at a token. A joined table's `id` becomes `order_id`, to
+ * distinguish it from the main table's.
+ */
 function columnNames(tokens: readonly Token[]): (at: number) => string {
   const joins = tablesIn(tokens).filter(({ clause }) => clause === 'JOIN');
   const tables = new Map(joins.map(({ name, alias }) => [alias ?? name, name]));
-  return (at) => {
-    const column = unquoted(tokens[at]!.text);
-    const table = at > 1 && tokens[at - 1]!.key === '.' && tables.get(nameOf(tokens[at - 2]!));
+  return (index) => {
+    const column = unquoted(tokens[index]!.text);
+    const table =
+      index > 1 && tokens[index - 1]!.key === '.' && tables.get(nameOf(tokens[index - 2]!));
     return table && column.toLowerCase() === 'id' ? `${table}_id` : column;
   };
 }

@@ -1,4 +1,7 @@
-/** The sentences that come from statements: a race, a reply that was lost, and a repetition. */
+/**
+ * Writes the sentences that explain a finding by its statements: a race, a lost reply or a repeated
+ * write. A strike is one period in which a fault was active.
+ */
 import { clientsHost } from '../../../../core/model/ids.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
@@ -18,15 +21,15 @@ export interface WireStory {
 export const framesOf = ({ frames, text }: Statement): readonly string[] =>
   frames?.length ? frames : tagsOf(text).frames;
 
-/** A frame without a line is a controller or a route. */
-function placed(statement: Statement): string {
+/** Returns the code location in parentheses. A frame without a line is a controller or a route. */
+function locationSuffix(statement: Statement): string {
   const [frame] = framesOf(statement);
   return frame === undefined ? '' : ` (${/:\d/.test(frame) ? '' : 'in '}${frame})`;
 }
 
-const short = (statement: Statement): string => shortened(brief(statement), 50);
+const shortBrief = (statement: Statement): string => shortened(brief(statement), 50);
 
-/** `misses` has one for each of two actions, or the result is empty. */
+/** Describes a race. Returns nothing unless `misses` has one miss for each of two actions. */
 export function raceSentences(misses: readonly Miss[], nameOf: (id: number) => string): string[] {
   if (misses.length !== 2) return [];
   const isSure = misses.every(
@@ -34,18 +37,21 @@ export function raceSentences(misses: readonly Miss[], nameOf: (id: number) => s
   );
   const names = misses.map(({ read }) => nameOf(read.action!)).join(' and ');
   const data = [...new Set(misses.map(({ write }) => write.access.writes[0]))].join(' and ');
-  const each = `${isSure ? '' : 'probably '}each read ${data}`;
+  const whatEachRead = `${isSure ? '' : 'probably '}each read ${data}`;
   const { read, write } = misses[0]!;
   const whose = write === misses[1]!.write ? nameOf(write.action!) : 'the other';
-  return [`${names} ${each} before ${whose}'s write was committed${placed(read)}.`];
+  return [`${names} ${whatEachRead} before ${whose}'s write was committed${locationSuffix(read)}.`];
 }
 
-/** Undefined if every statement that may have had an effect got a good reply. */
+/**
+ * Describes the most relevant statement that a fault affected, and its retry. Returns undefined if
+ * every statement that may have had an effect got a normal reply.
+ */
 export function doubtStory(
   statements: readonly Statement[],
   strikes: readonly Strike[],
 ): WireStory | undefined {
-  // An injected error without an effect says less than a doubt, but more than the client's 500.
+  // Prefer an unknown outcome, then an injected error without effect, then the client's 500.
   const weight = (each: Statement): number =>
     -16 * Number(each.injectedBy !== undefined && each.replacedStatus === undefined) -
     32 * Number(each.from === clientsHost && statements.some(({ injectedBy }) => injectedBy)) +
@@ -57,36 +63,39 @@ export function doubtStory(
   if (lost === undefined) return undefined;
   const sender = lost.from === clientsHost ? 'The client' : lost.from;
   const whose = lost.isGuess ? ', probably for this action' : '';
-  const first = `${sender} sent ${short(lost)} to ${lost.to}${whose}, and ${fateOf(lost, strikes)}.`;
-  const again = repetitionOf(lost, statements);
-  return again === undefined
+  const first = `${sender} sent ${shortBrief(lost)} to ${lost.to}${whose}, and ${fateOf(lost, strikes)}.`;
+  const retry = repetitionOf(lost, statements);
+  return retry === undefined
     ? { sentences: [first], named: [lost] }
-    : { sentences: [first, againSentence(lost, again)], named: [lost, again] };
+    : { sentences: [first, retrySentence(lost, retry)], named: [lost, retry] };
 }
 
-/** A write of the action's id that took effect twice, whatever became of its replies. */
+/** Describes a write of the action's id that took effect twice, regardless of its replies. */
 export function repeatStory(statements: readonly Statement[], id: number): WireStory | undefined {
   const writes = statements.filter(
     (each) => tookEffect(each) && each.from !== clientsHost && hasValue(valuesOf(each).sent, id),
   );
   const first = writes.find((each) => repetitionOf(each, writes));
   if (first === undefined) return undefined;
-  const again = repetitionOf(first, writes)!;
-  const sentence = `${first.from} sent ${short(first)} to ${first.to}, with the value ${id}.`;
-  return { sentences: [sentence, againSentence(first, again)], named: [first, again] };
+  const retry = repetitionOf(first, writes)!;
+  const sentence = `${first.from} sent ${shortBrief(first)} to ${first.to}, with the value ${id}.`;
+  return { sentences: [sentence, retrySentence(first, retry)], named: [first, retry] };
 }
 
-function againSentence(first: Statement, again: Statement): string {
-  const start = again.transaction[0]!;
-  const elsewhere = again.to === first.to ? '' : `, to ${again.to}`;
-  const what = start === again ? `sent it again${elsewhere}` : 'ran the transaction again';
+function retrySentence(first: Statement, retry: Statement): string {
+  const start = retry.transaction[0]!;
+  const elsewhere = retry.to === first.to ? '' : `, to ${retry.to}`;
+  const deed = start === retry ? `sent it again${elsewhere}` : 'ran the transaction again';
   const laterNs = sentNs(start) - endNs(first);
   const when = laterNs <= 0 ? 'Meanwhile' : `${durationText(laterNs)} later`;
-  const who = again.from === clientsHost ? 'the client' : again.from;
-  return `${when} ${who} ${again.isGuess ? 'probably ' : ''}${what}${placed(start)}.`;
+  const sender = retry.from === clientsHost ? 'the client' : retry.from;
+  return `${when} ${sender} ${retry.isGuess ? 'probably ' : ''}${deed}${locationSuffix(start)}.`;
 }
 
-/** Values may differ, as a timestamp does. A commit is repeated only with the same first write. */
+/**
+ * Finds a later statement with the same brief. Values may differ, as a timestamp does. A commit
+ * counts as repeated only if its transaction has the same first write.
+ */
 function repetitionOf(first: Statement, all: readonly Statement[]): Statement | undefined {
   const wordsOf = (each: Statement): string =>
     brief(each) + brief(each.transaction.find(({ access }) => access.kind === 'write') ?? each);
@@ -99,14 +108,14 @@ function repetitionOf(first: Statement, all: readonly Statement[]): Statement | 
   );
 }
 
-/** `the reply was lost (lost-reply api-1 → db)`. */
+/** Says what happened to a statement: `the reply was lost (lost-reply api-1 → db)`. */
 export function fateOf(statement: Statement, strikes: readonly Strike[]): string {
   const { from, to, result, isReplyLost, injectedBy, replacedStatus } = statement;
   if (injectedBy !== undefined && !isReplyLost) {
     const error = result?.split(/:? /, 1)[0];
     const injected = error === undefined ? 'reset the connection' : `injected the error ${error}`;
-    const what = replacedStatus ? `replaced its ${replacedStatus} with a ${error}` : injected;
-    return `dsp ${what} (${injectedBy} ${from} → ${to})`;
+    const injection = replacedStatus ? `replaced its ${replacedStatus} with a ${error}` : injected;
+    return `dsp ${injection} (${injectedBy} ${from} → ${to})`;
   }
   const strike = strikeAt(statement, strikes);
   const during = strike?.connection === undefined ? 'during ' : '';
@@ -116,17 +125,19 @@ export function fateOf(statement: Statement, strikes: readonly Strike[]): string
   return strike === undefined ? outcome : `${outcome} (${during}${strike.name})`;
 }
 
-/** A reply may be on its way for this long when its connection breaks. */
+/** A reply may still be in transit for this long when its connection breaks. */
 const transitNs = 50 * nsPerMs;
 
-/** The fault of its own connection, or else one of its ends or its link at that time. */
+/** Finds the fault that hit the statement's connection, or else its link or one of its nodes. */
 export function strikeAt(statement: Statement, strikes: readonly Strike[]): Strike | undefined {
   const { from, to, result, isReplyLost } = statement;
   const atNs = endNs(statement);
-  const then = strikes.filter((strike) => overlaps(strike, sentNs(statement), atNs + transitNs));
-  const [own] = then
+  const concurrent = strikes.filter((strike) =>
+    overlaps(strike, sentNs(statement), atNs + transitNs),
+  );
+  const [onConnection] = concurrent
     .filter(({ connection }) => connection?.from === from && connection.to === to)
     .toSorted((a, b) => Math.abs(a.fromNs - atNs) - Math.abs(b.fromNs - atNs));
-  if (own !== undefined && (isReplyLost || result === undefined)) return own;
-  return then.find((strike) => !strike.connection && isOn(strike, new Set([from, to])));
+  if (onConnection !== undefined && (isReplyLost || result === undefined)) return onConnection;
+  return concurrent.find((strike) => !strike.connection && isOn(strike, new Set([from, to])));
 }
