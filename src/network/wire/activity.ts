@@ -1,4 +1,7 @@
-/** Keeps the live view of the links, for the relay and the simulator. */
+/**
+ * Observes the taps of all connections and summarises each link: its traffic, its idle
+ * transactions, and the consumers that poll or listen on it. The leak checks of a sweep use this.
+ */
 import type { Writable } from '../../core/data/writable.ts';
 import { type Link, linkName } from '../../core/model/ids.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
@@ -17,17 +20,17 @@ import type { OpenExchange } from './policy.ts';
 import type { Result } from '../../core/protocols/common/reader.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
 
-interface Totals extends Link {
+interface LinkTotals extends Link {
   protocol?: ProtocolName | undefined;
   requests: number;
   writes: number;
   durable?: number;
-  /** By shape, the least recently used first. */
+  /** By the request's shape (see `shapeOf`), the least recently used first. */
   readonly polls: Map<string, Writable<Consumer> & { last?: string }>;
 }
 
 interface Session {
-  readonly totals: Totals;
+  readonly totals: LinkTotals;
   readonly subscriptions: Set<string>;
   transaction?: Omit<IdleTransaction, 'shape'> | undefined;
 }
@@ -35,9 +38,9 @@ interface Session {
 const pollsMax = 200;
 
 export class Activity implements TapObserver {
-  readonly #links = new Map<string, Totals>();
+  readonly #links = new Map<string, LinkTotals>();
   readonly #sessions = new WeakMap<Tap, Session>();
-  /** Most runs never ask, and need not pay for classifying every request. */
+  /** Counting starts with the first `view`, since most runs need not classify every request. */
   #isCounting = false;
   #statements = 0;
 
@@ -73,15 +76,15 @@ export class Activity implements TapObserver {
     return [...this.#links.values()].map((totals) => this.#viewOf(totals, byLink.get(totals)));
   }
 
-  #viewOf({ polls, ...totals }: Totals, taps: readonly Tap[] = []): LinkActivity {
+  #viewOf({ polls, ...totals }: LinkTotals, taps: readonly Tap[] = []): LinkActivity {
     const consumers = new Map<string, Consumer>();
     for (const [shape, { last: _, ...poll }] of polls) consumers.set(shape, poll);
-    const listens = (kind: Consumer['kind'], shape: string, text: string) =>
+    const markListening = (kind: Consumer['kind'], shape: string, text: string) =>
       consumers.set(shape, {
         kind,
         shape,
         text,
-        ...unused,
+        ...initialCounts,
         ...consumers.get(shape),
         isListening: true,
       });
@@ -89,10 +92,10 @@ export class Activity implements TapObserver {
     let waiting = 0;
     for (const tap of taps) {
       const { subscriptions, transaction } = this.#sessionOf(tap);
-      for (const text of subscriptions) listens('subscription', text, text);
+      for (const text of subscriptions) markListening('subscription', text, text);
       const [first] = tap.open;
       if (first && isBlockingPop(first.exchange))
-        listens('claim', shapeOf(first.exchange), first.exchange.text);
+        markListening('claim', shapeOf(first.exchange), first.exchange.text);
       else if (tap.isWaiting) waiting += 1;
       else if (transaction && tap.protocol && tap.isInTransaction)
         idleTransactions.push({
@@ -116,15 +119,22 @@ export class Activity implements TapObserver {
   }
 }
 
-const unused = { replies: 0, emptyReplies: 0, isListening: false };
+const initialCounts = { replies: 0, emptyReplies: 0, isListening: false };
 
-function countPoll({ polls }: Totals, { exchange, access }: OpenExchange, result: Result): void {
+/**
+ * Counts a reply to a request that may be a poll: a claim, or a repeated one that finds nothing.
+ */
+function countPoll(
+  { polls }: LinkTotals,
+  { exchange, access }: OpenExchange,
+  result: Result,
+): void {
   if (access.kind !== 'read' && access.kind !== 'write') return;
   const shape = shapeOf(exchange);
   const isEmpty = isEmptyResult(result.text);
   const kind = isClaim(exchange) ? 'claim' : 'poll';
   if (kind === 'poll' && !isEmpty && !polls.has(shape)) return;
-  const poll = polls.get(shape) ?? { shape, kind, text: exchange.text, ...unused, last: '' };
+  const poll = polls.get(shape) ?? { shape, kind, text: exchange.text, ...initialCounts, last: '' };
   const values = withoutTimes(exchange);
   poll.replies += 1;
   // A worker that looks up one new id after another also finds nothing, but does not poll.

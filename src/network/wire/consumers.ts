@@ -15,17 +15,17 @@ export const isClaim = ({ protocol, text }: Request): boolean =>
 export const isEmptyResult = (result: string): boolean =>
   /(^|; )((no|0) rows|(UPDATE|DELETE) 0|nil|\[\])($|; )|^204\b|^200\b.* \[\]$/.test(result);
 
-/** The name of a queue is kept, because the workers of several queues may share one statement. */
+/** Matches values. A queue's name is captured and kept, since queues may share one statement. */
 const sqlValues = /(\b(?:name|queue\w*)["`]? ?= ?'[^'\d]*')|'[^']*'|\d+/gi;
 
-/** The request without its values. */
+/** Returns the request without its values, so that repetitions of it are equal. */
 export function shapeOf({ protocol, text }: Request): string {
   if (isSql(protocol)) return splitTags(text)[1].replaceAll(sqlValues, '$1?');
   const { reads, writes } = accessOf(protocol, text);
   return `${text.split(' ', 1)[0]} ${writes[0] ?? reads[0]}`.replaceAll(/\d+/g, '?');
 }
 
-/** The request with its values, except for dates and Unix times, which differ in each poll. */
+/** Returns the request with its values, except for dates and Unix times, which vary by poll. */
 export const withoutTimes = ({ text, parameters }: Exchange): string =>
   [splitTags(text)[1], ...parameters].join().replaceAll(/\d{4}-\d\d-[\dT :.]+|\b\d{10}[\d.]*/g, '');
 
@@ -33,10 +33,10 @@ export const withoutTimes = ({ text, parameters }: Exchange): string =>
 export function updateSubscriptions(subscriptions: Set<string>, { text }: Request): void {
   if (/^(RESET$|DISCARD ALL)/i.test(text)) subscriptions.clear();
   const commands = text.matchAll(/(?:^|;|\*\/)\s*([PS]?)(UN)?(LISTEN|SUBSCRIBE)\b([^;]*)/gi);
-  for (const [, prefix, ends, name, rest] of commands) {
+  for (const [, prefix, unsubscribes, name, channels] of commands) {
     const verb = `${prefix}${name}`.toUpperCase();
-    const named = (rest!.match(/[^\s'"]+/g) ?? ['*']).map((channel) => `${verb} ${channel}`);
-    if (ends === undefined) for (const each of named) subscriptions.add(each);
+    const named = (channels!.match(/[^\s'"]+/g) ?? ['*']).map((channel) => `${verb} ${channel}`);
+    if (unsubscribes === undefined) for (const each of named) subscriptions.add(each);
     else
       for (const each of subscriptions)
         if (named.includes(each) || (named[0] === `${verb} *` && each.startsWith(verb)))

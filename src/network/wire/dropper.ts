@@ -8,8 +8,8 @@ import type { OpenExchange, Policy, ReplyDecision, WireReply } from './policy.ts
 export const listedMax = 1000;
 
 /**
- * Only a transaction that has survived all its other steps gets to its commit, where a lost reply
- * does the most harm. So these replies are lost more often.
+ * A lost reply does the most harm at a commit, but a transaction only gets there if it survives all
+ * its other steps. So the replies to commits are lost this many times as often.
  */
 const commitFactor = 3;
 
@@ -25,6 +25,7 @@ export class ReplyDropper implements Policy {
   #links: ReadonlySet<string> = new Set();
   #count = 0;
   #listed: LostReply[] = [];
+  /** The functions that reset the connections that hang after a lost reply. */
   #hanging: (() => void)[] = [];
 
   constructor(world: DropperWorld) {
@@ -58,6 +59,7 @@ export class ReplyDropper implements Policy {
     return this.loses(reply, isCommit) ? { kind: 'lose' } : undefined;
   }
 
+  /** Decides whether this reply is lost. If so, records it and breaks the connection. */
   loses({ link, brief, reset }: Omit<WireReply, 'requests'>, isCommit: boolean): boolean {
     if (this.#fault === undefined || !this.#links.has(linkName(link))) return false;
     const { mode, share, durableShare = share * commitFactor } = this.#fault;
@@ -73,10 +75,10 @@ export class ReplyDropper implements Policy {
   }
 }
 
-/** `UPDATE …; COMMIT` in one text counts as a write. */
+/** Also true for `UPDATE …; COMMIT` in one request, which is classified as a write. */
 const commits = ({ access: { kind, transaction } }: OpenExchange): boolean =>
   kind === 'commit' || (kind === 'write' && transaction === 'closed');
 
-/** Whether its change stays even if the connection breaks right after it. */
+/** Whether the request's change persists even if the connection breaks right after it. */
 export const isDurable = (request: OpenExchange): boolean =>
   commits(request) || (request.access.kind === 'write' && !request.isInTransaction);

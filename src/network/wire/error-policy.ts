@@ -21,7 +21,8 @@ interface ErrorWorld {
 }
 
 export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors } {
-  let [fault, failing]: [ErrorFault, Set<string>] = [{ share: 0 }, new Set()];
+  let fault: ErrorFault = { share: 0 };
+  let failing = new Set<string>();
   /** By link, the number of the last connection to the old primary. */
   const demoted = new Map<string, number>();
   const counts: Record<ErrorFamily, Record<string, number>> = { 'error-reply': {}, failover: {} };
@@ -31,9 +32,14 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
   const isFailing = (link: Link): boolean => failing.size > 0 && failing.has(linkName(link));
 
   function decide(by: ErrorFamily, code: ErrorDecision['code'], isAfter = false): ErrorDecision {
-    const own = counts[by];
+    const familyCounts = counts[by];
     const name = isAfter ? `${code} after` : code;
-    return { by, code, isAfter, injected: () => void (own[name] = (own[name] ?? 0) + 1) };
+    return {
+      by,
+      code,
+      isAfter,
+      injected: () => void (familyCounts[name] = (familyCounts[name] ?? 0) + 1),
+    };
   }
 
   const httpErrors = ({ statuses = errorStatuses, moments = errorMoments }: ErrorFault) =>
@@ -46,7 +52,8 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
   function error(link: Link, request: OpenExchange, conflicts: () => readonly ErrorCode[]) {
     const { protocol, connection, text } = request.exchange;
     if (!isServiceCall(protocol) && isDemoted(link, connection)) {
-      // The real server would claim to be the primary. A failover may also break a connection.
+      // Asked for its role, the real server would claim to be the primary. So that connection is
+      // reset, which a failover may also do.
       const { readOnlyErrorOf, asksForRole } = protocolNamed(protocol!).errors!;
       const code = readOnlyErrorOf?.(request) ?? (asksForRole?.(text) ? 'reset' : undefined);
       if (code) refusals.add(link, request);
@@ -63,8 +70,9 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
   return {
     policy: { mayFail: (link, number) => isFailing(link) || isDemoted(link, number), error },
     errors: {
-      async failRequests(links, given) {
-        [fault, failing] = [given, new Set(links.map(linkName))];
+      async failRequests(links, newFault) {
+        fault = newFault;
+        failing = new Set(links.map(linkName));
         if (links.length > 0) counts['error-reply'] = {};
       },
       async demote(links) {
@@ -77,15 +85,16 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
   };
 }
 
+/** Finds the connection that a service kept using longest after a failover, despite errors. */
 class Refusals {
   longest: KeptConnection | undefined;
   readonly #byConnection = new Map<number, { readonly firstNs: number; count: number }>();
 
   add({ from, to }: Link, { exchange: { connection, arrivedNs } }: OpenExchange): void {
-    const own = this.#byConnection.get(connection) ?? { firstNs: arrivedNs, count: 0 };
-    this.#byConnection.set(connection, own);
-    const seconds = (arrivedNs - own.firstNs) / nsPerSecond;
-    const refusals = ++own.count;
+    const record = this.#byConnection.get(connection) ?? { firstNs: arrivedNs, count: 0 };
+    this.#byConnection.set(connection, record);
+    const seconds = (arrivedNs - record.firstNs) / nsPerSecond;
+    const refusals = ++record.count;
     if (seconds > (this.longest?.seconds ?? 0)) this.longest = { from, to, seconds, refusals };
   }
 }

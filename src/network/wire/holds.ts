@@ -1,6 +1,6 @@
 /**
- * Holds some statements back, so that others overtake their transaction. For the server and its
- * client this is only a slow packet, but it comes where a race is most likely to be lost.
+ * Delays some statements, so that other transactions overtake theirs. To the server and its client
+ * a hold is only a slow packet, but it comes where a race is most likely to do harm.
  */
 import { isServiceCall } from '../../core/protocols/registry.ts';
 import type { Random } from '../../core/random.ts';
@@ -10,9 +10,9 @@ const holdMsMin = 2;
 export const holdMsMax = 200;
 
 /**
- * Holds this share of the writes and of the statements in transactions. Outside of a transaction, a
- * write often depends on a read just before it. The decision depends only on the moment, so that a
- * simulated run keeps its holds when it is shrunk.
+ * Holds the given share of writes and of statements in transactions. A write outside of a
+ * transaction is included because it often depends on a read just before it. The decision depends
+ * only on the time, so that a simulated run keeps its holds when it is shrunk.
  */
 export const holdPolicy = (random: Random, share: number): Policy => ({
   request(request) {
@@ -25,8 +25,9 @@ export const holdPolicy = (random: Random, share: number): Policy => ({
 });
 
 /**
- * Runs each action after its hold and after those before it, and tells it how long it has waited.
- * Holds overlap: if they added up, a busy connection would fall ever further behind.
+ * Returns a function that runs each callback after its hold and after all earlier callbacks, and
+ * passes it the time that it waited. Holds overlap: if they added up, a busy connection would fall
+ * further and further behind.
  */
 export function heldQueue(clock: {
   after(delayMs: number, callback: () => void): unknown;

@@ -1,9 +1,9 @@
 /**
- * Carries out the policies' errors on one connection.
+ * Injects the errors that the policies choose into one connection.
  *
- * An error that is only forged would leave the transaction alive, and a later COMMIT would succeed.
- * So a database gets a substitute for the request, which has the effect of the error, and its reply
- * to that is replaced. The readers know where messages begin and end, and say what to replace.
+ * A forged error reply alone would leave the transaction alive, and a later COMMIT would succeed.
+ * So the database gets a substitute request that has the error's effect, and the reply to that is
+ * replaced. The readers know where messages begin and end, so they choose the bytes to replace.
  */
 import type { Link } from '../../core/model/ids.ts';
 import type { ErrorInjector, Injection } from '../../core/protocols/common/reader.ts';
@@ -30,7 +30,7 @@ export class Injector implements ErrorInjector {
     this.#policies = policies;
   }
 
-  /** Whether incomplete messages must wait. An injection may need edits after its fault's end. */
+  /** Whether incomplete messages must be held back. An injection may outlast its fault. */
   get isActive(): boolean {
     return (
       this.#hasInjected ||

@@ -1,4 +1,7 @@
-/** A policy decides what happens to each exchange. Without a decision, the exchange passes. */
+/**
+ * A policy decides whether a tap holds a request, fails it or loses its reply. Without a decision,
+ * the exchange passes unchanged.
+ */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Link } from '../../core/model/ids.ts';
 import type { CallIdentity } from '../../core/protocols/common/reader.ts';
@@ -7,7 +10,7 @@ import type { ErrorFamily } from '../../core/seams/errors.ts';
 import type { Access } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 
-/** An exchange that has begun. */
+/** An exchange whose request has been read. */
 export interface OpenExchange {
   /** Not redacted. The owner of the connection may add what only it knows, such as `frames`. */
   readonly exchange: Writable<Exchange>;
@@ -19,10 +22,10 @@ export interface OpenExchange {
   readonly identity?: CallIdentity | undefined;
 }
 
-/** The first data from a receiver after data from its sender, so unread links have replies too. */
+/** The first data from a receiver after data from its sender. Unread links have replies too. */
 export interface WireReply {
   readonly link: Link;
-  /** The requests that await it. Empty on an unread link, and for a login. */
+  /** The requests that await the reply. Empty on an unread link, and for a login. */
   readonly requests: ReadonlySet<OpenExchange>;
   /** The requests in a few words, without values: `MULTI, INCR visits, EXEC`. */
   readonly brief: () => string | undefined;
@@ -38,7 +41,7 @@ export type ReplyDecision = { readonly kind: 'lose' };
 export interface ErrorDecision {
   readonly by: ErrorFamily | 'explore';
   readonly code: ErrorCode | 'reset';
-  /** An HTTP server does the work first. */
+  /** Whether the HTTP server processes the request before its response is replaced. */
   readonly isAfter: boolean;
   /** Called when the error is sent. A request may fail by itself first, or get no reply. */
   readonly injected: () => void;
@@ -46,11 +49,11 @@ export interface ErrorDecision {
 
 /** Of several policies, the first with a decision wins. */
 export interface Policy {
-  /** Before the receiver gets the request. `arrivedNs` is still the time at which it was sent. */
+  /** Called before the receiver gets the request. `arrivedNs` is still the time it was sent. */
   request?(request: OpenExchange): RequestDecision | undefined;
-  /** Before the sender gets the reply. */
+  /** Called before the sender gets the reply. */
   reply?(reply: WireReply): ReplyDecision | undefined;
-  /** Whether `error` is to be asked about the requests of this connection. */
+  /** Whether `error` should be called for the requests of this connection. */
   mayFail?(link: Link, connection: number): boolean;
   /** `conflicts` lists the errors that concurrent transactions could cause for the request. */
   error?(

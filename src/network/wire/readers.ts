@@ -1,4 +1,4 @@
-/** The reader of a connection: detects its protocol, and stops at bytes that it cannot read. */
+/** Detects a connection's protocol from its first bytes, and runs that protocol's reader. */
 import { protocolNamed, protocols } from '../../core/protocols/registry.ts';
 import type { ProtocolName } from '../../core/wire/exchange.ts';
 import {
@@ -11,7 +11,7 @@ import {
 export const readerFor = (listener: Listener, protocol?: ProtocolName): Reader =>
   new ConnectionReader(listener, protocol);
 
-/** The shortest first message, `PING\r\n`, has this many. */
+/** The length of the shortest first message, `PING\r\n`. */
 const openingBytes = 6;
 
 class ConnectionReader implements Reader {
@@ -58,7 +58,7 @@ class ConnectionReader implements Reader {
       if (isClient) this.#reader.fromClient(bytes);
       else this.#reader.fromServer(bytes);
     } catch (error) {
-      // The traffic is not ours to reject, so any error only ends the reading.
+      // dsp must not reject traffic that it fails to parse, so any error only ends the reading.
       this.#stop();
       this.#listener.unreadable?.((error instanceof Unreadable ? error : new Unreadable()).reason);
     }

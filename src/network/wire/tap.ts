@@ -47,14 +47,14 @@ export interface TapObserver {
   answered(tap: Tap, request: OpenExchange, result: Result): void;
 }
 
-/** One piece of a sender's data. It is held as a whole. */
+/** One piece of a sender's data, which is held or delivered as a whole. */
 export interface Chunk {
-  /** Those whose last byte it has. */
+  /** The requests that this chunk completes. */
   readonly requests: readonly OpenExchange[];
   readonly holdMs: number;
-  /** Describes what is not an exchange: a login, a `PREPARE`, or a message that is not bytes. */
+  /** Describes data that is not an exchange: a login, a `PREPARE`, or a simulated message. */
   readonly brief: (() => string) | undefined;
-  /** What the receiver gets in its place. */
+  /** The bytes that the receiver gets instead, if an injection changed them. */
   readonly edited?: Uint8Array | undefined;
   /** An injected error that does not come from the receiver. The connection closes after it. */
   readonly response?: Uint8Array | undefined;
@@ -67,7 +67,7 @@ const briefCharsMax = 80;
 export class Tap {
   /** Whether a reply was lost. */
   isBroken = false;
-  /** Whether it has refused a write after a failover. */
+  /** Whether an injected failover has refused a write on this connection. */
   isReadOnly = false;
   /** The server's number for this connection. */
   session: number | undefined;
@@ -75,18 +75,18 @@ export class Tap {
   readonly open = new Set<OpenExchange>();
   unreadReason: string | undefined;
   observer: TapObserver | undefined;
-  /** What the sender gets in place of the receiver's last data. */
+  /** The bytes that the sender gets instead of the receiver's last data, if they were changed. */
   editedReply: Uint8Array | undefined;
   readonly #options: TapOptions;
   readonly #injector: Injector;
   #reader: Reader | undefined;
-  #begun: OpenExchange[] = [];
+  #chunkRequests: OpenExchange[] = [];
   /** The last request, until the server reports the state of the transaction after it. */
-  #last: OpenExchange | undefined;
+  #lastRequest: OpenExchange | undefined;
   #preamble: Chunk['brief'];
   #isInTransaction = false;
   /** The last chunk that was delivered since the receiver sent data. */
-  #unanswered: Chunk | undefined;
+  #awaitingReply: Chunk | undefined;
   #nowNs = 0;
 
   constructor(options: TapOptions) {
@@ -123,7 +123,7 @@ export class Tap {
 
   get isWaiting(): boolean {
     // Some messages get no reply, such as the one that closes a prepared statement of MySQL.
-    const chunk = this.#unanswered;
+    const chunk = this.#awaitingReply;
     return this.open.size > 0 || (this.protocol ? chunk?.brief : chunk) !== undefined;
   }
 
@@ -133,12 +133,15 @@ export class Tap {
   }
 
   get isInTransaction(): boolean {
-    return this.#isInTransaction && (this.#last && transactionAfter(this.#last)) !== 'closed';
+    return (
+      this.#isInTransaction &&
+      (this.#lastRequest && transactionAfter(this.#lastRequest)) !== 'closed'
+    );
   }
 
   /** Takes the sender's next bytes, or the name of a whole message. */
   fromSender(data: Uint8Array | string): Chunk {
-    const requests: OpenExchange[] = (this.#begun = []);
+    const requests: OpenExchange[] = (this.#chunkRequests = []);
     if (typeof data === 'string') return { requests, holdMs: 0, brief: () => data };
     this.#preamble = undefined;
     if (!this.isBroken) this.#readerNow()?.fromClient(data);
@@ -152,10 +155,10 @@ export class Tap {
     return response === 'reset' ? { ...chunk, resets: true } : { ...chunk, response };
   }
 
-  /** Notes that the receiver gets the chunk now. False if it must not pass. */
+  /** Records that the receiver gets the chunk now. Returns false if it must not be forwarded. */
   deliver(chunk: Chunk, heldMs = 0): boolean {
     if (this.isBroken) return false;
-    this.#unanswered = chunk;
+    this.#awaitingReply = chunk;
     this.observer?.delivered(this, chunk);
     if (chunk.requests.length === 0) return true;
     const nowNs = this.#options.nowNs();
@@ -173,10 +176,10 @@ export class Tap {
     return false;
   }
 
-  /** Takes the receiver's next data. False if it must not pass. */
+  /** Takes the receiver's next data. Returns false if it must not be forwarded. */
   fromReceiver(data: Uint8Array | string): boolean {
-    const chunk = this.#unanswered;
-    this.#unanswered = undefined;
+    const chunk = this.#awaitingReply;
+    this.#awaitingReply = undefined;
     const mustReset = chunk !== undefined && !this.isBroken && this.#decideReply(chunk);
     if (typeof data !== 'string') this.#readerNow()?.fromServer(data);
     this.editedReply = typeof data === 'string' ? undefined : this.#edited(data, false);
@@ -206,7 +209,7 @@ export class Tap {
     return this.session !== undefined || !protocolNamed(this.protocol).isConfirmedBySession;
   }
 
-  /** Returns whether to reset. That waits until the reply is read, since it may close the tap. */
+  /** Returns whether to reset. A reset may close the tap, so it waits until the reply is read. */
   #decideReply(chunk: Chunk): boolean {
     const { link, policies, reset } = this.#options;
     let isDeciding = true;
@@ -229,15 +232,15 @@ export class Tap {
     return shortened(briefs.join(isKeyValue(this.protocol) ? ', ' : '; '), briefCharsMax);
   }
 
-  /** Reads the clock once for all the exchanges in a chunk. */
+  /** Returns the reader, and reads the clock once for all the exchanges in a chunk. */
   #readerNow(): Reader | undefined {
     if (this.#reader !== undefined) this.#nowNs = this.#options.nowNs();
     return this.#reader;
   }
 
-  #settle(transaction: Access['transaction']): void {
+  #updateTransaction(transaction: Access['transaction']): void {
     if (transaction !== undefined) this.#isInTransaction = transaction === 'open';
-    this.#last = undefined;
+    this.#lastRequest = undefined;
   }
 
   #began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void {
@@ -252,29 +255,29 @@ export class Tap {
       arrivedNs: this.#nowNs,
       ...sent,
     };
-    this.#settle(this.#last && transactionAfter(this.#last));
+    this.#updateTransaction(this.#lastRequest && transactionAfter(this.#lastRequest));
     const request = new Request(exchange, this.#isInTransaction, endOffset);
     request.identity = identity;
-    this.#last = request;
-    this.#begun.push(request);
+    this.#lastRequest = request;
+    this.#chunkRequests.push(request);
     this.#injector.began(request);
-    return (read) => {
+    return (parsed) => {
       const injected = exchange.injectedBy && exchange.result;
-      const result = injected ? { ...read, text: injected, isError: true } : read;
+      const result = injected ? { ...parsed, text: injected, isError: true } : parsed;
       this.isReadOnly ||= exchange.injectedBy === 'failover';
       exchange.endedNs = this.#nowNs;
       exchange.result = result.text;
       if (result.isError === true) exchange.isError = true;
       // Only the server knows of a transaction that began without `BEGIN`, as JDBC's do on MySQL.
-      if (result.transaction !== undefined && request === this.#last)
-        this.#settle(result.transaction);
+      if (result.transaction !== undefined && request === this.#lastRequest)
+        this.#updateTransaction(result.transaction);
       this.observer?.answered(this, request, result);
       if (this.open.delete(request)) ended?.(request, result);
     };
   }
 }
 
-/** Classifying a text costs more than reading it, and policies ask about few requests. */
+/** Computes `access` lazily: classifying costs more than reading, and is rarely needed. */
 class Request implements OpenExchange {
   readonly exchange: OpenExchange['exchange'];
   readonly isInTransaction: boolean;

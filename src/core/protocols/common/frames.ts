@@ -2,25 +2,28 @@
 import { startOf } from './literals.ts';
 import { Unreadable } from './reader.ts';
 
-/** The rest of a longer message is skipped, also if it has arrived in one chunk. */
+/** The rest of a longer message is skipped, even if it has arrived in one chunk. */
 const keptBytesMax = 256 * 1024;
 
 export interface Framing {
   readonly headerBytes: number;
-  /** Including the header. */
+  /** Reads a message's size, including the header, from its header. */
   sizeOf(bytes: Buffer, start: number): number;
 }
 
 export class Frames {
-  /** Where the last complete message ends. */
+  /** The offset at which the last complete message ends. */
   offset = 0;
-  /** Where it begins. */
+  /** The offset at which the last complete message begins. */
   start = 0;
   readonly #framing: Framing;
   readonly #handle: (bytes: Buffer, start: number, size: number) => void;
-  /** The start of a message that spans chunks; only its header, until the size is known. */
+  /**
+   * The start of a message that spans chunks. Until the size is known, it holds only the header.
+   */
   #kept: Buffer | undefined;
   #size: number | undefined;
+  /** How many bytes of that message have arrived. */
   #arrived = 0;
 
   constructor(framing: Framing, handle: (bytes: Buffer, start: number, size: number) => void) {
@@ -29,25 +32,26 @@ export class Frames {
   }
 
   add(bytes: Buffer): void {
-    for (let at = 0; at < bytes.length;) {
-      const hasHeader = this.#arrived === 0 && at + this.#framing.headerBytes <= bytes.length;
-      const size = hasHeader ? this.#framing.sizeOf(bytes, at) : Infinity;
-      if (at + size > bytes.length) at += this.#addPart(bytes, at);
+    for (let position = 0; position < bytes.length;) {
+      const hasHeader = this.#arrived === 0 && position + this.#framing.headerBytes <= bytes.length;
+      const size = hasHeader ? this.#framing.sizeOf(bytes, position) : Infinity;
+      if (position + size > bytes.length) position += this.#addPart(bytes, position);
       else {
         this.start = this.offset;
         this.offset += size;
-        this.#handle(bytes, at, size);
-        at += size;
+        this.#handle(bytes, position, size);
+        position += size;
       }
     }
   }
 
-  /** Returns how many bytes it took. */
-  #addPart(bytes: Buffer, at: number): number {
+  /** Adds bytes to a message that spans chunks, and returns how many it consumed. */
+  #addPart(bytes: Buffer, position: number): number {
     const { headerBytes } = this.#framing;
-    const taken = Math.min((this.#size ?? headerBytes) - this.#arrived, bytes.length - at);
+    const taken = Math.min((this.#size ?? headerBytes) - this.#arrived, bytes.length - position);
     this.#kept ??= Buffer.alloc(headerBytes);
-    if (this.#arrived < keptBytesMax) bytes.copy(this.#kept, this.#arrived, at, at + taken);
+    if (this.#arrived < keptBytesMax)
+      bytes.copy(this.#kept, this.#arrived, position, position + taken);
     this.#arrived += taken;
     if (this.#arrived === headerBytes) {
       this.#size = this.#framing.sizeOf(this.#kept, 0);
@@ -65,11 +69,12 @@ export class Frames {
   }
 }
 
-/** A position in one message. It makes no slices, which would cost more than all the reading. */
+/** A cursor over one message. It makes no slices, which would cost more than all the reading. */
 export class Fields {
   readonly bytes: Buffer;
+  /** The position of the next field in `bytes`. */
   at: number;
-  /** Of the part that was kept. */
+  /** The end of the part of the message that was kept. */
   readonly end: number;
   readonly isCut: boolean;
 
@@ -80,7 +85,7 @@ export class Fields {
     this.isCut = size > keptBytesMax;
   }
 
-  /** Whether some of the next bytes were skipped. */
+  /** Whether the next `length` bytes reach into the part of a long message that was skipped. */
   lacks(length: number): boolean {
     return this.isCut && this.at + length > this.end;
   }
@@ -95,7 +100,7 @@ export class Fields {
     return this.bytes[this.skip(1)]!;
   }
 
-  /** A string that ends with a zero byte. */
+  /** Reads a string that ends with a zero byte. */
   string(): string {
     const { bytes, at } = this;
     const end = bytes[at] === 0 ? at : bytes.indexOf(0, at);

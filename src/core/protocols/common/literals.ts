@@ -1,11 +1,14 @@
-/** Values as SQL writes them. Redaction parses these, so their quoting must be unambiguous. */
+/**
+ * Formats values from the wire as SQL literals. Redaction parses these, so their quoting must be
+ * unambiguous.
+ */
 
-/** Enough for the id of an action in the JSON of a job or an event. */
+/** Long enough to show an action's id in the JSON of a job or an event. */
 const valueCharsMax = 250;
-/** No more of a value is looked at. */
+/** Readers decode at most this many bytes of a value. */
 export const valueBytesMax = 4 * valueCharsMax + 4;
 
-/** Numbers as they are, other text in quotes, and binary data by its size. */
+/** Shows a number as it is, other text in quotes, and binary data by its size. */
 export function literalOf(bytes: Buffer, start = 0, size = bytes.length): string {
   const text = bytes.toString('utf8', start, start + Math.min(size, valueBytesMax));
   if (/^-?\d{1,40}(?:\.\d{1,40})?$/.test(text)) return text;
@@ -15,12 +18,12 @@ export function literalOf(bytes: Buffer, start = 0, size = bytes.length): string
 export const quoted = (text: string): string =>
   `'${startOf(text, valueCharsMax).replaceAll("'", "''")}'`;
 
-/** A cut may have split the last character. */
+/** The last character of a truncated string is ignored, because the cut may have split it. */
 export const isBinary = (text: string, isCut: boolean): boolean =>
   // oxlint-disable-next-line no-control-regex -- these are what makes a string binary
   /[\u0000-\u0008\u000e-\u001f\ufffd]/.test(isCut ? text.slice(0, -1) : text);
 
-/** Cuts between words, because redaction would not recognise a part of a secret. */
+/** Truncates between words, because redaction would not recognise part of a secret. */
 export function startOf(text: string, charsMax: number): string {
   if (text.length <= charsMax) return text;
   let end = charsMax;
@@ -33,7 +36,7 @@ export const skipped = "'…'";
 
 export const float32Text = (value: number): string => String(Number(value.toPrecision(7)));
 
-/** `03:04:05.25`. The hours may pass 24. */
+/** Formats microseconds like `03:04:05.25`. The hours may exceed 24. */
 export function timeText(totalUs: number): string {
   const us = Math.abs(totalUs);
   const parts = [us / 3.6e9, (us / 6e7) % 60, (us / 1e6) % 60].map((part) => padded(part, 2));

@@ -1,4 +1,7 @@
-/** The requests that await their replies. An array's `shift` is slow for a long pipeline. */
+/**
+ * A linked queue for the requests that await replies. An array's `shift` is too slow for a long
+ * pipeline.
+ */
 import { Unreadable } from './reader.ts';
 
 const lengthMax = 250_000;

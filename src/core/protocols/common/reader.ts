@@ -1,4 +1,7 @@
-/** What the readers of the wire protocols have in common. */
+/**
+ * The interfaces between a protocol's reader, which parses the bytes of one connection, and the tap
+ * (`src/network/wire/tap.ts`), which listens to it.
+ */
 import type { Statement } from '../../model/explore.ts';
 import type { ProtocolName, Sent } from '../../wire/exchange.ts';
 
@@ -7,22 +10,25 @@ export type { Sent };
 export interface Result {
   readonly text: string;
   readonly isError?: boolean;
-  /** The session that the server names as the holder of the lock, in a deadlock. */
+  /** After a deadlock, the session that the server names as the holder of the lock. */
   readonly blockedBy?: number | undefined;
-  /** The state after the request, where the server reports it. A failed transaction is open. */
+  /** The state after the request, if the server reports it. A failed transaction is still open. */
   readonly transaction?: 'open' | 'closed' | undefined;
 }
 
-/** Gets values as they are on the wire: redaction comes later. Logins are never among them. */
+/** Receives what a reader finds. Values are not redacted yet, but credentials are never passed. */
 export interface Listener {
   readonly injector?: ErrorInjector;
-  /** Whether HTTP calls are to have an `identity`, which costs a hash of each body. */
+  /** Whether to compute an `identity` for HTTP calls, which costs a hash of each body. */
   readonly identifiesCalls?: (() => boolean) | undefined;
-  /** `endOffset`: where it ends in the client's bytes. The returned function takes its result. */
+  /**
+   * Reports a request that ends at `endOffset` in the client's bytes. The reader calls the returned
+   * function with the result.
+   */
   began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void;
-  /** Nothing follows this call, not even the results that are due. */
+  /** Reports that reading has stopped. No call follows, not even for pending results. */
   unreadable?(reason: UnreadReason): void;
-  /** The server's number for this connection. */
+  /** Reports the server's id for this connection. */
   identified?(session: number): void;
   /** The client has asked to prepare a statement, which does not run it. */
   prepared?(sql: string): void;
@@ -75,13 +81,19 @@ export type UnreadReason =
   | 'bytes that were not understood'
   | 'requests without replies';
 
-/** Reads both directions of one connection, in any chunks. It never throws, and keeps no chunk. */
+/**
+ * Reads both directions of one connection, however they are chunked. It never throws, and keeps no
+ * reference to a chunk.
+ */
 export interface Reader {
-  /** Undefined until the first bytes have shown it. */
+  /** Undefined until the first bytes have revealed the protocol. */
   readonly protocol: ProtocolName | undefined;
   fromClient(bytes: Uint8Array): void;
   fromServer(bytes: Uint8Array): void;
-  /** Where the incomplete message of a side begins, if it can wait for its end. */
+  /**
+   * The offset at which one side's incomplete message begins. Those bytes may be held back until
+   * the message is complete. Undefined if holding them could block the connection.
+   */
   holdFrom(isClient: boolean): number | undefined;
   /** The server has closed the connection, which ends an HTTP response without a length. */
   closed(): void;

@@ -1,4 +1,4 @@
-/** The results of a request in a few words: `balance=100`, `no rows`, `7 rows: id=1; id=2; …`. */
+/** Summarises SQL results in a few words: `balance=100`, `no rows`, `7 rows: id=1; id=2; …`. */
 
 /** An ORM reads every column, and the one that matters may come late. */
 export const columnsMax = 48;
@@ -6,18 +6,21 @@ export const parametersMax = 100;
 const rowsMax = 3;
 const resultsMax = 20;
 
-/** Redaction finds a value's column in the result, so a name has no `=`, comma or quote. */
+/** Removes `=`, commas and quotes, which would confuse the redaction that parses a result. */
 export const columnName = (name: string): string => name.replaceAll(/[^\w?]/g, '_') || '_';
 
+/** Collects the results of one request, which may contain several statements. */
 export class Results {
-  /** Of the statements that have completed. */
+  /** The summary of the statements that have completed. */
   text = '';
-  /** Of the current statement. */
+  /** The number of rows of the current statement. */
   rowCount = 0;
   #rows = '';
   #count = 0;
 
-  /** `read` is called for the first columns of the first rows, in order. */
+  /**
+   * Adds a row of `length` values. `read` is called in order, and only for values that are shown.
+   */
   addRow(
     length: number,
     columns: readonly { readonly name: string }[],

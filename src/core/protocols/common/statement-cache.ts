@@ -1,12 +1,15 @@
 /**
- * The prepared statements of a connection. A client may never close them, so those that it has not
- * used for long are forgotten: when the newer of two generations is full, the older is dropped.
+ * Remembers the prepared statements of a connection. A client may never close them, so the cache
+ * has two generations: when the newer one is full, the older one is dropped.
  */
 
 const generationCharsMax = 4_000_000;
 const entryChars = 500;
 
-/** Its parameters are not recorded: without their columns, a password could not be recognised. */
+/**
+ * Stands for a statement that is not in the cache. Its parameters are not recorded, because a
+ * password could not be recognised without its column.
+ */
 export const unknownStatement = 'a prepared statement';
 
 export class StatementCache<Key, Value extends { readonly sql: string }> {

@@ -1,14 +1,15 @@
-/** Tells whether two HTTP calls are the same, without keeping their headers or bodies. */
+/** Computes a digest by which two HTTP calls can be compared without keeping their content. */
 import { createHmac, randomBytes } from 'node:crypto';
 import type { CallIdentity } from '../common/reader.ts';
 
-/** `X-Request-Id` is not among them: it is for tracing. */
+/** Headers with an idempotency key. `X-Request-Id` is for tracing, so it does not count. */
 const keyHeader = /idempoten|dedup|^(paypal|repeatability)-request-id$|client-token$/i;
-/** In JSON, a form or a query string, with a value. */
+/** An idempotency key with a value, in JSON, a form or a query string. */
 const keyField =
   /(idempoten[a-z]{1,2}|dedup[a-z]{0,8}|client_?(request_?)?token)[_-]?(key|id|token)?("\s*:\s*("[^"]|\d)|=[^&\s])/i;
+/** A field may span two chunks, so this much of the previous chunk is searched again. */
 const overlapChars = 80;
-/** A plain digest would let a reader of the run guess a password in a body. */
+/** Without a salt, anyone who has the run's files could test guesses of a password in a body. */
 let salt: Buffer | undefined;
 
 export class CallHasher {

@@ -26,8 +26,8 @@ interface Pending {
 export class HttpReader implements ProtocolReader {
   readonly #listener: Listener;
   readonly #pending = new Queue<Pending>();
-  readonly #client = new Messages('REQUEST', () => this.#request(true));
-  readonly #server = new Messages(
+  readonly #client = new MessageParser('REQUEST', () => this.#request(true));
+  readonly #server = new MessageParser(
     'RESPONSE',
     () => this.#response(),
     (head) => this.#hasBody(head),
@@ -53,9 +53,9 @@ export class HttpReader implements ProtocolReader {
   holdFrom(isClient: boolean): number | undefined {
     const { start, head, isInBody } = isClient ? this.#client : this.#server;
     if (!isInBody) return start;
-    // The rest of any other body may depend on the peer.
-    const isDue = head && headerOf(head, 'content-length') && !headerOf(head, 'expect');
-    return isClient && isDue ? start : undefined;
+    // Only a request body of known length is sure to arrive without a reply from the peer.
+    const isBodyDue = head && headerOf(head, 'content-length') && !headerOf(head, 'expect');
+    return isClient && isBodyDue ? start : undefined;
   }
 
   closed(): void {
@@ -93,7 +93,7 @@ export class HttpReader implements ProtocolReader {
     // A server may respond before the request is complete, as with 413.
     if (this.#pending.first === undefined) this.#request();
     const { first, last } = this.#pending;
-    // The error does not wait for the body, which may be an endless stream.
+    // The error is injected without waiting for the body, which may be an endless stream.
     if (first?.injection && first === last && statusCode < 300) {
       first.injection.replaceReply(this.#server.start, Infinity, statusCode);
       first.finish!({ text: `${statusCode}` });
@@ -127,15 +127,15 @@ function headerOf({ headers }: Head, name: string): string {
 /** The parser counts all of a chunk towards its limit for headers, so it gets small ones. */
 const sliceBytes = 8192;
 
-/** The messages of one direction. */
-class Messages {
+/** Parses the messages of one direction. */
+class MessageParser {
   head: Head | undefined;
   /** Where the current message begins. */
   start = 0;
   isInBody = false;
   isHashed: (() => boolean) | undefined;
   hasher: CallHasher | undefined;
-  /** With the fields that its declarations leave out. */
+  /** The type adds the fields that the library's declarations leave out. */
   readonly #parser: InstanceType<typeof HTTPParser> & {
     offset?: number;
     line?: string;
@@ -188,13 +188,13 @@ class Messages {
 
   add(bytes: Buffer): void {
     const parser = this.#parser;
-    for (let at = 0; at < bytes.length;) {
+    for (let position = 0; position < bytes.length;) {
       this.#bytesBefore = this.offset;
-      const read = parser.execute(bytes.subarray(at, at + sliceBytes));
-      // It has no limit for a chunk's size line, or for trailers.
+      const read = parser.execute(bytes.subarray(position, position + sliceBytes));
+      // The parser itself does not limit a chunk's size line or the trailers.
       const isTooLong = parser.line!.length > parser.maxHeaderSize || parser.trailers!.length > 200;
       if (typeof read !== 'number' || isTooLong) throw new Unreadable();
-      at += read;
+      position += read;
     }
   }
 

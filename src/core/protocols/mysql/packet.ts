@@ -1,4 +1,4 @@
-/** The fields of one packet of the MySQL protocol, in their order. */
+/** Reads the fields of one MySQL packet, in their order. */
 import { Fields, Frames } from '../common/frames.ts';
 import {
   float32Text,
@@ -37,7 +37,7 @@ export interface Column extends ValueType {
   readonly name: string;
 }
 
-/** A payload of 16 MB or more continues in further packets, which are skipped. */
+/** Splits bytes into packets. The continuation packets of a payload over 16 MB are skipped. */
 export function packets(handle: (packet: Packet) => void): Frames {
   let continues = false;
   return new Frames(framing, (bytes, start, size) => {
@@ -48,24 +48,24 @@ export function packets(handle: (packet: Packet) => void): Frames {
 
 export class Packet extends Fields {
   readonly sequence = this.bytes[this.skip(4) + 3]!;
-  /** The first byte. */
+  /** The payload's first byte, which shows the packet's type. */
   readonly mark = this.at < this.end ? this.bytes[this.at] : undefined;
   readonly isError = this.mark === 0xff;
-  /** A row that begins with a value of 16 MB has the mark of EOF too. */
+  /** A row that begins with a value of 16 MB starts with the same byte as EOF, but is truncated. */
   readonly endsRows = this.isError || (this.mark === 0xfe && !this.isCut);
 
   integer(length: number): number {
     return this.bytes.readUIntLE(this.skip(length), Math.min(length, 6));
   }
 
-  /** A length-encoded integer; -1 for the mark of NULL. */
+  /** Reads a length-encoded integer. Returns -1 for NULL. */
   count(): number {
     const first = this.byte();
     if (first <= 0xfb) return first === 0xfb ? -1 : first;
     return this.integer([2, 3, 8][first - 0xfc] ?? 8);
   }
 
-  /** The bitmap of NULLs that comes before binary values. That of a row begins at its third bit. */
+  /** Reads the NULL bitmap that precedes binary values. A row's bitmap starts at bit 2. */
   nulls(count: number, firstBit: number): (index: number) => boolean {
     const at = this.skip((count + firstBit + 7) >> 3);
     return (i) => (this.bytes[at + ((i + firstBit) >> 3)]! & (1 << ((i + firstBit) & 7))) !== 0;
@@ -80,7 +80,7 @@ export class Packet extends Fields {
   }
 
   column(): Column {
-    // The catalogue, the schema, and the table twice.
+    // Skip the catalogue, the schema, the table's alias and its name.
     for (let i = 0; i < 4; i++) this.skip(this.count());
     const { bytes, end } = this;
     const name = columnName(bytes.toString('utf8', this.skip(this.count()), this.at));

@@ -1,4 +1,9 @@
-/** Reads statements and their results from the protocol of MySQL and MariaDB. */
+/**
+ * Reads statements and their results from the protocol of MySQL and MariaDB.
+ *
+ * The server replies in order. Each command adds a `Reply` generator to a queue, and the first one
+ * consumes the server's packets until its reply is complete.
+ */
 import { sqlTokens } from '../../wire/tokens.ts';
 import {
   type Injection,
@@ -29,14 +34,14 @@ const commands = {
   binlogByGtid: 0x1e,
   bulk: 0xfa,
 };
-/** MariaDB's drivers execute the last statement by this id, before they have its real one. */
+/** MariaDB's drivers use this id for the last prepared statement, before they know its real id. */
 const lastPrepared = 0xff_ff_ff_ff;
 const progressCode = 0xff_ff;
 
 interface Prepared extends Statement {
-  /** Of its parameters, once the server has reported it. */
+  /** The number of parameters. */
   count?: number;
-  /** A client sends them only when they change. */
+  /** The types of the parameters. A client sends them only when they change. */
   types: readonly ValueType[];
   /** The parameters that were sent ahead of the next execution. */
   streamed?: Set<number> | undefined;
@@ -53,8 +58,8 @@ export class MysqlReader implements ProtocolReader {
   readonly #replies = new Queue<Reply>();
   #hasGreeted = false;
   #hasAccepted = false;
-  /** Where the current packet has its flag for new types, and where those end. */
-  #typesAt: readonly [number, number] | undefined;
+  /** In the current packet, the position of the new-types flag and the end of the types. */
+  #typesRange: readonly [number, number] | undefined;
 
   constructor(listener: Listener) {
     this.#listener = listener;
@@ -106,7 +111,7 @@ export class MysqlReader implements ProtocolReader {
     if (reply?.next(packet).done) this.#replies.shift();
   }
 
-  /** Reads the command at once, so that what awaits the reply does not keep its packet. */
+  /** Reads the command at once, so that the pending reply does not keep the packet in memory. */
   #command(packet: Packet): Reply | undefined {
     const packetAt = packet.at - 4;
     const command = packet.byte();
@@ -122,10 +127,8 @@ export class MysqlReader implements ProtocolReader {
         const prepared = this.#prepared.get(packet.integer(4));
         if (prepared === undefined)
           return this.#run({ sql: unknownStatement, columns: [] }, [], true);
-        prepared.count ??= sqlTokens(prepared.sql, mysqlDialect).filter(
-          (t) => t.text === '?',
-        ).length;
-        this.#typesAt = undefined;
+        prepared.count ??= countParameters(prepared.sql);
+        this.#typesRange = undefined;
         const values =
           command === commands.bulk
             ? firstOfBatch(prepared, packet)
@@ -156,7 +159,7 @@ export class MysqlReader implements ProtocolReader {
       case commands.binlogByGtid:
         throw new Unreadable('replication');
       default:
-        return ignored(command === commands.fetch || command === commands.fieldList);
+        return ignoredReply(command === commands.fetch || command === commands.fieldList);
     }
   }
 
@@ -186,7 +189,7 @@ export class MysqlReader implements ProtocolReader {
     const isNull = packet.nulls(count, 0);
     const flagAt = packet.at;
     if (packet.byte() === 1) owner.types = packet.types(count, this.#session.has('attributes'));
-    this.#typesAt = [flagAt, packet.at];
+    this.#typesRange = [flagAt, packet.at];
     return owner.types.map((type, i) =>
       owner.streamed?.has(i) ? skipped : isNull(i) ? 'NULL' : packet.binaryValue(type),
     );
@@ -218,10 +221,12 @@ export class MysqlReader implements ProtocolReader {
     return injection;
   }
 
-  /** Moves the types of a replaced execution into the next one that has none. */
+  /**
+   * Saves the types of an execution that was replaced, and adds them to the next one without any.
+   */
   #keepTypes(prepared: Prepared, { bytes }: Packet, packetAt: number, isReplaced: boolean): void {
-    if (this.#typesAt === undefined) return;
-    const [from, to] = this.#typesAt;
+    if (this.#typesRange === undefined) return;
+    const [from, to] = this.#typesRange;
     const { unsentTypes } = prepared;
     const hasTypes = bytes[from] === 1;
     if (!isReplaced) prepared.unsentTypes = undefined;
@@ -229,7 +234,7 @@ export class MysqlReader implements ProtocolReader {
     if (isReplaced || hasTypes || unsentTypes === undefined) return;
     const injector = this.#listener.injector!;
     const { start, offset } = this.#client;
-    // Too large to be edited. Without its types the server would misread the values.
+    // The packet is too large to edit, and without the types the server would misread it.
     if (!injector.requests.canReplaceFrom(start)) return void (injector.response = 'reset');
     const header = mysqlHeader(offset - start - 5 + unsentTypes.length);
     const head = Buffer.concat([header, bytes.subarray(packetAt + 4, from), unsentTypes]);
@@ -237,11 +242,18 @@ export class MysqlReader implements ProtocolReader {
   }
 }
 
-function* ignored(hasRows: boolean): Reply {
+const countParameters = (sql: string): number =>
+  sqlTokens(sql, mysqlDialect).filter(({ text }) => text === '?').length;
+
+/** Consumes the reply to a command that is not recorded. */
+function* ignoredReply(hasRows: boolean): Reply {
   for (let packet = yield; !packet.endsRows; packet = yield) if (!hasRows) return;
 }
 
-/** Each value of MariaDB's batches follows an indicator: 0, or NULL, DEFAULT or IGNORE. */
+/**
+ * Reads the first row of a MariaDB batch. An indicator precedes each value: 0 if the value follows,
+ * or else NULL, DEFAULT or IGNORE.
+ */
 function firstOfBatch(prepared: Prepared, packet: Packet): string[] {
   if (packet.integer(2) & 0x80) prepared.types = packet.types(prepared.count!, false);
   return prepared.types.map((type) => {

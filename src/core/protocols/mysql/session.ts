@@ -1,16 +1,21 @@
-/** What a MySQL client and its server have agreed on, and the replies, which depend on that. */
+/**
+ * Tracks the capabilities that a MySQL client and server have negotiated, and parses replies, whose
+ * layout depends on them.
+ */
 import { cachedSqlAccess } from '../../wire/sql-access.ts';
 import { mysqlDialect } from './dialect.ts';
 import type { Column, Packet } from './packet.ts';
 import { type Result, Unreadable } from '../common/reader.ts';
 import { Results } from '../common/rows.ts';
 
-/** Gets the packets of a reply, and returns after the last. */
+/**
+ * A generator that receives the packets of one reply through `yield`, and returns after the last.
+ */
 export type Reply<Value = void> = Generator<void, Value, Packet>;
 
 export interface Statement {
   readonly sql: string;
-  /** MariaDB repeats those of a prepared statement only when they change. */
+  /** MariaDB repeats the columns of a prepared statement only when they change. */
   columns: readonly Column[];
 }
 
@@ -23,14 +28,14 @@ const capabilities = {
   zstd: 1 << 26,
   attributes: 1 << 27,
 };
-/** Among MariaDB's extended capabilities. */
+/** One of MariaDB's extended capabilities. */
 const cachedColumns = 1 << 4;
 const status = { inTransaction: 0x01, moreResults: 0x08, cursor: 0x40 };
 const okMark = 0x00;
 const fileMark = 0xfb;
 const tableColumnsMax = 0xff_ff;
 
-/** An SSLRequest is a login that ends before the user's name. The handshake of TLS follows it. */
+/** An SSLRequest is a login packet that ends before the user name. The TLS handshake follows. */
 export const tlsRequestBytes = 36;
 const tlsRequestHeader = Buffer.of(tlsRequestBytes - 4, 0, 0, 1);
 
@@ -42,7 +47,7 @@ export function tlsRequestIn(bytes: Buffer): boolean | undefined {
 }
 
 export class Session {
-  /** During LOAD DATA LOCAL, whose packets may have the sequence number of a command. */
+  /** True during LOAD DATA LOCAL, whose packets may have the sequence number of a command. */
   isSendingFile = false;
   #capabilities = 0;
   #extended = 0;
@@ -63,7 +68,7 @@ export class Session {
   /** Reads the client's first packet, up to where its user name begins. */
   accept(packet: Packet): void {
     this.#capabilities &= packet.integer(4);
-    // The login that follows the handshake has the flag too, and is seen if the relay decrypts it.
+    // The login after the TLS handshake has the flag too. It is visible if the relay decrypts.
     if (this.has('tls') && packet.sequence === 1) throw new Unreadable('TLS');
     if (this.has('zlib') || this.has('zstd')) throw new Unreadable('compression');
     packet.skip(24);
@@ -74,7 +79,7 @@ export class Session {
     for (let packet = yield; packet.mark !== okMark && !packet.isError;) packet = yield;
   }
 
-  /** The definitions of the parameters or columns of a statement that was prepared. */
+  /** Reads the parameter or column definitions in the reply to a PREPARE. */
   *definitions(count: number): Reply<Column[]> {
     const columns = yield* this.#columns(count);
     if (count > 0 && !this.has('noEof')) yield;

@@ -1,4 +1,4 @@
-/** The fields of one message of PostgreSQL's protocol, in their order. */
+/** Reads the fields of one PostgreSQL message, in their order. */
 import { Fields, type Framing } from '../common/frames.ts';
 import { literalOf, skipped, valueBytesMax } from '../common/literals.ts';
 import { binaryLiteral, boolType } from './values.ts';
@@ -11,7 +11,10 @@ export interface Column {
   readonly format: number;
 }
 
-/** A client's first messages have no type, and so begin with the zero of their length. */
+/**
+ * `types` lists the valid type bytes. A client's startup messages have no type, so their first byte
+ * is the zero of their length.
+ */
 export const framingOf = (types: string): Framing => ({
   headerBytes: 5,
   sizeOf(bytes, start) {
@@ -38,12 +41,12 @@ export class Message extends Fields {
     return this.lacks(4) ? 0 : this.bytes.readInt32BE(this.skip(4));
   }
 
-  /** A count, and so many integers. */
+  /** Reads a count, and then that many integers. */
   integers(bytes: 2 | 4): number[] {
-    const all: number[] = [];
+    const integers: number[] = [];
     for (let left = this.int16(); left > 0; left--)
-      all.push(bytes === 2 ? this.int16() : this.int32());
-    return all;
+      integers.push(bytes === 2 ? this.int16() : this.int32());
+    return integers;
   }
 
   value(type: number | undefined, format: number | undefined): string {

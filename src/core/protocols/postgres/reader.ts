@@ -3,6 +3,11 @@
  *
  * A statement that a Sync follows ends with ReadyForQuery, not with CommandComplete: the Sync
  * commits it, so `INSERT 0 1` can still be followed by the error of a deferred constraint.
+ *
+ * Messages are named by their type byte. From the client: Q Query, P Parse, B Bind, D Describe,
+ * E Execute, C Close, S Sync, F FunctionCall, p password. From the server: Z ReadyForQuery,
+ * C CommandComplete, E ErrorResponse, D DataRow, T RowDescription, n NoData,
+ * t ParameterDescription, K BackendKeyData, G CopyInResponse, W CopyBothResponse.
  */
 import { errorMarker } from '../common/error-errorMarker.ts';
 import {
@@ -21,16 +26,17 @@ import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
 
 interface Statement {
   readonly sql: string;
-  /** Of its parameters. */
+  /** The type OIDs of the parameters. */
   types: readonly number[];
   columns: readonly Column[];
 }
 
+/** A statement with bound parameters. */
 interface Portal {
   readonly sql: string;
   readonly statement: Statement;
   readonly parameters: readonly string[];
-  /** Of its columns. Absent for a simple query, and if the end of its Bind was skipped. */
+  /** The result columns' formats. Absent for a simple query, or if the Bind was truncated. */
   readonly formats?: readonly number[] | undefined;
 }
 
@@ -57,10 +63,11 @@ export class PostgresReader implements ProtocolReader {
     this.#reply(new Message(bytes, at, size)),
   );
   readonly #prepared = new StatementCache<string, Statement>();
-  /** By their SQL: a driver may describe a statement once, and parse it again for each use. */
+  /** Keyed by SQL, since a driver may describe a statement once and parse it again for each use. */
   readonly #described = new StatementCache<string, Statement>();
   readonly #portals = new StatementCache<string, Portal>();
   readonly #pending = new Queue<Pending>();
+  /** The server replies to a request for encryption with a single byte. */
   #awaitsOneByte = false;
   #error: Result | undefined;
   #isInTransaction = false;
@@ -132,13 +139,13 @@ export class PostgresReader implements ProtocolReader {
   #parse(message: Message): void {
     const name = message.string();
     const sql = message.string();
-    const given = message.integers(4);
+    const declaredTypes = message.integers(4);
     const previous = this.#prepared.get(name);
     const known = this.#described.get(sql) ?? (previous?.sql === sql ? previous : undefined);
-    const types = known?.types.map((type, i) => given[i] || type) ?? [];
+    const types = known?.types.map((type, i) => declaredTypes[i] || type) ?? [];
     this.#prepared.set(name, {
       sql,
-      types: types.concat(given.slice(types.length)),
+      types: types.concat(declaredTypes.slice(types.length)),
       columns: known?.columns ?? [],
     });
     this.#listener.prepared?.(sql);
@@ -148,12 +155,14 @@ export class PostgresReader implements ProtocolReader {
     const name = message.string();
     const statement = this.#prepared.get(message.string());
     if (statement === undefined) return this.#portals.delete(name);
-    const given = message.integers(2);
+    const parameterFormats = message.integers(2);
     const count = message.int16();
     const parameters: string[] = [];
     for (let i = 0; i < count; i++)
       if (i < parametersMax)
-        parameters.push(message.value(statement.types[i], given[i] ?? given[0]));
+        parameters.push(
+          message.value(statement.types[i], parameterFormats[i] ?? parameterFormats[0]),
+        );
       else message.skip(Math.max(0, message.int32()));
     const formats = message.isCut ? undefined : message.integers(2);
     this.#portals.set(name, { sql: statement.sql, statement, parameters, formats });
@@ -183,7 +192,7 @@ export class PostgresReader implements ProtocolReader {
     const type = message.type();
     const { first } = this.#pending;
     const { start, offset } = this.#server;
-    // The client has not sent the ROLLBACK that precedes the error of a commit.
+    // dsp sent a ROLLBACK in place of a failed commit, and the client must not see its reply.
     if (first?.injection?.rollsBack && !this.#error && (type === 'C' || type === 'Z'))
       this.#listener.injector!.replies.replace(start, offset);
     else if (type === 'Z') {
@@ -205,6 +214,7 @@ export class PostgresReader implements ProtocolReader {
     } else this.#progress(first, type, message);
   }
 
+  /** Handles a server message that belongs to the first pending statement. */
   #progress(pending: Pending, type: string, message: Message): void {
     if (pending.run === undefined) return;
     const { portal, results, finish } = pending.run;
@@ -233,7 +243,7 @@ export class PostgresReader implements ProtocolReader {
     finish({ text: results.text });
   }
 
-  /** After an error the server skips all messages up to the next Sync. */
+  /** Finishes the pending statements up to the next Sync. After an error the server skips them. */
   #ready(transaction: Result['transaction']): void {
     let error = this.#error;
     this.#error = undefined;

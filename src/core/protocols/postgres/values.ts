@@ -31,7 +31,7 @@ export function binaryLiteral(type: number | undefined, bytes: Buffer): string {
   try {
     return decoders.get(type)?.(bytes) ?? arrayLiteral(bytes) ?? literalOf(bytes);
   } catch {
-    // The server rejects a malformed value, and the connection goes on.
+    // The server will reject a malformed value, but the connection stays readable.
     return `(${bytes.length} bytes)`;
   }
 }
@@ -66,7 +66,7 @@ const specialNumerics: Readonly<Record<number, string>> = {
   0xf0: '-Infinity',
 };
 
-/** The digits have the base 10,000, and `weight` is the exponent of the first. */
+/** The digits are in base 10,000, and `weight` is the exponent of the first. */
 function numericText(bytes: Buffer): string {
   const count = bytes.readUInt16BE();
   const weight = bytes.readInt16BE(2);
@@ -80,22 +80,22 @@ function numericText(bytes: Buffer): string {
   return specialNumerics[bytes[4]!] ?? `${bytes[4] === 0x40 ? '-' : ''}${whole}${fraction}`;
 }
 
-/** More than a literal shows. */
+/** Bounds the work on one value. A literal is truncated before it shows this many. */
 const elementsMax = 128;
 
-/** Recognised by its header, because an array of an enum has another OID in each database. */
+/** Recognises an array by its header, since an enum's array has another OID in each database. */
 function arrayLiteral(bytes: Buffer): string | undefined {
   if (bytes.length < 12 || bytes.readUInt32BE() > 6 || bytes.readUInt32BE(4) > 1) return undefined;
   const dimensions = bytes.readUInt32BE();
   const type = bytes.readInt32BE(8);
   if (dimensions === 0) return bytes.length === 12 ? "'{}'" : undefined;
   const decode = decoders.get(type) ?? literalOf;
-  let at = 12 + 8 * dimensions;
+  let position = 12 + 8 * dimensions;
   let count = 0;
   const element = (): string => {
-    const size = bytes.readInt32BE(at);
-    at += 4;
-    const literal = size < 0 ? 'NULL' : decode(bytes.subarray(at, (at += size)));
+    const size = bytes.readInt32BE(position);
+    position += 4;
+    const literal = size < 0 ? 'NULL' : decode(bytes.subarray(position, (position += size)));
     if (!literal.startsWith("'")) return literal;
     const text = literal.slice(1, -1).replaceAll("''", "'");
     return /[\s,"{}\\]|^(?:null)?$/i.test(text) ? JSON.stringify(text) : text;

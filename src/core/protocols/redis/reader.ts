@@ -10,7 +10,7 @@ import { redisSubstitute } from './errors.ts';
 import { Queue } from '../common/queue.ts';
 import { type Collection, textOf, Values } from './values.ts';
 
-/** How many words are recorded of the commands whose arguments or replies may be passwords. */
+/** For the commands whose arguments or replies may be passwords, how many words are recorded. */
 const publicWords = new Map(
   Object.entries({ AUTH: 1, HELLO: 1, MIGRATE: 1, ACL: 2, CONFIG: 2, SENTINEL: 2 }),
 );
@@ -30,14 +30,14 @@ export class RedisReader implements ProtocolReader {
   readonly #client = new Values(true, (_, value) => this.#command(value));
   readonly #server = new Values(false, (type, value) => this.#reply(type, value));
   readonly #pending = new Queue<Pending>();
-  /** By the command's prefix: to channels, patterns and shard channels. */
+  /** Subscription counts by the command's prefix: channels, patterns (p) and shard channels (s). */
   #subscriptions = { '': 0, p: 0, s: 0 };
   /** In RESP2 a subscriber gets its messages as arrays. RESP3 has a type for them. */
   #arraysAreMessages = false;
   #isMonitor = false;
-  /** The reply to EXEC has those of the queued commands. */
+  /** Whether a queued command is private, since the reply to EXEC includes its reply. */
   #hasQueuedPrivate = false;
-  /** Where the last complete values end. */
+  /** The offsets at which the last complete command and reply end. */
   #commandEnd = 0;
   #replyEnd = 0;
 
@@ -103,7 +103,7 @@ export class RedisReader implements ProtocolReader {
     finish({ text: isPrivate ? (/^[A-Z]+/.exec(text)?.[0] ?? '…') : text, isError });
   }
 
-  /** Returns whether the value is a message or a confirmation, and not the next reply. */
+  /** Handles a pub/sub message or confirmation. Returns false if the value is an ordinary reply. */
   #readEvent(value: Collection): boolean {
     const { type, items } = value;
     const { first } = this.#pending;

@@ -1,12 +1,16 @@
-/** Splits one direction of RESP2 or RESP3 into values, of which it keeps only what is shown. */
+/**
+ * Parses one direction of RESP2 or RESP3 into values. It keeps only the start of each long string
+ * or collection, which is all that the log shows.
+ */
 import { literalOf, valueBytesMax } from '../common/literals.ts';
 import { Unreadable } from '../common/reader.ts';
 
 export interface Collection {
   readonly type: string;
   readonly length: number;
-  /** The first ones, as they are shown. */
+  /** The first items, formatted for the log. */
   readonly items: string[];
+  /** How many items are still to be read. */
   left: number;
 }
 
@@ -25,13 +29,14 @@ export class Values {
   offset = 0;
   readonly #isClient: boolean;
   readonly #handle: Handle;
+  /** The collections that enclose `#open`, which is the one being read. */
   readonly #outer: Collection[] = [];
   #open: Collection | undefined;
   #arrived = 0;
   /** The start of a line or of a string that spans chunks. */
-  #rest = '';
-  /** A string whose start was read, and whose other bytes are skipped up to `offset`. */
-  #long: [type: string, shown: string] | undefined;
+  #incomplete = '';
+  /** A long string whose start was read. Its other bytes are skipped, up to `offset`. */
+  #longString: [type: string, shown: string] | undefined;
 
   constructor(isClient: boolean, handle: Handle) {
     this.#isClient = isClient;
@@ -39,47 +44,50 @@ export class Values {
   }
 
   add(bytes: Buffer): void {
-    const start = this.#long ? this.offset - this.#arrived : 0;
+    const start = this.#longString ? this.offset - this.#arrived : 0;
     this.#arrived += bytes.length;
     if (start > bytes.length) return;
-    if (this.#long) this.#complete(...this.#long);
-    this.#long = undefined;
+    if (this.#longString) this.#complete(...this.#longString);
+    this.#longString = undefined;
     // One conversion for the chunk costs less than one for each of its values.
-    const text = this.#rest + bytes.toString('latin1', start);
-    let at = 0;
-    for (let size; at < text.length && (size = this.#read(text, at)) > 0;) at += size;
-    this.#rest = text.slice(at);
+    const text = this.#incomplete + bytes.toString('latin1', start);
+    let position = 0;
+    for (let size; position < text.length && (size = this.#read(text, position)) > 0;)
+      position += size;
+    this.#incomplete = text.slice(position);
   }
 
-  /** Reads a line with its string, and returns their size; 0 if too little has arrived. */
-  #read(text: string, at: number): number {
-    const next = text.indexOf('\n', at) + 1;
-    if ((next || text.length) - at > lineCharsMax) throw new Unreadable();
+  /** Reads one line, with its string if it has one. Returns their size, or 0 if incomplete. */
+  #read(text: string, position: number): number {
+    const next = text.indexOf('\n', position) + 1;
+    if ((next || text.length) - position > lineCharsMax) throw new Unreadable();
     if (next === 0) return 0;
-    const type = text[at]!;
+    const type = text[position]!;
     const isInline = this.#isClient && this.#open === undefined && type !== '*';
     if (!isInline && (type === '$' || type === '=' || type === '!'))
-      return this.#string(text, at, next);
-    this.offset += next - at;
-    if (isInline) this.#inline(text.slice(at, next));
-    else if (type === '*' || '%~>|'.includes(type)) this.#begin(type, lengthIn(text, at, next));
+      return this.#string(text, position, next);
+    this.offset += next - position;
+    if (isInline) this.#inline(text.slice(position, next));
+    else if (type === '*' || '%~>|'.includes(type))
+      this.#begin(type, lengthIn(text, position, next));
     else if (type === '_') this.#complete(type, 'nil');
-    else if ('+-:,#('.includes(type)) this.#complete(type, decoded(text.slice(at + 1, next - 2)));
+    else if ('+-:,#('.includes(type))
+      this.#complete(type, decoded(text.slice(position + 1, next - 2)));
     else throw new Unreadable();
-    return next - at;
+    return next - position;
   }
 
-  #string(text: string, at: number, start: number): number {
-    const length = lengthIn(text, at, start);
+  #string(text: string, position: number, start: number): number {
+    const length = lengthIn(text, position, start);
     const shownEnd = start + Math.min(length, valueBytesMax);
     if (shownEnd > text.length) return 0;
     const end = length < 0 ? start : start + length + 2;
     const shown =
       length < 0 || this.#isFull() ? 'nil' : this.#literal(text.slice(start, shownEnd), length);
-    this.offset += end - at;
-    if (end > text.length) this.#long = [text[at]!, shown];
-    else this.#complete(text[at]!, shown);
-    return end - at;
+    this.offset += end - position;
+    if (end > text.length) this.#longString = [text[position]!, shown];
+    else this.#complete(text[position]!, shown);
+    return end - position;
   }
 
   #literal(start: string, length: number): string {
@@ -131,11 +139,11 @@ export const textOf = (value: string | Collection): string =>
   typeof value === 'string' ? value : `[${value.items.join(', ')}]`;
 
 /** The number between a line's type and its CRLF; -1 for a null. */
-function lengthIn(text: string, at: number, next: number): number {
-  if (text[at + 1] === '-') return -1;
-  if (next - at < 4 || next - at > 15) throw new Unreadable();
+function lengthIn(text: string, position: number, lineEnd: number): number {
+  if (text[position + 1] === '-') return -1;
+  if (lineEnd - position < 4 || lineEnd - position > 15) throw new Unreadable();
   let length = 0;
-  for (let i = at + 1; i < next - 2; i++) {
+  for (let i = position + 1; i < lineEnd - 2; i++) {
     const digit = text.codePointAt(i)! - 48;
     if (digit < 0 || digit > 9) throw new Unreadable();
     length = 10 * length + digit;
