@@ -56,8 +56,9 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
       // reset, which a failover may also do.
       const { readOnlyErrorOf, asksForRole } = protocolNamed(protocol!).errors!;
       const code = readOnlyErrorOf?.(request) ?? (asksForRole?.(text) ? 'reset' : undefined);
-      if (code) refusals.add(link, request);
-      return code && decide('failover', code);
+      if (code === undefined) return undefined;
+      refusals.add(link, request);
+      return decide('failover', code);
     }
     const fraction = isFailing(link) ? world.fraction(link) / fault.share : 1;
     if (fraction >= 1) return undefined;

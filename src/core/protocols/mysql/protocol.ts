@@ -6,7 +6,7 @@ import { mysqlErrors } from './errors.ts';
 import { MysqlReader } from './reader.ts';
 
 /** The first byte of the server's greeting: protocol version 10, or an error. */
-const greetingTypes = [10, 0xff];
+const greetingTypes = new Set([10, 0xff]);
 
 export const mysql: Protocol = {
   ...sqlProtocol(mysqlDialect),
@@ -14,7 +14,7 @@ export const mysql: Protocol = {
   urlSchemes: ['mysql', 'mariadb'],
   // The server speaks first, with a short packet whose sequence number is 0.
   detect: (opening, isClient) =>
-    !isClient && opening.readUInt16BE(2) === 0 && greetingTypes.includes(opening[4]!),
+    !isClient && opening.readUInt16BE(2) === 0 && greetingTypes.has(opening[4]!),
   createReader: (listener) => new MysqlReader(listener),
   // Backticks and `?` parameters point to MySQL, and double quotes to PostgreSQL.
   resembles: (text) => /`|[=(,] ?\?/.test(text) && !text.includes('"'),

@@ -6,7 +6,7 @@ import { postgresErrors } from './errors.ts';
 import { PostgresReader } from './reader.ts';
 
 /** The major version of the protocol, and the code of a request for encryption or cancellation. */
-const startupCodes = [3, 1234];
+const startupCodes = new Set([3, 1234]);
 
 export const postgres: Protocol = {
   ...sqlProtocol(postgresDialect),
@@ -14,7 +14,7 @@ export const postgres: Protocol = {
   urlSchemes: ['postgres', 'postgresql'],
   // The client's first message has a 32-bit length, which is small, and then a startup code.
   detect: (opening, isClient) =>
-    isClient && opening.readUInt16BE(0) === 0 && startupCodes.includes(opening.readUInt16BE(4)),
+    isClient && opening.readUInt16BE(0) === 0 && startupCodes.has(opening.readUInt16BE(4)),
   createReader: (listener) => new PostgresReader(listener),
   // Kafka can begin with the same bytes.
   isConfirmedBySession: true,

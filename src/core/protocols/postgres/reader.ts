@@ -9,7 +9,7 @@
  * C CommandComplete, E ErrorResponse, D DataRow, T RowDescription, n NoData,
  * t ParameterDescription, K BackendKeyData, G CopyInResponse, W CopyBothResponse.
  */
-import { errorMarker } from '../common/error-errorMarker.ts';
+import { errorMarker } from '../common/error-marker.ts';
 import {
   type Injection,
   type Listener,
