@@ -1,6 +1,7 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 // Many tests start programs of ours. Those start much sooner when Node keeps what it has compiled,
 // as `dsp` lets it.
@@ -11,6 +12,20 @@ process.env['NODE_COMPILE_CACHE'] ??= join(tmpdir(), 'node-compile-cache');
  * run has left, or use up something that all runs need.
  */
 const alone = ['test/e2e/{clean,docker-host,kills,overloaded-host}.test.ts'];
+
+/** End-to-end files that take minutes. One that started late would run on while cores are idle. */
+const longest =
+  /\/(docker-ci-jobs|docker-other-daemons|gallery-languages|installation|tutorial)\.test\.ts$/;
+
+/** Vitest orders files by their size unless it has run them before. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    // oxlint-disable-next-line unicorn/no-array-sort -- This is the sequencer's method.
+    const sorted = await super.sort(files);
+    const isLong = ({ moduleId }: TestSpecification): boolean => longest.test(moduleId);
+    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
+  }
+}
 
 /** `npm run test:long` sets a size, and so does anyone who wants to run one of the long files. */
 const hasSize = process.env['DSP_TEST_SIZE'] !== undefined;
@@ -23,8 +38,8 @@ const tags = [
 
 const endToEnd = {
   tags,
-  setupFiles,
-  globalSetup: 'test/support/built.ts',
+  setupFiles: [...setupFiles, 'test/support/evidence/setup.ts'],
+  globalSetup: ['test/support/built.ts', 'test/support/evidence/global-setup.ts'],
   // Shrinking would add seconds to every simulated run that fails, and the quiet period to every
   // real one; the tests that need them give their flags.
   env: {
@@ -43,6 +58,7 @@ const endToEnd = {
  */
 export default defineConfig({
   test: {
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {

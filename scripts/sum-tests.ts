@@ -1,7 +1,9 @@
 /**
- * Prints the time of each file in vitest's JSON results, the slowest first, and sums the results up
- * in a last line, `N passed, N failed`. A missing result counts as a failure, and with
- * `--no-skips` so does a test that is skipped in all results.
+ * Sums up vitest's JSON results for `.ci/run`. It prints the time of each file, the slowest first,
+ * then each failed test, and as its last line `N passed, N failed`.
+ *
+ * These also count as failures: a flaky test, which failed and then passed when vitest repeated it;
+ * a missing result; and with `--no-skips` a test that is skipped in all results.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, relative } from 'node:path';
@@ -19,7 +21,14 @@ interface FileResult {
   readonly name: string;
   readonly startTime: number;
   readonly endTime: number;
-  readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+  readonly assertionResults: readonly TestResult[];
+}
+
+interface TestResult {
+  readonly fullName: string;
+  readonly status: string;
+  /** The errors of all attempts, even if the last attempt passed. */
+  readonly failureMessages?: readonly string[];
 }
 
 const missing: Results = {
@@ -35,12 +44,37 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 /** `npm test` runs in a copy of the checkout. */
 const inCheckout = (path: string): string => relative('.', path).replace(/^.*\/project\//, '');
 
+const isFlaky = ({ status, failureMessages = [] }: TestResult): boolean =>
+  status === 'passed' && failureMessages.length > 0;
+
+const hasRun = ({ status }: TestResult): boolean => status === 'passed' || status === 'failed';
+
+/** The tests of one step, each with its file in its name. */
+const testsOf = ({ testResults }: Results): TestResult[] =>
+  testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults.map((test) => ({
+      ...test,
+      fullName: `${inCheckout(name)} > ${test.fullName}`,
+    })),
+  );
+
+const namesOf = (tests: readonly TestResult[]): Set<string> =>
+  new Set(tests.map(({ fullName }) => fullName));
+
+function printTimes(step: string, results: Results): void {
+  print(`::: ${step}: ${results.numPendingTests} skipped; seconds of each file`);
+  const times = results.testResults
+    .map(({ name, startTime, endTime }) => ({ name, seconds: (endTime - startTime) / 1000 }))
+    .toSorted((a, b) => b.seconds - a.seconds);
+  for (const { name, seconds } of times)
+    print(`${seconds.toFixed(1).padStart(7)}  ${inCheckout(name)}`);
+}
+
 const { values, positionals } = parseArgs({
   options: { 'no-skips': { type: 'boolean' } },
   allowPositionals: true,
 });
-const ran = new Set<string>();
-const skipped = new Set<string>();
+const tests: TestResult[] = [];
 let passed = 0;
 let failed = 0;
 for (const path of positionals) {
@@ -48,20 +82,20 @@ for (const path of positionals) {
   passed += results.numPassedTests;
   // A file that cannot even be loaded has no failed test in it, but it has failed.
   failed += results.numFailedTests === 0 ? results.numFailedTestSuites : results.numFailedTests;
-  print(`::: ${basename(path, '.json')}: ${results.numPendingTests} skipped; seconds of each file`);
-  const times = results.testResults
-    .map(({ name, startTime, endTime }) => ({ name, seconds: (endTime - startTime) / 1000 }))
-    .toSorted((a, b) => b.seconds - a.seconds);
-  for (const { name, seconds } of times)
-    print(`${seconds.toFixed(1).padStart(7)}  ${inCheckout(name)}`);
-  for (const { name, assertionResults } of results.testResults)
-    for (const { fullName, status } of assertionResults)
-      (['passed', 'failed'].includes(status) ? ran : skipped).add(
-        `${inCheckout(name)} > ${fullName}`,
-      );
+  printTimes(basename(path, '.json'), results);
+  tests.push(...testsOf(results));
 }
+for (const { fullName, failureMessages = [] } of tests.filter(isFlaky)) {
+  // Vitest prints no error for a test that passes in the end.
+  for (const message of failureMessages) print(message);
+  print(`::: failed, and passed when repeated (flaky): ${fullName}`);
+  passed--;
+  failed++;
+}
+for (const { fullName, status } of tests)
+  if (status === 'failed') print(`::: failed in every attempt: ${fullName}`);
 if (values['no-skips'] === true)
-  for (const name of skipped.difference(ran)) {
+  for (const name of namesOf(tests).difference(namesOf(tests.filter(hasRun)))) {
     print(`::: skipped in all steps: ${name}`);
     failed++;
   }

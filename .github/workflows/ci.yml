@@ -48,6 +48,17 @@ jobs:
       - name: Return the checkout, for the actions' clean-up
         if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .
+      # An artifact cannot have the colons and symbolic links of the run folders.
+      - name: Pack the files of the failed tests
+        if: failure()
+        run: if [ -d test-failures ]; then tar -czf test-failures.tgz test-failures; fi
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-failures
+          path: test-failures.tgz
+          if-no-files-found: ignore
+          retention-days: 14
   macos:
     # The README's two commands, with the machine's own Node and nothing else installed.
     runs-on: macos-15

@@ -30,8 +30,8 @@ const areas: Readonly<Record<string, readonly string[]>> = {
   ],
   cli: [
     below('src/cli test/fuzz'),
-    e2e(`code-blocks command-line* configuration finished-runs init* installation npx package
-      public-types usage*`),
+    e2e(`code-blocks command-line* configuration failed-tests finished-runs init* installation npx
+      package public-types usage*`),
     'test/*.test.ts',
   ],
   runtimes: [below('src test/e2e')],
@@ -39,10 +39,10 @@ const areas: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * With `npm test` and the selftest, these have a passing and a failing case of every checker,
- * nemesis and runtime. A file that joins them must fit into the 20 minutes.
+ * nemesis and runtime. A file that joins them must fit into the 15 minutes.
  */
 const quick = [
-  e2e(`actions assertions calm disk-habits docker every-nemesis first-screen
+  e2e(`actions assertions calm disk-habits docker every-nemesis failed-tests first-screen
     maelstrom main-job nemeses outside own-database package private-files public-types restart rules
     lost-reply secrets simulated-files upgrade usage-errors actions-strict recovery
     shrink-regression warnings web-clients lifecycle image-files database-images mail-and-ports
