@@ -6,6 +6,7 @@ import { publicImages } from '../../src/runtimes/docker/images.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests, imagesForTests } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
 
 const docker = await dockerForTests();
 let out: string;
@@ -111,17 +112,21 @@ describe('in the simulator', () => {
 });
 
 test('as processes, a broken invariant ends the load if that is asked for', async () => {
-  const flags = '--workload seats-during --time-limit 100 --stop-on-violation';
+  const flags = `--workload seats-during ${untilViolation}`;
   const { verdict, findings, folder } = await run(flags);
   expect([verdict, findings[0]?.type]).toEqual(['invalid', 'invariant-broken']);
   expect(readFileSync(join(folder, 'history.jsonl'), 'utf8')).toContain('"violation-seen"');
 });
 
-test.runIf(docker !== undefined)('in containers, a duplicate is found', async () => {
-  const base = imagesForTests['base'] ?? publicImages.base;
-  const images = Object.entries({ ...imagesForTests, api: base, ledger: base })
-    .map(([name, image]) => `--image ${name}=${image}`)
-    .join(' ');
-  const { summary } = await run(`--runtime docker ${images} --time-limit 4 --option mode=twice`);
-  expect(summary).toMatch(/^deposit \d+ took effect twice/);
-});
+test.runIf(docker !== undefined)(
+  'in containers, a duplicate is found',
+  { tags: 'full' },
+  async () => {
+    const base = imagesForTests['base'] ?? publicImages.base;
+    const images = Object.entries({ ...imagesForTests, api: base, ledger: base })
+      .map(([name, image]) => `--image ${name}=${image}`)
+      .join(' ');
+    const { summary } = await run(`--runtime docker ${images} --time-limit 4 --option mode=twice`);
+    expect(summary).toMatch(/^deposit \d+ took effect twice/);
+  },
+);

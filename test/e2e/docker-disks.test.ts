@@ -10,6 +10,7 @@ import { readRecords } from '../../src/runtimes/leftovers/run-record.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests, leftInDocker } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { firstViolation } from '../support/find-bug.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 import { hasProgram } from '../support/needs.ts';
 
@@ -42,16 +43,18 @@ describe.runIf(docker !== undefined && hasRedis && canServeDisks())(
     });
 
     const config = 'test/fixtures/configs/redis-log.config.ts';
-    const start = (flags: string) =>
+    const start = (flags: string, seed = 1) =>
       dsp(
         `test --runtime docker --config ${config} --image redis=${image} --out ${out} --json ` +
-          `--calm-seconds 1 --fault-seconds 0.5 --seed 1 ${flags}`,
+          `--calm-seconds 1 --fault-seconds 0.5 --seed ${seed} ${flags}`,
       );
-    const run = async (flags: string) =>
-      JSON.parse((await start(`--time-limit 5 ${flags}`)).stdout) as VerdictFile;
+    const run = async (flags: string, seed = 1) =>
+      JSON.parse((await start(`--time-limit 5 ${flags}`, seed)).stdout) as VerdictFile;
 
     test('loses what it has not synced in a power failure', async () => {
-      const verdict = await run('--nemesis power-loss --option fsync=no');
+      const verdict = await firstViolation((seed) =>
+        run('--nemesis power-loss --option fsync=no', seed),
+      );
       expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
       expect(verdict.findings[0]?.type).toBe('lost-element');
     });

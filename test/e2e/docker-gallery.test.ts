@@ -60,7 +60,7 @@ describe.runIf(docker)('in containers', { tags: 'full' }, () => {
     '%s is invalid, and valid with its fix',
     async (service, flags) => {
       const folder = join(gallery, service);
-      await expectBugAndFix(folder, `--runtime docker ${flags}${imageFlags(folder)}`, 2);
+      await expectBugAndFix(folder, `--runtime docker ${flags}${imageFlags(folder)}`);
       expect(await leftInDocker(docker!, folder)).toEqual([]);
     },
     600_000,
@@ -76,7 +76,7 @@ describe.runIf(docker)('in containers', { tags: 'full' }, () => {
         .at(-1)!;
       writeFileSync(dockerfile, `FROM ${base}${lastStage.replace('--from=build /src/', '')}`);
       const flags = `--runtime docker ${flagsByService(false)['write-skew']}${imageFlags(folder)}`;
-      expectWriteSkew(await expectBugAndFix(folder, flags, 2));
+      expectWriteSkew(await expectBugAndFix(folder, flags));
       expect(await leftInDocker(docker!, folder)).toEqual([]);
     },
     600_000,

@@ -11,6 +11,7 @@ import {
   startDaemon,
   type TestDaemon,
 } from '../support/daemons.ts';
+import { untilViolation } from '../support/find-bug.ts';
 import { serviceImage } from '../support/ledger-project.ts';
 import { installLocked } from '../support/locked-packages.ts';
 
@@ -45,7 +46,7 @@ for (const [at, kind] of kinds.entries())
     test('its planted bug is invalid', async () => {
       const bug = '--bug leader-and-followers/stale-leader-reads';
       const cutOff = '--option partition.shape=leader-alone --calm-seconds 1';
-      const run = `${mainJob} ${cutOff} ${bug} --time-limit 40 --stop-on-violation --seed 3`;
+      const run = `${mainJob} ${cutOff} ${bug} ${untilViolation} --seed 3`;
       const { exitCode, stderr } = await daemon.dsp(run);
       expect(exitCode, stderr).toBe(1);
       expect(verdict()).toMatchObject({ verdict: 'invalid', kind: 'safety' });

@@ -11,6 +11,7 @@ import {
 } from '../support/ci-container.ts';
 import { dockerForTests } from '../support/docker.ts';
 import { launcher } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
 
 const image = (await dockerForTests()) && postgresImage();
 const checkout = realpathSync(join(import.meta.dirname, '../..'));
@@ -55,7 +56,7 @@ describe.runIf(image).each(['root', '12345'])('the demo system as user %s', (use
   test('its planted bug is invalid', async () => {
     const cutOff = '--nemesis partition --option partition.shape=leader-alone --calm-seconds 1';
     const bug = '--bug leader-and-followers/stale-leader-reads';
-    const { exitCode, output } = await demo(`${cutOff} ${bug} --time-limit 20 --seed 3 --json`);
+    const { exitCode, output } = await demo(`${cutOff} ${bug} ${untilViolation} --seed 3 --json`);
     expect(exitCode, output).toBe(1);
     expect(output).toContain('not-linearizable');
   });

@@ -4,6 +4,9 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vit
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dockerForTests, leftInDocker } from '../support/docker.ts';
 import { dsp, freshFolder, isolatedFolder } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
+
+const full = { tags: 'full' };
 
 const docker = await dockerForTests();
 const waiting = { timeout: 200_000, interval: 100 };
@@ -67,7 +70,7 @@ describe.runIf(docker !== undefined)('however a run in containers ends, nothing 
   test.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
-  ] as const)('%s: heals, judges what there is, exits %i', async (signal, status) => {
+  ] as const)('%s: heals, judges what there is, exits %i', full, async (signal, status) => {
     const { running } = await underLoad('--nemesis', 'partition,kill,pause,clock');
     running.kill(signal);
     const { exitCode, stderr } = await running;
@@ -79,7 +82,7 @@ describe.runIf(docker !== undefined)('however a run in containers ends, nothing 
     expect(logs.filter((path) => statSync(path).size === 0)).toEqual([]);
   });
 
-  test('SIGINT twice: stops at once', async () => {
+  test('SIGINT twice: stops at once', full, async () => {
     const { running } = await underLoad();
     running.kill('SIGINT');
     running.kill('SIGINT');
@@ -100,9 +103,9 @@ describe.runIf(docker !== undefined)('however a run in containers ends, nothing 
     const powerLoss = '--nemesis power-loss --option power-loss.target=all --fault-seconds 1';
     const [correct, buggy] = await Promise.all(
       [
-        '--nemesis clock,power-loss,slow-disk,disk-damage,disk-error --seed 3',
-        `--bug write-ahead-log/ack-before-fsync ${powerLoss} --seed 2`,
-      ].map((flags) => run('--nodes', '3', '--time-limit', '10', ...flags.split(' '))),
+        '--nemesis clock,power-loss,slow-disk,disk-damage,disk-error --seed 3 --time-limit 10',
+        `--bug write-ahead-log/ack-before-fsync ${powerLoss} --seed 2 ${untilViolation}`,
+      ].map((flags) => run('--nodes', '3', ...flags.split(' '))),
     );
     expect(correct!.stdout, correct!.stderr).toMatch(/^valid/);
     expect(buggy!.stdout, buggy!.stderr).toMatch(/^invalid \(safety\)/);

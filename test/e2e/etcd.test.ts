@@ -10,6 +10,7 @@ import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { clusterSpec } from '../support/cluster-spec.ts';
 import { dockerForTests } from '../support/docker.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
 import { hasProgram } from '../support/needs.ts';
 
 const onThisHost = hasProgram('etcd', 'etcd');
@@ -18,8 +19,9 @@ const runtimes = [
   ...((await dockerForTests()) === undefined ? [] : ['docker']),
 ];
 
-/** Two faults, each longer than an election. */
-const shortly = '--calm-seconds 1 --fault-seconds 3 --time-limit 8'.split(' ');
+/** Each fault is longer than an election. */
+const rhythm = '--calm-seconds 1 --fault-seconds 3';
+const shortly = `${rhythm} --time-limit 8`.split(' ');
 
 describe.runIf(runtimes.length > 0).each(runtimes)('etcd under --runtime %s', (runtime) => {
   let out: string;
@@ -42,7 +44,12 @@ describe.runIf(runtimes.length > 0).each(runtimes)('etcd under --runtime %s', (r
   if (runtime === runtimes[0])
     test('its serializable reads are not: some are stale', async () => {
       const stale = ['--option', 'serializable-reads', '--option', 'partition.shape=leader-alone'];
-      const args = ['--nemesis', 'partition', ...shortly, ...stale];
+      const args = [
+        '--nemesis',
+        'partition',
+        ...`${rhythm} ${untilViolation}`.split(' '),
+        ...stale,
+      ];
       const { exitCode, stdout, stderr } = await run(...args);
       expect(exitCode, stdout + stderr).toBe(1);
       expect(verdict()).toMatchObject({ verdict: 'invalid', kind: 'safety' });

@@ -55,7 +55,7 @@ describe.runIf(hasDatabases())('as processes', { tags: 'full' }, () => {
       `${name} shows the statements of its bug, and is valid with its fix`,
       async () => {
         const folder = await buildService(gallery, name);
-        expectPicture(await expectBugAndFix(folder, flagsByService(false)[bug]!, 2));
+        expectPicture(await expectBugAndFix(folder, flagsByService(false)[bug]!));
       },
       600_000,
     );

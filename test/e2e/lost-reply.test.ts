@@ -11,6 +11,7 @@ import { publicImages } from '../../src/runtimes/docker/images.ts';
 import { noHostsFile } from '../../src/runtimes/process/hosts-file.ts';
 import { dockerForTests, imagesForTests } from '../support/docker.ts';
 import { isolatedFolder, launcher } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
 import { isAvailable } from '../support/needs.ts';
 import { asUser, hasNetworks, hasUserNamespaces } from '../support/networks.ts';
 
@@ -88,15 +89,20 @@ describe.each([
   ["the host's network", hasHostsFile, '--network host', undefined],
   ['a network of Docker', docker !== undefined, '--runtime docker --network host', image],
 ])('in %s', (_, isPossible, flags, prefix) => {
-  // The run ends at the first double booking, so a slow host only makes it longer.
-  test.runIf(isPossible)('the retry is found, and the history has the lost reply', async () => {
-    const faults = '--nemesis lost-reply --calm-seconds 0.1,0.2 --option lost-reply.mode=reset';
-    const { stdout, lost } = await run(
-      `${flags} ${faults} --option lost-reply.target=peers --time-limit 60 --stop-on-violation`,
-      prefix,
-    );
-    expect(stdout).toMatch(/^invalid \(safety\): .* too high/);
-    expect(lost).toContainEqual(expect.objectContaining({ ...booking, mode: 'reset' }));
-    expect(lost.filter(({ from }) => from !== 'api')).toEqual([]);
-  });
+  const tags = flags === '--toxiproxy auto' ? [] : ['full'];
+
+  test.runIf(isPossible)(
+    'the retry is found, and the history has the lost reply',
+    { tags },
+    async () => {
+      const faults = '--nemesis lost-reply --calm-seconds 0.1,0.2 --option lost-reply.mode=reset';
+      const { stdout, lost } = await run(
+        `${flags} ${faults} --option lost-reply.target=peers ${untilViolation}`,
+        prefix,
+      );
+      expect(stdout).toMatch(/^invalid \(safety\): .* too high/);
+      expect(lost).toContainEqual(expect.objectContaining({ ...booking, mode: 'reset' }));
+      expect(lost.filter(({ from }) => from !== 'api')).toEqual([]);
+    },
+  );
 });

@@ -5,6 +5,9 @@ import { isNemesis } from '../../src/core/history/entry.ts';
 import { readHistory } from '../../src/store/read-history.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder, nothingLeft, runningWith } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
+
+const full = { tags: 'full' };
 
 let out: string;
 beforeAll(() => void (out = freshFolder()));
@@ -63,7 +66,7 @@ describe('dsp test --nemesis partition', () => {
   test('a leader that answers reads without asking is caught, and the exit status says so', async () => {
     const bug = 'leader-and-followers/stale-leader-reads';
     const cutOff = '--nemesis partition --option partition.shape=leader-alone --calm-seconds 1';
-    const run = `test ${cutOff} --time-limit 10 --bug ${bug} --seed 3 --json`;
+    const run = `test ${cutOff} ${untilViolation} --bug ${bug} --seed 3 --json`;
     const result = await dsp(`${run} --out ${out}`);
     expect(result.exitCode, result.stderr).toBe(1);
     const verdict = JSON.parse(result.stdout) as VerdictFile;
@@ -73,7 +76,7 @@ describe('dsp test --nemesis partition', () => {
   });
 });
 
-test('the same seed gives the same plan, and the same faults in the same order', async () => {
+test('the same seed gives the same plan, and the same faults in the same order', full, async () => {
   const run = async (name: string) => {
     const rhythm = ['--fault-seconds', '1-2', '--calm-seconds', '0.5-1'];
     const small = ['--nemesis', 'partition,pause', '--nodes', '3', '--time-limit', '8'];

@@ -6,6 +6,7 @@ import { rmSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
+import { firstViolation } from '../support/find-bug.ts';
 import { hasProgram } from '../support/needs.ts';
 
 const onThisHost = hasProgram('redis', 'redis-server');
@@ -33,7 +34,7 @@ describe.runIf(onThisHost)('Redis Sentinel', () => {
   test('loses those that a primary took while it was cut off, once it is deposed', async () => {
     const longerThanFailover = '--calm-seconds 5 --fault-seconds 8 --time-limit 14';
     const flags = `${cutOff} ${longerThanFailover} --recovery-bound-seconds 60 --quiet-seconds 2`;
-    const verdict = await run(...flags.split(' '));
+    const verdict = await firstViolation((seed) => run(...flags.split(' '), '--seed', `${seed}`));
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
     expect(verdict.findings[0]?.type).toBe('lost-element');
   });

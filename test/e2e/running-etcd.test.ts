@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readHistory } from '../../src/store/read-history.ts';
 import { filesIn } from '../support/document.ts';
 import { launcher } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
 import { hasProgram } from '../support/needs.ts';
 import { type OwnProject, ownProject } from '../support/own-project.ts';
 import { hasSshHosts, type SshHosts, sshHosts } from '../support/ssh-hosts.ts';
@@ -93,7 +94,7 @@ describe.runIf(hasSshHosts() && hasProgram('etcd', 'etcd'))('etcd on three hosts
 
   test('serializable reads of an isolated member are stale', async () => {
     const { exitCode, stdout, stderr } = await dsp(
-      'test --nemesis isolate --option reads=serializable --time-limit 60 --stop-on-violation --calm-seconds 1,1 --fault-seconds 5,5',
+      `test --nemesis isolate --option reads=serializable ${untilViolation} --calm-seconds 1,1 --fault-seconds 5,5`,
     );
     expect(exitCode, stdout + stderr).toBe(1);
     expect(stderr).toContain('add rule ip dsp in ip saddr { 10.77.0.2, 10.77.0.3 } drop');

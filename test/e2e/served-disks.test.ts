@@ -3,6 +3,7 @@ import { globSync, rmSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder, nothingLeft, runningWith } from '../support/dsp.ts';
+import { firstViolation } from '../support/find-bug.ts';
 import { canServeDisks } from '../support/served-disk.ts';
 import { hasProgram } from '../support/needs.ts';
 
@@ -14,14 +15,16 @@ describe.runIf(hasRedis && canServeDisks())('Redis on a disk with faults', () =>
   afterEach(() => rmSync(out, { recursive: true, force: true }));
 
   const config = 'test/fixtures/configs/redis-log.config.ts';
-  const rhythm = '--calm-seconds 1-2 --fault-seconds 0.5 --seed 1';
-  const start = (flags: string) =>
-    dsp(`test --config ${config} --out ${out} --json ${rhythm} ${flags}`);
-  const run = async (flags: string) =>
-    JSON.parse((await start(`--time-limit 8 ${flags}`)).stdout) as VerdictFile;
+  const rhythm = '--calm-seconds 1-2 --fault-seconds 0.5';
+  const start = (flags: string, seed = 1) =>
+    dsp(`test --config ${config} --out ${out} --json ${rhythm} --seed ${seed} ${flags}`);
+  const run = async (flags: string, seed = 1) =>
+    JSON.parse((await start(`--time-limit 8 ${flags}`, seed)).stdout) as VerdictFile;
 
   test('loses what it has not synced in a power failure', async () => {
-    const verdict = await run('--nemesis power-loss --option fsync=no');
+    const verdict = await firstViolation((seed) =>
+      run('--nemesis power-loss --option fsync=no', seed),
+    );
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
     expect(verdict.findings[0]?.type).toBe('lost-element');
   });

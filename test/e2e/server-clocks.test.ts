@@ -9,18 +9,23 @@ import { noClockSkew } from '../../src/runtimes/clocks/try.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { compileClockProgram } from '../support/clock-programs.ts';
 import { dsp, freshFolder, launcher } from '../support/dsp.ts';
+import { untilViolation } from '../support/find-bug.ts';
 import { hasProgram, isAvailable } from '../support/needs.ts';
 
 let out: string;
 beforeEach(() => void (out = freshFolder()));
 afterEach(() => rmSync(out, { recursive: true, force: true }));
 
-/** With this seed, the clock is set ahead by 2.9 s, which is longer than a lease. */
-const flags = '--nemesis clock --seed 2 --calm-seconds 2 --fault-seconds 2 --time-limit 8 --json';
+/** With this seed, the clock is first set ahead by 2.9 s, which is longer than a lease. */
+const faults = '--nemesis clock --seed 2 --calm-seconds 2 --fault-seconds 2 --json';
+const twoFaults = `${faults} --time-limit 8`;
 
-async function run(...args: readonly string[]): Promise<VerdictFile> {
+/** A jump gives no second holder if it comes between two holders, or as the first one releases. */
+const untilTwoHolders = `${faults} ${untilViolation}`;
+
+async function run(flags: string): Promise<VerdictFile> {
   const config = 'test/fixtures/configs/leases.config.ts';
-  const command = ['test', '--config', config, '--out', out, ...flags.split(' '), ...args];
+  const command = ['test', '--config', config, '--out', out, ...flags.split(' ')];
   const { stdout, stderr } = await dsp(command);
   expect(stdout, stderr).not.toBe('');
   return JSON.parse(stdout) as VerdictFile;
@@ -30,13 +35,13 @@ const canSkew = isAvailable('clocks', (await noClockSkew())?.why);
 
 describe.runIf(canSkew)('under a wrong clock, a lock with a lease', () => {
   test('has two holders if the server compares dates', async () => {
-    const verdict = await run();
+    const verdict = await run(untilTwoHolders);
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
     expect(verdict.summary).toMatch(/held the lock at the same time \(at n1/);
   });
 
   test('has one holder if the server compares durations', async () => {
-    const verdict = await run('--option', 'lease-clock=monotonic');
+    const verdict = await run(`${twoFaults} --option lease-clock=monotonic`);
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'valid' });
   });
 });
@@ -46,7 +51,7 @@ const hasRedis = hasProgram('redis', 'redis-server');
 test.runIf(hasRedis && canSkew)(
   'a key of Redis expires too early, and its lock has two holders',
   async () => {
-    const verdict = await run('--system', 'redis');
+    const verdict = await run(`${untilTwoHolders} --system redis`);
     expect(verdict, verdict.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
   },
 );
@@ -57,7 +62,7 @@ test.runIf(hasCompiler && canSkew)(
   'a correct server that first waits until a date during a fault is valid',
   async () => {
     // This seed sets the clock 88 seconds ahead first.
-    const seeded = flags.replace('--seed 2', '--seed 12').split(' ');
+    const seeded = twoFaults.replace('--seed 2', '--seed 12').split(' ');
     const config = 'test/fixtures/configs/patient.config.ts';
     const { stdout, stderr } = await dsp(['test', '--config', config, '--out', out, ...seeded], {
       PATIENT_SERVER: compileClockProgram('patient-server', out),
@@ -75,7 +80,7 @@ describe.runIf(hasCompiler && canSkew)('on a host that forbids forced writes thr
     'test',
     '--config',
     'test/fixtures/configs/leases.config.ts',
-    ...flags.split(' '),
+    ...untilTwoHolders.split(' '),
   ];
   const withScope = (scope: number, ...command: readonly string[]) =>
     execa(compileClockProgram('strict-host', out), [String(scope), ...command], { reject: false });

@@ -8,6 +8,7 @@ import { galleryFolder, readGallery } from '../../scripts/examples/gallery.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { builtPackage } from './built.ts';
 import { launcher } from './dsp.ts';
+import { firstViolation } from './find-bug.ts';
 import { installLocked } from './locked-packages.ts';
 
 export function flagsByService(isSimulated: boolean): Readonly<Record<string, string>> {
@@ -46,25 +47,16 @@ export async function buildService(gallery: string, service: string): Promise<st
   return cwd;
 }
 
-/**
- * Returns the verdict on the bug. `retries` is how often the fix runs again after `unknown`, which
- * a busy host may cause.
- */
-export async function expectBugAndFix(
-  folder: string,
-  flags: string,
-  retries = 0,
-): Promise<VerdictFile> {
-  // A seed repeats only in a simulation with the same database versions, so a miss tries the next.
-  let seed = 0;
-  let bug: VerdictFile;
-  do bug = await verdictOf(folder, `${flags} --seed ${++seed}`);
-  while (['valid', 'unknown'].includes(bug.verdict) && seed < 5);
+/** Returns the verdict on the bug. The fix runs once, with the seed that showed the bug. */
+export async function expectBugAndFix(folder: string, flags: string): Promise<VerdictFile> {
+  let lastSeed = 0;
+  // Even a simulation repeats a seed only with the same versions of the databases.
+  const bug = await firstViolation((seed) => {
+    lastSeed = seed;
+    return verdictOf(folder, `${flags} --seed ${seed}`);
+  });
   expect(bug, bug.summary).toMatchObject({ verdict: 'invalid', kind: 'safety' });
-  let fix: VerdictFile;
-  const lastSeed = seed + retries;
-  do fix = await verdictOf(folder, `${flags} --seed ${seed} --option fixed=true`);
-  while (fix.verdict === 'unknown' && seed++ < lastSeed);
+  const fix = await verdictOf(folder, `${flags} --seed ${lastSeed} --option fixed=true`);
   expect(fix, fix.summary).toMatchObject({ verdict: 'valid' });
   return bug;
 }
