@@ -22,25 +22,29 @@ const violation =
   /^invalid \(safety\): always "the balance is the sum of the entries" is false in api at \S*server.mjs:25\n {2}{"balance":\d+,"sum":\d+}/;
 
 describe.each([
-  ['sim', true],
-  ['process', hasProcesses],
-  ['docker', docker !== undefined],
-])('under %s', (runtime, isPossible) => {
+  ['sim', true, []],
+  ['process', hasProcesses, []],
+  ['docker', docker !== undefined, ['full']],
+])('under %s', (runtime, isPossible, tags) => {
   const run = (flags: string) => {
     if (runtime === 'docker') vi.stubEnv('SERVICE_IMAGE', serviceImage);
     return project.run(`test --runtime ${runtime} --seed 1 --no-shrink ${flags}`);
   };
 
-  test.runIf(isPossible)('a failpoint makes an always false, and both are named', async () => {
-    const { stdout, stderr } = await run('--nemesis failpoint');
-    expect(stdout, stderr).toMatch(violation);
-    expect(stdout).toContain('failpoint ledger-write');
-    const { faults } = makeReport(await readRun(join(project.folder, 'results/latest')));
-    expect(faults[0]).toMatchObject({ family: 'failpoint', label: 'ledger-write' });
-    expect((await project.run('check results/latest')).stdout).toMatch(violation);
-  });
+  test.runIf(isPossible)(
+    'a failpoint makes an always false, and both are named',
+    { tags },
+    async () => {
+      const { stdout, stderr } = await run('--nemesis failpoint');
+      expect(stdout, stderr).toMatch(violation);
+      expect(stdout).toContain('failpoint ledger-write');
+      const { faults } = makeReport(await readRun(join(project.folder, 'results/latest')));
+      expect(faults[0]).toMatchObject({ family: 'failpoint', label: 'ledger-write' });
+      expect((await project.run('check results/latest')).stdout).toMatch(violation);
+    },
+  );
 
-  test.runIf(isPossible)('the fix is valid, also across restarts', async () => {
+  test.runIf(isPossible)('the fix is valid, also across restarts', { tags }, async () => {
     const { exitCode, stdout } = await run('--nemesis failpoint,kill --option fixed=1');
     expect(exitCode, stdout).toBe(0);
     expect(JSON.parse(project.read('results/latest/verdict.json'))).toMatchObject({

@@ -6,6 +6,8 @@ import { noHostsFile } from '../../src/runtimes/process/hosts-file.ts';
 import { dsp, isolatedFolder } from '../support/dsp.ts';
 import { isAvailable } from '../support/needs.ts';
 
+const full = { tags: 'full' };
+
 let folder: string;
 beforeEach(() => {
   const isolated = isolatedFolder();
@@ -56,7 +58,7 @@ describe('without any fault', () => {
     expect((await run(flags)).stdout).toMatch(/^(valid|unknown)/);
   });
 
-  test('a count that is not a number is a mistake, not a verdict', async () => {
+  test('a count that is not a number is a mistake, not a verdict', full, async () => {
     const { exitCode, stdout, stderr } = await run(`${simulated} --nemesis none`, {
       COUNT: 'many',
     });
@@ -79,33 +81,39 @@ describe.each([
     );
   });
 
+  const variation = runtime === simulated ? {} : full;
+
   test.runIf(isPossible).each([
     ['a store that lets others take over', `${vanish} ${stay}`],
     ['a reset of the connection', `${vanish} --option bug=half-open`],
     ['a kill', `${runtime} --nemesis kill --option kill.target=api --option bug=half-open`],
-  ])('%s frees it', async (__, flags) => {
+  ])('%s frees it', variation, async (__, flags) => {
     const { exitCode, stdout } = await run(`${flags} --recovery-bound-seconds 20`);
     // A busy host may make a response slow, which is `unknown`.
     expect(runtime === simulated ? [0] : [0, 2], stdout).toContain(exitCode);
   });
 
-  test.runIf(isPossible)('a late message is a fault that hits', async () => {
+  test.runIf(isPossible)('a late message is a fault that hits', variation, async () => {
     const flags = '--nemesis late-message --option late-message.target=clients';
     expect((await run(`${runtime} ${flags}`)).stdout).toMatch(/ [1-9] faults?\b/);
   });
 });
 
-test('a campaign draws the workloads that the system lists, and has a cell without faults', async () => {
-  const drawn = async (flags: string) => {
-    const { stdout } = await dsp(`campaign --config ${config} --runtime sim --dry-run ${flags}`);
-    const plans = Array.from(plannedRuns(JSON.parse(stdout) as Campaign), ({ plan }) => plan);
-    return { plans, workloads: new Set(plans.map(({ workload }) => workload)) };
-  };
-  const { plans, workloads } = await drawn('--nemesis all');
-  expect(workloads).toEqual(new Set(['orders', 'refunds']));
-  expect(plans.find(({ nemeses }) => nemeses.length === 0)?.options).toEqual({
-    'sim.conditions': 'calm',
-  });
-  expect(plans.flatMap(({ nemeses }) => nemeses)).not.toContain('failpoint');
-  expect((await drawn('--workload orders')).workloads).toEqual(new Set(['orders']));
-});
+test(
+  'a campaign draws the workloads that the system lists, and has a cell without faults',
+  full,
+  async () => {
+    const drawn = async (flags: string) => {
+      const { stdout } = await dsp(`campaign --config ${config} --runtime sim --dry-run ${flags}`);
+      const plans = Array.from(plannedRuns(JSON.parse(stdout) as Campaign), ({ plan }) => plan);
+      return { plans, workloads: new Set(plans.map(({ workload }) => workload)) };
+    };
+    const { plans, workloads } = await drawn('--nemesis all');
+    expect(workloads).toEqual(new Set(['orders', 'refunds']));
+    expect(plans.find(({ nemeses }) => nemeses.length === 0)?.options).toEqual({
+      'sim.conditions': 'calm',
+    });
+    expect(plans.flatMap(({ nemeses }) => nemeses)).not.toContain('failpoint');
+    expect((await drawn('--workload orders')).workloads).toEqual(new Set(['orders']));
+  },
+);

@@ -18,10 +18,7 @@ describe.runIf(hasDatabases())('injected errors', () => {
   const simulated = '--runtime sim --no-shrink --option sim.conditions=calm';
   const full = { tags: 'full' };
 
-  test.each([
-    ['no-key', /took effect twice.*dsp replaced its 200 with a 50\d \(error-reply api → provider/s],
-    ['ignored-error', /order \d+ .*dsp injected the error 40P01 \(error-reply api → db/s],
-  ])('error-reply finds the bug %s, and says what dsp did', async (bug, story) => {
+  async function expectErrorReplyFinds(bug: string, story: RegExp): Promise<void> {
     const { exitCode, all } = await run(`${simulated} --nemesis error-reply --option bug=${bug}`);
     expect(exitCode, all).toBe(1);
     expect(all).toMatch(story);
@@ -29,7 +26,20 @@ describe.runIf(hasDatabases())('injected errors', () => {
     const failed = log.filter(({ from, isError }) => from === 'api' && isError);
     expect(log.filter(({ injectedBy }) => injectedBy)).toEqual(failed);
     expect(log.filter(({ isReplyLost }) => isReplyLost)).toEqual([]);
-  });
+  }
+
+  test('error-reply finds a retry without a key, and says what dsp did', () =>
+    expectErrorReplyFinds(
+      'no-key',
+      /took effect twice.*dsp replaced its 200 with a 50\d \(error-reply api → provider/s,
+    ));
+
+  test('error-reply finds an ignored error, and says what dsp did', full, () =>
+    expectErrorReplyFinds(
+      'ignored-error',
+      /order \d+ .*dsp injected the error 40P01 \(error-reply api → db/s,
+    ),
+  );
 
   test('failover finds a pool that keeps its connections', async () => {
     const flags = '--option bug=kept-connection --recovery-bound-seconds 2 --time-limit 6';

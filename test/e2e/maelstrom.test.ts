@@ -5,6 +5,8 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, isolatedFolder, nothingLeft, runningWith } from '../support/dsp.ts';
 
+const full = { tags: 'full' };
+
 let folder: string;
 beforeEach(() => {
   const isolated = isolatedFolder();
@@ -72,22 +74,26 @@ describe('in the simulator', () => {
     },
   );
 
-  test('a kill loses what is only in memory, and keeps the data folder', async () => {
+  test('a kill loses what is only in memory, and keeps the data folder', full, async () => {
     const flags = '--runtime sim --node-count 1 --time-limit 20 --nemesis kill';
     expect(await verdictOf('broadcast', flags)).toMatchObject({ verdict: 'invalid' });
     expect(await verdictOf('broadcast', flags, 'durable')).toMatchObject({ verdict: 'valid' });
   });
 
-  test('a node that pauses is not totally available, and a stronger level fails a weak store', async () => {
-    const paused = await verdictOf('echo', '--runtime sim --nemesis pause --availability total');
-    expect(paused.summary).toMatch(/^only \d+ of \d+ operations succeeded, and all must/);
-    const levels = '--consistency-models read-committed,serializable';
-    const weak = await verdictOf(
-      'txn-rw-register',
-      `--runtime sim --time-limit 20 --rate 50 --nemesis partition ${levels}`,
-    );
-    expect(weak.summary).toContain('not serializable');
-  });
+  test(
+    'a node that pauses is not totally available, and a stronger level fails a weak store',
+    full,
+    async () => {
+      const paused = await verdictOf('echo', '--runtime sim --nemesis pause --availability total');
+      expect(paused.summary).toMatch(/^only \d+ of \d+ operations succeeded, and all must/);
+      const levels = '--consistency-models read-committed,serializable';
+      const weak = await verdictOf(
+        'txn-rw-register',
+        `--runtime sim --time-limit 20 --rate 50 --nemesis partition ${levels}`,
+      );
+      expect(weak.summary).toContain('not serializable');
+    },
+  );
 
   test(
     'the figures count the messages between servers, and the time until all have a broadcast',

@@ -57,7 +57,7 @@ for (const [runtime, canRun, options] of [
       expect(exitCode, output).toBe(0);
     });
 
-    test('a service gets links for an undeclared port', options, async () => {
+    test('a service gets links for an undeclared port', { tags: 'full' }, async () => {
       const { exitCode, output } = await run('ports', flags);
       expect(exitCode, output).toBe(0);
       expect(output).not.toContain('without links');

@@ -15,6 +15,8 @@ import {
   hasUserNamespaces,
 } from '../support/networks.ts';
 
+const full = { tags: 'full' };
+
 const docker = await dockerForTests();
 
 let folder: string;
@@ -41,6 +43,7 @@ describe.runIf(hasContainerNetworks && hasUserNamespaces()).each(['process', 'do
       ['without root', asUser],
     ])(
       '%s, only the addresses in outside are reached, and the others are named',
+      runtime === 'docker' ? full : {},
       async (_, user) => {
         const program = [
           process.execPath,
@@ -98,13 +101,13 @@ describe.runIf(hasNetworks)('a service that calls a server of this host', () => 
     expect(output).not.toMatch(/blocked|not isolated/);
   });
 
-  test.each(['test', 'campaign --seeds 1'])('is named by a valid dsp %s', async (command) => {
+  test.each(['test', 'campaign --seeds 1'])('is named by a valid dsp %s', full, async (command) => {
     const { exitCode, output, requests, line } = await run(command, () => ({ OPTIONAL: '1' }));
     expect({ exitCode, requests }, output).toEqual({ exitCode: 0, requests: 0 });
     expect(output).toContain(line);
   });
 
-  test('reaches it in the host’s network, of which a campaign warns once', async () => {
+  test('reaches it in the host’s network, of which a campaign warns once', full, async () => {
     const { output, requests } = await run('campaign --seeds 2 --quiet --network host');
     expect(output.match(/this run is not isolated/g), output).toHaveLength(1);
     expect(requests).toBeGreaterThan(0);

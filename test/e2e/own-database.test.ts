@@ -10,6 +10,8 @@ import { launcher } from '../support/dsp.ts';
 import { asUser, hasNetworks, hasUserNamespaces } from '../support/networks.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
+const full = { tags: 'full' };
+
 let project: OwnProject;
 let own: { url: string; address: string; socket: string; connections: number };
 
@@ -100,22 +102,26 @@ describe.runIf(hasDatabases() && hasNetworks && hasUserNamespaces())("the user's
     expect([exitCode, own.connections], all).toEqual([0, 2]);
   });
 
-  test('is refused in an init script that has a network', async () => {
+  test('is refused in an init script that has a network', full, async () => {
     writeInitScript();
     const { exitCode, all } = await dspTest('', { OUTSIDE: '127.0.0.1:9' });
     expect([exitCode, own.connections], all).toEqual([64, 0]);
     expect(all).toContain('init/init.sh is not isolated');
   });
 
-  test.each(['process', 'sim'])('an unused database role ends a %s run early', async (runtime) => {
-    const { exitCode, all } = await dspTest(`--runtime ${runtime}`, { TARGETS: '[]' });
-    expect(exitCode, all).toBe(2);
-    expect(all).toContain('no role connected to db');
-    const history = readFileSync(join(project.folder, 'results/latest/history.jsonl'), 'utf8');
-    expect(history).not.toContain('"f":"load"');
-  });
+  test.each(['process', 'sim'])(
+    'an unused database role ends a %s run early',
+    full,
+    async (runtime) => {
+      const { exitCode, all } = await dspTest(`--runtime ${runtime}`, { TARGETS: '[]' });
+      expect(exitCode, all).toBe(2);
+      expect(all).toContain('no role connected to db');
+      const history = readFileSync(join(project.folder, 'results/latest/history.jsonl'), 'utf8');
+      expect(history).not.toContain('"f":"load"');
+    },
+  );
 
-  test('a service may connect shortly after the first trial', async () => {
+  test('a service may connect shortly after the first trial', full, async () => {
     const { exitCode, all } = await dspTest('--runtime sim', { DELAY_MS: '3000' });
     expect(exitCode, all).toBe(0);
   });

@@ -15,6 +15,8 @@ import { filesIn } from '../support/document.ts';
 import { isAvailable } from '../support/needs.ts';
 import { fromCache, packInto, pinnedNodeVersion, pinVersions } from '../support/npm.ts';
 
+const full = { tags: 'full' };
+
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   devDependencies: { express: string };
@@ -101,7 +103,7 @@ describe('the packed package', () => {
     expect(readFileSync(join(project, 'results/latest/report.html'), 'utf8')).toContain('<html');
   });
 
-  test.runIf(docker)('runs its nodes in containers', async () => {
+  test.runIf(docker)('runs its nodes in containers', full, async () => {
     const args = ['test', '--nemesis', 'kill', '--time-limit', '5', '--runtime', 'docker'];
     const { stdout } = await inProject('npx', 'dsp', ...args, '--json');
     expect(JSON.parse(stdout) as VerdictFile).toMatchObject({ verdict: 'valid' });

@@ -60,16 +60,18 @@ async function expectUntouched(user: readonly string[], flags: string, hasNft = 
 }
 
 describe.runIf(hasNetworks && hasUserNamespaces()).each([
-  ['this user', []],
-  ['a user without privileges', asUser],
-])('as %s, data survives a restart and changes no file', (_, user) => {
-  test.runIf(hasDisks)('of processes with faulty disks', () =>
+  ['this user', [], []],
+  ['a user without privileges', asUser, ['full']],
+])('as %s, data survives a restart and changes no file', (_, user, tags) => {
+  test.runIf(hasDisks)('of processes with faulty disks', { tags }, () =>
     expectUntouched(user, '--nemesis power-loss'),
   );
 
-  test('of processes without nftables', () => expectUntouched(user, '--nemesis kill', false));
+  test('of processes without nftables', { tags }, () =>
+    expectUntouched(user, '--nemesis kill', false),
+  );
 
-  test.runIf(docker)('of containers', () =>
+  test.runIf(docker)('of containers', { tags }, () =>
     expectUntouched(user, '--nemesis kill --runtime docker'),
   );
 });

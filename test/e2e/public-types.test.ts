@@ -33,12 +33,13 @@ async function typeCheck(index: string, files: readonly string[]): Promise<strin
   return (await execa(process.execPath, args, { reject: false })).stdout;
 }
 
-test.each(['dist/src/index.d.ts', 'src/index.ts'])(
-  'programs of all releases compile with the types of %s',
-  async (index) => {
+for (const [index, options] of [
+  ['dist/src/index.d.ts', {}],
+  ['src/index.ts', { tags: 'full' }],
+] as const)
+  test(`programs of all releases compile with the types of ${index}`, options, async () => {
     expect(await typeCheck(index, programs)).toBe('');
-  },
-);
+  });
 
 test('a name that was never exported is an error', async () => {
   const program = join(folder, 'wrong.ts');

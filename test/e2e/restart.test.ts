@@ -7,6 +7,8 @@ import { shutdownsIn } from '../../src/core/faults/restarts.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
 
+const full = { tags: 'full' };
+
 let out: string;
 beforeEach(() => void (out = freshFolder()));
 afterEach(() => rmSync(out, { recursive: true, force: true }));
@@ -56,7 +58,7 @@ test.each([
   ['at-sigterm=ignore --option restart.grace=0.3', { endedBy: 'grace-period', how: 'SIGKILL' }],
   // As in a container, only the shell gets the signal.
   ['shell=yes --option restart.grace=30', { endedBy: 'itself', how: 'SIGTERM', orphans: 1 }],
-])('as a process with %s it ends so: %j', async (flags, ending) => {
+])('as a process with %s it ends so: %j', full, async (flags, ending) => {
   const { shutdowns } = await run(`${real} ${flags}`);
   expect(shutdowns[0]).toMatchObject({ signal: 'SIGTERM', ...ending });
 });

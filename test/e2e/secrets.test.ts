@@ -6,6 +6,8 @@ import { publicImages } from '../../src/runtimes/docker/images.ts';
 import { dockerForTests, imagesForTests } from '../support/docker.ts';
 import { dsp, isolatedFolder } from '../support/dsp.ts';
 
+const full = { tags: 'full' };
+
 const docker = await dockerForTests();
 const config = '--config test/fixtures/secrets/dsp.config.mjs';
 
@@ -48,15 +50,19 @@ test.for(['process', 'docker'])('a run under %s has no secret', async (runtime, 
   expect(filesWith('[secret-')).toEqual(expect.arrayContaining(['history.jsonl', 'stdout.log']));
 });
 
-test('results that a checker only compares are redacted', async () => {
+test('results that a checker only compares are redacted', full, async () => {
   await run('test --workload unique', 0);
   expect(filesWith('CANARY')).toEqual([]);
 });
 
-test('results on which the verdict depends stay in the history alone, with a warning', async () => {
-  expect(await run('test --workload spelling --no-shrink', 1)).toContain(
-    'secrets stay in history.jsonl',
-  );
-  expect(filesWith('CANARY')).toEqual(['history.jsonl']);
-  expect((await dsp(`check ${out}/latest ${config}`)).exitCode).toBe(1);
-});
+test(
+  'results on which the verdict depends stay in the history alone, with a warning',
+  full,
+  async () => {
+    expect(await run('test --workload spelling --no-shrink', 1)).toContain(
+      'secrets stay in history.jsonl',
+    );
+    expect(filesWith('CANARY')).toEqual(['history.jsonl']);
+    expect((await dsp(`check ${out}/latest ${config}`)).exitCode).toBe(1);
+  },
+);

@@ -6,6 +6,8 @@ import { readWireLog } from '../../src/store/wire-log.ts';
 import { commandsIn, databaseProject, hasDatabases } from '../support/database-project.ts';
 import type { OwnProject } from '../support/own-project.ts';
 
+const full = { tags: 'full' };
+
 let project: OwnProject;
 const { run, latest } = commandsIn(() => project);
 
@@ -73,7 +75,7 @@ describe.runIf(hasDatabases())('the wire log of a simulated run', () => {
     expect(reads.filter(({ action, text }) => text !== `GET deposit:${action}`)).toEqual([]);
   });
 
-  test('shows that prepared writes of mysql2 are held, and its reads are not', async () => {
+  test('shows that prepared writes of mysql2 are held, and its reads are not', full, async () => {
     const source = `import mysql from 'mysql2/promise';
       const pool = mysql.createPool({ uri: url });
       async function deposit(key, id) {

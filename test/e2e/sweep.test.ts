@@ -6,6 +6,8 @@ import { dockerForTests, imagesForTests, leftInDocker } from '../support/docker.
 import { serviceImage } from '../support/ledger-project.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
 
+const full = { tags: 'full' };
+
 const docker = await dockerForTests();
 const simulated = '--runtime sim --seed 1 --no-shrink';
 const culprit = 'error-reply:api:carrier';
@@ -61,7 +63,7 @@ test('stops at the step that shows a bug, and its command repeats only that step
   expect(repeated.sweep!.map(({ id }) => id)).toEqual(['calm', culprit]);
 });
 
-test('uses as many clients as can log in, unless their number is set', async () => {
+test('uses as many clients as can log in, unless their number is set', full, async () => {
   const config = readFileSync('test/fixtures/parcels/dsp.config.mts', 'utf8');
   const login = "login({ client }) { if (client > 5) throw new Error('too many logins'); },";
   project.write('dsp.config.mts', config.replace('actions: {', `${login} $&`));
@@ -70,11 +72,11 @@ test('uses as many clients as can log in, unless their number is set', async () 
   expect((await sweep(`${flags} --concurrency 6`, 2)).summary).toContain('too many logins');
 });
 
-test('finds the bug as processes', async () => {
+test('finds the bug as processes', full, async () => {
   expectBug(await sweep(`--seed 1 --option retry=yes --option sweep.only=${culprit}`, 1));
 });
 
-test('a time limit that cuts off steps makes the verdict unknown', async () => {
+test('a time limit that cuts off steps makes the verdict unknown', full, async () => {
   const verdict = await sweep(`${simulated} --time-limit 10`, 2);
   expect(stepsWith(verdict, 'passed')).toContain('calm');
   expect(stepsWith(verdict, 'cut-off', 'not-run')).toContain(allSteps.at(-1));

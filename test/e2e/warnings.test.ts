@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { dsp, freshFolder } from '../support/dsp.ts';
 
+const full = { tags: 'full' };
+
 const fingerprint = 'warning actions server-error save 500';
 const strict = '--fail-on invalid,unknown,warning';
 
@@ -56,6 +58,7 @@ test('a run in which most requests fail is unknown', async () => {
 
 test.each(['test', 'campaign --seeds 2'])(
   '%s fails on a new warning on request',
+  full,
   async (command) => {
     const failed = await run(`${command} ${strict}`);
     expect(failed.stdout).toContain(`gate failed\n  new:\n    ${fingerprint}`);
