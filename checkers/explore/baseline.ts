@@ -1,25 +1,37 @@
-/** A subject's references in comparable form, and how far they can be trusted. */
+/**
+ * Turns a subject's references, its undisturbed executions, into a form that trials can be compared
+ * with. It also decides how far they can be trusted: each reference ran twice, and what differs
+ * between the two runs is masked, left out, or makes the subject inconclusive.
+ */
 import type { Observation, References, Subject } from '../../src/core/model/explore.ts';
 import { essential, type Fact, FactReader, minus } from './facts.ts';
 import { anyValue, json, Masks, sorted } from './masks.ts';
 import { isBookkeepingColumn, isLabel, wordsOf } from './names.ts';
 
-/** An observation with masked rows and reads. */
+/** An observation whose rows and reads have their varying values masked. */
 export interface Outcome extends Observation {
   readonly facts: readonly Fact[];
+  /** The same facts, grouped by the cell or table that they are about. */
   readonly byLabel: ReadonlyMap<string, readonly Fact[]>;
 }
 
 export class Baseline {
   readonly subject: Subject;
   readonly references: References;
+  /** No request was sent. */
   readonly nothing: Outcome;
+  /** By actor: only that actor's request was sent. */
   readonly alone: readonly Outcome[];
+  /** By the actor that went first. For a single request, it was sent twice. */
   readonly serial: readonly Outcome[];
-  /** What a user may really send. That excludes one request twice, which breaks any `once`. */
+  /**
+   * The executions that a user may really cause. One request sent twice is not among them, because
+   * that breaks any `once`.
+   */
   readonly expected: readonly Outcome[];
+  /** Why the references cannot be used, if their repetitions disagree. */
   readonly instability: string | undefined;
-  /** They depend on state that is not restored. */
+  /** The reads and checks that are ignored, because they depend on state that is not restored. */
   readonly leftOut: Readonly<Record<'reads' | 'checks', readonly string[]>>;
   readonly #reader: FactReader;
   readonly #readMasks: Masks;
@@ -35,6 +47,7 @@ export class Baseline {
     );
     const groups = observed.map((group) => group.map((each) => this.outcomeOf(each)));
     const firsts = groups.map(([first]) => first!);
+    // For a single request, the serial group has the request twice, which is not expected.
     const expectedEnd = alone.length === 1 ? 2 : undefined;
     this.nothing = firsts[0]!;
     this.alone = firsts.slice(1, 1 + alone.length);
@@ -47,7 +60,7 @@ export class Baseline {
       reads: Object.keys(this.nothing.reads).filter(
         (name) =>
           varies(nothing, ({ reads }) =>
-            this.#view(new Masks([]).apply(name, withoutTokens(reads[name]))),
+            this.#normalize(new Masks([]).apply(name, withoutTokens(reads[name]))),
           ) || required.some((group) => varies(group, ({ reads }) => reads[name])),
       ),
       checks: [...checks].filter(
@@ -61,24 +74,25 @@ export class Baseline {
   outcomeOf(observed: Observation): Outcome {
     const facts = this.#reader.factsOf(observed.rows);
     const reads = Object.entries(observed.reads).map(
-      ([name, value]) => [name, this.#view(this.#readMasks.apply(name, value))] as const,
+      ([name, value]) => [name, this.#normalize(this.#readMasks.apply(name, value))] as const,
     );
     const byLabel = Map.groupBy(facts, ({ label }) => label);
     return { ...observed, facts, byLabel, reads: Object.fromEntries(reads) };
   }
 
-  /** Drops bookkeeping fields, and the order of lists: a reset moves rows within their table. */
-  #view(value: unknown): unknown {
-    if (Array.isArray(value)) return sorted(value.map((item) => this.#view(item)));
+  /** Drops ignored and bookkeeping fields, and sorts lists: a reset changes the order of rows. */
+  #normalize(value: unknown): unknown {
+    if (Array.isArray(value)) return sorted(value.map((item) => this.#normalize(item)));
     if (typeof value !== 'object' || value === null) return value;
     const ignored = new Set(this.references.ignore.map((name) => wordsOf(name.split('.').at(-1)!)));
     return Object.fromEntries(
       Object.entries(value)
         .filter(([name]) => !ignored.has(wordsOf(name)) && !isBookkeepingColumn(name))
-        .map(([name, item]) => [name, this.#view(item)]),
+        .map(([name, item]) => [name, this.#normalize(item)]),
     );
   }
 
+  /** Describes how the repetitions of one reference disagree, if they do. */
   #instabilityOf(group: readonly Outcome[]): string | undefined {
     const { id } = this.subject;
     const crash = group.find((each) => each.crash !== undefined)?.crash;
@@ -90,7 +104,7 @@ export class Baseline {
     const cause = 'the service may keep state that survives the reset, such as a cache';
     if (varies(group, statusesOf))
       return `two serial runs of ${id} got ${group.map(statusesOf).join(', then ')}; ${cause}`;
-    // A mask on a quantity would hide each lost update of it.
+    // A quantity that varies has been masked, which would hide each lost update of it.
     const drifting = group[0]!.facts.filter(
       (fact) => fact.value === anyValue && !fact.isIncidental && this.isQuantity(fact, fact.before),
     );
@@ -102,6 +116,7 @@ export class Baseline {
     return `two serial runs of ${id} differ in ${namesOf(facts).join(', ')}; ${cause}. If that is harmless, add ${ignoreLineOf(facts)}`;
   }
 
+  /** Whether the value is a number that can be added up, as opposed to an id or a status code. */
   isQuantity({ table, column }: Fact, value: unknown): boolean {
     const shape = this.references.tables[table];
     const isId = shape?.references[column] !== undefined || shape?.generated.includes(column);
@@ -109,8 +124,8 @@ export class Baseline {
   }
 }
 
-export const varies = <T>(all: readonly T[], of: (each: T) => unknown): boolean =>
-  new Set(all.map((each) => json(of(each)))).size > 1;
+export const varies = <T>(all: readonly T[], valueOf: (each: T) => unknown): boolean =>
+  new Set(all.map((each) => json(valueOf(each)))).size > 1;
 
 /** Request ids and CSRF tokens differ in each response, whatever the state. */
 const withoutTokens = (value: unknown): unknown =>
@@ -128,11 +143,11 @@ export const differing = (a: Outcome, b: Outcome): Fact[] => [
 
 export const hasSameRows = (a: Outcome, b: Outcome): boolean => differing(a, b).length === 0;
 
-/** What an outcome has for the same cell, or among the new or deleted rows of the same table. */
+/** An outcome's facts about the same cell, or about new or deleted rows of the same table. */
 export const factsAt = ({ byLabel }: Outcome, { label }: Fact): readonly Fact[] =>
   byLabel.get(label) ?? [];
 
-/** One fact for each label. */
+/** Keeps one fact for each cell, and one for the new or the deleted rows of each table. */
 export const distinct = (facts: readonly Fact[]): Fact[] => [
   ...new Map(facts.map((fact) => [fact.label, fact])).values(),
 ];

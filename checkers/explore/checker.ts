@@ -1,4 +1,9 @@
-/** explore: judges the recorded trials of `dsp explore`, and reports each bug once. */
+/**
+ * The checker of `dsp explore`. It reads the marks that the exploration (`src/explore`) left in the
+ * history, and judges each trial again with the oracle. A difference becomes a finding only if a
+ * repetition confirmed it, and each bug is reported once, however many trials showed it. Whatever
+ * the exploration could not test makes the verdict `unknown`.
+ */
 import { describeCoverage, type ExploreDetails, plural } from '../../src/core/findings/explore.ts';
 import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import {
@@ -22,50 +27,57 @@ export const explore: NamedChecker = {
   description: 'each race ends like a serial order, and each failure with all or nothing',
   spec: { checker: 'explore' },
   check({ history }) {
-    const review = new Review();
+    const review = new ExplorationReview();
     for (const mark of exploreMarksIn(history)) review.add(mark);
     return review.result();
   },
 };
 
-interface Sighting {
+/** One trial, or one serial run, that showed a difference. */
+interface Occurrence {
   readonly difference: Difference;
   readonly subject: Subject;
+  /** The index of its mark in the history. */
   readonly index: number;
-  /** Equal for the repetitions of a trial. Absent for a serial run. */
+  /** Identifies the trial, and is equal for its repetitions. Absent for a serial run. */
   readonly trial?: string;
   readonly isConfirmed: boolean;
 }
 
-const isViolation = ({ difference }: Sighting): boolean => difference.grade === 'violation';
+const isViolation = ({ difference }: Occurrence): boolean => difference.grade === 'violation';
 
 const listedMax = 6;
 const unproven = 'a violation was suspected, but the recorded trials do not confirm it';
 
-class Review {
-  readonly #sightings: Sighting[] = [];
-
-  readonly #doubts = new Map<string, { reason: UnknownReason; note: Finding }>();
+class ExplorationReview {
+  readonly #occurrences: Occurrence[] = [];
+  /** The reasons for an `unknown` verdict. */
+  readonly #inconclusive = new Map<string, { reason: UnknownReason; note: Finding }>();
+  /** Notes about reads, checks and tables that were not compared. */
   readonly #omissions = new Map<string, Finding>();
-  /** Restarts that no violation explains: redaction may have hidden what the exploration saw. */
-  readonly #restarts = new Set<{ readonly subject: Subject }>();
-  #opening: (ExploreMarks['explore-subject'] & { oracle: Oracle }) | undefined;
+  /**
+   * The restarts for which no violation has been confirmed. Redaction may have hidden the values
+   * that the exploration saw, so such a subject must not pass.
+   */
+  readonly #unexplainedRestarts = new Set<{ readonly subject: Subject }>();
+  /** The latest `explore-subject` mark. The trials that follow are compared with its references. */
+  #current: (ExploreMarks['explore-subject'] & { oracle: Oracle }) | undefined;
   #end: ExploreMarks['explore-ended'] | undefined;
 
   add(mark: ExploreMark): void {
-    if (mark.f === 'explore-subject') this.#open(mark.value, mark.index);
-    else if (mark.f === 'explore-trial') this.#judge(mark.value, mark.index);
+    if (mark.f === 'explore-subject') this.#startSubject(mark.value, mark.index);
+    else if (mark.f === 'explore-trial') this.#judgeTrial(mark.value, mark.index);
     else if (mark.f === 'explore-ended') this.#end = mark.value;
-    else if (mark.f === 'damaged') this.#damaged();
-    else this.#doubt('undecided', mark.value.type, mark.value.why, mark.value.subject);
+    else if (mark.f === 'damaged') this.#markDamaged();
+    else this.#markInconclusive('undecided', mark.value.type, mark.value.why, mark.value.subject);
   }
 
   result(): CheckResult {
     const found = this.#findings();
     this.#checkEnd();
     const violations = found.filter(({ kind }) => kind !== 'note');
-    const doubts = [...this.#doubts.values()];
-    const byReason = Map.groupBy(doubts, ({ reason }) => reason);
+    const inconclusive = [...this.#inconclusive.values()];
+    const byReason = Map.groupBy(inconclusive, ({ reason }) => reason);
     const verdict = combine([
       ...found.flatMap(({ kind }) => (kind === 'note' ? [] : [invalid(kind)])),
       ...byReason.keys().map(unknown),
@@ -81,20 +93,21 @@ class Review {
       summary: headline?.summary ?? describeCoverage(this.#end!.coverage, this.#end!.seconds),
       findings: [
         ...found,
-        ...doubts.map((doubt) => doubt.note),
+        ...inconclusive.map((each) => each.note),
         ...this.#omissions.values(),
         ...(violations.length > 0 ? unfinished : []),
       ],
     };
   }
 
-  #open(opening: ExploreMarks['explore-subject'], index: number): void {
-    const { subject, references, isRestarted } = opening;
+  #startSubject(mark: ExploreMarks['explore-subject'], index: number): void {
+    const { subject, references, isRestarted } = mark;
     const oracle = new Oracle(subject, references);
-    this.#opening = { ...opening, oracle };
+    this.#current = { ...mark, oracle };
     const { serialViolation: difference, leftOut } = oracle;
-    if (difference) this.#sightings.push({ difference, subject, index, isConfirmed: isRestarted });
-    else if (isRestarted) this.#restarts.add(this.#opening);
+    if (difference)
+      this.#occurrences.push({ difference, subject, index, isConfirmed: isRestarted });
+    else if (isRestarted) this.#unexplainedRestarts.add(this.#current);
     for (const name of leftOut.reads) {
       const summary = `the read ${name} was not compared: it depends on state that is not restored`;
       this.#omissions.set(summary, note('read-left-out', name, summary));
@@ -105,99 +118,108 @@ class Review {
     }
   }
 
-  #judge(mark: ExploreMarks['explore-trial'], index: number): void {
+  #judgeTrial(mark: ExploreMarks['explore-trial'], index: number): void {
     const actors = mark.disturbance.kind === 'race' ? 2 : 1;
     if (
-      this.#opening?.subject.requests.length !== actors ||
+      this.#current?.subject.requests.length !== actors ||
       mark.observed.replies.length !== actors
     )
-      return this.#damaged();
-    const { subject, oracle, isRestarted } = this.#opening;
+      return this.#markDamaged();
+    const { subject, oracle, isRestarted } = this.#current;
     if (oracle.instability)
-      return this.#doubt('undecided', 'unstable', oracle.instability, subject.id);
+      return this.#markInconclusive('undecided', 'unstable', oracle.instability, subject.id);
     const trial = json([subject.id, mark.disturbance]);
 
     let difference = oracle.judge(mark);
     if (difference === undefined || difference.grade === 'note') return;
+    // Redacted values can hide a violation, so the grade from before the redaction decides.
     if (mark.isViolation === true && hasPlaceholder(json(difference.comparison)))
       difference = { ...difference, grade: 'violation' };
     const isConfirmed = mark.isRepetition && (isRestarted || difference.grade === 'warning');
-    this.#sightings.push({ difference, subject, index, trial, isConfirmed });
+    this.#occurrences.push({ difference, subject, index, trial, isConfirmed });
     // A crash needs a restart even where it is only a warning.
     if (isConfirmed && (difference.grade === 'violation' || difference.type === 'crash'))
-      this.#restarts.delete(this.#opening);
+      this.#unexplainedRestarts.delete(this.#current);
   }
 
+  /**
+   * One finding for each confirmed bug. An unconfirmed violation makes its subject inconclusive.
+   */
   #findings(): Finding[] {
     const bugs = Map.groupBy(
-      this.#sightings,
+      this.#occurrences,
       ({ difference }) => `${difference.type} ${difference.title}`,
     );
     // After a restart, the same trial may break another rule.
     const proven = new Set(
-      this.#sightings
+      this.#occurrences
         .filter((each) => each.isConfirmed && isViolation(each))
         .map(({ trial }) => trial),
     );
-    const findings = [...bugs.values()].flatMap((all) => {
-      const violations = all.filter(isViolation);
-      const proof = [...violations, ...all].find(({ isConfirmed }) => isConfirmed);
+    const findings = [...bugs.values()].flatMap((occurrences) => {
+      const violations = occurrences.filter(isViolation);
+      const proof = [...violations, ...occurrences].find(({ isConfirmed }) => isConfirmed);
       const suspect = violations.find(({ trial }) => trial === undefined || !proven.has(trial));
       if (suspect && proof?.difference.grade !== 'violation') {
         const why = `not confirmed on restarted instances: ${suspect.difference.summary}`;
-        this.#doubt('undecided', 'not-repeated', why, suspect.subject.id);
+        this.#markInconclusive('undecided', 'not-repeated', why, suspect.subject.id);
       }
-      return proof ? [findingOf(proof, all)] : [];
+      return proof ? [findingOf(proof, occurrences)] : [];
     });
     return ['safety', 'liveness', 'note'].flatMap((kind) =>
       findings.filter((each) => each.kind === kind),
     );
   }
 
+  /** Checks that the exploration finished, wrote something, and ran all of its trials. */
   #checkEnd(): void {
-    for (const { subject } of this.#restarts)
-      this.#doubt('undecided', 'not-repeated', unproven, subject.id);
+    for (const { subject } of this.#unexplainedRestarts)
+      this.#markInconclusive('undecided', 'not-repeated', unproven, subject.id);
     if (this.#end === undefined)
-      return this.#doubt(
-        this.#doubts.size > 0 ? 'undecided' : 'torn',
+      return this.#markInconclusive(
+        this.#inconclusive.size > 0 ? 'undecided' : 'torn',
         'no-end',
         'the exploration did not finish',
       );
-    const { coverage, hasWritten, restless } = this.#end;
-    // A doubt may be the reason why nothing was written.
-    if (!hasWritten && this.#doubts.size === 0)
-      this.#doubt(
+    const { coverage, hasWritten, restless: backgroundWrites } = this.#end;
+    // An inconclusive subject may be the reason why nothing was written.
+    if (!hasWritten && this.#inconclusive.size === 0)
+      this.#markInconclusive(
         'vacuous',
         'nothing-written',
         'no request wrote anything, so there was nothing to explore',
       );
-    const left = coverage.filter(({ tried, planned }) => tried < planned);
-    const which = left.map(
+    const unfinished = coverage.filter(({ tried, planned }) => tried < planned);
+    const listed = unfinished.map(
       ({ subject, tried, planned }) => `${plural(planned - tried, 'trial')} of ${subject}`,
     );
-    if (left.length > listedMax)
-      which.splice(listedMax, Infinity, `and those of ${left.length - listedMax} more`);
+    if (unfinished.length > listedMax)
+      listed.splice(listedMax, Infinity, `and those of ${unfinished.length - listedMax} more`);
     // An interruption, or the reason why a subject was given up, makes the better headline.
-    const doubted = new Set(this.#doubts.values().map((doubt) => doubt.note.title));
-    const isInterrupted = this.#doubts.values().some((doubt) => doubt.note.type === 'interrupted');
-    const isExplained = isInterrupted || left.every(({ subject }) => doubted.has(subject));
+    const givenUp = new Set(this.#inconclusive.values().map((each) => each.note.title));
+    const isInterrupted = this.#inconclusive
+      .values()
+      .some((each) => each.note.type === 'interrupted');
+    const isExplained = isInterrupted || unfinished.every(({ subject }) => givenUp.has(subject));
     const reason = isExplained ? 'undecided' : 'budget';
-    if (left.length > 0) this.#doubt(reason, 'trials-left', `left to try: ${which.join(', ')}`);
-    const summary = `not compared, because they change while the service is idle: ${restless.join(', ')}`;
-    if (restless.length > 0) this.#omissions.set(summary, note('tables-left-out', '', summary));
+    if (unfinished.length > 0)
+      this.#markInconclusive(reason, 'trials-left', `left to try: ${listed.join(', ')}`);
+    const summary = `not compared, because they change while the service is idle: ${backgroundWrites.join(', ')}`;
+    if (backgroundWrites.length > 0)
+      this.#omissions.set(summary, note('tables-left-out', '', summary));
   }
 
-  /** The trials that follow may belong to other references. */
-  #damaged(): void {
-    this.#opening = undefined;
-    this.#doubt('torn', 'damaged-mark', 'the record of the exploration is damaged');
+  /** Drops the references too, because the damaged mark may have started another subject. */
+  #markDamaged(): void {
+    this.#current = undefined;
+    this.#markInconclusive('torn', 'damaged-mark', 'the record of the exploration is damaged');
   }
 
-  #doubt(reason: UnknownReason, type: string, why: string, subject = ''): void {
+  #markInconclusive(reason: UnknownReason, type: string, why: string, subject = ''): void {
     const key = `${type} ${subject || why}`;
     const summary = why.includes(subject) ? why : `${subject}: ${why}`;
-    if (!this.#doubts.has(key))
-      this.#doubts.set(key, { reason, note: note(type, subject, summary) });
+    if (!this.#inconclusive.has(key))
+      this.#inconclusive.set(key, { reason, note: note(type, subject, summary) });
   }
 }
 
@@ -205,9 +227,10 @@ function note(type: string, title: string, summary: string): Finding {
   return { type, title, kind: 'note', summary, entries: [] };
 }
 
+/** Builds the finding from the occurrence that confirms it, and counts the others. */
 function findingOf(
-  { difference, subject, index, trial }: Sighting,
-  all: readonly Sighting[],
+  { difference, subject, index, trial }: Occurrence,
+  all: readonly Occurrence[],
 ): Finding {
   const { grade, type, title, summary, key: _key, ...shown } = difference;
   const details: ExploreDetails = {

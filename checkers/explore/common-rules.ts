@@ -1,4 +1,7 @@
-/** The rules that races and failures share. */
+/**
+ * The oracle's rules that apply to both races and failures. Each returns a ruling for the kind of
+ * bug that it recognises in a trial, or nothing.
+ */
 import { coveredByPolicy, type Observation, type Statement } from '../../src/core/model/explore.ts';
 import { isServiceCall } from '../../src/core/protocols/registry.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
@@ -9,6 +12,7 @@ import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './
 
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
 
+/** Finds a crash, a leaked transaction, a hang, or a service that did not recover. */
 export function outage(
   { baseline, run, again, when }: Evidence,
   unrecovered?: Observation,
@@ -26,16 +30,17 @@ export function outage(
   if (hung) return ruling('violation', 'hang', hung.id, `${hung.id} never responded ${when}`);
   if (unrecovered === undefined) return undefined;
   const status = statusesOf(unrecovered);
-  const how = status === statusesOf(baseline.alone[0]!) ? 'has another effect' : `gets ${status}`;
+  const symptom =
+    status === statusesOf(baseline.alone[0]!) ? 'has another effect' : `gets ${status}`;
   return ruling(
     'violation',
     'no-recovery',
     id,
-    `${id} did not recover ${when}: each later request ${how}`,
+    `${id} did not recover ${when}: each later request ${symptom}`,
   );
 }
 
-/** The user's own checks that fail: `once`, invariants and the assertions of actions. */
+/** Reports the user's checks that fail: `once`, invariants and the assertions of actions. */
 export function brokenChecks(
   { subject, leftOut }: Baseline,
   run: Outcome,
@@ -68,13 +73,17 @@ export function brokenChecks(
   return [...checks, ...assertions];
 }
 
+/** For a trial that differs from its references only in bookkeeping data. */
 export function incidentalChange({ changed, when }: Evidence): Ruling {
   const name = namesOf(changed)[0]!;
   const summary = `${name} ends differently ${when}, which may be harmless`;
   return ruling('warning', 'incidental-change', name, summary);
 }
 
-/** The rows are as in a reference, and a read is not. */
+/**
+ * Finds a read-only action whose result is wrong although the rows match a reference. If the result
+ * is that of an earlier state, a cache is probably stale.
+ */
 export function wrongReads({
   baseline,
   run,
@@ -83,12 +92,17 @@ export function wrongReads({
   isFinal,
   when,
 }: Evidence): Ruling[] {
-  const alike = allowed.filter((each) => hasSameRows(run, each));
+  const withSameRows = allowed.filter((each) => hasSameRows(run, each));
   return Object.keys(run.reads).flatMap((name) => {
-    const isAsIn = ({ reads }: Outcome): boolean => json(reads[name]) === json(run.reads[name]);
-    if (alike.length === 0 || alike.some(isAsIn) || baseline.leftOut.reads.includes(name))
+    const hasSameResult = ({ reads }: Outcome): boolean =>
+      json(reads[name]) === json(run.reads[name]);
+    if (
+      withSameRows.length === 0 ||
+      withSameRows.some(hasSameResult) ||
+      baseline.leftOut.reads.includes(name)
+    )
       return [];
-    if (![baseline.nothing, ...baseline.alone].some(isAsIn))
+    if (![baseline.nothing, ...baseline.alone].some(hasSameResult))
       return [
         ruling('warning', 'wrong-read', name, `${name} returns what no serial run gives ${when}`),
       ];
@@ -105,10 +119,11 @@ export function wrongReads({
   });
 }
 
+/** Finds an HTTP call to another role that took effect more often than in any reference. */
 export function repeatedCalls({ baseline, run, when }: Evidence): Ruling[] {
-  const usual = baseline.expected.map(effectiveCalls);
+  const referenceCalls = baseline.expected.map(effectiveCalls);
   return [...effectiveCalls(run)].flatMap(([route, calls]) => {
-    const countMax = Math.max(1, ...usual.map((each) => each.get(route)?.length ?? 0));
+    const countMax = Math.max(1, ...referenceCalls.map((each) => each.get(route)?.length ?? 0));
     if (calls.length <= countMax) return [];
     const { to, text } = calls[0]!;
     const summary = `${to} accepted ${briefOf('http', text)} twice without the same idempotency key ${when}`;
@@ -116,7 +131,10 @@ export function repeatedCalls({ baseline, run, when }: Evidence): Ruling[] {
   });
 }
 
-/** By route. PUT and DELETE are idempotent by definition, and calls with one key count once. */
+/**
+ * The successful POST and PATCH calls, by their route without ids. PUT and DELETE are idempotent by
+ * definition, and calls with the same idempotency key count once.
+ */
 function effectiveCalls({ statements }: Outcome): Map<string, Statement[]> {
   const calls = statements
     .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH) /.test(text))

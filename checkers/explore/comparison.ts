@@ -1,4 +1,7 @@
-/** Shows a trial beside its references. */
+/**
+ * Describes a finding for the report: as a table that shows the trial beside its references, and as
+ * one sentence about what differs.
+ */
 import { fields } from '../../src/core/data/fields.ts';
 import { type Comparison, plural } from '../../src/core/findings/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
@@ -9,6 +12,7 @@ import { anyTime, anyValue, json } from './masks.ts';
 const rowsMax = 20;
 const cellLengthMax = 240;
 
+/** The table has a row for each reply, and for each cell or read that differs between columns. */
 export function compare(
   baseline: Baseline,
   run: Outcome,
@@ -29,7 +33,7 @@ export function compare(
     ...outcomes.flatMap((each) => each.facts),
   ]);
   const differences = [
-    ...facts.map((fact) => row(fact.label, describer(fact, outcomes))),
+    ...facts.map((fact) => row(fact.label, cellFormatter(fact, outcomes))),
     ...Object.keys(run.reads)
       .filter((name) => !baseline.leftOut.reads.includes(name))
       .map((name) => row(`${name} afterwards`, ({ reads }) => json(reads[name]))),
@@ -51,22 +55,25 @@ export function compare(
   };
 }
 
-/** Of a new row, it shows the columns that differ, or else the first few with real values. */
-function describer(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome) => string {
+/**
+ * Returns the function that fills the table's cells for one fact. For a new row it shows the
+ * columns that differ, or else the first few whose values are not masked or empty.
+ */
+function cellFormatter(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome) => string {
   if (fact.kind === 'update') return (outcome) => cellIn(outcome, fact);
   const all = outcomes.flatMap((each) => factsAt(each, fact));
   const sample = fields(fact.value);
   const varying = Object.keys(sample).filter((name) =>
     varies(all, ({ value }) => fields(value)[name]),
   );
-  const plain = Object.keys(sample).filter(
+  const informative = Object.keys(sample).filter(
     (name) => ![anyTime, anyValue, null, ''].includes(sample[name] as string),
   );
-  const columns = varying.length > 0 ? varying : plain.slice(0, 4);
+  const columns = varying.length > 0 ? varying : informative.slice(0, 4);
   const describe = ({ value }: Fact): string =>
     typeof value === 'string'
       ? value
-      : columns.map((name) => `${name} = ${shown(fields(value)[name])}`).join(', ');
+      : columns.map((name) => `${name} = ${formatValue(fields(value)[name])}`).join(', ');
   return (outcome) => {
     const rows = factsAt(outcome, fact).map((each) => `(${describe(each)})`);
     if (rows[0] === '()') return String(rows.length);
@@ -75,19 +82,20 @@ function describer(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome)
 }
 
 /** Long values are shown from just before their first difference. */
-function excerpts(texts: readonly string[], lengthMax: number): string[] {
-  const long = texts.filter(({ length }) => length > lengthMax);
-  const at = long[0]?.split('').findIndex((char, i) => long.some((text) => text[i] !== char)) ?? 0;
-  const start = at - lengthMax / 2;
-  return texts.map((text) =>
+function excerpts(values: readonly string[], lengthMax: number): string[] {
+  const long = values.filter(({ length }) => length > lengthMax);
+  const firstDifference =
+    long[0]?.split('').findIndex((char, i) => long.some((text) => text[i] !== char)) ?? 0;
+  const start = firstDifference - lengthMax / 2;
+  return values.map((text) =>
     shortened(start > 0 && long.includes(text) ? `…${text.slice(start)}` : text, lengthMax),
   );
 }
 
-const shown = (value: unknown): string => json(value).replaceAll(/"(<[^"<>]+>)"/g, '$1');
+const formatValue = (value: unknown): string => json(value).replaceAll(/"(<[^"<>]+>)"/g, '$1');
 
 const cellIn = (outcome: Outcome, fact: Fact): string =>
-  shown((factsAt(outcome, fact)[0] ?? { value: fact.before }).value);
+  formatValue((factsAt(outcome, fact)[0] ?? { value: fact.before }).value);
 
 /** `products.stock is 4 instead of 3, and orders has 2 new rows instead of 1`. */
 export function effectOf(run: Outcome, nearest: Outcome, changed: readonly Fact[]): string {
@@ -97,10 +105,10 @@ export function effectOf(run: Outcome, nearest: Outcome, changed: readonly Fact[
       return `${fact.name} is ${values.join(' instead of ')}`;
     }
     const noun = fact.kind === 'insert' ? 'new row' : 'deleted row';
-    const [found, usual] = [run, nearest].map((each) => factsAt(each, fact).length);
-    return found === usual
+    const [found, expected] = [run, nearest].map((each) => factsAt(each, fact).length);
+    return found === expected
       ? `the ${noun}s of ${fact.name} differ`
-      : `${fact.name} has ${plural(found!, noun)} instead of ${usual}`;
+      : `${fact.name} has ${plural(found!, noun)} instead of ${expected}`;
   });
   const more = clauses.length > 2 ? ` (${plural(clauses.length - 2, 'more difference')})` : '';
   return clauses.slice(0, 2).join(', and ') + more;

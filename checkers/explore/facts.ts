@@ -1,5 +1,6 @@
 /**
- * Turns changed rows into facts that can be compared between executions.
+ * Turns changed rows into facts, which can be compared between executions. A fact is one inserted
+ * row, deleted row or updated cell, with its times and other varying values masked.
  *
  * Sequences are not reset, so new ids always differ. A mask would hide a row under the wrong
  * parent, so a new id becomes a symbol such as `<new orders 2>`. Its number depends on the content
@@ -21,31 +22,36 @@ export interface Fact {
   readonly table: string;
   /** Empty for a whole row. */
   readonly column: string;
-  /** As in `ignore`: `orders` or `products.stock`. */
+  /** The table or column, as `explore.ignore` would name it: `orders` or `products.stock`. */
   readonly name: string;
-  /** `new rows of orders` or `products.stock (id = 7)`. */
+  /** What the fact is about: `new rows of orders` or `products.stock (id = 7)`. */
   readonly label: string;
+  /** For an update, the old value. */
   readonly before?: unknown;
   readonly value: unknown;
-  /** Equal for equal facts. */
+  /** The label and the value as one string, for comparing facts. */
   readonly text: string;
-  /** Probably bookkeeping, so a difference is a warning at most. */
+  /** The name suggests bookkeeping, such as an audit log, so a difference is a warning at most. */
   readonly isIncidental: boolean;
 }
 
+/** One column of a changed row. */
 interface Cell {
   readonly column: string;
+  /** `table.column`. */
   readonly path: string;
   readonly value: unknown;
-  /** The new row whose id it holds. */
+  /** If the value is the id of a new row, that row. */
   readonly target: RowChange | undefined;
 }
 
+/** Learns from a subject's references which values vary, and then converts any execution's rows. */
 export class FactReader {
   readonly #references: References;
   readonly #mainTables: ReadonlySet<string>;
-  /** Includes the columns with new ids, unlike `#masks`. */
+  /** The columns whose raw values vary between repetitions. That includes new ids. */
   readonly #varying: Masks;
+  /** The values that still vary after new ids have been replaced. */
   readonly #masks: Masks;
 
   constructor(subject: Subject, references: References) {
@@ -58,7 +64,9 @@ export class FactReader {
         ),
       );
     this.#varying = learn((rows) =>
-      rows.flatMap((row) => written(row).map(([name, value]) => [`${row.table}.${name}`, value])),
+      rows.flatMap((row) =>
+        writtenColumns(row).map(([name, value]) => [`${row.table}.${name}`, value]),
+      ),
     );
     this.#masks = learn((rows) =>
       [...this.#cellsOf(rows).values()].flat().map(({ path, value }) => [path, value]),
@@ -72,9 +80,9 @@ export class FactReader {
       const rank = target && !this.#masks.has(path) && ranks.get(target);
       return rank ? `<new ${target.table} ${rank + 1}>` : this.#masks.apply(path, value);
     };
-    return [...cells].flatMap(([{ table, before, after }, own]) => {
+    return [...cells].flatMap(([{ table, before, after }, rowCells]) => {
       if (before === undefined) {
-        const row = Object.fromEntries(own.map((cell) => [cell.column, valueOf(cell)]));
+        const row = Object.fromEntries(rowCells.map((cell) => [cell.column, valueOf(cell)]));
         return [this.#fact('insert', table, '', `new rows of ${table}`, row)];
       }
       const { key = [], times = [] } = this.#references.tables[table] ?? {};
@@ -83,13 +91,13 @@ export class FactReader {
         .join(', ');
       if (after === undefined)
         return [this.#fact('delete', table, '', `deleted rows of ${table}`, id)];
-      return own.flatMap((cell) => {
+      return rowCells.flatMap((cell) => {
         const { column, path } = cell;
         const old = noMasks.apply(
           path,
           before[column] && times.includes(column) ? anyTime : before[column],
         );
-        // Whether a time changes at all depends on the clock's resolution.
+        // A change of only a time is ignored, because it depends on the clock's resolution.
         if (withoutLifetime(old) === withoutLifetime(noMasks.apply(path, cell.value))) return [];
         const fact = this.#fact('update', table, column, `${path} (${id})`, valueOf(cell));
         return [{ ...fact, before: old }];
@@ -107,32 +115,34 @@ export class FactReader {
     return (isBookkeepingTable(table) || isMessageTable(table)) && !this.#mainTables.has(table);
   }
 
+  /** The written cells of each row that is not ignored, with new ids and times replaced. */
   #cellsOf(rows: readonly RowChange[]): Map<RowChange, Cell[]> {
     const { tables, ignore } = this.#references;
+    // The inserted rows whose primary key is generated, by the value of that key.
     const newIds = Map.groupBy(rows, ({ table, before, after }) => {
       const { key = [], generated = [] } = tables[table] ?? {};
       const isNew = generated.includes(key[0]!) || this.#varying.has(`${table}.${key[0]}`);
       return !before && key.length === 1 && isNew ? String(after?.[key[0]!]) : undefined;
     });
-    const cellOf = (row: RowChange, column: string, given: unknown): Cell => {
+    const cellOf = (row: RowChange, column: string, raw: unknown): Cell => {
       const shape = tables[row.table];
       const path = `${row.table}.${column}`;
       const parent =
         shape?.references[column] ?? (json(shape?.key) === json([column]) ? row.table : undefined);
       const target = newIds
-        .get(typeof given === 'string' ? given : json(given))
+        .get(typeof raw === 'string' ? raw : json(raw))
         ?.find(({ table }) => (parent ? table === parent : isNamedAfter(column, table)));
-      let value = given;
+      let value = raw;
       if (target) value = `<new ${target.table}>`;
-      else if (given !== null && shape?.times.includes(column)) value = anyTime;
-      else if (given !== null && !row.before && shape?.generated.includes(column)) value = anyValue;
-      else if (typeof given === 'string' && given !== '' && isSigned(column)) value = anyValue;
+      else if (raw !== null && shape?.times.includes(column)) value = anyTime;
+      else if (raw !== null && !row.before && shape?.generated.includes(column)) value = anyValue;
+      else if (typeof raw === 'string' && raw !== '' && isSigned(column)) value = anyValue;
       return { column, path, value, target };
     };
     return new Map(
       this.#withKeylessUpdates(rows.filter(({ table }) => !ignore.includes(table))).map((row) => [
         row,
-        written(row)
+        writtenColumns(row)
           .map(([column, value]) => cellOf(row, column, value))
           .filter(({ path }) => !ignore.includes(path)),
       ]),
@@ -141,22 +151,27 @@ export class FactReader {
 
   /** Without a primary key, an update arrives as a delete and an insert. */
   #withKeylessUpdates(rows: readonly RowChange[]): RowChange[] {
-    return [...Map.groupBy(rows, ({ table }) => table)].flatMap(([table, own]) => {
-      const before = own.find((row) => !row.after)?.before;
-      const after = own.find((row) => !row.before)?.after;
+    return [...Map.groupBy(rows, ({ table }) => table)].flatMap(([table, changes]) => {
+      const before = changes.find((row) => !row.after)?.before;
+      const after = changes.find((row) => !row.before)?.after;
       const isKeyless = this.#references.tables[table]?.key.length === 0;
-      return isKeyless && own.length === 2 && before && after ? [{ table, before, after }] : own;
+      return isKeyless && changes.length === 2 && before && after
+        ? [{ table, before, after }]
+        : changes;
     });
   }
 
-  /** Rows that cannot be told apart share a rank. */
+  /**
+   * Numbers the new rows of each table by their content, and by that of the rows that point to
+   * them. Rows that cannot be told apart share a number.
+   */
   #ranksOf(cells: ReadonlyMap<RowChange, readonly Cell[]>): Map<RowChange, number> {
     const contentOf = (row: RowChange): unknown =>
       cells.get(row)?.map(({ path, value }) => this.#masks.apply(path, value));
     const pointers = [...cells]
       .filter(([{ table }]) => !this.#isIncidental(table))
-      .flatMap(([row, own]) =>
-        own.flatMap(({ path, target }) => (target ? [{ row, path, target }] : [])),
+      .flatMap(([row, rowCells]) =>
+        rowCells.flatMap(({ path, target }) => (target ? [{ row, path, target }] : [])),
       );
     const targets = Array.from(
       Map.groupBy(pointers, ({ target }) => target),
@@ -169,8 +184,8 @@ export class FactReader {
       }),
     );
     const ranks = new Map<RowChange, number>();
-    for (const own of Map.groupBy(targets, ({ target }) => target.table).values()) {
-      const equal = Map.groupBy(own, ({ signature }) => signature);
+    for (const tableTargets of Map.groupBy(targets, ({ target }) => target.table).values()) {
+      const equal = Map.groupBy(tableTargets, ({ signature }) => signature);
       for (const [rank, signature] of [...equal.keys()].toSorted().entries())
         for (const { target } of equal.get(signature)!) ranks.set(target, rank);
     }
@@ -178,11 +193,16 @@ export class FactReader {
   }
 }
 
-/** The tables that a request is about, whatever their names: `tasks` in a task board. */
+/**
+ * The tables that a request is about. These never count as bookkeeping, whatever their names:
+ * `tasks` is a job queue in most services, but the main table of a task board.
+ */
 function mainTablesOf({ requests }: Subject, { alone }: References): Set<string> {
   const main = requests.flatMap(({ line }, actor) => {
     const tables = (alone[actor]?.[0]?.rows ?? [])
-      .filter((row) => !row.after || written(row).some(([name]) => !isBookkeepingColumn(name)))
+      .filter(
+        (row) => !row.after || writtenColumns(row).some(([name]) => !isBookkeepingColumn(name)),
+      )
       .map(({ table }) => table)
       .filter((table) => !isBookkeepingTable(table));
     const isNamed = (table: string): boolean =>
@@ -198,25 +218,29 @@ const noMasks = new Masks([]);
 /** express-session derives this field from the clock, so it is off by a millisecond at times. */
 const withoutLifetime = (value: unknown): string => json(value).replace(/"originalMaxAge":\d+/, '');
 
-const written = ({ before, after = {} }: RowChange): [string, unknown][] =>
+const writtenColumns = ({ before, after = {} }: RowChange): [string, unknown][] =>
   Object.entries(after).filter(
     ([column, value]) => !before || json(before[column]) !== json(value),
   );
 
-/** `order_id` and `orders`, where no foreign key is declared. */
+/** Matches `order_id` with `orders`, for schemas that declare no foreign key. */
 const isNamedAfter = (column: string, table: string): boolean =>
   wordsOf(column) === wordsOf(table).replace(/s?_$/, '_id_');
 
-/** As multisets. */
+/** The facts that `others` lacks. Both lists are multisets, so each fact matches only once. */
 export function minus(facts: readonly Fact[], others: readonly Fact[]): Fact[] {
   const unmatched = Map.groupBy(others, ({ text }) => text);
   return facts.filter(({ text }) => unmatched.get(text)?.pop() === undefined);
 }
 
+/** The facts that are not bookkeeping. */
 export const essential = (facts: readonly Fact[]): Fact[] =>
   facts.filter(({ isIncidental }) => !isIncidental);
 
-/** An inserted row without the numbers of its symbols, which depend on the other new rows. */
+/**
+ * The content of an inserted row, without its bookkeeping columns and without the numbers in its
+ * symbols, which depend on the other new rows.
+ */
 export const contentOf = ({ value }: Fact): string =>
   json(Object.entries(value as Row).filter(([column]) => !isBookkeepingColumn(column))).replaceAll(
     / \d+>"/g,

@@ -1,22 +1,25 @@
-/** A request that meets a failure must take effect wholly or not at all, and only once. */
+/**
+ * The oracle's rules for a trial with an injected failure. The request must take effect completely
+ * or not at all, and only once.
+ */
 import { isServiceCall } from '../../src/core/protocols/registry.ts';
 import { distinct, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
 import { contentOf, essential, type Fact, minus } from './facts.ts';
 import { isDisposable } from './names.ts';
 import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
 
-/** For a run whose rows differ from all that its reply allows. */
+/** Classifies a trial whose rows differ from each reference that fits its reply. */
 export function judgeFailure(evidence: Evidence): Ruling {
   const { baseline, run, again, changed, succeeded, isFinal, when } = evidence;
   const once = baseline.alone[0]!;
   const { id, line } = baseline.subject.requests[0]!;
-  const got = `${id} got ${statusesOf(run)} ${when}`;
+  const response = `${id} got ${statusesOf(run)} ${when}`;
   const extra = minus(run.facts, once.facts);
   const [doubled] = namesOf(distinct(essential(extra)).filter((fact) => isDoubled(evidence, fact)));
   if (doubled !== undefined)
     return ruling('violation', 'applied-twice', doubled, `${id} took effect twice ${when}`);
   if (hasSameRows(run, once))
-    return ruling('warning', 'refused-but-applied', id, `${got}, but took effect`);
+    return ruling('warning', 'refused-but-applied', id, `${response}, but took effect`);
   if (succeeded[0] && extra.length === 0 && essential(run.facts).length === 0) {
     // What a GET stores, or what is skipped while another service is down, may be optional.
     const mayBeFallback =
@@ -24,18 +27,21 @@ export function judgeFailure(evidence: Evidence): Ruling {
       run.statements.some(({ failure, protocol }) => failure && isServiceCall(protocol));
     const grade = violationIf(isFinal && !mayBeFallback && !hasRedirect(run));
     const [lost] = namesOf(essential(changed));
-    return ruling(grade, 'acknowledged-but-lost', lost!, `${got}, but its change is missing`);
+    return ruling(grade, 'acknowledged-but-lost', lost!, `${response}, but its change is missing`);
   }
   if (succeeded[0]) {
-    const how = extra.length === 0 ? 'part of its change is missing' : 'made a different change';
-    return ruling('warning', 'acknowledged-but-partial', id, `${got}, but ${how}`);
+    const problem =
+      extra.length === 0 ? 'part of its change is missing' : 'made a different change';
+    return ruling('warning', 'acknowledged-but-partial', id, `${response}, but ${problem}`);
   }
+  // Half a change is harmless if a retry completes it.
   const isRetried = again?.replies[0]?.outcome === 'accepted';
   const grade = isRetried && hasSameRows(again, once) ? 'note' : 'warning';
   const retry = again && !isRetried ? `; a retry gets ${statusesOf(again)}` : '';
-  return ruling(grade, 'partial', id, `${got}, and left part of its change${retry}`);
+  return ruling(grade, 'partial', id, `${response}, and left part of its change${retry}`);
 }
 
+/** Whether the fact looks like the effect of sending the request twice. */
 function isDoubled({ baseline, run }: Evidence, fact: Fact): boolean {
   const once = factsAt(baseline.alone[0]!, fact);
   const twice = baseline.serial.flatMap((each) => factsAt(each, fact));
@@ -44,10 +50,10 @@ function isDoubled({ baseline, run }: Evidence, fact: Fact): boolean {
   if (fact.kind === 'delete') return found.length > once.length && minus(found, twice).length === 0;
   if (fact.kind === 'insert') {
     // A row that records a failed attempt, or compensates for it, is not a second effect.
-    const usual = new Set([...once, ...twice].map(contentOf));
-    return found.length > once.length && found.every((row) => usual.has(contentOf(row)));
+    const knownRows = new Set([...once, ...twice].map(contentOf));
+    return found.length > once.length && found.every((row) => knownRows.has(contentOf(row)));
   }
-  const step = ({ value, before }: Fact): number => Number(value) - Number(before);
-  if (baseline.isQuantity(fact, fact.value) && step(fact) === 2 * step(once[0]!)) return true;
+  const delta = ({ value, before }: Fact): number => Number(value) - Number(before);
+  if (baseline.isQuantity(fact, fact.value) && delta(fact) === 2 * delta(once[0]!)) return true;
   return fact.text === twice[0]?.text && !fact.text.includes('"<new ');
 }

@@ -1,4 +1,7 @@
-/** Reads the marks of an exploration from a history, which may be damaged. */
+/**
+ * Reads the marks of an exploration from a history. The history comes from a file that may be
+ * damaged, so a mark with the wrong shape is returned as `damaged`.
+ */
 import { z } from 'zod';
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
@@ -24,60 +27,68 @@ export function exploreMarksIn(history: History): ExploreMark[] {
     );
 }
 
-/** Only the fields that the checker relies on. */
+/** The schemas cover only the fields that the checker relies on. */
 function markSchemas(): Record<string, z.ZodType> {
-  const text = z.string();
+  const string = z.string();
   const flag = z.boolean();
   const count = z.number().min(0);
-  const texts = text.array();
-  const maybe = text.optional();
-  const row = z.record(text, z.unknown());
+  const strings = string.array();
+  const optionalString = string.optional();
+  const row = z.record(string, z.unknown());
   const outcome = z.enum(['accepted', 'refused', 'failed', 'timeout']);
   const protocol = z.enum(protocolNames).optional();
-  const replies = z.object({ outcome, status: text, assertion: maybe }).nullable().array();
+  const replies = z
+    .object({ outcome, status: string, assertion: optionalString })
+    .nullable()
+    .array();
   const observed = z.object({
     replies,
-    rows: z.object({ table: text, before: row.optional(), after: row.optional() }).array(),
+    rows: z.object({ table: string, before: row.optional(), after: row.optional() }).array(),
     reads: row,
-    broken: z.record(text, text),
-    statements: z.object({ id: text, text, to: text, protocol, result: maybe }).array(),
-    crash: maybe,
+    broken: z.record(string, string),
+    statements: z
+      .object({ id: string, text: string, to: string, protocol, result: optionalString })
+      .array(),
+    crash: optionalString,
   });
   const repetitions = observed.array().min(1);
-  const requests = z.object({ id: text, line: text }).array().min(1).max(2);
+  const requests = z.object({ id: string, line: string }).array().min(1).max(2);
   const references = z.object({
     nothing: repetitions,
     alone: repetitions.array(),
     serial: repetitions.array(),
     later: replies.array(),
     tables: z.record(
-      text,
-      z.object({ key: texts, times: texts, generated: texts, references: row }),
+      string,
+      z.object({ key: strings, times: strings, generated: strings, references: row }),
     ),
-    ignore: texts,
+    ignore: strings,
     isOpenEnded: flag,
   });
   return {
     'explore-subject': z
-      .object({ subject: z.object({ id: text, requests }), references, isRestarted: flag })
+      .object({ subject: z.object({ id: string, requests }), references, isRestarted: flag })
       .refine(({ subject, references: { alone, serial } }) =>
         [alone, serial].every(({ length }) => length === subject.requests.length),
       ),
     'explore-trial': z.object({
-      disturbance: z.object({ kind: z.enum(['race', 'cut', 'lost-reply', 'error']), error: maybe }),
+      disturbance: z.object({
+        kind: z.enum(['race', 'cut', 'lost-reply', 'error']),
+        error: optionalString,
+      }),
       observed,
       again: observed.optional(),
       unrecovered: observed.optional(),
       isRepetition: flag,
     }),
-    'explore-doubt': z.object({ subject: maybe, type: text, why: text }),
+    'explore-doubt': z.object({ subject: optionalString, type: string, why: string }),
     'explore-ended': z.object({
       coverage: z
-        .object({ subject: text, kind: text, tried: count, planned: count, statements: count })
+        .object({ subject: string, kind: string, tried: count, planned: count, statements: count })
         .array(),
       seconds: count,
       hasWritten: flag,
-      restless: texts,
+      restless: strings,
     }),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Hides what differs between two executions of the same requests. A mask covers one path into a
- * JSON value, and keeps nulls and lengths: `[{ at: '*' }]` still differs from a list of two.
+ * Hides the values that differ between two executions of the same requests, such as random tokens.
+ * A mask covers one path into a JSON value. It keeps nulls and the lengths of lists, so a list with
+ * one masked item still differs from a list with two.
  */
 import { isAmount } from './names.ts';
 import { timeAsNumber, timeAsText } from '../../src/core/text/time-forms.ts';
@@ -16,7 +17,10 @@ export const json = (value: unknown): string => JSON.stringify(value ?? null);
 export class Masks {
   readonly #paths = new Set<string>();
 
-  /** Each group has the samples of several repetitions of one execution. */
+  /**
+   * Each group has the samples of several repetitions of one execution. A path is masked if its
+   * values differ within a group.
+   */
   constructor(groups: readonly (readonly (readonly Sample[])[])[]) {
     for (const group of groups) {
       const [first, ...others] = group.map(leavesOf);
@@ -31,26 +35,31 @@ export class Masks {
   }
 
   apply(path: string, value: unknown): unknown {
-    return mapLeaves(path, value, (at, leaf) => (this.has(at) ? anyValue : leaf));
+    return mapLeaves(path, value, (leafPath, leaf) => (this.has(leafPath) ? anyValue : leaf));
   }
 }
 
+/** The JSON of all the leaves, by their path. */
 function leavesOf(samples: readonly Sample[]): Map<string, string[]> {
   const leaves = new Map<string, string[]>();
   for (const [path, value] of samples)
-    mapLeaves(path, value, (at, leaf) => {
-      if (!leaves.has(at)) leaves.set(at, []);
-      return leaves.get(at)!.push(json(leaf));
+    mapLeaves(path, value, (leafPath, leaf) => {
+      if (!leaves.has(leafPath)) leaves.set(leafPath, []);
+      return leaves.get(leafPath)!.push(json(leaf));
     });
   return leaves;
 }
 
+/**
+ * Copies a JSON value, with its times masked and `map` applied to each leaf. A key that looks like
+ * an id counts as a leaf too, and the values of all such keys share one path.
+ */
 function mapLeaves(
   path: string,
-  given: unknown,
+  raw: unknown,
   map: (path: string, leaf: unknown) => unknown,
 ): unknown {
-  const value = parsed(given) ?? null;
+  const value = parsedIfJson(raw) ?? null;
   if (value === null) return null;
   if (typeof value !== 'object') return map(path, withoutTimes(path, value));
   if (Array.isArray(value)) return value.map((item) => mapLeaves(`${path}[]`, item, map));
@@ -74,7 +83,7 @@ export const sorted = <T>(items: readonly T[]): T[] =>
     .map(({ item }) => item);
 
 /** ORMs often store JSON in a text column. */
-function parsed(value: unknown): unknown {
+function parsedIfJson(value: unknown): unknown {
   try {
     return typeof value === 'string' && /^[[{]/.test(value) ? JSON.parse(value) : value;
   } catch {
@@ -82,7 +91,10 @@ function parsed(value: unknown): unknown {
   }
 }
 
-/** By their form, because two executions can share a second that a third one does not. */
+/**
+ * Masks times by their format. Comparing the references would miss some, because two executions can
+ * fall into the same second.
+ */
 function withoutTimes(path: string, value: unknown): unknown {
   const text = String(value);
   const masked = text

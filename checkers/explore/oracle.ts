@@ -1,5 +1,8 @@
 /**
- * Judges a trial by the undisturbed runs of the same requests. Strict equality fails every real
+ * Judges a trial of `dsp explore` by its references, the undisturbed runs of the same requests.
+ *
+ * The oracle picks the references that fit the trial's replies, and finds the nearest of them. The
+ * rules in the `*-rules.ts` files then classify what differs. Strict equality fails every real
  * application, so a difference is a violation only if it has the shape of a known kind of bug, and
  * a warning otherwise. The exploration and its checker both use this class.
  */
@@ -30,12 +33,12 @@ import { type Evidence, type Ruling, ruling } from './ruling.ts';
 
 export interface Difference
   extends Ruling, Pick<ExploreDetails, 'effect' | 'comparison' | 'ignoreLine'> {
-  /** One bug, one key: the same across trials, openings and runs. */
+  /** Identifies the bug. It is the same across trials, restarts and runs. */
   readonly key: string;
 }
 
 export class Oracle {
-  /** Why the references cannot serve, with the `ignore` line if one would help. */
+  /** Why the references cannot be used, with the `ignore` line if one would help. */
   readonly instability: string | undefined;
   /** An invariant, `once` or assertion that fails in a serial run. */
   readonly serialViolation: Difference | undefined;
@@ -62,7 +65,7 @@ export class Oracle {
       : this.#brokenSerially.find(({ grade }) => grade === 'violation');
   }
 
-  /** Whether one request alone, or a pair in the order 0, 1, ended like its reference. */
+  /** Whether an undisturbed run, of one request or of a pair in order, ended like its reference. */
   matches(observed: Observation): boolean {
     const { alone, serial } = this.#baseline;
     const reference = (alone.length === 1 ? alone : serial)[0]!;
@@ -73,24 +76,26 @@ export class Oracle {
     );
   }
 
-  /** The worst difference; among equals, that of the first rule below. */
+  /** Returns the most severe difference. Among equals, the rule that is listed first wins. */
   judge(trial: Trial): Difference | undefined {
     const evidence = this.#evidenceOf(trial);
     const { baseline, run, allowed, changed, isFinal, when } = evidence;
     const isRace = trial.disturbance.kind === 'race';
-    const accepted = isRace ? bothAccepted(evidence) : undefined;
-    const judgeRows =
-      essential(changed).length === 0 ? incidentalChange : isRace ? judgeRace : judgeFailure;
-    const byRows = changed.length > 0 ? judgeRows(evidence) : undefined;
+    const byReplies = isRace ? bothAccepted(evidence) : undefined;
+    const judgeRows = isRace ? judgeRace : judgeFailure;
+    let byRows: Ruling | undefined;
+    if (essential(changed).length > 0) byRows = judgeRows(evidence);
+    else if (changed.length > 0) byRows = incidentalChange(evidence);
     const rulings = [
       outage(evidence, trial.unrecovered),
+      // A check that also fails serially is reported for the serial run, and not for each trial.
       ...brokenChecks(baseline, run, when, isFinal)
         .filter(({ title }) => !this.#brokenSerially.some((each) => each.title === title))
         .map((each) =>
           Object.assign(each, { title: `${each.title} (${isRace ? 'race' : 'failure'})` }),
         ),
       ...repeatedCalls(evidence),
-      accepted,
+      byReplies,
       byRows,
       ...wrongReads(evidence),
       isRace ? raceError(evidence) : undefined,
@@ -105,11 +110,11 @@ export class Oracle {
     const [worst] = grades.flatMap((grade) => rulings.filter((each) => each?.grade === grade));
     if (worst === undefined) return undefined;
     const named = changed.filter(({ name }) => name === worst.title);
-    // If the reply is what is wrong, the line would hide the request's whole effect.
+    // If the reply is what is wrong, an `ignore` line would hide the request's whole effect.
     const isAboutRows =
       changed.length > 0 &&
       worst.type !== 'refused-but-applied' &&
-      (worst === byRows || worst === accepted);
+      (worst === byRows || worst === byReplies);
     return {
       ...withKey(worst),
       effect: effectOf(run, allowed[0]!, [...named, ...changed]),
@@ -121,6 +126,7 @@ export class Oracle {
     };
   }
 
+  /** Finds the references that the trial's replies allow, and sorts them by their distance. */
   #evidenceOf(trial: Trial): Evidence {
     const baseline = this.#baseline;
     const run = baseline.outcomeOf(trial.observed);
@@ -137,13 +143,14 @@ export class Oracle {
           : reply?.outcome !== 'refused' || replies[actor]?.outcome !== 'accepted',
       );
     const fitting = [...baseline.expected, baseline.nothing].filter(fits);
-    // Two deletes may both get 204, and an update of a row that is being deleted 200.
-    const isBoth = succeeded.length > 1 && !succeeded.includes(false);
+    // A serial order with other replies may still explain the rows: two racing deletes may both get
+    // 204, and an update of a row that is being deleted may get 200.
+    const haveBothSucceeded = succeeded.length > 1 && !succeeded.includes(false);
     const isPlausible = (each: Outcome): boolean =>
-      fitting.length === 0 || (isBoth && hasSameRows(run, each));
+      fitting.length === 0 || (haveBothSucceeded && hasSameRows(run, each));
     const ranked = [...fitting, ...baseline.serial.filter(isPlausible)]
       .map((reference) => ({ reference, changed: differing(run, reference) }))
-      .toSorted((a, b) => byWeight(a.changed, b.changed));
+      .toSorted((a, b) => byDistance(a.changed, b.changed));
     return {
       baseline,
       run,
@@ -164,9 +171,10 @@ const withKey = (found: Ruling): Ruling & { key: string } => ({
   key: `${found.grade} ${found.type} ${found.title}`,
 });
 
-const byWeight = (a: readonly Fact[], b: readonly Fact[]): number =>
+const byDistance = (a: readonly Fact[], b: readonly Fact[]): number =>
   essential(a).length - essential(b).length || a.length - b.length;
 
+/** `when buy races restock`, or `after a lost reply to COMMIT`. */
 function circumstanceOf({ requests }: Subject, { disturbance, observed }: Trial): string {
   if (disturbance.kind === 'race') return `when ${requests.map(({ id }) => id).join(' races ')}`;
   const { protocol, text } =

@@ -1,4 +1,8 @@
-/** Two requests at once must end like one after the other. */
+/**
+ * The oracle's rules for a race. Two concurrent requests must end as if one had run after the
+ * other. The rules recognise the known ways to fail that: lost updates, duplicate rows and values,
+ * and two successes where only one is possible.
+ */
 import { fields } from '../../src/core/data/fields.ts';
 import { accessOf } from '../../src/core/wire/access.ts';
 import { distinct, factsAt, hasSameRows, namesOf, type Outcome, varies } from './baseline.ts';
@@ -7,12 +11,12 @@ import { json } from './masks.ts';
 import { isAmount, isBookkeepingColumn, isDisposable, isMeantUnique, wordsOf } from './names.ts';
 import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
 
-/** For a run whose rows differ from all that its replies allow. */
+/** Classifies a race whose rows differ from each reference that fits its replies. */
 export function judgeRace(evidence: Evidence): Ruling {
   const { baseline, run, changed, succeeded, isFinal, when } = evidence;
   const name = namesOf(essential(changed))[0]!;
   const grade = violationIf(isFinal && !hasRedirect(run));
-  const lost = ruling(
+  const lostWrite = ruling(
     grade,
     'lost-write',
     name,
@@ -20,13 +24,14 @@ export function judgeRace(evidence: Evidence): Ruling {
   );
   const loser = succeeded.indexOf(false);
   if (loser !== -1) {
-    if (run.facts.length === 0) return lost;
+    if (run.facts.length === 0) return lostWrite;
     const { id } = baseline.subject.requests[loser]!;
     const summary = `${id} gets ${run.replies[loser]?.status} but leaves changes ${when}`;
     return ruling('warning', 'loser-left-changes', id, summary);
   }
-  const found = duplicates(evidence) ?? wrongCell(evidence);
+  const found = findDuplicates(evidence) ?? findWrongCell(evidence);
   if (found) return found;
+  // If the rows are those of one request alone, the other request's insert was lost.
   const lacksRows = distinct(essential(changed)).some(
     (fact) =>
       fact.kind === 'insert' &&
@@ -34,12 +39,12 @@ export function judgeRace(evidence: Evidence): Ruling {
       baseline.serial.every((each) => factsAt(each, fact).length > factsAt(run, fact).length),
   );
   if (lacksRows && !areEdits(evidence) && baseline.alone.some((each) => hasSameRows(run, each)))
-    return lost;
-  const summary = `${both(evidence)}, but ${name} ends as in neither serial order`;
+    return lostWrite;
+  const summary = `${bothSucceeded(evidence)}, but ${name} ends as in neither serial order`;
   return ruling('warning', 'not-serializable', baseline.subject.id, summary);
 }
 
-/** Both succeeded, although each serial order refuses one. */
+/** Finds a race in which both requests succeeded, although each serial order refuses one. */
 export function bothAccepted(evidence: Evidence): Ruling | undefined {
   const { baseline, changed, succeeded } = evidence;
   const refusals = baseline.serial.map(({ replies }) =>
@@ -55,31 +60,37 @@ export function bothAccepted(evidence: Evidence): Ruling | undefined {
       (fact.text !== factsAt(second, fact)[0]!.text ||
         (isAmount(fact.column) && Number(fact.value) < Number(fact.before) && shared.length === 1)),
   );
-  // What neither request writes may be the work of a timer.
-  const own = namesOf([...first.facts, ...second.facts]);
-  const harmed = namesOf(essential(changed)).find((name) => own.includes(name));
+  // A difference in something that neither request writes may come from a timer.
+  const writtenByEither = namesOf([...first.facts, ...second.facts]);
+  const harmed = namesOf(essential(changed)).find((name) => writtenByEither.includes(name));
   const isHarmful = isContested || harmed !== undefined;
   if (!isHarmful && shared.every(({ kind }) => kind === 'delete')) return undefined;
   return ruling(
     violationIf(isHarmful),
     'both-accepted',
     namesOf(shared)[0] ?? harmed!,
-    `${both(evidence)}, but one after the other the second gets ${refusals[0]?.status}`,
+    `${bothSucceeded(evidence)}, but one after the other the second gets ${refusals[0]?.status}`,
   );
 }
 
+/** Finds a request that fails only in the race, or rows that make later requests fail. */
 export function raceError({ baseline, run, again, changed, when }: Evidence): Ruling | undefined {
-  const failing = (outcome: Outcome | undefined, usual: readonly Outcome['replies'][]) =>
+  const findNewFailure = (
+    outcome: Outcome | undefined,
+    referenceReplies: readonly Outcome['replies'][],
+  ) =>
     baseline.subject.requests
       .map(({ id }, actor) => ({ id, actor, reply: outcome?.replies[actor] }))
       .filter(({ reply }) => reply?.outcome === 'failed')
-      .find(({ actor }) => usual.every((replies) => replies[actor]?.outcome !== 'failed'));
+      .find(({ actor }) =>
+        referenceReplies.every((replies) => replies[actor]?.outcome !== 'failed'),
+      );
   const serial = baseline.serial.map(({ replies }) => replies);
-  const later = failing(again, [...serial, ...baseline.references.later]);
+  const failsOnRetry = findNewFailure(again, [...serial, ...baseline.references.later]);
   const hasError = ({ reads }: Outcome, name: string): boolean =>
     [reads[name]].flat().some((response) => String(fields(response)['status']).startsWith('5'));
   const broken =
-    later?.id ??
+    failsOnRetry?.id ??
     Object.keys(run.reads).find(
       (name) => hasError(run, name) && !baseline.expected.some((each) => hasError(each, name)),
     );
@@ -87,31 +98,38 @@ export function raceError({ baseline, run, again, changed, when }: Evidence): Ru
     const summary = `${when}, they leave rows that make each later ${broken} fail`;
     return ruling('violation', 'broken-afterwards', namesOf(changed)[0]!, summary);
   }
-  const now = failing(run, serial);
+  const failsInRace = findNewFailure(run, serial);
   return (
-    now && ruling('warning', 'race-error', now.id, `${now.id} gets ${now.reply?.status} ${when}`)
+    failsInRace &&
+    ruling(
+      'warning',
+      'race-error',
+      failsInRace.id,
+      `${failsInRace.id} gets ${failsInRace.reply?.status} ${when}`,
+    )
   );
 }
 
-const both = ({ baseline }: Evidence): string =>
+const bothSucceeded = ({ baseline }: Evidence): string =>
   `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
 
 /** Many services accept that concurrent edits mix, or that the last one wins. */
 const areEdits = ({ baseline }: Evidence, actors: readonly number[] = [0, 1]): boolean =>
   actors.every((actor) => /^(PUT|PATCH) /.test(baseline.subject.requests[actor]!.line));
 
-function duplicates(evidence: Evidence): Ruling | undefined {
+/** Finds more new rows than a serial order leaves, or a repeated value that should be unique. */
+function findDuplicates(evidence: Evidence): Ruling | undefined {
   const { baseline, run, changed } = evidence;
-  for (const fact of byName(changed)) {
+  for (const fact of sortedByName(changed)) {
     if (fact.kind !== 'insert' || isDisposable(fact.name)) continue;
     if (baseline.alone.some((each) => factsAt(each, fact).length === 0)) continue;
     const exceeds = (count: (rows: readonly Fact[]) => number): boolean =>
       baseline.serial.every((each) => count(factsAt(run, fact)) > count(factsAt(each, fact)));
-    const repeats = (of: (row: Fact) => string): boolean =>
-      exceeds((rows) => rows.length - new Set(rows.map(of)).size);
+    const repeats = (valueOf: (row: Fact) => string): boolean =>
+      exceeds((rows) => rows.length - new Set(rows.map(valueOf)).size);
     if (exceeds((rows) => rows.length)) {
       const isMerge = areEdits(evidence) || run.byLabel.has(`deleted rows of ${fact.table}`);
-      const summary = `${both(evidence)}, and left more rows in ${fact.name} than one after the other`;
+      const summary = `${bothSucceeded(evidence)}, and left more rows in ${fact.name} than one after the other`;
       return ruling(
         violationIf(!isMerge || repeats(contentOf)),
         'duplicate-rows',
@@ -124,29 +142,33 @@ function duplicates(evidence: Evidence): Ruling | undefined {
       .find((name) => repeats(({ value }) => json(fields(value)[name])));
     if (column === undefined) continue;
     const name = `${fact.table}.${column}`;
-    const summary = `${both(evidence)} with the same ${name}, which differs one after the other`;
+    const summary = `${bothSucceeded(evidence)} with the same ${name}, which differs one after the other`;
     return ruling('violation', 'duplicate-value', name, summary);
   }
   return undefined;
 }
 
-/** A cell with a value that neither order gives. */
-function wrongCell(evidence: Evidence): Ruling | undefined {
+/**
+ * Finds a cell whose value neither serial order gives. If one request alone gives that value, the
+ * other's update was lost. That is a violation if the updates should have accumulated, and a
+ * warning if the last writer may win.
+ */
+function findWrongCell(evidence: Evidence): Ruling | undefined {
   const { baseline, run, changed, isFinal } = evidence;
-  const rulings = byName(changed)
+  const rulings = sortedByName(changed)
     .flatMap((fact) => cellsOf(evidence, fact))
     .flatMap((cell) => {
       const { name } = cell;
       const value = valueIn(run, cell);
-      const isAsIn = (other: Outcome): boolean => json(valueIn(other, cell)) === json(value);
-      if (baseline.serial.some(isAsIn) || json(value).startsWith('"<')) return [];
+      const hasSameValue = (other: Outcome): boolean => json(valueIn(other, cell)) === json(value);
+      if (baseline.serial.some(hasSameValue) || json(value).startsWith('"<')) return [];
       const writers = [0, 1].filter((actor) => factsAt(baseline.alone[actor]!, cell).length > 0);
       const isQuantity = baseline.isQuantity(cell, value);
-      const isSure = writers.length > 0 && (isFinal || haveBothWritten(run, cell.table));
-      if (!baseline.alone.some(isAsIn)) {
+      const isConclusive = writers.length > 0 && (isFinal || haveBothWritten(run, cell.table));
+      if (!baseline.alone.some(hasSameValue)) {
         const isCommutative = !varies(baseline.serial, (each) => valueIn(each, cell));
-        const summary = `${both(evidence)}, but ${name} has a value that neither order gives`;
-        const isWrong = isSure && isQuantity && (isCommutative || isAmount(cell.column));
+        const summary = `${bothSucceeded(evidence)}, but ${name} has a value that neither order gives`;
+        const isWrong = isConclusive && isQuantity && (isCommutative || isAmount(cell.column));
         return isWrong ? [ruling('violation', 'wrong-value', name, summary)] : [];
       }
       const isEdit = areEdits(evidence, writers);
@@ -154,13 +176,16 @@ function wrongCell(evidence: Evidence): Ruling | undefined {
         writers.length === 2
           ? isQuantity || Array.isArray(value) || (!isEdit && typeof value !== 'boolean')
           : isQuantity && !isEdit && isAmount(cell.column);
-      const summary = `${both(evidence)}, but one update of ${name} was lost`;
-      return [ruling(violationIf(isSure && accumulates), 'lost-update', name, summary)];
+      const summary = `${bothSucceeded(evidence)}, but one update of ${name} was lost`;
+      return [ruling(violationIf(isConclusive && accumulates), 'lost-update', name, summary)];
     });
   return rulings.find(({ grade }) => grade === 'violation') ?? rulings[0];
 }
 
-/** Includes the cells of a row that the first request inserts and the second one updates. */
+/**
+ * The cells that a fact is about. An inserted row counts if the first request of a serial order
+ * inserts it and the second one updates it.
+ */
 function cellsOf({ baseline, run }: Evidence, fact: Fact): Fact[] {
   if (fact.kind === 'update') return [fact];
   if ([run, ...baseline.expected].some((each) => factsAt(each, fact).length !== 1)) return [];
@@ -180,11 +205,11 @@ function valueIn(outcome: Outcome, cell: Fact): unknown {
 const columnsOf = ({ value }: Fact): string[] =>
   Object.keys(fields(value)).filter((column) => !isBookkeepingColumn(column));
 
-/** In a fixed order, because the first match names the finding. */
-const byName = (facts: readonly Fact[]): Fact[] =>
+/** Sorts the essential facts, because the first match names the finding. */
+const sortedByName = (facts: readonly Fact[]): Fact[] =>
   distinct(essential(facts)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
-/** Then an update was overwritten, and is not merely waiting for a worker. */
+/** If both did, an update was overwritten, and is not merely waiting for a worker. */
 const haveBothWritten = ({ statements }: Outcome, table: string): boolean =>
   [0, 1].every((writer) =>
     statements.some(

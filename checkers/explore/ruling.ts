@@ -1,25 +1,28 @@
-/** What the rules of the oracle get, and what they return. */
+/** The input and the output of the oracle's rules: the evidence of a trial, and a ruling on it. */
 import type { Baseline, Outcome } from './baseline.ts';
 import type { Fact } from './facts.ts';
 
 export interface Evidence {
   readonly baseline: Baseline;
+  /** How the trial ended. */
   readonly run: Outcome;
+  /** How a retry of the requests ended, without a reset. Present only if the trial differed. */
   readonly again: Outcome | undefined;
-  /** The references that fit the replies. */
+  /** The references that fit the trial's replies, the nearest first. */
   readonly allowed: readonly Outcome[];
-  /** How the run differs from the nearest of them. */
+  /** The facts in which the trial differs from the nearest of those references. */
   readonly changed: readonly Fact[];
-  /** By actor: accepted, with a status that it also gets undisturbed. */
+  /** By actor: whether the request was accepted, with a status that it also gets undisturbed. */
   readonly succeeded: readonly boolean[];
   /** No background work can still supply a missing effect. */
   readonly isFinal: boolean;
-  /** `when buy races restock`, `after a lost reply to COMMIT`. */
+  /** Ends a summary: `when buy races restock`, `after a lost reply to COMMIT`. */
   readonly when: string;
 }
 
 export interface Ruling {
   readonly grade: 'violation' | 'warning' | 'note';
+  /** The kind of bug, such as `lost-update`. */
   readonly type: string;
   /** Part of the fingerprint: names of tables, columns, requests or checks, and no values. */
   readonly title: string;
@@ -36,6 +39,6 @@ export const ruling = (
 export const violationIf = (isCertain: boolean): Ruling['grade'] =>
   isCertain ? 'violation' : 'warning';
 
-/** A form redirects after an error too, so that status promises nothing. */
+/** A form redirects after an error too, so a redirect does not prove a success. */
 export const hasRedirect = ({ replies }: Outcome): boolean =>
   replies.some((reply) => reply?.status.startsWith('3'));

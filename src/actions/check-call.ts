@@ -1,4 +1,7 @@
-/** Calls the function of a `once` or an invariant, with `http` for one instance. */
+/**
+ * Calls a check, which is the user's function for a `once` or an invariant. The check gets an
+ * `http` for one instance of the service, with the session of the workload's internal client.
+ */
 import type { Key } from '../core/history/entry.ts';
 import type { InspectionContext, InspectionResult } from '../core/seams/inspection.ts';
 import { WebSession } from './cookies.ts';
@@ -11,7 +14,7 @@ import { bugOf, failedAssertionOf } from './thrown.ts';
 
 export type Check = (context: CheckContext<string, Key>) => unknown;
 
-/** `exchanges` receives the requests that the check makes. */
+/** Runs a check, and resolves to its result. `exchanges` receives the requests that it makes. */
 export type Call = (
   check: Check,
   context: InspectionContext,
@@ -19,8 +22,8 @@ export type Call = (
 ) => Promise<unknown>;
 
 /**
- * Logs in again only if this call got a 401: a check that reads just the database must work while
- * the service is down.
+ * Also logs in, if there is no session yet or this call got a 401. It does not renew a session
+ * beforehand, because a check that reads only the database must work while the service is down.
  */
 export function loggedInCall(state: RunState): Call {
   const call = checkCall(state);
@@ -38,6 +41,7 @@ export function loggedInCall(state: RunState): Call {
   };
 }
 
+/** Runs a check with the current session, or an empty one, and never logs in. */
 export const checkCall =
   (state: RunState): Call =>
   async (check, context, exchanges = []) => {
@@ -50,9 +54,9 @@ export const checkCall =
     const connections = new HttpConnections(nodes[node], surroundings);
     try {
       const http = connections.http({ headers, signal, exchanges, rules, session, onRequest });
-      const given = { ...common, http, user: session.user, prepared, operations, signal };
-      if (!rules.strictChecks) return await check(given);
-      const result = await call.run(() => check(given));
+      const checkContext = { ...common, http, user: session.user, prepared, operations, signal };
+      if (!rules.strictChecks) return await check(checkContext);
+      const result = await call.run(() => check(checkContext));
       if (exchanges.some(({ reply }) => reply === 'no reply'))
         throw new TypeError(`it returned before the reply to its request: ${awaitHint}`);
       const reported = reportedError(exchanges);
@@ -67,7 +71,7 @@ export const checkCall =
     }
   };
 
-/** Rethrows an error that may go away, such as a lost connection. */
+/** Reports a bug in the check as its result. Rethrows a transient error, like a lost connection. */
 export function mistakeOf(thrown: unknown): InspectionResult {
   const bug = bugOf(thrown);
   if (bug === undefined) throw thrown;

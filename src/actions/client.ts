@@ -1,4 +1,8 @@
-/** The client of a workload of actions: runs the user's function, and classifies how it ended. */
+/**
+ * The client of a workload of actions. For each operation it calls the user's function, and
+ * classifies how that ended: `ok`, `fail` if it certainly had no effect, and `info` if it may have
+ * had one.
+ */
 import { type NoteMark, refusedHalfway } from '../core/model/action-marks.ts';
 import { SessionError } from '../core/model/error-registry.ts';
 import { rulesOf } from '../core/model/rules.ts';
@@ -34,6 +38,7 @@ export function actionsClient(state: RunState, session: object, context: ClientC
   let exchanges: Pick<Exchange, 'request' | 'reply'>[] = [];
   context.onClose(() => connections.close());
   context.describeRequests(() => exchanges.map(({ request, reply }) => `${request} → ${reply}`));
+  // Logins and `prepare` run before the invocation. If one fails, the action is not sent.
   context.onPrepare(({ key }) => {
     if (!state.needsLogin(client, node) && !state.needsPrepare(key!)) return undefined;
     exchanges = [];
@@ -47,7 +52,7 @@ export function actionsClient(state: RunState, session: object, context: ClientC
   });
   return async ({ f: action, key, value }, signal) => {
     const id = value as number;
-    const own: Exchange[] = (exchanges = []);
+    const actionExchanges: Exchange[] = (exchanges = []);
     const webSession = state.session(client, node)!;
     const call = new StrictCall((problem) =>
       note('workload-error', { message: `the action ${action} ${problem}` }),
@@ -56,7 +61,7 @@ export function actionsClient(state: RunState, session: object, context: ClientC
     const http = connections.http({
       headers: { [actionHeader]: String(id), ...trace, ...headers },
       signal,
-      exchanges: own,
+      exchanges: actionExchanges,
       rules,
       session: webSession,
       onRequest: () => (state.httpActions.add(action), call.onRequest()),
@@ -65,21 +70,30 @@ export function actionsClient(state: RunState, session: object, context: ClientC
       },
     });
     const random = randoms.fork(String(id));
-    const results = { user: webSession.user, prepared: state.prepared.get(key!) };
-    const given = { ...state.common, ...results, http, session, key: key!, id, random, signal };
+    const hookResults = { user: webSession.user, prepared: state.prepared.get(key!) };
+    const actionContext = {
+      ...state.common,
+      ...hookResults,
+      http,
+      session,
+      key: key!,
+      id,
+      random,
+      signal,
+    };
     try {
-      const act = (): unknown => actions[action]!(given);
+      const act = (): unknown => actions[action]!(actionContext);
       const result = await (rules.strictChecks ? call.run(act) : act());
       if (isOperationError(result)) return result;
-      if (own.some(({ reply }) => reply === 'no reply'))
+      if (actionExchanges.some(({ reply }) => reply === 'no reply'))
         throw new TypeError(`it returned before the reply to its request: ${awaitHint}`);
-      const reported = reportedError(own);
+      const reported = reportedError(actionExchanges);
       if (reported !== undefined) throw reported;
       return recordable(result, checks.length > 0 ? Infinity : resultLengthMax);
     } catch (thrown) {
       if (isOperationError(thrown)) throw thrown;
-      if (rules.strictChecks) noteUnasserted(thrown, own, { action, id }, note);
-      return outcomeOfThrown(thrown, own, { action, id }, signal, note);
+      if (rules.strictChecks) noteUnasserted(thrown, actionExchanges, { action, id }, note);
+      return outcomeOfThrown(thrown, actionExchanges, { action, id }, signal, note);
     }
   };
 }
@@ -91,7 +105,10 @@ const notSentErrors = {
   'server-error': 'not-sent',
 };
 
-/** Rethrows an error that does not tell the outcome. */
+/**
+ * Classifies what an action threw, and records a failed assertion or a bug in the action. Rethrows
+ * any other error that does not show the outcome.
+ */
 export function outcomeOfThrown(
   thrown: unknown,
   exchanges: readonly Exchange[],
@@ -99,7 +116,7 @@ export function outcomeOfThrown(
   signal: AbortSignal,
   note: NoteMark,
 ): OperationError {
-  // Such a response lacks its data, which explains whatever the action then threw.
+  // A 2xx response with errors lacks its data, which explains whatever the action then threw.
   const cause = reportedError(exchanges);
   if (cause !== undefined)
     return Object.assign(info(`HTTP ${cause.status}${withErrors}`), { cause });
@@ -112,7 +129,10 @@ export function outcomeOfThrown(
   return info(failure === undefined ? bug! : 'assertion failed');
 }
 
-/** Records what the outcome `info` would hide: a lost write, or an error meant as a violation. */
+/**
+ * Records what the outcome `info` would hide: a write that the action could not read back, or an
+ * error that the user threw to report a violation.
+ */
 function noteUnasserted(
   thrown: unknown,
   exchanges: readonly Exchange[],
@@ -125,7 +145,7 @@ function noteUnasserted(
     writes.length > 0 &&
     exchanges.at(-1)!.isRead &&
     writes.every((each) => isAccepted(each) && each.reply !== '202');
-  // Writes without the id, such as a login, are not those that `once` looks for.
+  // `once` looks only for writes that contain the action's id, so a login does not count.
   if (isReadBack && writes.some(({ contains }) => contains(String(id))))
     note('read-back-failed', { id, requests: exchanges.map(({ request }) => request) });
   const warn = (type: string, problem: string): void =>
@@ -144,21 +164,24 @@ function noteUnasserted(
     );
 }
 
-/** An action has not happened only if none of its requests can have changed anything. */
+/** An action has failed for certain only if none of its requests can have changed anything. */
 function outcomeOf(error: HttpError, exchanges: readonly Exchange[]): OperationError {
   const isPartial = error.outcome === 'fail' && exchanges.some((each) => each.mayHaveChanged);
   const isDefinite = error.outcome === 'fail' && !isPartial;
-  // Thrown, so that the client is replaced, and waits a little if its node stays away.
+  // Throwing replaces the client, and makes it wait a little if its node stays unreachable.
   if (error.status === undefined)
     throw new SessionError(isDefinite ? 'not-connected' : 'connection-lost', error.message);
   const code = `HTTP ${error.status}${isPartial ? refusedHalfway : ''}`;
   return Object.assign((isDefinite ? fail : info)(code), { cause: error });
 }
 
-/** A list that grows with every action would make the history grow quadratically. */
+/** A result that grows with every action would make the history grow quadratically. */
 const resultLengthMax = 16_384;
 
-/** Actions often return whatever a driver did, which JSON may be unable to hold. */
+/**
+ * Converts a result to JSON for the history. Actions often return a driver's result, which may be
+ * too long or not be JSON at all.
+ */
 export function recordable(result: unknown, lengthMax = Infinity): unknown {
   try {
     const json = JSON.stringify(result, (_, value: unknown) =>

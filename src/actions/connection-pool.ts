@@ -1,29 +1,33 @@
 /**
- * Reuses connections only to a server that keeps them open. Some, such as uWSGI, close each one
- * after its response without saying so. A request that followed at once would be reset, and `http`
- * never retries.
+ * Reuses HTTP connections only if the server keeps them open. Some servers, such as uWSGI, close
+ * each connection after its response without announcing that. A request that followed at once would
+ * be reset, and `http` never retries.
  */
 import type { Agent } from 'node:http';
 
 /** A connection that stays open this long after a response counts as kept alive. */
-const trialMs = 500;
+const keptAliveMs = 500;
 
 export class ConnectionPool {
+  /** `#pooled` keeps its connections, and `#single` opens one for each request. */
   readonly #pooled: Agent;
   readonly #single: Agent;
   readonly #now: () => number;
+  /** Whether the server is known to keep connections open. */
   #keepsOpen = false;
   #idleSinceMs: number | undefined;
 
   constructor(newAgent: (keepAlive: boolean) => Agent, now: () => number) {
-    [this.#pooled, this.#single, this.#now] = [newAgent(true), newAgent(false), now];
+    this.#pooled = newAgent(true);
+    this.#single = newAgent(false);
+    this.#now = now;
   }
 
   /** The agent for the next request. */
   agent(): Agent {
     const hasIdle = Object.keys(this.#pooled.freeSockets).length > 0;
     if (this.#keepsOpen || this.#idleSinceMs === undefined || !hasIdle) return this.#pooled;
-    this.#keepsOpen = this.#now() - this.#idleSinceMs >= trialMs;
+    this.#keepsOpen = this.#now() - this.#idleSinceMs >= keptAliveMs;
     return this.#keepsOpen ? this.#pooled : this.#single;
   }
 

@@ -1,15 +1,19 @@
-/** The cookies of one client. */
+/** The cookie jar and the web session of one client of a service. */
 import { createRequire } from 'node:module';
 import type * as ToughCookie from 'tough-cookie';
 import { copyOf } from './copy.ts';
 
-/** Loaded synchronously, so that no virtual time passes meanwhile. */
+/** Loads the library synchronously, so that no virtual time passes in a simulated run. */
 const library = (): typeof ToughCookie =>
   createRequire(import.meta.url)('tough-cookie') as typeof ToughCookie;
 
-/** A service may be configured for its public domain, behind a proxy that terminates TLS. */
+/**
+ * All cookies are stored for this origin, whatever their domain and `Secure` flag. A service may be
+ * configured for its public domain, behind a proxy that terminates TLS.
+ */
 const origin = 'https://localhost';
 
+/** Receives the `Set-Cookie` lines and the `Date` header of a response. */
 export type OnCookies = (lines?: readonly string[], date?: string) => void;
 
 export class Cookies {

@@ -1,7 +1,7 @@
-/** Protects data from an action that changes it in place. */
+/** Copies the results of hooks and queries, so that an action cannot change them for later ones. */
 import { isDeepStrictEqual } from 'node:util';
 
-/** A deep copy, or the value itself if it has functions or instances of classes. */
+/** Returns a deep copy, or the value itself if it contains functions or instances of classes. */
 export function copyOf<T>(value: T): T {
   try {
     const copy = structuredClone(value);

@@ -1,4 +1,7 @@
-/** The record of one request of `http`, and the errors for one that did not succeed. */
+/**
+ * The record of one request that an action made with `http`, and the error for a failed request.
+ * The records decide the action's outcome, and the history shows them.
+ */
 import { redactor } from '../core/redaction/current.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { HttpResponse, Json } from './define-http.ts';
@@ -14,7 +17,7 @@ export class HttpError extends Error {
   outcome: 'fail' | 'info' = 'info';
 }
 
-/** One request of an action, as far as it has come. */
+/** One request of an action. The fields about the response are filled in when it arrives. */
 export interface Exchange {
   /** `POST /wallets/3/deposits`. */
   readonly request: string;
@@ -29,7 +32,7 @@ export interface Exchange {
   response?: HttpResponse<unknown>;
   /** What the call resolved to, or the body of a response that is not a success. */
   body?: unknown;
-  /** For a response that is not a success. */
+  /** Present if the response is not a success. */
   error?: HttpError;
 }
 
@@ -44,6 +47,7 @@ export const reportedError = (exchanges: readonly Exchange[]): HttpError | undef
 
 export const withErrors = ' with errors';
 
+/** Completes the error and the record for a request that got no response. */
 export function unanswered(
   error: HttpError,
   exchange: Exchange,
@@ -61,7 +65,10 @@ export function unanswered(
   return error;
 }
 
-/** A 408 or 499 may come from a proxy that has already passed the request on. */
+/**
+ * Completes the error and the record for an unsuccessful response. A 4xx means that the request had
+ * no effect, except that a proxy may send 408 or 499 after it has passed the request on.
+ */
 export function rejected(
   error: HttpError,
   exchange: Exchange,
@@ -77,7 +84,10 @@ export function rejected(
   return Object.assign(error, { status, headers, body });
 }
 
-/** One line without HTML tags. Redacts first, because a truncated secret may go unrecognised. */
+/**
+ * Shortens a body to one line without HTML tags. It redacts first, because a truncated secret may
+ * go unrecognised.
+ */
 export function excerptOf(body: unknown, redacts: boolean): string {
   const whole = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
   const text = redacts ? redactor().text(whole.slice(0, 2 ** 16)) : whole;

@@ -1,4 +1,8 @@
-/** Calls `setUp`, `login` and `prepare` with a timeout, and classifies their failures. */
+/**
+ * Calls the hooks of a workload, `setUp`, `login` and `prepare`, with a timeout. Hooks are not
+ * operations of the history, so a failure becomes a `HookError`, whose code says whether a retry
+ * can help.
+ */
 import { rootCauseOf } from '../core/errors.ts';
 import { originOf } from '../core/host/origin.ts';
 import type { NodeId } from '../core/model/ids.ts';
@@ -18,10 +22,10 @@ import type { WorkloadRunContext } from '../core/seams/workload.ts';
 export type Hook = 'setUp' | 'login' | 'prepare';
 
 export class HookError extends Error {
-  /** Only `refused` comes from a working service, or from the user's own code. */
+  /** `refused` means that a working service, or the user's code, rejected the call. */
   code: 'refused' | 'unavailable' | 'server-error' | 'timeout' = 'refused';
   hook: Hook = 'setUp';
-  /** One of its requests may have had an effect. */
+  /** Whether one of the hook's requests may have had an effect. */
   mayHaveChanged = false;
 }
 
@@ -31,7 +35,9 @@ export class Hooks {
   readonly #definition: ActionsDefinition;
   readonly #run: WorkloadRunContext;
   readonly #surroundings: Surroundings;
+  /** The longest successful call of each hook. */
   readonly #slowestMs = new Map<Hook, number>();
+  /** For each running call, the function that abandons it. */
   readonly #running = new Set<() => void>();
   #isClosed = false;
 
@@ -46,7 +52,7 @@ export class Hooks {
   }
 
   /** Rejects with a `HookError`. */
-  async call(hook: Hook, node: NodeId, session: WebSession, given: object): Promise<unknown> {
+  async call(hook: Hook, node: NodeId, session: WebSession, context: object): Promise<unknown> {
     const { clock, nodes, rules, note } = this.#run;
     const call = new StrictCall((problem) =>
       note('workload-error', { message: `${hook} ${problem}` }),
@@ -69,7 +75,7 @@ export class Hooks {
     this.#running.add(abandon);
     try {
       if (this.#isClosed) throw new Error('the run has ended');
-      const work = (): unknown => this.#definition[hook]!({ ...given, http, signal } as never);
+      const work = (): unknown => this.#definition[hook]!({ ...context, http, signal } as never);
       const result = await Promise.race([call.run(work), abandoned.promise]);
       if (isOperationError(result)) throw result;
       if (exchanges.some(({ reply }) => reply === 'no reply'))
@@ -105,6 +111,7 @@ export class Hooks {
   }
 
   #errorOf(hook: Hook, thrown: unknown, exchanges: Exchange[], isTimeout: boolean): HookError {
+    // If the stack has no line of the user's code, the message points to the hook's definition.
     const hasLine = /:\d+$/.test(originOf(thrown) ?? '');
     const origin = originOf(hasLine ? thrown : locatedAt(new Error(), this.#definition, [hook]));
     const problem = failedAssertionOf(thrown)?.message ?? oneLine(rootCauseOf(thrown));
@@ -124,10 +131,10 @@ function codeOf(thrown: unknown): HookError['code'] {
     if (status >= 502 && status <= 504) return 'unavailable';
     return status >= 300 && status < 500 ? 'refused' : 'server-error';
   }
-  // Classes 2x, 3x and 42 are errors in the data, in names and in the statement.
+  // The SQLSTATE classes 2x, 3x and 42 are errors in the data, in names and in the statement.
   if (thrown instanceof SqlError)
     return /^(2|3|42)/.test(thrown.sqlState) ? 'refused' : 'unavailable';
   if (isOperationError(thrown)) return thrown.type === 'fail' ? 'refused' : 'unavailable';
-  const isOwn = !(thrown instanceof Error) || isOwnError(thrown);
-  return isOwn || bugOf(thrown) || failedAssertionOf(thrown) ? 'refused' : 'unavailable';
+  const isFromUserCode = !(thrown instanceof Error) || isOwnError(thrown);
+  return isFromUserCode || bugOf(thrown) || failedAssertionOf(thrown) ? 'refused' : 'unavailable';
 }

@@ -1,4 +1,4 @@
-/** The bodies of the requests and responses of `http`. */
+/** Encodes the request bodies and parses the response bodies of the actions' `http` client. */
 import { hash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
@@ -9,8 +9,8 @@ import { redactor } from '../core/redaction/current.ts';
 export const bodyBytesMax = 2 ** 27;
 
 /**
- * JSON, except for bytes, a form, and a string whose `content-type` is given. Adds the headers
- * that describe the body.
+ * Encodes the body as JSON, unless it is bytes, a form, or a string with a given `content-type`.
+ * Adds the headers that describe the body.
  */
 export function encodeBody(
   body: unknown,
@@ -39,7 +39,10 @@ interface RawJson {
   rawJSON(text: string): unknown;
 }
 
-/** `Response` would encode it with a random boundary, and a simulated run must repeat. */
+/**
+ * Encodes a multipart form. `Response` would use a random boundary, which a simulated run could not
+ * repeat.
+ */
 export async function encodeForm(
   form: FormData,
   headers: Record<string, string | number>,
@@ -72,7 +75,7 @@ export function decompressed(bytes: Buffer, encoding = ''): Buffer | Error {
   }
 }
 
-/** A number, or the digits themselves if a number would round them. */
+/** Returns a number, or the digits themselves if a number would round them. */
 export const exactInteger = (digits: string): number | string =>
   Number.isSafeInteger(Number(digits)) ? Number(digits) : digits;
 
@@ -80,8 +83,8 @@ const keepIntegers = (_: string, value: unknown, { source = '' } = {}): unknown 
   /^-?\d{16,}$/.test(source) ? exactInteger(source) : value;
 
 /**
- * Undefined for an empty body, and the text for one that is not JSON. Many small servers send JSON
- * without saying so, so only a declared type other than JSON prevents parsing.
+ * Returns undefined for an empty body, and a string for one that is not JSON. Many small servers do
+ * not declare their JSON, so a body is also parsed if it has no type or starts like JSON.
  */
 export function parseBody(bytes: Buffer, headers: IncomingHttpHeaders, isExact: boolean): unknown {
   const text = new TextDecoder().decode(bytes);
@@ -125,7 +128,10 @@ const isRpcError = (body: Fields): boolean =>
   ('jsonrpc' in body ||
     (body['result'] === null && 'id' in body && Object.keys(body).length === 3));
 
-/** A token from a login may come back in a path, a statement or a log, where nothing names it. */
+/**
+ * Registers the secrets in headers and bodies for redaction. A token from a login may reappear in a
+ * path, a statement or a log, where no field name marks it as secret.
+ */
 export function learnSecrets(headers: object, content: unknown): void {
   for (const [name, values] of Object.entries(headers))
     if (redactor().names.secrecyOf(name) !== undefined)

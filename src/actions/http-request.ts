@@ -1,4 +1,7 @@
-/** One request of `http`: its path and headers, its name in the history, and its redirect. */
+/**
+ * Prepares one request of the actions' `http` client: checks and encodes its path, merges its
+ * headers, starts its record, and derives the request that follows a redirect.
+ */
 import { fields } from '../core/data/fields.ts';
 import type { Rules } from '../core/model/rules.ts';
 import { shortened } from '../core/text/visible-text.ts';
@@ -15,7 +18,7 @@ export interface HttpRequest {
   readonly path: string;
   readonly body: unknown;
   readonly options: HttpOptions | undefined;
-  /** How many redirects have led to it. */
+  /** How many redirects have led to this request. */
   readonly redirects?: number;
 }
 
@@ -29,7 +32,7 @@ export interface EncodedRequest {
 const pathLengthMax = 120;
 const redirectsMax = 10;
 
-/** The encoded path. Throws if the arguments of the call are wrong. */
+/** Returns the encoded path and query. Throws if the arguments of the call are wrong. */
 export function targetOf({ call, path, body, options }: HttpRequest): string {
   if (typeof path !== 'string' || !path.startsWith('/'))
     throw new TypeError(`http.${call} takes a path that begins with /, and got ${path}`);
@@ -43,7 +46,10 @@ export function targetOf({ call, path, body, options }: HttpRequest): string {
   return pathname + search;
 }
 
-/** Frameworks accept `localhost` by default, but not the address of a link. */
+/**
+ * Merges the headers, with the more specific ones last. The default `host` is `localhost`, which
+ * frameworks accept without configuration, unlike the address of a link.
+ */
 export function headersOf(
   request: HttpRequest,
   common: Readonly<Record<string, string>>,
@@ -60,6 +66,7 @@ export function headersOf(
   return Object.fromEntries(all.map(([name, value]) => [name.toLowerCase(), value!]));
 }
 
+/** Starts the record of a request that has no reply yet. */
 export function exchangeOf(request: HttpRequest, bytes: Uint8Array | undefined): Exchange {
   const { call, method, body, options } = request;
   const target = targetOf(request);
@@ -75,13 +82,13 @@ export function exchangeOf(request: HttpRequest, bytes: Uint8Array | undefined):
   };
 }
 
-/** `buy` for `mutation Order($n: Int) { result: buy(n: $n) { id } }`. */
+/** The first field of a GraphQL query: `buy` for `mutation { result: buy(n: 1) { id } }`. */
 export function firstField(query: string): string | undefined {
   const bare = query.replaceAll(/"(?:\\.|[^"\\])*"|#.*/g, '').replaceAll(/\([^()]*\)/g, '');
   return /(?:^|\})\s*(?:(?:query|mutation)\b[^{}]*)?\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(bare)?.[1];
 }
 
-/** The request that follows a redirect, unless that leads to another host than `host`. */
+/** The request that follows a redirect. Undefined without `follow`, or for another host. */
 export function redirected(
   request: HttpRequest,
   { status, headers: { location } }: HttpResponse,

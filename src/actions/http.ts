@@ -1,6 +1,7 @@
 /**
- * The `http` of actions: requests to one node. It never retries, and follows a redirect only on
- * request, because the outcome of an action must be that of the requests that its code shows.
+ * The `http` client that actions, hooks and checks use to send requests to one node. It never
+ * retries, and follows a redirect only if asked to, because the outcome of an action must be that
+ * of the requests that its code shows.
  */
 import { Agent, type IncomingMessage, request } from 'node:http';
 import { fields } from '../core/data/fields.ts';
@@ -36,6 +37,7 @@ import {
   targetOf,
 } from './http-request.ts';
 
+/** The settings and callbacks of an `http` for one call of an action, a hook or a check. */
 export interface HttpUse {
   readonly headers: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
@@ -68,10 +70,11 @@ export class HttpConnections {
     );
   }
 
+  /** Creates the `http` object for one call of the user's code. */
   http(use: HttpUse): Http {
     const { session } = use;
     // The error is made here, where the stack still has the user's line.
-    const start = (given: HttpRequest): Promise<Json> => this.#send(given, use, new HttpError());
+    const start = (call: HttpRequest): Promise<Json> => this.#send(call, use, new HttpError());
     const send = (method: string) => (path: string, body?: unknown, options?: HttpOptions) =>
       start({ call: method.toLowerCase(), method, path, body, options });
     return {
@@ -94,6 +97,9 @@ export class HttpConnections {
     };
   }
 
+  /**
+   * Sends a request as it is. Resolves to the error, instead of rejecting, if it gets no response.
+   */
   transmit(
     { bytes, ...head }: EncodedRequest,
     onCookies: OnCookies,
@@ -105,7 +111,7 @@ export class HttpConnections {
     return new Promise((resolve) => {
       sent.on('error', resolve).on('response', (message) => {
         if (rules.webClients) onCookies(message.headers['set-cookie'], message.headers.date);
-        read(message, rules.webClients, resolve);
+        readResponse(message, rules.webClients, resolve);
       });
       sent.end(bytes);
     });
@@ -115,12 +121,12 @@ export class HttpConnections {
     this.#pool.close();
   }
 
-  async #send(given: HttpRequest, use: HttpUse, error: HttpError): Promise<unknown> {
+  async #send(call: HttpRequest, use: HttpUse, error: HttpError): Promise<unknown> {
     if (this.#address === undefined) throw new TypeError('this system has no HTTP address');
-    const { method, body } = given;
+    const { method, body } = call;
     const { signal, rules, session } = use;
-    const path = targetOf(given);
-    const headers = headersOf(given, use.headers, session, rules);
+    const path = targetOf(call);
+    const headers = headersOf(call, use.headers, session, rules);
     const isForm = rules.webClients && Object.prototype.toString.call(body) === '[object FormData]';
     const bytes = encodeBody(isForm ? await encodeForm(body as FormData, headers) : body, headers);
     learnSecrets(headers, [path, bytes && Buffer.from(bytes.subarray(0, 2 ** 16)).toString()]);
@@ -130,7 +136,7 @@ export class HttpConnections {
     const encoded = { method, path, headers, bytes };
     const store: OnCookies = (lines, date) => session.cookies.store(path, lines, date);
     const sent = use.transport?.(encoded, store) ?? this.transmit(encoded, store, use, agent);
-    const exchange = exchangeOf(given, bytes);
+    const exchange = exchangeOf(call, bytes);
     use.exchanges?.push(exchange);
     const response = await sent;
     if (response instanceof Error) throw unanswered(error, exchange, response, signal);
@@ -139,12 +145,13 @@ export class HttpConnections {
     exchange.response = response;
     exchange.body = response.body;
     if (response.status === 401) session.isExpired = true;
-    const next = redirected(given, response, String(headers['host']));
+    const next = redirected(call, response, String(headers['host']));
     if (next !== undefined) return this.#send(next, use, error);
-    return resultOf(given, response, exchange, use, error);
+    return resultOf(call, response, exchange, use, error);
   }
 }
 
+/** Returns what the `http` function resolves to, or throws `error` for an unsuccessful response. */
 function resultOf(
   { call, options }: HttpRequest,
   response: HttpResponse<unknown>,
@@ -176,7 +183,7 @@ function resultOf(
   return exchange.body;
 }
 
-function read(
+function readResponse(
   message: IncomingMessage,
   decodes: boolean,
   done: (response: HttpResponse | Error) => void,

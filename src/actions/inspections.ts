@@ -1,4 +1,8 @@
-/** Turns `once` and `invariants` into inspections. */
+/**
+ * Turns a workload's `once` and `invariants` into inspections: checks of the service's data, which
+ * the run calls before the load and after healing. A `once` lists the ids of the actions that took
+ * effect, and this module compares them with the actions that clients performed.
+ */
 import { compareEffects } from '../../checkers/actions/effects.ts';
 import { shownList } from '../../checkers/claims/shown.ts';
 import type { Inspection, InspectionContext, InspectionResult } from '../core/seams/inspection.ts';
@@ -18,8 +22,9 @@ export function inspectionsOf(state: RunState): readonly Inspection[] {
         ? onceInspection(action, onceQuery(state, action, read), anonymous)
         : onceInspection(action, read!, loggedIn),
     ),
-    ...Object.entries(invariants).map(([title, given]) => {
-      const { check, during = false } = typeof given === 'object' ? given : { check: given };
+    ...Object.entries(invariants).map(([title, invariant]) => {
+      const { check, during = false } =
+        typeof invariant === 'object' ? invariant : { check: invariant };
       return typeof check === 'string'
         ? new InvariantInspection(
             title,
@@ -33,13 +38,14 @@ export function inspectionsOf(state: RunState): readonly Inspection[] {
   ];
 }
 
-function onceInspection(action: string, given: Check, call: Call): Inspection {
+function onceInspection(action: string, listIds: Check, call: Call): Inspection {
   /** The ids that each instance returned before the first action, such as seed data. */
-  const atStart = new Map<string, readonly number[]>();
-  // A list that is built from outcomes or results cannot have the actions that did not return.
+  const idsAtStart = new Map<string, readonly number[]>();
+  // If the function builds its list from `operations`, the list lacks the actions that never
+  // returned. The getter below detects that.
   let readsOutcomes = false;
   const read: Check = (context) =>
-    given({
+    listIds({
       ...context,
       get operations() {
         readsOutcomes = true;
@@ -51,7 +57,7 @@ function onceInspection(action: string, given: Check, call: Call): Inspection {
     underLoad: false,
     async begin(context) {
       const returned = await call(read, context);
-      if (wrongShapeOf(returned) === undefined) atStart.set(context.node, returned as number[]);
+      if (wrongShapeOf(returned) === undefined) idsAtStart.set(context.node, returned as number[]);
     },
     async inspect(context) {
       let returned: unknown;
@@ -62,7 +68,7 @@ function onceInspection(action: string, given: Check, call: Call): Inspection {
       }
       const problem = wrongShapeOf(returned);
       if (problem !== undefined) return { state: 'mistaken', problem };
-      const seeded = atStart.get(context.node) ?? atStart.values().next().value ?? [];
+      const seeded = idsAtStart.get(context.node) ?? idsAtStart.values().next().value ?? [];
       const coversReadBacks = context.rules.strictChecks && !readsOutcomes;
       return inspectEffects(
         action,
@@ -74,6 +80,7 @@ function onceInspection(action: string, given: Check, call: Call): Inspection {
   };
 }
 
+/** Reports the worst mismatch between the listed ids and the performed actions. */
 function inspectEffects(
   action: string,
   ids: number[],
@@ -114,19 +121,24 @@ function inspectEffects(
   return { state: 'late', problem, missing: backlog, mayHaveExpired: true, record };
 }
 
+/** Describes what is wrong with the result of a `once`, unless it is a list of numbers. */
 function wrongShapeOf(returned: unknown): string | undefined {
   if (!Array.isArray(returned)) return `must return a list of ids, and returned ${shown(returned)}`;
-  const at = returned.findIndex((id) => typeof id !== 'number' || !Number.isFinite(id));
-  if (at === -1) return undefined;
-  const wrong: unknown = returned[at];
-  const what = typeof wrong === 'number' || wrong === undefined ? String(wrong) : shown(wrong);
+  const index = returned.findIndex((id) => typeof id !== 'number' || !Number.isFinite(id));
+  if (index === -1) return undefined;
+  const wrong: unknown = returned[index];
+  const described = typeof wrong === 'number' || wrong === undefined ? String(wrong) : shown(wrong);
   const hint = /^(string|bigint)$/.test(typeof wrong) ? ': convert each with Number()' : '';
-  return `must return numbers, and returned ${typeof wrong === 'string' ? 'the string ' : ''}${what}${hint}`;
+  return `must return numbers, and returned ${typeof wrong === 'string' ? 'the string ' : ''}${described}${hint}`;
 }
 
-/** Removes each of `taken` once. */
-function without(ids: readonly number[], taken: readonly number[]): number[] {
-  const left = new Map<number, number>();
-  for (const id of taken) left.set(id, (left.get(id) ?? 0) + 1);
-  return ids.filter((id) => !((left.get(id) ?? 0) > 0 && left.set(id, left.get(id)! - 1)));
+/** Removes one occurrence from `ids` for each of `removed`. */
+function without(ids: readonly number[], removed: readonly number[]): number[] {
+  const counts = new Map<number, number>();
+  for (const id of removed) counts.set(id, (counts.get(id) ?? 0) + 1);
+  return ids.filter((id) => {
+    const count = counts.get(id) ?? 0;
+    if (count > 0) counts.set(id, count - 1);
+    return count === 0;
+  });
 }

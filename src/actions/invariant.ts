@@ -1,4 +1,8 @@
-/** The inspection of one invariant: classifies what its function returned or threw. */
+/**
+ * Checks one invariant of a service, and classifies what the user's function returned or threw. A
+ * failed assertion breaks the invariant. A returned violation is a bug in the check, which must use
+ * `assert`. Any other error means that the data could not be read.
+ */
 import { routeOf } from '../../checkers/actions/read-backs.ts';
 import { present } from '../core/data/present.ts';
 import type { FailedAssertion } from '../core/model/action-marks.ts';
@@ -16,8 +20,9 @@ export class InvariantInspection implements Inspection {
   readonly #check: Check;
   readonly #call: Call;
   readonly #query: string | undefined;
-  /** The routes that have worked, with their instances. A 404 from any other may be a typo. */
-  readonly #routes = new Set<string>();
+  /** The routes that have worked, each with its instance. A 404 from any other may be a typo. */
+  readonly #workingRoutes = new Set<string>();
+  /** Whether the first result was empty, as a list of violations would be before the load. */
   #wasBlankAtFirst: boolean | undefined;
 
   constructor(title: string, check: Check, during: boolean, call: Call, query?: string) {
@@ -36,12 +41,13 @@ export class InvariantInspection implements Inspection {
       returned = await this.#call(this.#check, context, exchanges);
     } catch (thrown) {
       this.#learnRoutes(exchanges, context);
-      return this.#threw(thrown, exchanges, context);
+      return this.#classifyThrown(thrown, exchanges, context);
     }
     this.#learnRoutes(exchanges, context);
     const wrong =
       context.rules.strictChecks || typeof returned === 'boolean'
-        ? (wrongResultOf(returned) ?? this.#violationsIn(returned, exchanges, context))
+        ? (wrongResultOf(returned) ??
+          this.#describeReturnedViolations(returned, exchanges, context))
         : undefined;
     if (wrong !== undefined)
       return { state: 'mistaken', problem: `returned ${wrong}; it must use assert` };
@@ -49,8 +55,8 @@ export class InvariantInspection implements Inspection {
     return { state: 'holds', record: (note, more) => note('invariant', { name, ...more }) };
   }
 
-  /** Describes a result that reports violations. One that only may do so gets a warning. */
-  #violationsIn(
+  /** Describes the result if it clearly lists violations. If that is unclear, warns instead. */
+  #describeReturnedViolations(
     returned: unknown,
     exchanges: readonly Exchange[],
     { warn }: InspectionContext,
@@ -61,7 +67,7 @@ export class InvariantInspection implements Inspection {
     const asserts = hasAssertions(this.#check);
     if (!asserts && returned instanceof Error) return `the error ${shown(returned.message)}`;
     const bodies = new Set(exchanges.map(({ body }) => body));
-    // `Promise.all(orders.map(read))` checks by its statuses, and may have had nothing to read.
+    // `Promise.all(orders.map(read))` is a valid check by statuses, and also starts out empty.
     if (Array.isArray(returned) && returned.every((each) => bodies.has(each))) return undefined;
     const mayCheck = asserts || bodies.has(returned);
     if (!mayCheck && this.#wasBlankAtFirst) return shown(returned);
@@ -70,13 +76,14 @@ export class InvariantInspection implements Inspection {
     return undefined;
   }
 
-  #threw(
+  #classifyThrown(
     thrown: unknown,
     exchanges: readonly Exchange[],
     { rules, node }: InspectionContext,
   ): InspectionResult {
     const failure = failedAssertionOf(thrown);
-    // Under load, errors in a response are as expected as a 500.
+    // An invariant that must hold under load is broken at once, unless a response reported errors:
+    // those are as normal under load as a 500.
     const isFinal = this.underLoad && reportedError(exchanges) === undefined;
     const source = present({ query: rules.wireLayer ? this.#query : undefined });
     if (failure !== undefined)
@@ -84,9 +91,10 @@ export class InvariantInspection implements Inspection {
     if (!rules.strictChecks) return mistakeOf(thrown);
     if (isOwnError(thrown))
       return { state: 'unread', problem: `threw: ${withOrigin(thrown)}`, isSuspect: true };
+    // A 404 on a route that has worked before suggests that the service has lost data.
     if (!isNotFound(thrown)) return mistakeOf(thrown);
     const request = exchanges.find(({ error }) => error === thrown)?.request ?? '';
-    if (!this.#routes.has(`${node} ${routeOf(request)}`)) throw thrown;
+    if (!this.#workingRoutes.has(`${node} ${routeOf(request)}`)) throw thrown;
     const late = this.#failed('late', notFoundFailure(thrown, request));
     return { ...late, isSuspect: true, mayHaveExpired: true };
   }
@@ -104,6 +112,6 @@ export class InvariantInspection implements Inspection {
 
   #learnRoutes(exchanges: readonly Exchange[], { node }: InspectionContext): void {
     for (const { request } of exchanges.filter(isAccepted))
-      this.#routes.add(`${node} ${routeOf(request)}`);
+      this.#workingRoutes.add(`${node} ${routeOf(request)}`);
   }
 }

@@ -1,9 +1,11 @@
 /**
- * Which actions clients perform, on which keys, with which ids. Now and then several clients start
- * on one key at the same instant: at a modest rate, random arrivals would hardly ever overlap.
+ * Generates the load of a workload of actions: which actions clients perform, on which keys, with
+ * which ids. Now and then a burst starts several clients on one key at the same instant, because at
+ * a modest rate random arrivals would hardly ever overlap.
  *
- * Ids stay small, because users store them as amounts and add them up. Trials get the multiples of
- * ten and the load all other numbers, so that a shrunk load never collides with a trial.
+ * Ids stay small, because users store them as amounts and add them up. The trials of the set-up and
+ * the recovery get the multiples of ten, and the load all other numbers, so that a shrunk load
+ * never collides with a trial.
  */
 import type { Key } from '../core/history/entry.ts';
 import type { Random } from '../core/random.ts';
@@ -16,45 +18,53 @@ type Mix = Pick<ActionsDefinition, 'actions' | 'weights' | 'keys'>;
 
 const burstShare = 0.12;
 const burstSizeMax = 4;
-/** The others of a burst may be any action, for races between different ones. */
+/** The share of a burst that repeats its first action. The rest is for races of different ones. */
 const sameActionShare = 0.7;
-/** With `keys: 'fresh'`: how many are in use, and after how many actions one is replaced. */
+/** With `keys: 'fresh'`: how many keys are in use, and after how many actions one is replaced. */
 const freshKeys = 3;
 const actionsPerFreshKey = 6;
-/** The first use of this many fixed keys is a burst. */
+/** The load opens with a burst on each fixed key, for at most this many keys. */
 const openingBurstsMax = 20;
 const firstKeysMax = 100;
 
 export function actionLoad(mix: Mix, random: Random): Generator {
-  /** `n` counts operations, and `round` single actions and bursts. */
-  const from = (n: number, round: number, due: readonly OperationSpec[]): Generator => {
+  /** `n` counts operations, `round` counts single actions and bursts, and `due` ends a burst. */
+  const generatorFrom = (n: number, round: number, due: readonly OperationSpec[]): Generator => {
     let operations = due;
     const self: Generator = {
       step({ free }) {
         if (free.length === 0) return pending(self);
-        if (operations.length === 0) operations = drawn(mix, random.fork(String(round)), n, round);
+        if (operations.length === 0)
+          operations = drawRound(mix, random.fork(String(round)), n, round);
         const [first, ...rest] = operations;
-        return operationStep(first!, from(n + 1, rest.length === 0 ? round + 1 : round, rest));
+        return operationStep(
+          first!,
+          generatorFrom(n + 1, rest.length === 0 ? round + 1 : round, rest),
+        );
       },
       update: () => self,
     };
     return self;
   };
-  return from(0, 0, []);
+  return generatorFrom(0, 0, []);
 }
 
 /** Every action once, in the order of the definition and on one key, as a user would try them. */
 export function actionTrial(mix: Mix, random: Random, ordinal: number): Generator {
   const names = weightedActions(mix);
-  const key = mix.keys === 'fresh' ? 10 * (ordinal + 1) : fixedKey(mix, anyPlace(mix, random));
-  return inOrder(names.map((f, at) => ({ f, key, value: 10 * (ordinal * names.length + at + 1) })));
+  const key = mix.keys === 'fresh' ? 10 * (ordinal + 1) : fixedKey(mix, drawKeyIndex(mix, random));
+  return inOrder(
+    names.map((f, index) => ({ f, key, value: 10 * (ordinal * names.length + index + 1) })),
+  );
 }
 
 /** The keys that are prepared before the load. With fresh keys, that of the first trial. */
 export const firstKeys = (mix: Mix): readonly Key[] =>
   mix.keys === 'fresh'
     ? [10]
-    : Array.from({ length: Math.min(keyCount(mix), firstKeysMax) }, (_, at) => fixedKey(mix, at));
+    : Array.from({ length: Math.min(keyCount(mix), firstKeysMax) }, (_, index) =>
+        fixedKey(mix, index),
+      );
 
 export const weightedActions = (mix: Mix): string[] =>
   Object.keys(mix.actions).filter((name) => weightOf(mix, name) > 0);
@@ -63,46 +73,49 @@ export const weightedActions = (mix: Mix): string[] =>
 export function unusedKey(mix: Mix, n: number, used: readonly Key[]): Key {
   const isFresh = mix.keys === 'fresh';
   const length = Math.min(n + used.length + 1, isFresh ? Infinity : keyCount(mix));
-  const all = Array.from({ length }, (_, at) => (isFresh ? loadNumber(at) : fixedKey(mix, at)));
+  const all = Array.from({ length }, (_, index) =>
+    isFresh ? loadNumber(index) : fixedKey(mix, index),
+  );
   const unused = [...new Set(all).difference(new Set(used))];
   return unused[n % unused.length] ?? all[n % length]!;
 }
 
-function drawn(mix: Mix, random: Random, n: number, round: number): readonly OperationSpec[] {
+/** Draws one action, or a burst of several on one key. */
+function drawRound(mix: Mix, random: Random, n: number, round: number): readonly OperationSpec[] {
   const isOpening = mix.keys !== 'fresh' && round < Math.min(keyCount(mix), openingBurstsMax);
   const size = isOpening || random.chance(burstShare) ? random.integer(2, burstSizeMax) : 1;
   const key =
     mix.keys === 'fresh'
       ? freshKey(random, n, size > 1)
-      : fixedKey(mix, isOpening ? round : anyPlace(mix, random));
-  const first = drawnAction(mix, random);
-  return Array.from({ length: size }, (_, at) => ({
-    f: at === 0 || random.chance(sameActionShare) ? first : drawnAction(mix, random),
+      : fixedKey(mix, isOpening ? round : drawKeyIndex(mix, random));
+  const first = drawAction(mix, random);
+  return Array.from({ length: size }, (_, index) => ({
+    f: index === 0 || random.chance(sameActionShare) ? first : drawAction(mix, random),
     key,
-    value: loadNumber(n + at),
-    ...(at > 0 && { atOnce: true }),
+    value: loadNumber(n + index),
+    ...(index > 0 && { atOnce: true }),
   }));
 }
 
-/** Half of the bursts take the next key, which is still untouched: check, then insert. */
+/** Half of the bursts take the next key, which is still unused, to race a check with an insert. */
 const freshKey = (random: Random, n: number, isBurst: boolean): number =>
   loadNumber(
     Math.floor(n / actionsPerFreshKey) +
       (isBurst && random.chance(0.5) ? freshKeys : random.integer(0, freshKeys - 1)),
   );
 
-/** 1 to 9, 11 to 19, … */
+/** The nth number that is not a multiple of ten: 1 to 9, 11 to 19, … */
 export const loadNumber = (n: number): number => n + Math.floor(n / 9) + 1;
 
 const keyCount = ({ keys = 5 }: Mix): number => (typeof keys === 'number' ? keys : keys.length);
-const anyPlace = (mix: Mix, random: Random): number => random.integer(0, keyCount(mix) - 1);
-const fixedKey = ({ keys }: Mix, at: number): Key =>
-  typeof keys === 'object' ? keys[at]! : at + 1;
+const drawKeyIndex = (mix: Mix, random: Random): number => random.integer(0, keyCount(mix) - 1);
+const fixedKey = ({ keys }: Mix, index: number): Key =>
+  typeof keys === 'object' ? keys[index]! : index + 1;
 
 const weightOf = ({ weights = {} }: Mix, name: string): number =>
   (Object.hasOwn(weights, name) ? weights[name] : undefined) ?? 1;
 
-function drawnAction(mix: Mix, random: Random): string {
+function drawAction(mix: Mix, random: Random): string {
   const names = weightedActions(mix);
   let left = random.fraction() * names.reduce((sum, name) => sum + weightOf(mix, name), 0);
   return names.find((name) => (left -= weightOf(mix, name)) < 0) ?? names.at(-1)!;

@@ -1,4 +1,7 @@
-/** The `nodes` that actions, `once` and `invariants` receive. */
+/**
+ * Builds the `nodes` object that actions, `once` and `invariants` receive: each node's address,
+ * with helpers to query its database or read its mail.
+ */
 import { nearestHint } from '../core/text/nearest.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { NodeAddress, NodeAddresses } from '../core/seams/system.ts';
@@ -13,12 +16,12 @@ type ServiceNode = NodeAddress & {
 };
 
 /**
- * A name that the system lacks throws, so no value is ever undefined. The usual names are listed
- * only because `noUncheckedIndexedAccess` would demand a `!` after each of them.
+ * Reading a name that the system lacks throws, so no value is ever undefined. The common names are
+ * listed only because `noUncheckedIndexedAccess` would demand a `!` after each of them.
  */
-export type ServiceNodes = Readonly<Record<string, ServiceNode> & Record<UsualName, ServiceNode>>;
+export type ServiceNodes = Readonly<Record<string, ServiceNode> & Record<CommonName, ServiceNode>>;
 
-type UsualName =
+type CommonName =
   | 'api'
   | 'cache'
   | 'database'
@@ -34,12 +37,12 @@ type UsualName =
 
 /** Gives every address a `url`. The names of roles with several nodes stay non-enumerable. */
 export function withUrls(nodes: NodeAddresses): NodeAddresses {
-  const described = Object.getOwnPropertyNames(nodes).map((name) => {
+  const descriptors = Object.getOwnPropertyNames(nodes).map((name) => {
     const address = nodes[name]!;
     const url = address.url ?? `http://${address.host}:${address.port}`;
     return [name, { ...Object.getOwnPropertyDescriptor(nodes, name), value: { ...address, url } }];
   });
-  return Object.defineProperties({}, Object.fromEntries(described) as PropertyDescriptorMap);
+  return Object.defineProperties({}, Object.fromEntries(descriptors) as PropertyDescriptorMap);
 }
 
 export function serviceNodes(
@@ -49,7 +52,7 @@ export function serviceNodes(
 ): ServiceNodes {
   const all = withUrls(nodes);
   const names = Object.getOwnPropertyNames(all);
-  // Not enumerable, because users spread an address into the options of a driver.
+  // The helpers are not enumerable, because users spread an address into a driver's options.
   for (const name of names)
     Object.defineProperties(all[name], {
       sql: { value: sqlAt(name) },

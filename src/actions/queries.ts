@@ -1,4 +1,7 @@
-/** Turns a query that is given as `once` or as an invariant into a check. */
+/**
+ * Turns a SQL string that is given as a `once`, an invariant or `explore.settled` into a check
+ * function.
+ */
 import { shown } from '../core/text/shown.ts';
 import type { Check } from './check-call.ts';
 import type { RunState } from './run-state.ts';
@@ -6,14 +9,15 @@ import { locatedAt } from './source-lines.ts';
 import type { Table } from './sql-drivers.ts';
 import { objectsOf } from './sql.ts';
 
+/** The query's first column holds the ids of the actions that took effect. */
 export function onceQuery(state: RunState, action: string, query: string): Check {
-  /** Seed data may have other strings in the column. */
+  /** The values of the first call that are not ids. They are seed data, and are not an error. */
   let seeded: ReadonlySet<string> | undefined;
   return queryCheck(state, ['once', action], query, ({ columns, rows }) => {
     const values = rows.map(([first]) => first).filter((value) => value !== null && value !== '');
-    const others = values.filter((value) => !isNumeric(value));
-    seeded ??= new Set(others.map(String));
-    const wrong = others.find((value) => !seeded!.has(String(value)));
+    const nonNumeric = values.filter((value) => !isNumeric(value));
+    seeded ??= new Set(nonNumeric.map(String));
+    const wrong = nonNumeric.find((value) => !seeded!.has(String(value)));
     if (wrong === undefined) return values.filter(isNumeric).map(Number);
     throw new TypeError(`the first column must hold ids, and ${columns[0]} has ${shown(wrong)}`);
   });
@@ -21,10 +25,11 @@ export function onceQuery(state: RunState, action: string, query: string): Check
 
 const isNumeric = (value: unknown): boolean => /^-?\d+(\.\d+)? *$/.test(String(value));
 
+/** The query must return no rows. */
 export const invariantQuery = (state: RunState, title: string, query: string): Check =>
   queryCheck(state, ['invariants', title], query, (table) => {
     if (table.rows.length === 0) return;
-    // The shape of a failed `assert.deepEqual(rows, [])`, without the cost of its diff.
+    // Imitates a failed `assert.deepEqual(rows, [])`, without the cost of its diff.
     const comparison = { operator: 'deepEqual', actual: objectsOf(table), expected: [] };
     throw Object.assign(new Error(), comparison, {
       name: 'AssertionError',
@@ -32,6 +37,7 @@ export const invariantQuery = (state: RunState, title: string, query: string): C
     });
   });
 
+/** The work is done if the query returns no rows, or one true value. */
 export const settledQuery = (state: RunState, query: string): Check =>
   queryCheck(state, ['explore', 'settled'], query, ({ rows }) => {
     const [value, ...others] = rows.flat();
@@ -43,6 +49,7 @@ export const settledQuery = (state: RunState, query: string): Check =>
     return value === true;
   });
 
+/** `path` is the query's field in the workload, so that an error can point to its line. */
 const queryCheck =
   (state: RunState, path: string[], query: string, read: (table: Table) => unknown): Check =>
   async () => {

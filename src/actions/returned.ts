@@ -1,13 +1,14 @@
 /**
  * Recognises an invariant that returns its violations instead of asserting.
  *
- * A result alone proves nothing: `({ http }) => http.get('/health')` is a correct check. But the
- * offending rows, their count or a message are empty before the load, and only then appear.
+ * One result alone proves nothing: `({ http }) => http.get('/health')` is a correct check. But a
+ * result that lists offending rows, counts them or describes them is empty before the load, and
+ * non-empty only later.
  */
 import { isGeneratorObject } from 'node:util/types';
 import { shown } from '../core/text/shown.ts';
 
-/** Describes a result that no correct check has; undefined for any other. */
+/** Describes a result that no correct check returns. Returns undefined for any other. */
 export function wrongResultOf(value: unknown): string | undefined {
   if (typeof value === 'boolean') return 'a boolean';
   if (isChaiAssertion(value)) return undefined;
@@ -32,11 +33,11 @@ export function isBlank(value: unknown, depth = 4): boolean {
   return Object.values(value).every((inner) => isBlank(inner, depth - 1));
 }
 
-/** An assertion that passes leaves no trace, so the source is all there is to go by. */
+/** Searches the function's source, because an assertion that passes leaves no trace at run time. */
 export const hasAssertions = (code: (context: never) => unknown): boolean =>
   /(assert|expect)[\w.$]*\)?\(/i.test(String(code).replaceAll(/\/\*[^]*?\*\/|\s\/\/.*/g, ''));
 
-/** Other errors may be expected ones: chai-as-promised's `rejected` resolves to the error. */
+/** Other errors may be expected: chai-as-promised's `rejected` resolves to the error. */
 const isFailedAssertion = (value: unknown): value is Error =>
   value instanceof Error && value.name === 'AssertionError';
 

@@ -1,4 +1,8 @@
-/** What the clients and checks of one run share: the results of `setUp`, `login` and `prepare`. */
+/**
+ * The state that the clients and checks of a workload of actions share during one run: the result
+ * of `setUp`, each client's session from `login`, and each key's result from `prepare`. This class
+ * calls each of those hooks when its result is first needed, or has expired.
+ */
 import type { Key } from '../core/history/entry.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
@@ -12,7 +16,7 @@ import { firstKeys } from './load.ts';
 import { serviceNodes } from './nodes.ts';
 import { Databases } from './sql.ts';
 
-/** The client of `prepare`, `once` and invariants. Thread t is client t + 1. */
+/** The client that runs `prepare`, `once` and invariants. Load thread t is client t + 1. */
 export const ownClient = 0;
 
 const retryMs = 250;
@@ -28,12 +32,14 @@ export class RunState {
   /** The actions that have sent a request with `http`. */
   readonly httpActions = new Set<string>();
   readonly sessions = new Map<string, WebSession>();
+  /** In a sweep, how many clients could log in, if the service refused more. */
   clientLimit: number | undefined;
   readonly #run: WorkloadRunContext;
   readonly #hooks: Hooks;
+  /** The calls of `login` and `prepare` that are running. */
   readonly #pending = new Map<string, Promise<void>>();
   readonly #triedKeys = new Set<Key>();
-  /** Refusals that no success has followed. */
+  /** The latest refusal of each hook, unless the hook has succeeded since. */
   readonly #refusals = new Map<Hook, string>();
 
   constructor(definition: ActionsDefinition, run: WorkloadRunContext, surroundings: Surroundings) {
@@ -46,7 +52,10 @@ export class RunState {
     this.#hooks = new Hooks(definition, run, surroundings);
   }
 
-  /** One call at a time, so that a race in the service cannot look like a workload error. */
+  /**
+   * Runs `setUp`, logs the clients in, and prepares the first keys. It makes one call at a time, so
+   * that a race in the service cannot look like a workload error.
+   */
   async setUp(signal: AbortSignal): Promise<void> {
     const { definition } = this;
     const { clientNodes, plan, note } = this.#run;
@@ -95,7 +104,7 @@ export class RunState {
   async logIn(client: number, node: NodeId): Promise<void> {
     if (!this.needsLogin(client, node)) return;
     const name = sessionName(client, node);
-    await this.#shared('login', name, true, async () => {
+    await this.#runOnce('login', name, true, async () => {
       const session = new WebSession();
       session.user = await this.#hooks.call('login', node, session, { ...this.common, client });
       // A login may begin with a 401, as a challenge or before it registers its user.
@@ -112,19 +121,23 @@ export class RunState {
     const attempt = async (mayRepeat: boolean): Promise<void> => {
       await this.logIn(ownClient, node);
       const session = this.session(ownClient, node)!;
-      const given = { ...this.common, user: session.user, key };
+      const context = { ...this.common, user: session.user, key };
       try {
-        this.prepared.set(key, await this.#hooks.call('prepare', node, session, given));
+        this.prepared.set(key, await this.#hooks.call('prepare', node, session, context));
       } catch (thrown) {
+        // If the session has expired, the second attempt logs in again.
         if (!mayRepeat || !session.isExpired) throw thrown;
         await attempt(false);
       }
     };
     const mayRepeat = this.definition.login !== undefined;
-    await this.#shared('prepare', JSON.stringify(key), isFirst, () => attempt(mayRepeat));
+    await this.#runOnce('prepare', JSON.stringify(key), isFirst, () => attempt(mayRepeat));
   }
 
-  /** Without this, actions that were never sent would pass for those of a sold-out service. */
+  /**
+   * Reports hooks that were refused until the end. Otherwise, the actions that were never sent
+   * would look like those of a service that is sold out.
+   */
   reportRefusals(): void {
     for (const message of this.#refusals.values())
       this.#run.note('workload-error', { message: `${message}, and never worked again` });
@@ -135,7 +148,10 @@ export class RunState {
     this.databases.close();
   }
 
-  /** A sweep chooses its number of clients, so a limit on logins is not the user's mistake. */
+  /**
+   * Continues with the clients that have logged in, or rethrows. A sweep chooses its own number of
+   * clients, so there a limit on logins is not the user's error.
+   */
   #limitClients(loggedIn: number, error: HookError): void {
     const { plan, clientNodes } = this.#run;
     const isDerived = derivesSetting(plan, 'concurrency');
@@ -145,8 +161,10 @@ export class RunState {
     this.#refusals.delete('login');
   }
 
-  /** Concurrent callers wait for the same attempt. */
-  #shared(hook: Hook, name: string, mustWork: boolean, work: () => Promise<void>): Promise<void> {
+  /**
+   * Runs `work`, or joins the attempt that is running. With `mustWork`, a refusal is remembered.
+   */
+  #runOnce(hook: Hook, name: string, mustWork: boolean, work: () => Promise<void>): Promise<void> {
     const id = `${hook} ${name}`;
     const attempt = async (): Promise<void> => {
       try {
@@ -164,7 +182,7 @@ export class RunState {
     return this.#pending.get(id)!;
   }
 
-  /** A service may listen some time before it serves requests. */
+  /** Retries `work` while the service is unavailable: it may listen some time before it serves. */
   async #untilAvailable(work: () => Promise<void>, signal: AbortSignal): Promise<void> {
     const { clock, plan } = this.#run;
     const deadlineNs = clock.now() + plan.readyTimeoutMs * nsPerMs;
@@ -175,7 +193,7 @@ export class RunState {
       } catch (thrown) {
         const { code, hook, mayHaveChanged } = thrown as HookError;
         if (code !== 'unavailable' && code !== 'timeout') throw thrown;
-        // The code is right, and the first action that needs it will try again.
+        // The hook's code has worked before, and the first action that needs it will try again.
         if (this.#hooks.hasWorked(hook)) return;
         const isHalfDone = hook === 'setUp' && (mayHaveChanged || this.databases.queries > 0);
         if (isHalfDone || clock.now() >= deadlineNs) throw thrown;
@@ -185,7 +203,10 @@ export class RunState {
   }
 }
 
-/** Checks ask every instance, and each may keep its sessions in memory. */
+/**
+ * The internal client has a session for each instance, because checks query every instance, and
+ * each may keep its sessions in memory.
+ */
 const sessionName = (client: number, node: NodeId): string =>
   client === ownClient ? `at ${node}` : String(client);
 

@@ -1,4 +1,4 @@
-/** The schema of a workload of actions. */
+/** Validates the user's definition of a workload of actions. */
 import { z } from 'zod';
 import { usageError } from '../core/errors.ts';
 import { nearestHint } from '../core/text/nearest.ts';
@@ -71,22 +71,22 @@ const schema = z.strictObject({
   checks: is("a list of checks, such as [{ checker: 'set-full' }]", isChecks).optional(),
 });
 
-/** Throws a usage error that names the field. `place` is `dsp.config.ts: workloads.x`. */
-export function checkActions(place: string, definition: ActionsDefinition): void {
-  checkDefinition(schema, place, 'workload with actions', definition);
+/** Throws a usage error that names the field. `path` is `dsp.config.ts: workloads.x`. */
+export function checkActions(path: string, definition: ActionsDefinition): void {
+  checkDefinition(schema, path, 'workload with actions', definition);
   const { actions, weights = {}, once = {}, idempotent = [] } = definition;
   const names = Object.keys(actions);
-  if (names.length === 0) throw usageError(`${place}.actions must have at least one action`);
+  if (names.length === 0) throw usageError(`${path}.actions must have at least one action`);
   const named = { weights: Object.keys(weights), once: Object.keys(once), idempotent };
-  for (const [field, given] of Object.entries(named)) {
-    const stranger = given.find((name) => !names.includes(name));
-    if (stranger !== undefined)
+  for (const [field, mentioned] of Object.entries(named)) {
+    const unknown = mentioned.find((name) => !names.includes(name));
+    if (unknown !== undefined)
       throw usageError(
-        `${place}.${field} names ${stranger}, which is not an action`,
-        nearestHint(stranger, names),
+        `${path}.${field} names ${unknown}, which is not an action`,
+        nearestHint(unknown, names),
       );
   }
   if (names.every((name) => weights[name] === 0))
-    throw usageError(`${place}.weights must leave one action above 0`);
-  refuseUnknownCheckers(place, definition.checks ?? []);
+    throw usageError(`${path}.weights must leave one action above 0`);
+  refuseUnknownCheckers(path, definition.checks ?? []);
 }

@@ -1,4 +1,7 @@
-/** Finds the line of a part of a workload that no stack trace shows, such as a query. */
+/**
+ * Finds the source line of a part of a workload that no stack trace shows, such as a query string.
+ * It searches the file for the field's name, starting at the call of `defineWorkload`.
+ */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -20,7 +23,7 @@ export function locatedAt(error: Error, definition: object, path: readonly strin
   let index = Number(start) - 1;
   for (const name of path) {
     const hasField = (line: string): boolean =>
-      line.split(name).some((rest, part) => part > 0 && /^['"]?\s*[:(,]/.test(rest));
+      line.split(name).some((afterName, part) => part > 0 && /^['"]?\s*[:(,]/.test(afterName));
     index += Math.max(0, lines.slice(index).findIndex(hasField));
   }
   const frame = `${pathToFileURL(resolve(file)).href}:${index + 1}:1`;

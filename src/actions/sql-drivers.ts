@@ -1,4 +1,7 @@
-/** `pg` and `mysql2` behind one interface. Integers are numbers, or strings beyond 2^53. */
+/**
+ * Puts the drivers `pg` and `mysql2` behind one interface, for the `sql` of actions. Integers are
+ * returned as numbers, or as strings beyond 2^53.
+ */
 import type { Socket } from 'node:net';
 import type * as Mysql from 'mysql2';
 import type * as Pg from 'pg';
@@ -11,7 +14,7 @@ export interface Table {
 }
 
 export interface Connection {
-  /** Closes the connection afterwards, unless it `staysOpen`. */
+  /** Resolves to one table for each result, and closes the connection unless `staysOpen` is set. */
   query(text: string, values: unknown[] | undefined, staysOpen?: boolean): Promise<Table[]>;
   isOpen(): boolean;
   destroy(): void;
@@ -32,7 +35,7 @@ export function driverFor(url = ''): Driver | undefined {
   return drivers.find(({ packageName }) => packageName === wanted);
 }
 
-/** An error of a connection also rejects its query. */
+/** A connection's error needs no handler, because it also rejects the running query. */
 const ignore = (): void => {};
 
 function connectPostgres({ Client, types }: typeof Pg, connectionString: string): Connection {

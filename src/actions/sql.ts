@@ -1,4 +1,7 @@
-/** Queries to the SQL databases of a run. Their connections bypass the links. */
+/**
+ * The `sql` function of actions and checks. Its connections go straight to the run's databases, and
+ * not through the links, so network faults do not affect them.
+ */
 import { fields } from '../core/data/fields.ts';
 import { messageOf } from '../core/errors.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
@@ -11,7 +14,7 @@ export type Sql = <Row = any>(text: string, values?: readonly unknown[]) => Prom
 
 export class SqlError extends Error {
   override readonly name = 'SqlError';
-  /** The driver's: `23505`, `ER_DUP_ENTRY`, `ECONNREFUSED`. */
+  /** The driver's error code: `23505`, `ER_DUP_ENTRY`, `ECONNREFUSED`. */
   code: unknown;
   /** Empty unless the server has responded. */
   sqlState = '';
@@ -19,12 +22,12 @@ export class SqlError extends Error {
 
 type Cluster = Pick<WorkloadRunContext, 'nodes' | 'directUrl'>;
 
-/** After these, a connection is not like a new one. */
+/** These statements leave state in their session, so their connection must not be reused. */
 const changesSession =
   /(^|;)\s*(begin|start|set|lock|use|create|prepare|declare)\b|_lock\(|set_config/i;
 
 export class Databases {
-  /** Off under faults, where an idle connection may be dead without a sign. */
+  /** Only an exploration turns this on. Under faults, an idle connection may be silently dead. */
   reusesConnections = false;
   /** How many queries have been started. */
   queries = 0;
@@ -40,7 +43,7 @@ export class Databases {
     this.#surroundings = surroundings;
   }
 
-  /** Without a node, for the system's only SQL database. */
+  /** Returns the `sql` function for a node, or by default for the system's only SQL database. */
   sql(node?: string): Sql {
     return async <Row>(text: string, values?: readonly unknown[]) => {
       const last = (await this.query(text, values, node)).at(-1);
@@ -49,12 +52,16 @@ export class Databases {
   }
 
   /** Resolves to one table for each statement that returns rows. */
-  async query(text: string, values?: readonly unknown[], node = this.#only()): Promise<Table[]> {
+  async query(
+    text: string,
+    values?: readonly unknown[],
+    node = this.#onlyDatabase(),
+  ): Promise<Table[]> {
     if (typeof text !== 'string' || !Array.isArray(values ?? []))
       throw new TypeError('sql takes a query as a string, and optionally a list of values');
     const driver = driverFor(this.#cluster.nodes[node]?.url);
     if (driver === undefined) throw new TypeError(`${node} is not a SQL database: ${urlHint}`);
-    // Made here, where the stack still has the user's line.
+    // The error is created here, where the stack still has the user's line.
     const error = new SqlError();
     this.queries += 1;
     const reuses = this.reusesConnections && !changesSession.test(text);
@@ -94,7 +101,7 @@ export class Databases {
     return this.#packages.get(name)!;
   }
 
-  #only(): string {
+  #onlyDatabase(): string {
     const { nodes } = this.#cluster;
     const names = Object.keys(nodes).filter((name) => driverFor(nodes[name]!.url) !== undefined);
     if (names.length === 1) return names[0]!;

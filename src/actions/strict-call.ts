@@ -1,4 +1,8 @@
-/** Calls an action or a check, and catches the failures that its own promise does not report. */
+/**
+ * Calls an action, a hook or a check, and catches the failures that its promise does not report:
+ * unhandled rejections, failed `console.assert` calls, and requests that are sent after it has
+ * returned. Most of these come from a missing `await`.
+ */
 import { isPromise } from 'node:util/types';
 import { messageOf } from '../core/errors.ts';
 import { originOf } from '../core/host/origin.ts';
@@ -13,7 +17,7 @@ export class StrictCall {
   #consoleFailure: ConsoleAssertion | undefined;
   #state: 'running' | 'returned' | 'threw' = 'running';
 
-  /** `problem` completes a sentence about the function, and may arrive after `run` has ended. */
+  /** `onMistake` gets the end of a sentence about the function, possibly after `run` has ended. */
   constructor(onMistake: (problem: string) => void) {
     this.#onMistake = onMistake;
   }
@@ -33,17 +37,23 @@ export class StrictCall {
     }
   }
 
-  /** A later call may reuse this one's `http`, which the async context tells apart. */
+  /**
+   * Reports a request that this call sends after it has returned. A later call may reuse this one's
+   * `http`, so the async context decides which call sent it.
+   */
   onRequest(): void {
     if (this.#state === 'returned' && currentErrorSink() === this.#sink)
       this.#onMistake(`sent a request after it had returned: ${awaitHint}`);
   }
 
-  /** A failure that was not awaited is not a violation: it may have raced with what it checks. */
+  /**
+   * Receives the uncaught errors of this call. A failed assertion that was not awaited is a bug in
+   * the workload, and not a violation, because it may have raced with what it checks.
+   */
   readonly #sink = Object.assign(
     (thrown: unknown): void => {
-      const isOwnBug = bugOf(thrown) !== undefined && originOf(thrown) !== undefined;
-      if (!isOwnAssertion(thrown) && !isOwnError(thrown) && !isOwnBug) this.#outerSink?.(thrown);
+      const isUserBug = bugOf(thrown) !== undefined && originOf(thrown) !== undefined;
+      if (!isOwnAssertion(thrown) && !isOwnError(thrown) && !isUserBug) this.#outerSink?.(thrown);
       else if (this.#state === 'running') this.#unhandled.push(thrown);
       else if (this.#state === 'returned') {
         const message = failedAssertionOf(thrown)?.message ?? messageOf(thrown);

@@ -1,4 +1,7 @@
-/** Tells apart what a user's function may throw: a failed assertion, a bug, or an outage. */
+/**
+ * Classifies what a user's function has thrown. A failed assertion is a finding about the service,
+ * a bug in the function is an error of the workload, and anything else counts as an outage.
+ */
 import { stripVTControlCharacters } from 'node:util';
 import { amountColumn, type FailedAssertion } from '../core/model/action-marks.ts';
 import { fields } from '../core/data/fields.ts';
@@ -10,7 +13,10 @@ import { shown } from '../core/text/shown.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import { SqlError } from './sql.ts';
 
-/** Knows `node:assert`, Chai and Vitest by the error's name, and Jest by its `matcherResult`. */
+/**
+ * Describes a failed assertion, with the values that may identify the rows behind it. It recognises
+ * `node:assert`, Chai and Vitest by the error's name, and Jest by its `matcherResult`.
+ */
 export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined {
   const error = fields(thrown);
   if (error['name'] !== 'AssertionError' && error['matcherResult'] === undefined) return undefined;
@@ -21,9 +27,9 @@ export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined 
   const message = isComparison
     ? `expected ${shown(expected)}, got ${shown(actual)}`
     : oneLine(String(error['message']));
-  const own = error['generatedMessage'] === true ? [] : numbersIn(message);
+  const numbersInMessage = error['generatedMessage'] === true ? [] : numbersIn(message);
   const rejected: readonly unknown[] = Array.isArray(actual) ? actual : [actual];
-  const rows = [own, ...rejected.slice(0, rowsMax).map((row) => atomsIn(row, 3))]
+  const rows = [numbersInMessage, ...rejected.slice(0, rowsMax).map((row) => atomsIn(row, 3))]
     .filter((row) => row.length > 0)
     .map((row) => row.slice(0, atomsMax));
   return { message, ...present({ origin: originOf(thrown) }), rows };
@@ -43,12 +49,13 @@ export function bugOf(thrown: unknown): string | undefined {
   return `${thrown.name}: ${oneLine(thrown.message)}${origin === undefined ? '' : ` (${origin})`}`;
 }
 
+/** The SQLSTATE class 42 has syntax errors, unknown names and missing privileges. */
 export const bugOrWrongQueryOf = (thrown: unknown): string | undefined =>
   thrown instanceof SqlError && thrown.sqlState.startsWith('42')
     ? `SqlError: ${withOrigin(thrown)}`
     : bugOf(thrown);
 
-/** Drivers have assertions too, which say nothing about the service. */
+/** Whether the user's assertion failed. A driver's assertion says nothing about the service. */
 export const isOwnAssertion = (thrown: unknown): boolean =>
   failedAssertionOf(thrown) !== undefined &&
   /:\d+$|chai|expect|vitest|should|assert/.test(originOf(thrown) ?? '');
@@ -67,12 +74,13 @@ export const isOwnError = (thrown: unknown): thrown is Error =>
   bugOf(thrown) === undefined &&
   /:\d+$/.test(originOf(thrown) ?? '');
 
-/** `booked twice (dsp.config.ts:12)`. */
+/** The message with its source line: `booked twice (dsp.config.ts:12)`. */
 export function withOrigin(error: Error): string {
   const origin = originOf(error);
   return `${oneLine(error.message)}${origin === undefined ? '' : ` (${origin})`}`;
 }
 
+/** Presents a 404 in an invariant as a failed assertion about the ids in the request. */
 export const notFoundFailure = (error: Error, request: string): FailedAssertion => ({
   message: oneLine(error.message),
   ...present({ origin: originOf(error) }),
@@ -87,7 +95,10 @@ export const oneLine = (text: string): string =>
 
 const numbersIn = (text: string): number[] => (text.match(/\b\d+\b/g) ?? []).map(Number);
 
-/** Drivers return some integers as strings. */
+/**
+ * The numbers and short strings in a value that may identify a row, with secrets redacted. A string
+ * also gives the numbers in it, because drivers return some integers as strings.
+ */
 function atomsIn(value: unknown, depth: number): (number | string)[] {
   if (typeof value === 'number' || typeof value === 'bigint') return [Number(value)];
   if (typeof value === 'string')

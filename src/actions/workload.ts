@@ -1,4 +1,7 @@
-/** Converts a checked workload of actions into a workload of the harness. */
+/**
+ * The entry point of this folder. It converts the user's validated definition of actions into a
+ * `Workload`, the interface that the rest of dsp runs.
+ */
 import { isRead } from '../../checkers/availability/kinds.ts';
 import { realSurroundings, type Surroundings } from '../core/seams/surroundings.ts';
 import type { Workload, WorkloadRun, WorkloadRunContext } from '../core/seams/workload.ts';
@@ -14,7 +17,7 @@ import { RunState } from './run-state.ts';
 
 /** The parameters are those of `workloadFrom`. */
 export function actionsWorkloadFrom(
-  place: string,
+  path: string,
   name: string,
   system: string | undefined,
   definition: ActionsDefinition,
@@ -28,9 +31,9 @@ export function actionsWorkloadFrom(
   ];
   const checksNothing = inspected.length === 0 && !checksInActions(definition);
   return {
-    ...namedAs(place, name, system, definition),
+    ...namedAs(path, name, system, definition),
     generator: ({ random }) => actionLoad(definition, random),
-    // Only plans of rules 1 use it, which are older than actions.
+    // Only plans with the rules version 1 use `recovery`, and those have no actions.
     recovery: () => nothing,
     trial: ({ random }, _unique, _phase, ordinal = 0) => actionTrial(definition, random, ordinal),
     refusalsMayLast: true,
@@ -68,6 +71,9 @@ function runOf(state: RunState, run: WorkloadRunContext): WorkloadRun {
   };
 }
 
-/** Where a helper hides the assertions, `checks: []` says that nothing else is wanted. */
+/**
+ * Whether the actions check anything. If a helper hides their assertions, the user can declare that
+ * with `checks: []`.
+ */
 const checksInActions = ({ actions, checks }: ActionsDefinition): boolean =>
   checks !== undefined || Object.values(actions).some(hasAssertions);

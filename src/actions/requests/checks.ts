@@ -15,6 +15,7 @@ import { userCodeMsMax, within } from './within.ts';
 /** After a cut, the service may need a few requests to replace its connections. */
 const retryDelaysMs = [10, 100, 500];
 
+/** Returns the problem of each inspection that fails, by its name. Throws if one cannot be read. */
 export async function problemsOf(
   run: WorkloadRunContext,
   inspections: readonly Inspection[],
@@ -34,6 +35,7 @@ export async function problemsOf(
   return problems;
 }
 
+/** Returns the function that calls `explore.settled`, if the workload has one. */
 export function settledCheck(
   state: RunState,
   run: WorkloadRunContext,
@@ -53,7 +55,10 @@ export function settledCheck(
   return async () => (await failureOf(run, { name: 'explore.settled', inspect }, [])) === undefined;
 }
 
-/** Asks each instance if the check uses `http`. Throws for a bug in the check. */
+/**
+ * Runs an inspection, on each instance if it uses `http`, and returns the first failure. Throws for
+ * a bug in the check.
+ */
 async function failureOf(
   run: WorkloadRunContext,
   inspection: Pick<Inspection, 'name' | 'inspect'>,
@@ -65,10 +70,10 @@ async function failureOf(
   const warn = (type: string, problem: string): void =>
     note('workload-warning', { type, title: name, message: `${name} ${problem}` });
   let usesHttp = false;
-  const given = { nodes, rules, operations, onMistake, warn, onRequest: () => (usesHttp = true) };
+  const context = { nodes, rules, operations, onMistake, warn, onRequest: () => (usesHttp = true) };
   for (const node of run.clientNodes) {
     const abandoned = new AbortController();
-    const work = inspection.inspect({ ...given, node, signal: abandoned.signal }).catch(resultOf);
+    const work = inspection.inspect({ ...context, node, signal: abandoned.signal }).catch(resultOf);
     const result = await within(run, userCodeMsMax(run), work).finally(() => abandoned.abort());
     if (result?.state === 'mistaken') {
       onMistake(result.problem);

@@ -1,17 +1,21 @@
 /**
- * A replayed action makes new UUIDs and timestamps, while the service responds to the captured
- * ones. Without a translation, `if (order.reference !== uuid) return fail(…)` would be a refusal.
+ * Adapts a response to a replay of its action (see `http-action.ts`). The replay generates new
+ * UUIDs and timestamps, while the service echoes those of the captured request. Without a
+ * translation, `if (order.reference !== uuid) return fail(…)` would look like a refusal.
  */
 import type { EncodedRequest } from '../http-request.ts';
 import type { Received } from './execution.ts';
 
-/** Shorter ones may occur in a response by chance. */
+/** A word that may be a generated value. Shorter words could occur in a response by chance. */
 const token = /\w[\w.:-]{5,}/g;
 
 export const textOf = ({ method, path, headers, bytes }: EncodedRequest): string =>
   [method, path, Buffer.from(bytes ?? []).toString('latin1'), ...Object.values(headers)].join(' ');
 
-/** The response as it would be to the replayed requests. Both lists come from `textOf`. */
+/**
+ * Replaces the words of the captured requests with those of the replayed ones, wherever they occur
+ * in the response. Both lists have one string for each request.
+ */
 export function translated(received: Received, captured: string[], replayed: string[]): Received {
   const replacements = new Map<string, string>();
   for (const [index, text] of captured.entries()) {
@@ -19,7 +23,7 @@ export function translated(received: Received, captured: string[], replayed: str
     const from = text.match(token) ?? [];
     const to = replayed[index]!.match(token) ?? [];
     if (from.length === to.length)
-      for (const [at, word] of from.entries()) replacements.set(word, to[at]!);
+      for (const [position, word] of from.entries()) replacements.set(word, to[position]!);
   }
   if (replacements.size === 0 || received.response instanceof Error) return received;
   const replace = (text: string) =>

@@ -1,4 +1,7 @@
-/** One call of an action's function, which can be stopped at each of its requests. */
+/**
+ * One call of an action's function during an exploration. The call either runs freely, or is
+ * paused: then `http` sends nothing, and each request waits until the caller supplies its response.
+ */
 import { messageOf } from '../../core/errors.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { NoteMark } from '../../core/model/action-marks.ts';
@@ -21,6 +24,7 @@ import { StrictCall } from '../strict-call.ts';
 import type { SystemSessions } from './system-sessions.ts';
 import { userCodeMsMax, within } from './within.ts';
 
+/** Everything that one call of an action needs. */
 export interface ActionScope {
   readonly state: RunState;
   readonly run: WorkloadRunContext;
@@ -30,7 +34,7 @@ export interface ActionScope {
   readonly prepared: unknown;
 }
 
-/** A copy in which the action cannot change its client. */
+/** Copies the session and the prepared data, so that the action cannot change its client. */
 export const isolated = (scope: ActionScope): ActionScope => ({
   ...scope,
   web: new WebSession().copyFrom(scope.web),
@@ -42,6 +46,7 @@ export function sourceOf({ state, call: { action } }: ActionScope): string {
   return String(actions[action]);
 }
 
+/** The record of an action that has started, and has no outcome yet. */
 export function unfinished({ call: { action, key, id, node }, run }: ActionScope): PerformedAction {
   const times = { index: id, callNs: run.clock.now() - run.originNs, returnNs: Infinity };
   const ending = { outcome: 'info', result: undefined, error: undefined } as const;
@@ -53,21 +58,26 @@ export interface Received {
   readonly cookies: Parameters<OnCookies>;
 }
 
+/** Intercepts an `sql` call. It may run the query, or return an earlier result. */
 type OnQuery = (query: () => Promise<unknown[]>) => Promise<unknown[]>;
 
 export class Execution implements Disposable {
-  /** The requests so far, also those that wait. `exchanges` has the same order. */
+  /** The requests that were held so far, including those that still wait. */
   readonly requests: (EncodedRequest & { respond(received: Received): void })[] = [];
+  /** The records of all requests, in the same order. */
   readonly exchanges: Exchange[] = [];
+  /** Undefined while the action runs. */
   ending: { readonly result?: unknown; readonly error?: OperationError } | undefined;
+  /** The message of an assertion that has failed in the action. */
   assertion: string | undefined;
+  /** Describes an error in the action's own code. */
   bug: string | undefined;
   readonly #scope: ActionScope;
   readonly #abandoned = new AbortController();
   readonly #performed: PerformedAction;
   #onProgress = (): void => {};
 
-  /** With `onQuery`, each request waits for `respond`. Without it the action runs freely. */
+  /** Starts the action. With `onQuery` it is paused at each request, and otherwise runs freely. */
   constructor(scope: ActionScope, onQuery?: OnQuery) {
     this.#scope = scope;
     this.#performed = unfinished(scope);
@@ -84,7 +94,7 @@ export class Execution implements Disposable {
       });
   }
 
-  /** Waits for the request with this index. False if the action or the time ends first. */
+  /** Waits for the request with this index. False if the action ends or the timeout comes first. */
   async reaches(index: number, timeoutMs = userCodeMsMax(this.#scope.run)): Promise<boolean> {
     const progress = new Promise<void>((resolve) => {
       this.#onProgress = () => (this.ending ?? this.requests[index]) && resolve();
@@ -94,7 +104,7 @@ export class Execution implements Disposable {
     return this.ending === undefined && index < this.requests.length;
   }
 
-  /** Resolves when the action has ended, or waits for something else. */
+  /** Gives a held request its response, and lets the action run until it ends or waits again. */
   respond(index: number, received: Received): Promise<void> {
     this.requests[index]!.respond(received);
     return new Promise((resolve) => setImmediate(resolve));
@@ -128,7 +138,7 @@ export class Execution implements Disposable {
     signal.addEventListener('abort', () => connections.close());
     const http = connections.http({
       headers: { [actionHeader]: String(id), traceparent: traceparentFor(id), ...headers },
-      // An aborted request rejects at once, which would make a retry loop spin forever.
+      // This signal never aborts: an aborted request rejects at once, so a retry loop would spin.
       signal: new AbortController().signal,
       exchanges: this.exchanges,
       rules: run.rules,
@@ -142,9 +152,9 @@ export class Execution implements Disposable {
     };
     const nodes = serviceNodes(run.nodes, sqlAt, state.surroundings);
     const random = seededRandom(run.plan.seed).fork('actions').fork(String(id));
-    const given = { ...state.common, user: web.user, prepared, key, id, random, signal };
+    const context = { ...state.common, user: web.user, prepared, key, id, random, signal };
     const result = await strict.run(async () =>
-      actions[action]!({ ...given, http, nodes, sql: sqlAt(), session: await sessions.of(call) }),
+      actions[action]!({ ...context, http, nodes, sql: sqlAt(), session: await sessions.of(call) }),
     );
     const error = isOperationError(result) ? result : reportedError(this.exchanges);
     if (error !== undefined) throw error;

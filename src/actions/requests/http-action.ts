@@ -1,9 +1,11 @@
 /**
- * An action that waits before one of its `http` requests.
+ * An action that is paused before one of its `http` requests, so that an exploration can send that
+ * request many times.
  *
- * A function cannot be forked, so `send` replays it: it calls it again, serves its earlier requests
- * and queries from memory, and gives it the response to the captured request. What it does next
- * shows whether that was a refusal. If the replay takes another path, only the status counts.
+ * The original call of the action stays paused, and its request is captured. Only the action's code
+ * can say whether a response is a refusal, but a paused function cannot be forked. So `send`
+ * replays the action: it calls the function again, serves its earlier requests and queries from
+ * memory, and gives it the new response. If the replay takes another path, only the status counts.
  */
 import { present } from '../../core/data/present.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
@@ -17,14 +19,16 @@ import { type ActionScope, Execution, isolated, type Received, sourceOf } from '
 import { replyOf, timedOut } from './reply.ts';
 import { within } from './within.ts';
 
-/** A replay would make these calls again. */
+/** An action with these calls is not replayed, because a replay would make them again. */
 const otherCalls = /\bfetch\(|\bsession(\.\w+)+\(/;
+/** The assertions of an action that reads the clock are ignored. */
 const clockReads = /\b(Date|performance)\.now\b|\bnew Date\(\)|\bhrtime\b/;
 
+/** What the replays of all actions have shown. */
 export interface Replays {
-  /** The requests whose response has been given to two executions. */
+  /** The requests whose response has been given to two executions, as `action.index`. */
   readonly tested: Set<string>;
-  /** The actions that then behaved differently. */
+  /** The actions whose two executions then behaved differently. Their replays are not trusted. */
   readonly stateful: Set<string>;
 }
 
@@ -32,10 +36,12 @@ export class HttpAction implements PausedAction {
   line: string | undefined;
   isRead = false;
   readonly #scope: ActionScope;
-  readonly #start: ActionScope;
+  /** A copy of the scope from before the action ran. Each replay starts from it. */
+  readonly #initialScope: ActionScope;
   readonly #source: string;
   readonly #replays: Replays;
   readonly #original: Execution;
+  /** The responses to the original's earlier requests, and the results of its queries. */
   readonly #responses: Received[] = [];
   readonly #queries: Promise<unknown[]>[] = [];
   readonly #performed = new WeakMap<Reply, PerformedAction>();
@@ -43,7 +49,7 @@ export class HttpAction implements PausedAction {
 
   constructor(scope: ActionScope, replays: Replays) {
     this.#scope = scope;
-    this.#start = isolated(scope);
+    this.#initialScope = isolated(scope);
     this.#source = sourceOf(scope);
     this.#replays = replays;
     this.#original = new Execution(scope, async (query) => {
@@ -75,14 +81,14 @@ export class HttpAction implements PausedAction {
     if (isTrusted) replay.throwIfBuggy();
     const assertion = isTrusted && !clockReads.test(this.#source) ? replay.assertion : undefined;
     const reply = { ...replyOf(this.line!, received, index, replay), ...present({ assertion }) };
-    // Later ones are trials, where a 401 may come from a failed lookup of the session.
+    // Only the first send counts. In a trial, a 401 may come from a failed lookup of the session.
     if (!this.#wasSent && reply.status === '401') this.#scope.web.isExpired = true;
     this.#wasSent = true;
     this.#performed.set(reply, { ...(isTrusted ? replay : this.#original).performed(), node });
     return reply;
   }
 
-  /** A polled read counts once, so that the later requests keep their numbers. */
+  /** Repeats of one read count as one request, so that polling does not renumber later requests. */
   async advance(timeoutMs: number): Promise<Reply> {
     const { state, call } = this.#scope;
     const original = this.#original;
@@ -107,45 +113,51 @@ export class HttpAction implements PausedAction {
     return (reply && this.#performed.get(reply)) ?? this.#original.performed();
   }
 
-  /** On a new connection: an idle one may have been closed after a 500 or a restart. */
+  /** Uses a new connection, because an idle one may have been closed after a 500 or a restart. */
   async #transmit(timeoutMs: number, node: NodeId): Promise<Received> {
     const { state, run } = this.#scope;
     const connections = new HttpConnections(run.nodes[node], state.surroundings);
     const request = this.#original.requests[this.#responses.length]!;
     let cookies: Received['cookies'] = [];
     try {
-      const sent = connections.transmit(request, (...given) => (cookies = given), run);
+      const sent = connections.transmit(request, (...received) => (cookies = received), run);
       return { response: (await within(run, timeoutMs, sent)) ?? timedOut, cookies };
     } finally {
       connections.close();
     }
   }
 
-  /** A new execution that waits at this request. A query that is not in memory stops it. */
+  /**
+   * Runs the action again up to this request. Resolves to undefined if it takes another path, or
+   * sends a query that the original did not.
+   */
   async #replay(index: number): Promise<Execution | undefined> {
     if (otherCalls.test(this.#source)) return undefined;
     const queries = [...this.#queries];
     const recall = () => queries.shift()?.then(copyOf) ?? new Promise<never>(() => {});
-    const replay = new Execution(isolated(this.#start), recall);
-    for (let at = 0; await replay.reaches(at); at++) {
-      if (replay.requests[at]!.method !== this.#original.requests[at]!.method) break;
-      if (at === index) return replay;
-      await this.#feed(replay, at, this.#responses[at]!);
+    const replay = new Execution(isolated(this.#initialScope), recall);
+    for (let position = 0; await replay.reaches(position); position++) {
+      if (replay.requests[position]!.method !== this.#original.requests[position]!.method) break;
+      if (position === index) return replay;
+      await this.#feed(replay, position, this.#responses[position]!);
     }
     replay[Symbol.dispose]();
     return undefined;
   }
 
-  /** Resolves to whether the replay has made exactly the captured requests. */
+  /** Gives a replay its response. Resolves to whether it has made exactly the captured requests. */
   async #feed(replay: Execution, index: number, received: Received): Promise<boolean> {
     const textsOf = ({ requests }: Execution) => requests.slice(0, index + 1).map(textOf);
     const captured = textsOf(this.#original);
     const replayed = textsOf(replay);
     await replay.respond(index, translated(received, captured, replayed));
-    return captured.every((text, at) => text === replayed[at]);
+    return captured.every((text, position) => text === replayed[position]);
   }
 
-  /** `assert(!seen.has(seat)); seen.add(seat)` fails in a replay, whatever the service does. */
+  /**
+   * Detects an action that keeps state between calls, by giving it the same response again.
+   * `assert(!seen.has(seat)); seen.add(seat)` fails in a replay, whatever the service does.
+   */
   async #testReplay(first: Execution, index: number, received: Received): Promise<void> {
     const { action } = this.#scope.call;
     const name = `${action}.${index}`;

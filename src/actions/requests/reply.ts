@@ -1,4 +1,7 @@
-/** Classifies a response by its status, and by what the action did with it. */
+/**
+ * Classifies a response for an exploration, by its status and by what the action did with it. A 200
+ * counts as refused if the action then calls `fail`.
+ */
 import type { Reply } from '../../core/model/explore.ts';
 import { withErrors } from '../exchange.ts';
 import { reportsErrors } from '../http-body.ts';
@@ -6,7 +9,7 @@ import type { Execution, Received } from './execution.ts';
 
 export const timedOut = new Error('timeout');
 
-/** `seenBy` is an execution that has received this response to its request `index`. */
+/** `seenBy` is an execution of the action that got this response to its request number `index`. */
 export function replyOf(
   line: string,
   { response }: Received,
@@ -27,7 +30,7 @@ export function replyOf(
   return { outcome: hasFailed || status !== code ? 'failed' : 'accepted', status };
 }
 
-/** For an action that counts as one request. */
+/** The reply of an action that counts as one request. */
 export function replyOfWhole({ ending, assertion }: Execution): Reply {
   if (ending === undefined) return { outcome: 'timeout', status: 'no reply' };
   if (assertion !== undefined) return { outcome: 'accepted', status: 'ok', assertion };
@@ -36,6 +39,6 @@ export function replyOfWhole({ ending, assertion }: Execution): Reply {
   return { outcome: error.type === 'fail' ? 'refused' : 'failed', status: reasonOf(error) };
 }
 
-/** Statuses are compared between trials, in which generated ids differ. */
+/** Masks words with digits, because statuses are compared between trials, whose ids differ. */
 const reasonOf = ({ message }: Error): string =>
   message.replaceAll(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));

@@ -1,4 +1,7 @@
-/** A workload of actions, as the single requests that `dsp explore` sends. */
+/**
+ * Presents a workload of actions as the single requests that `dsp explore` sends. The `Requests`
+ * interface documents each method.
+ */
 import type { Key } from '../../core/history/entry.ts';
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Inspection } from '../../core/seams/inspection.ts';
@@ -15,7 +18,7 @@ import { replyOfWhole } from './reply.ts';
 import { SystemSessions } from './system-sessions.ts';
 import { runWhole, wholeAction } from './whole-action.ts';
 
-/** For an action that ended before its first request in the warm-up. */
+/** Detects `http` in the source of an action that sent no request during the warm-up. */
 const httpCalls = /\bhttp\.(get|delete|post|put|patch|send|graphql)\b/;
 
 export class ActionRequests implements Requests {
@@ -49,7 +52,7 @@ export class ActionRequests implements Requests {
   async ready(call: ActionCall): Promise<void> {
     const { definition } = this.#state;
     const { clientNodes } = this.#run;
-    // Not left to the checks: the reset after each trial would undo their login.
+    // The checks cannot log in by themselves: the reset after each trial would undo their login.
     if (hasCheckFunctions(definition) || typeof definition.explore?.settled === 'function')
       for (const node of clientNodes) await this.#state.logIn(ownClient, node);
     else if (definition.prepare) await this.#state.logIn(ownClient, clientNodes[0]!);
@@ -70,10 +73,11 @@ export class ActionRequests implements Requests {
     const { exchanges, ending } = execution;
     if (exchanges.length === 0)
       return [{ status: replyOfWhole(execution).status, body: ending?.result ?? null }];
-    // How often an action polls depends on timing.
+    // How often an action polls depends on timing, so only the last of equal GETs is kept.
     return exchanges
       .filter(
-        ({ request }, at) => !request.startsWith('GET ') || request !== exchanges[at + 1]?.request,
+        ({ request }, index) =>
+          !request.startsWith('GET ') || request !== exchanges[index + 1]?.request,
       )
       .map(({ reply, response }) => ({ status: reply, body: response?.body ?? null }));
   }
@@ -89,6 +93,7 @@ export class ActionRequests implements Requests {
       prepared.clear();
       for (const [key, value] of keys) prepared.set(key, copyOf(value));
       sessions.clear();
+      // If the clients have logged out since the checkpoint, their old sessions must not return.
       if (logOuts === this.#logOuts)
         for (const [name, web, copy] of saved) sessions.set(name, web.copyFrom(copy));
     };

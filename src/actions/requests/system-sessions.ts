@@ -1,4 +1,6 @@
-/** What the system's `connect` has returned, for each client and node of an exploration. */
+/**
+ * Keeps the sessions from the system's `connect`, one for each client and node of an exploration.
+ */
 import type { ActionCall } from '../../core/seams/requests.ts';
 import type { Session } from '../../core/seams/system.ts';
 import type { WorkloadRunContext } from '../../core/seams/workload.ts';
@@ -12,6 +14,7 @@ export class SystemSessions {
     this.#run = run;
   }
 
+  /** Returns the call's session. It connects again if the old one has closed or failed to open. */
   async of(call: ActionCall): Promise<Session> {
     const name = nameOf(call);
     const old = await this.#open.get(name)?.catch(() => ({ isOpen: false }));
@@ -23,7 +26,7 @@ export class SystemSessions {
     return this.#open.get(name)!;
   }
 
-  /** Without a call, closes all. */
+  /** Closes the call's session, or all sessions if no call is given. */
   close(call?: ActionCall): void {
     for (const [name, session] of this.#open) {
       if (call !== undefined && name !== nameOf(call)) continue;

@@ -1,4 +1,7 @@
-/** Runs an action without stops. One that does not use `http` counts as a single request. */
+/**
+ * Runs an action from start to end, without pausing it. An exploration does that with read-only
+ * actions, and with actions that do not use `http`, which count as a single request.
+ */
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Reply } from '../../core/model/explore.ts';
 import type { PausedAction } from '../../core/seams/requests.ts';
@@ -8,29 +11,31 @@ import { replyOfWhole } from './reply.ts';
 export async function runWhole(scope: ActionScope, timeoutMs: number): Promise<Execution> {
   using execution = new Execution(scope);
   await execution.reaches(Infinity, timeoutMs);
+  // After an unknown outcome the session may still be busy, so the next call gets a new one.
   if (execution.performed().outcome === 'info') scope.sessions.close(scope.call);
   execution.throwIfBuggy();
   return execution;
 }
 
+/** Presents the whole action as one request. Each `send` calls the action again. */
 export function wholeAction(scope: ActionScope): PausedAction {
   const { call } = scope;
   const performed = new WeakMap<object, PerformedAction>();
-  let final: Reply | undefined;
-  const perform = async (given: ActionScope, timeoutMs: number): Promise<Reply> => {
-    const execution = await runWhole(given, timeoutMs);
+  let finalReply: Reply | undefined;
+  const perform = async (actionScope: ActionScope, timeoutMs: number): Promise<Reply> => {
+    const execution = await runWhole(actionScope, timeoutMs);
     const reply = replyOfWhole(execution);
     performed.set(reply, execution.performed());
     return reply;
   };
   return {
     get line() {
-      return final === undefined ? call.action : undefined;
+      return finalReply === undefined ? call.action : undefined;
     },
     isRead: false,
     send: (timeoutMs, node = call.node) =>
       perform({ ...isolated(scope), call: { ...call, node } }, timeoutMs),
-    advance: async (timeoutMs) => (final = await perform(scope, timeoutMs)),
-    performed: (reply = final) => (reply && performed.get(reply)) ?? unfinished(scope),
+    advance: async (timeoutMs) => (finalReply = await perform(scope, timeoutMs)),
+    performed: (reply = finalReply) => (reply && performed.get(reply)) ?? unfinished(scope),
   };
 }

@@ -1,8 +1,8 @@
-/** Limits the wait for code that may ignore its signal. */
+/** Puts a timeout on the wait for the user's code, which may ignore its abort signal. */
 import type { WorkloadRunContext } from '../../core/seams/workload.ts';
 import { nsPerMs } from '../../core/time.ts';
 
-/** Undefined after the timeout. Rejects when the run is interrupted. */
+/** Resolves to undefined after the timeout. Rejects when the run is interrupted. */
 export async function within<T>(
   { clock, signal }: WorkloadRunContext,
   timeoutMs: number,

@@ -1,9 +1,9 @@
-/** What the relay has recorded and the controller has not yet taken. */
+/** Buffers the exchanges that the relay has recorded, until the controller takes them. */
 import type { Exchange, UnreadLink } from '../../core/wire/exchange.ts';
 
-/** Beyond this, exchanges are left out: waiting for the controller would slow the service down. */
+/** Beyond this size, exchanges are dropped: waiting for the controller would slow the service. */
 const charsMax = 2 ** 24;
-/** About what the other fields of an exchange take. */
+/** The approximate size of an exchange without its text, parameters and result. */
 const overheadChars = 400;
 
 export class Backlog {
@@ -22,6 +22,7 @@ export class Backlog {
     this.#exchanges.push(exchange);
   }
 
+  /** Notes a link whose traffic is missing from the recording. */
   addUnread(link: UnreadLink): void {
     if (this.isRecording) this.#unread.set(`${link.from} ${link.to} ${link.reason}`, link);
   }

@@ -1,9 +1,12 @@
-/** Decides which messages are late; for real and for simulated connections. */
+/**
+ * The fault that delays single messages, for both real and simulated connections. In each affected
+ * direction it delays one message, and the next one no sooner than twice the delay after that.
+ */
 import { type HostPair, linkName } from '../../core/model/ids.ts';
 import type { LateTotals } from '../../core/seams/connections.ts';
 
 export class LateMessages {
-  /** By direction, from when on the next message is late. */
+  /** By direction, the time from which the next message is delayed. */
   #dueMs = new Map<string, number>();
   #delayMs = 0;
   #lastArrivalMs = 0;
@@ -22,7 +25,7 @@ export class LateMessages {
     this.#delayMs = delayMs;
   }
 
-  /** How late a message is that is sent now; 0 for most. */
+  /** Returns the delay of a message that is sent now, which is 0 for most, and counts it. */
   delayMsOf(pair: HostPair, nowMs: number): number {
     const name = linkName(pair);
     if (nowMs < (this.#dueMs.get(name) ?? Infinity)) return 0;
@@ -32,6 +35,7 @@ export class LateMessages {
     return this.#delayMs;
   }
 
+  /** Ends the fault. `pendingMs` is the time until the last delayed message arrives. */
   stop(nowMs: number): LateTotals {
     const count = this.#count;
     this.#dueMs.clear();

@@ -14,39 +14,42 @@ import { resetSocket } from '../links/reset-socket.ts';
 import { tlsRequestBytes, tlsRequestIn } from '../../core/protocols/mysql/session.ts';
 import { TlsFailures, type TlsOutcome } from './tls-failures.ts';
 
+/** The relay's two sockets for one connection: to the client, and to the server. */
 export interface Ends {
   readonly sender: Socket;
   readonly receiver: Socket;
 }
 
-/** Takes over the connection. The sender already has `greeting`. */
-type Continue = (ends: Ends, greeting: Buffer) => void;
+/** Takes over the connection. The client has already received the server's `greeting`. */
+type Handover = (ends: Ends, greeting: Buffer) => void;
 
 /** A server that sends more before its client's first byte is not MySQL. */
 const greetingBytesMax = 4096;
-const sequenceAt = 3;
-const markAt = 4;
+/** Positions in a MySQL packet: its sequence number, and the byte that marks an error. */
+const sequenceOffset = 3;
+const markOffset = 4;
 const errorMark = 0xff;
 
 export class MysqlTls {
   readonly failures = new TlsFailures();
   #contexts: { readonly asServer: SecureContext; readonly asClient: SecureContext } | undefined;
 
-  accept(link: Link, ends: Ends, next: Continue): void {
-    untilLogin(ends, (greeting, sent) => {
+  /** Calls `next` with sockets that carry plain text, whether or not the client asks for TLS. */
+  accept(link: Link, ends: Ends, next: Handover): void {
+    relayGreeting(ends, (greeting, sent) => {
       const decrypts = tlsRequestIn(sent) === true && !ends.receiver.destroyed;
       const unread = decrypts ? sent.subarray(tlsRequestBytes) : sent;
       if (unread.length > 0) ends.sender.unshift(unread);
       if (decrypts) {
         ends.receiver.write(sent.subarray(0, tlsRequestBytes));
-        return next(this.#decrypted(link, ends), greeting);
+        return next(this.#decrypt(link, ends), greeting);
       }
       next(ends, greeting);
       ends.sender.resume();
     });
   }
 
-  #decrypted(link: Link, ends: Ends): Ends {
+  #decrypt(link: Link, ends: Ends): Ends {
     const { asServer, asClient } = (this.#contexts ??= {
       // Without the id, a server that asks for certificates fails clients that resume a session.
       asServer: createSecureContext({ ...selfSigned(), sessionIdContext: 'dsp' }),
@@ -69,7 +72,10 @@ export class MysqlTls {
   }
 }
 
-/** Undefined if the server ends the connection for a reason that has nothing to do with TLS. */
+/**
+ * Watches a connection until it shows whether the client accepts the relay's TLS. Resolves to
+ * undefined if the server ends the connection for a reason that has nothing to do with TLS.
+ */
 function outcomeOf(sender: TLSSocket, receiver: TLSSocket): Promise<TlsOutcome | undefined> {
   return new Promise((resolve) => {
     let hasSentLogin = false;
@@ -78,13 +84,14 @@ function outcomeOf(sender: TLSSocket, receiver: TLSSocket): Promise<TlsOutcome |
       resolve({ type: hasSentLogin ? 'closed-after-login' : 'closed-before-login' });
     const fromSender = (packet: Buffer): void => {
       hasSentLogin = true;
-      if (packet[sequenceAt] !== 0) return;
+      // The sequence number restarts at 0 with the first command after the login.
+      if (packet[sequenceOffset] !== 0) return;
       resolve({ type: 'sent-command' });
       sender.off('data', fromSender);
       receiver.off('data', fromReceiver);
     };
     const fromReceiver = (packet: Buffer): void => {
-      if (packet[markAt] !== errorMark) return;
+      if (packet[markOffset] !== errorMark) return;
       if (sender.getPeerX509Certificate() === undefined) resolve(undefined);
       else fail("the server refused a login without the client's certificate");
     };
@@ -95,12 +102,15 @@ function outcomeOf(sender: TLSSocket, receiver: TLSSocket): Promise<TlsOutcome |
   });
 }
 
-/** An alert or a mismatch of versions, as opposed to a lost connection. */
+/** Whether the error is a TLS alert or a mismatch of versions, and not a lost connection. */
 const isTlsError = (error: NodeJS.ErrnoException): error is Error & { reason: string } =>
   /^ERR_SSL_(?!UNEXPECTED_EOF)/.test(error.code ?? '');
 
-/** Relays the greeting, until the client's bytes show whether it asks for TLS. Then pauses it. */
-function untilLogin(
+/**
+ * Relays the server's greeting until the client's first bytes show whether it asks for TLS. Then
+ * pauses the client's socket, and calls `done` with the bytes of both sides.
+ */
+function relayGreeting(
   { sender, receiver }: Ends,
   done: (greeting: Buffer, sent: Buffer) => void,
 ): void {
@@ -130,7 +140,7 @@ function untilLogin(
   receiver.on('error', () => isOver || resetSocket(sender));
 }
 
-/** Node.js can reset only a TCP socket. */
+/** Node.js can reset only a TCP socket, so this makes the TLS socket reset the one below it. */
 function withReset(secure: TLSSocket, plain: Socket): Socket {
   secure.resetAndDestroy = () => {
     resetSocket(plain);

@@ -1,20 +1,23 @@
 /**
- * Holds on real links. A request with hundreds of statements would collect many holds, and also
- * wait for those of the transactions whose locks it needs. So all connections share one ration: in
- * any period, the holds add up to at most a fifth of it, plus twice the longest hold.
+ * Limits how long the relay holds statements to widen races under load. A request with hundreds of
+ * statements would collect many holds, and also wait for those of the transactions whose locks it
+ * needs. So all connections share one token bucket: in any period, the holds add up to at most a
+ * fifth of it, plus twice the longest hold.
  */
 import { nsPerMs } from '../../core/time.ts';
 import { holdMsMax } from '../wire/holds.ts';
 import type { OpenExchange, Policy, RequestDecision } from '../wire/policy.ts';
 
-/** The time that earns one millisecond of holding. */
-const earningNs = 5 * nsPerMs;
+/** The bucket gains one millisecond of holding in this time. */
+const refillNsPerMs = 5 * nsPerMs;
 
 export class RationedHolds implements Policy {
   #policy: Policy | undefined;
   #msMax = 0;
-  #earnedAtNs = -Infinity;
+  /** The bucket is empty until this time. */
+  #nextHoldAtNs = -Infinity;
 
+  /** `policy` chooses the statements to hold, and `msMax` limits each hold. */
   use(policy: Policy, msMax: number): void {
     this.#policy = policy;
     this.#msMax = Math.min(msMax, holdMsMax);
@@ -22,10 +25,11 @@ export class RationedHolds implements Policy {
 
   request(request: OpenExchange): RequestDecision | undefined {
     const nowNs = request.exchange.arrivedNs;
-    const wanted = nowNs < this.#earnedAtNs ? undefined : this.#policy?.request?.(request);
+    const wanted = nowNs < this.#nextHoldAtNs ? undefined : this.#policy?.request?.(request);
     if (wanted === undefined) return undefined;
     const ms = Math.min(wanted.ms, this.#msMax);
-    this.#earnedAtNs = Math.max(this.#earnedAtNs, nowNs - this.#msMax * earningNs) + ms * earningNs;
+    this.#nextHoldAtNs =
+      Math.max(this.#nextHoldAtNs, nowNs - this.#msMax * refillNsPerMs) + ms * refillNsPerMs;
     return { kind: 'hold', ms };
   }
 }

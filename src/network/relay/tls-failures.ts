@@ -1,9 +1,9 @@
 /**
  * Decides whether a link's clients refuse the relay's TLS.
  *
- * Only some clients say so, with an alert. Others check the certificate after the handshake, or
- * after the login, and just close the connection. A client that is killed does the same, so such
- * a close counts only on a link that has never worked, or if it keeps happening.
+ * Only some clients send a TLS alert. Others check the certificate after the handshake, or after
+ * the login, and just close the connection. A client that is killed does the same, so such a close
+ * counts only on a link that has never worked, or if it keeps happening.
  */
 import { type Link, linkName } from '../../core/model/ids.ts';
 
@@ -12,7 +12,7 @@ export interface TlsFailure {
   readonly reason: string;
 }
 
-/** The first of these events on a connection. */
+/** How the start of a connection went: the first of these events to occur on it. */
 export type TlsOutcome =
   | { readonly type: 'sent-command' | 'closed-before-login' | 'closed-after-login' }
   | { readonly type: 'failed'; readonly reason: string };
@@ -20,7 +20,7 @@ export type TlsOutcome =
 interface LinkRecord {
   readonly link: Link;
   hasWorked: boolean;
-  /** Since the last connection that worked. */
+  /** The number of suspicious closes since the last connection that worked. */
   closes: number;
   reason?: string;
 }
