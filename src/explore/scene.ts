@@ -35,7 +35,7 @@ export interface Manner {
 const transactionPatienceMs = 2000;
 const settledPollMs = 10;
 
-export class Scene {
+export class PreparedRequests {
   readonly cast: Cast;
   readonly unread = new Set<string>();
   readonly #context: ExploreContext;

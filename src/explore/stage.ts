@@ -3,7 +3,7 @@ import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor } from '../core/model/explore.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
-import { Scene, settle } from './scene.ts';
+import { PreparedRequests, settle } from './scene.ts';
 import { orGiveUp } from './seams.ts';
 
 /** How a client gets to one request. */
@@ -40,7 +40,10 @@ export class Stage {
   }
 
   /** Resolves to undefined if an action ends before it gets to its request. */
-  async play<T>(setting: Setting, work: (scene: Scene) => Promise<T>): Promise<T | undefined> {
+  async play<T>(
+    setting: Setting,
+    work: (scene: PreparedRequests) => Promise<T>,
+  ): Promise<T | undefined> {
     const { requests, instances, warmUp, boundMs } = this.#context;
     const { routes, isDuplicate, fillsCaches, quietMs } = setting;
     const number = this.#scenes++;
@@ -75,7 +78,7 @@ export class Stage {
       for (const call of fillsCaches ? readers : [])
         await this.#settled(() => requests.read(call, boundMs));
       const actors = actions.map((action, actor) => ({ action, node: nodeOf(actor) }));
-      const scene = new Scene(this.#context, { actors, earlier, readers, quietMs });
+      const scene = new PreparedRequests(this.#context, { actors, earlier, readers, quietMs });
       return this.#undoing(() => work(scene));
     });
   }

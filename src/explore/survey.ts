@@ -6,7 +6,7 @@ import { nsPerMs } from '../core/time.ts';
 import type { ExploreContext } from './context.ts';
 import { regularStatements } from './disturbances.ts';
 import { accessBy, bareName, changedPlaces, type Schema } from './footprint.ts';
-import { type Scene, settle } from './scene.ts';
+import { type PreparedRequests, settle } from './scene.ts';
 import { requestsMax, type Route, type Stage } from './stage.ts';
 
 export interface Surveyed extends Route {
@@ -87,7 +87,7 @@ export const isReading = (request: Surveyed): boolean =>
     request.observed.statements.every((each) => accessBy(each).kind !== 'write'));
 
 async function surveyRequest(
-  scene: Scene,
+  scene: PreparedRequests,
   { requests }: ExploreContext,
   schema: Schema,
 ): Promise<Omit<Surveyed, 'id' | keyof Route>> {

@@ -13,7 +13,7 @@ import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import { changedPlaces, type Schema } from './footprint.ts';
-import type { Manner, Scene } from './scene.ts';
+import type { Manner, PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
@@ -34,13 +34,13 @@ export class Trials {
   readonly references: References;
   readonly oracle: Oracle;
   readonly #context: ExploreContext;
-  readonly #scene: Scene;
+  readonly #scene: PreparedRequests;
   readonly #subject: Subject;
   readonly #everyone: readonly Actor[];
 
   static async open(
     context: ExploreContext,
-    scene: Scene,
+    scene: PreparedRequests,
     { id, requests }: PlannedSubject,
     schema: Schema,
   ): Promise<Trials> {
@@ -71,7 +71,7 @@ export class Trials {
 
   private constructor(
     context: ExploreContext,
-    scene: Scene,
+    scene: PreparedRequests,
     subject: Subject,
     references: References,
   ) {
@@ -188,7 +188,7 @@ const withOnlyCalls = (observed: Observation): Observation => ({
 });
 
 async function referencesOf(
-  scene: Scene,
+  scene: PreparedRequests,
 ): Promise<Pick<References, 'nothing' | 'alone' | 'serial' | 'later'>> {
   const run = async (order: readonly Actor[], manner?: Manner) =>
     (await scene.execute(order, manner)).observed;

@@ -4,7 +4,7 @@ import type { Disturbance } from '../core/model/explore.ts';
 import type { Agenda } from './agenda.ts';
 import type { ExploreContext } from './context.ts';
 import type { Schema } from './footprint.ts';
-import type { Scene } from './scene.ts';
+import type { PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { Stage } from './stage.ts';
 import { isDamaging, type Outcome, Trials } from './trials.ts';
@@ -97,7 +97,7 @@ export class Visit {
     return 'done';
   }
 
-  async #work(scene: Scene): Promise<Ending> {
+  async #work(scene: PreparedRequests): Promise<Ending> {
     const { context, schema, known, isOverdue } = this.#shared;
     const trials = await Trials.open(context, scene, this.#agenda.subject, schema);
     this.#hasReferences = true;
