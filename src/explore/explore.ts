@@ -4,7 +4,7 @@ import { blindSpotsOf } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { Schema } from './footprint.ts';
 import { Unexplorable } from './seams.ts';
-import { Stage } from './stage.ts';
+import { RequestPreparer } from './stage.ts';
 import { namesAction, selected, subjectsOf } from './subjects.ts';
 import { isReading, surveyAction, type Surveyed, watchIdle } from './survey.ts';
 import { type Exploration, Visit } from './visit.ts';
@@ -14,7 +14,7 @@ export const explore = (context: ExploreContext): Promise<void> => new Explorer(
 
 class Explorer {
   readonly #context: ExploreContext;
-  readonly #stage: Stage;
+  readonly #stage: RequestPreparer;
   readonly #startMs = performance.now();
   readonly #doubts = new Set<string>();
   readonly #surveyed: Surveyed[] = [];
@@ -23,7 +23,7 @@ class Explorer {
 
   constructor(context: ExploreContext) {
     this.#context = context;
-    this.#stage = new Stage(context);
+    this.#stage = new RequestPreparer(context);
   }
 
   async run(): Promise<void> {

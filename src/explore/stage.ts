@@ -7,7 +7,7 @@ import { PreparedRequests, settle } from './scene.ts';
 import { orGiveUp } from './seams.ts';
 
 /** How a client gets to one request. */
-export interface Route {
+export interface RequestPath {
   /** The actions that it needs first, as `cancel` needs `buy`. */
   readonly after: readonly string[];
   readonly action: string;
@@ -15,8 +15,8 @@ export interface Route {
   readonly index: number;
 }
 
-export interface Setting {
-  readonly routes: readonly Route[];
+export interface RequestSetup {
+  readonly routes: readonly RequestPath[];
   readonly isDuplicate?: boolean;
   readonly readers: readonly string[];
   /** Whether the readers also run beforehand, so that a cache has something to invalidate. */
@@ -29,7 +29,7 @@ export const requestsMax = 50;
 /** A service may remember ids, so each scene has new ones. This step keeps `id % n` for small n. */
 const idStep = 120;
 
-export class Stage {
+export class RequestPreparer {
   /** The silence after which the service has finished any of its requests. */
   quietMs = 25;
   readonly #context: ExploreContext;
@@ -40,8 +40,8 @@ export class Stage {
   }
 
   /** Resolves to undefined if an action ends before it gets to its request. */
-  async play<T>(
-    setting: Setting,
+  async withPreparedRequests<T>(
+    setting: RequestSetup,
     work: (scene: PreparedRequests) => Promise<T>,
   ): Promise<T | undefined> {
     const { requests, instances, warmUp, boundMs } = this.#context;

@@ -7,9 +7,9 @@ import type { ExploreContext } from './context.ts';
 import { regularStatements } from './disturbances.ts';
 import { accessBy, bareName, changedPlaces, type Schema } from './footprint.ts';
 import { type PreparedRequests, settle } from './scene.ts';
-import { requestsMax, type Route, type Stage } from './stage.ts';
+import { requestsMax, type RequestPath, type RequestPreparer } from './stage.ts';
 
-export interface Surveyed extends Route {
+export interface Surveyed extends RequestPath {
   readonly id: string;
   readonly line: string;
   readonly isRead: boolean;
@@ -47,7 +47,7 @@ export async function watchIdle(context: ExploreContext): Promise<string[]> {
 export async function surveyAction(
   action: string,
   context: ExploreContext,
-  stage: Stage,
+  stage: RequestPreparer,
   schema: Schema,
 ): Promise<Surveyed[]> {
   const { actions } = context.requests;
@@ -59,7 +59,9 @@ export async function surveyAction(
     for (let index = 0; index < requestsMax; index++) {
       const route = { after, action, index };
       const setting = { routes: [route], readers: [], fillsCaches: false, quietMs: 0 };
-      const request = await stage.play(setting, (scene) => surveyRequest(scene, context, schema));
+      const request = await stage.withPreparedRequests(setting, (scene) =>
+        surveyRequest(scene, context, schema),
+      );
       if (request === undefined) break;
       stage.quietMs = Math.max(stage.quietMs, request.quietMs);
       found.push({ ...route, ...request });
@@ -90,7 +92,7 @@ async function surveyRequest(
   scene: PreparedRequests,
   { requests }: ExploreContext,
   schema: Schema,
-): Promise<Omit<Surveyed, 'id' | keyof Route>> {
+): Promise<Omit<Surveyed, 'id' | keyof RequestPath>> {
   const { line, isRead } = scene.cast.actors[0]!.action;
   const manner = { isBrief: true, quietMs: quietMs.backgroundWork } as const;
   const ignored = new Set(schema.ignore.map(bareName));

@@ -6,13 +6,13 @@ import type { ExploreContext } from './context.ts';
 import type { Schema } from './footprint.ts';
 import type { PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
-import type { Stage } from './stage.ts';
+import type { RequestPreparer } from './stage.ts';
 import { isDamaging, type Outcome, Trials } from './trials.ts';
 
 /** What the visits of all subjects share. */
 export interface Exploration {
   readonly context: ExploreContext;
-  readonly stage: Stage;
+  readonly stage: RequestPreparer;
   readonly schema: Schema;
   readonly readers: readonly string[];
   /** The keys of the differences that have been reported. */
@@ -85,7 +85,7 @@ export class Visit {
     const quietMs = Math.max(...requests.map((each) => each.quietMs));
     const fillsCaches = !requests.some(({ isRead }) => isRead);
     const setting = { routes, isDuplicate, readers, fillsCaches, quietMs };
-    const ending = await stage.play(setting, (scene) =>
+    const ending = await stage.withPreparedRequests(setting, (scene) =>
       this.#work(scene).finally(() => {
         for (const link of scene.unread) doubt(id, 'unread-link', unreadLink(link));
       }),
