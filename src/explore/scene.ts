@@ -9,7 +9,7 @@ import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
 import { orGiveUp } from './seams.ts';
 
-export interface Cast {
+export interface Participants {
   /** By actor. A duplicate is the same action twice. */
   readonly actors: readonly { readonly action: PausedAction; readonly node: NodeId }[];
   /** The whole actions that the state includes. */
@@ -36,24 +36,24 @@ const transactionPatienceMs = 2000;
 const settledPollMs = 10;
 
 export class PreparedRequests {
-  readonly cast: Cast;
+  readonly participants: Participants;
   readonly unread = new Set<string>();
   readonly #context: ExploreContext;
   readonly #usualMs: number[] = [];
 
-  constructor(context: ExploreContext, cast: Cast) {
+  constructor(context: ExploreContext, cast: Participants) {
     this.#context = context;
-    this.cast = cast;
+    this.participants = cast;
   }
 
   /** Sends these actors' requests one after the other, or as the race says. */
   async execute(order: readonly Actor[], manner: Manner = {}): Promise<Execution> {
     const { state, scheduler, takeCrash, signal } = this.#context;
-    const { disturbance, quietMs = this.cast.quietMs } = manner;
+    const { disturbance, quietMs = this.participants.quietMs } = manner;
     signal.throwIfAborted();
     if (!manner.continues) await state.reset();
     await scheduler.begin(disturbance);
-    const replies = this.cast.actors.map((): Reply | null => null);
+    const replies = this.participants.actors.map((): Reply | null => null);
     let isSettled = true;
     for (const together of disturbance?.kind === 'race' ? [order] : order.map((each) => [each])) {
       const got = await this.#send(together, disturbance === undefined);
@@ -81,7 +81,10 @@ export class PreparedRequests {
     const { scheduler, boundMs } = this.#context;
     const startMs = performance.now();
     const senders = actors.map((actor) => {
-      const [{ action, node }, usualMs = 0] = [this.cast.actors[actor]!, this.#usualMs[actor]];
+      const [{ action, node }, usualMs = 0] = [
+        this.participants.actors[actor]!,
+        this.#usualMs[actor],
+      ];
       return { actor, node, usualMs, send: () => action.send(boundMs + 10 * usualMs, node) };
     });
     const replies = await scheduler.send(senders);
@@ -95,7 +98,7 @@ export class PreparedRequests {
     isBrief: boolean,
   ): Promise<Pick<Observation, 'rows' | 'reads' | 'broken'>> {
     const { state, requests, boundMs } = this.#context;
-    const { readers, earlier } = this.cast;
+    const { readers, earlier } = this.participants;
     const rows = await state.changes();
     if (isBrief) return { rows, reads: {}, broken: {} };
     // What a read writes, such as a counter of views, must not show in a later look at the rows.
@@ -112,7 +115,7 @@ export class PreparedRequests {
 
   /** A request and its duplicate are one action, which succeeded if either of them did. */
   #performed(replies: Observation['replies']): PerformedAction[] {
-    const actions = this.cast.actors.map(({ action }) => action);
+    const actions = this.participants.actors.map(({ action }) => action);
     return [...new Set(actions)].map((action) => {
       const own = replies
         .filter((_, actor) => actions[actor] === action)

@@ -93,7 +93,7 @@ async function surveyRequest(
   { requests }: ExploreContext,
   schema: Schema,
 ): Promise<Omit<Surveyed, 'id' | keyof RequestPath>> {
-  const { line, isRead } = scene.cast.actors[0]!.action;
+  const { line, isRead } = scene.participants.actors[0]!.action;
   const manner = { isBrief: true, quietMs: quietMs.backgroundWork } as const;
   const ignored = new Set(schema.ignore.map(bareName));
   const isWrite = (each: Statement): boolean => {

@@ -44,7 +44,7 @@ export class Trials {
     { id, requests }: PlannedSubject,
     schema: Schema,
   ): Promise<Trials> {
-    const named = scene.cast.actors.map(({ action: { line }, node }, actor) => {
+    const named = scene.participants.actors.map(({ action: { line }, node }, actor) => {
       const request = requests[actor]!;
       return { id: request.id, action: request.action, line: line!, node };
     });
@@ -192,7 +192,7 @@ async function referencesOf(
 ): Promise<Pick<References, 'nothing' | 'alone' | 'serial' | 'later'>> {
   const run = async (order: readonly Actor[], manner?: Manner) =>
     (await scene.execute(order, manner)).observed;
-  const actors = [...scene.cast.actors.keys()];
+  const actors = [...scene.participants.actors.keys()];
   const before = await run([]);
   const [alone, serial]: [Observation[][], Observation[][]] = [[], []];
   const later: Observation['replies'][] = [];
