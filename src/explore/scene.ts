@@ -19,11 +19,11 @@ export interface Participants {
   readonly quietMs: number;
 }
 
-export interface Execution extends Pick<GateTraffic, 'hasFired'> {
+export interface ExecutionResult extends Pick<GateTraffic, 'hasFired'> {
   readonly observed: Observation;
 }
 
-export interface Manner {
+export interface ExecuteOptions {
   readonly disturbance?: Disturbance;
   /** Continues from what the last execution left. */
   readonly continues?: true;
@@ -47,7 +47,7 @@ export class PreparedRequests {
   }
 
   /** Sends these actors' requests one after the other, or as the race says. */
-  async execute(order: readonly Actor[], manner: Manner = {}): Promise<Execution> {
+  async execute(order: readonly Actor[], manner: ExecuteOptions = {}): Promise<ExecutionResult> {
     const { state, scheduler, takeCrash, signal } = this.#context;
     const { disturbance, quietMs = this.participants.quietMs } = manner;
     signal.throwIfAborted();

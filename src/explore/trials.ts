@@ -13,7 +13,7 @@ import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import { changedPlaces, type Schema } from './footprint.ts';
-import type { Manner, PreparedRequests } from './scene.ts';
+import type { ExecuteOptions, PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
@@ -163,7 +163,7 @@ export class Trials {
     }
   }
 
-  async #undisturbed(manner: Manner): Promise<Observation> {
+  async #undisturbed(manner: ExecuteOptions): Promise<Observation> {
     return (await this.#scene.execute(this.#everyone, manner)).observed;
   }
 
@@ -190,7 +190,7 @@ const withOnlyCalls = (observed: Observation): Observation => ({
 async function referencesOf(
   scene: PreparedRequests,
 ): Promise<Pick<References, 'nothing' | 'alone' | 'serial' | 'later'>> {
-  const run = async (order: readonly Actor[], manner?: Manner) =>
+  const run = async (order: readonly Actor[], manner?: ExecuteOptions) =>
     (await scene.execute(order, manner)).observed;
   const actors = [...scene.participants.actors.keys()];
   const before = await run([]);
