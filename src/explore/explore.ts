@@ -7,7 +7,7 @@ import { Unexplorable } from './seams.ts';
 import { RequestPreparer } from './stage.ts';
 import { namesAction, selected, subjectsOf } from './subjects.ts';
 import { isReading, surveyAction, type Surveyed, watchIdle } from './survey.ts';
-import { type Exploration, Visit } from './visit.ts';
+import { type SharedExploration, SubjectRunner } from './visit.ts';
 
 /** Resolves also when it is interrupted, after recording what is left. */
 export const explore = (context: ExploreContext): Promise<void> => new Explorer(context).run();
@@ -42,7 +42,7 @@ class Explorer {
     });
   }
 
-  async #plan(): Promise<Exploration> {
+  async #plan(): Promise<SharedExploration> {
     const context = this.#context;
     const stage = this.#stage;
     const { requests, state, settings } = context;
@@ -81,7 +81,7 @@ class Explorer {
   }
 
   /** The first round makes the likeliest trials of every subject. */
-  async #visitAll(shared: Exploration): Promise<void> {
+  async #visitAll(shared: SharedExploration): Promise<void> {
     const open = new Set(this.#agendas);
     for (const isFirst of [true, false])
       for (const agenda of open) {
@@ -89,7 +89,7 @@ class Explorer {
         if (this.#isOverdue()) return;
         this.#showProgress(id);
         try {
-          await new Visit(shared, agenda, isFirst).run();
+          await new SubjectRunner(shared, agenda, isFirst).run();
           if (agenda.next(false) === undefined) open.delete(agenda);
         } catch (error) {
           this.#giveUp(id, error);

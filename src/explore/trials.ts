@@ -17,7 +17,7 @@ import type { ExecuteOptions, PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
-export interface Outcome {
+export interface TrialOutcome {
   readonly trial: Trial;
   /** Never a note. */
   readonly difference: Difference | undefined;
@@ -30,7 +30,7 @@ const pausesMs = [0, 50, 250, 1000];
 const repairMs = 400;
 const outsideState = 'it depends on state that dsp cannot reset, such as a cache in the service';
 
-export class Trials {
+export class TrialRunner {
   readonly references: References;
   readonly oracle: Oracle;
   readonly #context: ExploreContext;
@@ -43,14 +43,14 @@ export class Trials {
     scene: PreparedRequests,
     { id, requests }: PlannedSubject,
     schema: Schema,
-  ): Promise<Trials> {
+  ): Promise<TrialRunner> {
     const named = scene.participants.actors.map(({ action: { line }, node }, actor) => {
       const request = requests[actor]!;
       return { id: request.id, action: request.action, line: line!, node };
     });
     const isOpenEnded = requests.some((each) => each.isOpenEnded);
     const references = { ...(await referencesOf(scene)), ...schema, isOpenEnded };
-    const trials = new Trials(context, scene, { id, requests: named }, references);
+    const trials = new TrialRunner(context, scene, { id, requests: named }, references);
     const all = [...references.alone, ...references.serial].flat();
     if (all.some(({ isUnsettled }) => isUnsettled))
       throw new Unexplorable(
@@ -99,7 +99,7 @@ export class Trials {
     disturbance: Disturbance,
     known: ReadonlySet<string>,
     suspected?: Difference,
-  ): Promise<Outcome | undefined> {
+  ): Promise<TrialOutcome | undefined> {
     const observed = await this.#fire(disturbance);
     if (observed === undefined) return undefined;
     let trial: Trial = { disturbance, observed };

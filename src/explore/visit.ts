@@ -7,10 +7,10 @@ import type { Schema } from './footprint.ts';
 import type { PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { RequestPreparer } from './stage.ts';
-import { isDamaging, type Outcome, Trials } from './trials.ts';
+import { isDamaging, type TrialOutcome, TrialRunner } from './trials.ts';
 
 /** What the visits of all subjects share. */
-export interface Exploration {
+export interface SharedExploration {
   readonly context: ExploreContext;
   readonly stage: RequestPreparer;
   readonly schema: Schema;
@@ -34,14 +34,14 @@ const repetitionsMax = 3;
 /** A timer of the service may disturb the references, and a cold instance may do extra work. */
 const unstableScenesMax = 3;
 
-export class Visit {
-  readonly #shared: Exploration;
+export class SubjectRunner {
+  readonly #shared: SharedExploration;
   readonly #agenda: Agenda;
   readonly #isFirst: boolean;
   #suspicion: Suspicion | undefined;
   #hasReferences = false;
 
-  constructor(shared: Exploration, agenda: Agenda, isFirst: boolean) {
+  constructor(shared: SharedExploration, agenda: Agenda, isFirst: boolean) {
     this.#shared = shared;
     this.#agenda = agenda;
     this.#isFirst = isFirst;
@@ -99,7 +99,7 @@ export class Visit {
 
   async #work(scene: PreparedRequests): Promise<Ending> {
     const { context, schema, known, isOverdue } = this.#shared;
-    const trials = await Trials.open(context, scene, this.#agenda.subject, schema);
+    const trials = await TrialRunner.open(context, scene, this.#agenda.subject, schema);
     this.#hasReferences = true;
     this.#agenda.plan(trials.references);
     if (this.#suspicion !== undefined && (await this.#confirm(trials))) return 'restart';
@@ -116,7 +116,7 @@ export class Visit {
   }
 
   /** Resolves to whether a restart is needed. */
-  async #try(trials: Trials, disturbance: Disturbance): Promise<boolean> {
+  async #try(trials: TrialRunner, disturbance: Disturbance): Promise<boolean> {
     const { known, doubt, onTrial } = this.#shared;
     const { id } = this.#agenda.subject;
     let outcome = await trials.make(disturbance, known);
@@ -130,7 +130,7 @@ export class Visit {
       doubt(id, 'unsettled', 'explore.settled did not come true: raise --recovery-bound-seconds');
     // A timer of the service can cause a difference, so a warning must show twice in a row.
     for (let made = 0; outcome !== undefined; made++) {
-      const { trial, difference, isRepetition }: Outcome = outcome;
+      const { trial, difference, isRepetition }: TrialOutcome = outcome;
       if (isRepetition) this.#report(difference!);
       if (difference === undefined || known.has(difference.key)) return isDamaging(trial);
       if (difference.grade === 'violation' || isDamaging(trial)) {
@@ -145,7 +145,7 @@ export class Visit {
   }
 
   /** Resolves to whether another restart is needed. */
-  async #confirm(trials: Trials): Promise<boolean> {
+  async #confirm(trials: TrialRunner): Promise<boolean> {
     const { known, doubt } = this.#shared;
     const { difference: suspected, disturbance } = this.#suspicion!;
     this.#suspicion = undefined;
