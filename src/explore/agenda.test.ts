@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ExploreSettings, Observation, Statement } from '../core/model/explore.ts';
-import { Agenda } from './agenda.ts';
+import { TrialQueue } from './agenda.ts';
 import { blindSpotsOf } from './blind-spots.ts';
 import { selected, subjectsOf } from './subjects.ts';
 import type { Surveyed } from './survey.ts';
@@ -50,10 +50,10 @@ const request = (id: string, ...texts: string[]): Surveyed => ({
 });
 
 function trialsOf(requests: readonly Surveyed[], preemptions = 1): string[] {
-  const agenda = new Agenda({ id: '', requests, isDuplicate: true }, schema, preemptions);
+  const agenda = new TrialQueue({ id: '', requests, isDuplicate: true }, schema, preemptions);
   const raced = observationOf([...statementsOf(0, [read]), ...statementsOf(1, [read, write])]);
   const made: string[] = [];
-  for (let next; (next = agenda.next(false)); agenda.tick(raced))
+  for (let next; (next = agenda.peek(false)); agenda.markDone(raced))
     made.push(next.kind === 'race' ? next.switches.join(' | ') : `${next.kind} ${next.statement}`);
   expect(agenda.coverage).toMatchObject({ tried: made.length, planned: made.length });
   return made;
@@ -83,8 +83,8 @@ test('fails each statement, and loses only the replies that confirm a change', (
 
 test('a trial that did not fire is not counted as tried', () => {
   const subject = { id: 'buy', requests: [request('buy', read)], isDuplicate: false };
-  const agenda = new Agenda(subject, schema, 1);
-  agenda.tick(undefined);
+  const agenda = new TrialQueue(subject, schema, 1);
+  agenda.markDone(undefined);
   expect(agenda.coverage).toMatchObject({ tried: 0, planned: 1 });
 });
 

@@ -16,7 +16,7 @@ const firstTrialsMax = 6;
 /** Another visit costs about as many executions for its references. */
 const trialsPerVisitMin = 12;
 
-export class Agenda {
+export class TrialQueue {
   readonly subject: PlannedSubject;
   readonly #schema: Schema;
   readonly #preemptions: number;
@@ -73,7 +73,7 @@ export class Agenda {
       .toSorted((a, b) => a.rank - b.rank);
   }
 
-  next(isFirstVisit: boolean): Disturbance | undefined {
+  peek(isFirstVisit: boolean): Disturbance | undefined {
     const [next] = this.#left;
     if (next === undefined) return undefined;
     const isLikely = next.rank < ranks.other && this.#made.size < firstTrialsMax;
@@ -82,7 +82,7 @@ export class Agenda {
   }
 
   /** Ticks off the next trial. `observed` is undefined if it did not fire. */
-  tick(observed: Observation | undefined): void {
+  markDone(observed: Observation | undefined): void {
     const { disturbance } = this.#left.shift()!;
     this.#made.set(JSON.stringify(disturbance), observed !== undefined);
     if (disturbance.kind !== 'race') return void this.#failedStatements.add(disturbance.statement);

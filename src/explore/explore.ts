@@ -1,5 +1,5 @@
 /** `dsp explore`: every race of two requests, and every failure of one statement. See ADR 32. */
-import { Agenda } from './agenda.ts';
+import { TrialQueue } from './agenda.ts';
 import { blindSpotsOf } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { Schema } from './footprint.ts';
@@ -19,7 +19,7 @@ class Explorer {
   readonly #doubts = new Set<string>();
   readonly #surveyed: Surveyed[] = [];
   #restless: readonly string[] = [];
-  #agendas: readonly Agenda[] = [];
+  #agendas: readonly TrialQueue[] = [];
 
   constructor(context: ExploreContext) {
     this.#context = context;
@@ -56,7 +56,7 @@ class Explorer {
         this.#doubt(request.id, type, why);
     const all = subjectsOf(this.#surveyed, requests.idempotent, schema, settings.only);
     this.#agendas = selected(all, settings, this.#doubts.size > 0).map(
-      (subject) => new Agenda(subject, schema, settings.preemptions),
+      (subject) => new TrialQueue(subject, schema, settings.preemptions),
     );
     return {
       context,
@@ -90,7 +90,7 @@ class Explorer {
         this.#showProgress(id);
         try {
           await new SubjectRunner(shared, agenda, isFirst).run();
-          if (agenda.next(false) === undefined) open.delete(agenda);
+          if (agenda.peek(false) === undefined) open.delete(agenda);
         } catch (error) {
           this.#giveUp(id, error);
           open.delete(agenda);

@@ -1,7 +1,7 @@
 /** Works through a subject's trials, and confirms what they find. */
 import type { Difference } from '../../checkers/explore/oracle.ts';
 import type { Disturbance } from '../core/model/explore.ts';
-import type { Agenda } from './agenda.ts';
+import type { TrialQueue } from './agenda.ts';
 import type { ExploreContext } from './context.ts';
 import type { Schema } from './footprint.ts';
 import type { PreparedRequests } from './scene.ts';
@@ -36,12 +36,12 @@ const unstableScenesMax = 3;
 
 export class SubjectRunner {
   readonly #shared: SharedExploration;
-  readonly #agenda: Agenda;
+  readonly #agenda: TrialQueue;
   readonly #isFirst: boolean;
   #suspicion: Suspicion | undefined;
   #hasReferences = false;
 
-  constructor(shared: SharedExploration, agenda: Agenda, isFirst: boolean) {
+  constructor(shared: SharedExploration, agenda: TrialQueue, isFirst: boolean) {
     this.#shared = shared;
     this.#agenda = agenda;
     this.#isFirst = isFirst;
@@ -109,7 +109,7 @@ export class SubjectRunner {
       this.#suspicion = { difference };
       return 'restart';
     }
-    for (let next; !isOverdue() && (next = this.#agenda.next(this.#isFirst));)
+    for (let next; !isOverdue() && (next = this.#agenda.peek(this.#isFirst));)
       if (await this.#try(trials, next)) return 'restart';
     await trials.checkDrift();
     return 'done';
@@ -120,7 +120,7 @@ export class SubjectRunner {
     const { known, doubt, onTrial } = this.#shared;
     const { id } = this.#agenda.subject;
     let outcome = await trials.make(disturbance, known);
-    this.#agenda.tick(outcome?.trial.observed);
+    this.#agenda.markDone(outcome?.trial.observed);
     onTrial(id);
     if (outcome === undefined) {
       doubt(id, 'not-fired', `a trial did not take effect at ${trials.aimOf(disturbance)}`);
