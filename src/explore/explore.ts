@@ -64,7 +64,7 @@ class Explorer {
       schema,
       readers,
       known: new Set(),
-      doubt: (...doubt) => this.#doubt(...doubt),
+      markInconclusive: (...doubt) => this.#doubt(...doubt),
       onTrial: (subject) => this.#showProgress(subject),
       isOverdue: () => this.#isOverdue(),
     };

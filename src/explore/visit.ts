@@ -17,7 +17,7 @@ export interface SharedExploration {
   readonly readers: readonly string[];
   /** The keys of the differences that have been reported. */
   readonly known: Set<string>;
-  readonly doubt: (subject: string, type: string, why: string) => void;
+  readonly markInconclusive: (subject: string, type: string, why: string) => void;
   readonly onTrial: (subject: string) => void;
   readonly isOverdue: () => boolean;
 }
@@ -79,7 +79,7 @@ export class SubjectRunner {
   }
 
   async #play(): Promise<Ending> {
-    const { stage, readers, doubt } = this.#shared;
+    const { stage, readers, markInconclusive: doubt } = this.#shared;
     const { id, requests, isDuplicate } = this.#agenda.subject;
     const routes = isDuplicate ? requests.slice(0, 1) : requests;
     const quietMs = Math.max(...requests.map((each) => each.quietMs));
@@ -117,7 +117,7 @@ export class SubjectRunner {
 
   /** Resolves to whether a restart is needed. */
   async #try(trials: TrialRunner, disturbance: Disturbance): Promise<boolean> {
-    const { known, doubt, onTrial } = this.#shared;
+    const { known, markInconclusive: doubt, onTrial } = this.#shared;
     const { id } = this.#agenda.subject;
     let outcome = await trials.make(disturbance, known);
     this.#agenda.markDone(outcome?.trial.observed);
@@ -146,7 +146,7 @@ export class SubjectRunner {
 
   /** Resolves to whether another restart is needed. */
   async #confirm(trials: TrialRunner): Promise<boolean> {
-    const { known, doubt } = this.#shared;
+    const { known, markInconclusive: doubt } = this.#shared;
     const { difference: suspected, disturbance } = this.#suspicion!;
     this.#suspicion = undefined;
     trials.recordReferences(true);
