@@ -6,7 +6,7 @@ import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
 import type { Channel, Parcel, Tracked } from './channel.ts';
 import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
-import type { Habits } from './habits.ts';
+import type { TrafficProfile } from './habits.ts';
 import { Recording } from './recording.ts';
 import { Turns } from './turns.ts';
 
@@ -17,7 +17,7 @@ export class Execution {
   readonly recording: Recording;
   turns: Turns | undefined;
   readonly #channels: ReadonlyMap<number, Channel>;
-  readonly #habits: Habits;
+  readonly #habits: TrafficProfile;
   readonly #disturbance: Disturbance | null;
   readonly #armed: ArmedFailure | undefined;
   readonly #unread = new Set<string>();
@@ -25,7 +25,7 @@ export class Execution {
 
   constructor(
     channels: ReadonlyMap<number, Channel>,
-    habits: Habits,
+    habits: TrafficProfile,
     disturbance: Disturbance | null,
   ) {
     this.#channels = channels;

@@ -5,7 +5,7 @@ import type { Gate, RaceStep } from '../../core/seams/gate.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 import type { Channel } from './channel.ts';
 import { Execution } from './execution.ts';
-import { Habits } from './habits.ts';
+import { TrafficProfile } from './habits.ts';
 
 const stepMsMax = 200;
 
@@ -13,7 +13,7 @@ export class RelayGate {
   /** By connection. Those of clients and probes are not among them. */
   readonly channels = new Map<number, Channel>();
   execution: Execution | undefined;
-  readonly #habits = new Habits();
+  readonly #habits = new TrafficProfile();
   #isLearning = false;
   #originNs = 0;
 

@@ -14,7 +14,7 @@ interface Usual {
   readonly predecessors: ReadonlyMap<string, string | undefined>;
 }
 
-export class Habits {
+export class TrafficProfile {
   readonly usual = new Map<Actor, Usual>();
   /** What the idle service sends, with its values unless they vary. A poll has come back empty. */
   readonly #idle = new Map<string, { isPoll: boolean; values: string | undefined }>();

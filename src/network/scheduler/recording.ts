@@ -8,7 +8,7 @@ import { isKeyValue, protocolNamed } from '../../core/protocols/registry.ts';
 import { isClaim } from '../wire/consumers.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { Channel, Owner, Tracked } from './channel.ts';
-import type { Habits } from './habits.ts';
+import type { TrafficProfile } from './habits.ts';
 import { isHousekeeping, templateOf } from './templates.ts';
 
 /** A statement in autocommit mode counts as one. */
@@ -27,14 +27,14 @@ export class Recording {
   activeMs = performance.now();
   /** The start of a transaction that its request left open, and another user continued. */
   takenOver: Tracked | undefined;
-  readonly #habits: Habits;
+  readonly #habits: TrafficProfile;
   readonly #transactions = new Map<Channel, Transaction>();
   readonly #counts = new Map<string, number>();
   readonly #seen = new WeakSet<OpenExchange>();
   /** The nodes whose poll has found work. */
   readonly #working = new Set<string>();
 
-  constructor(habits: Habits) {
+  constructor(habits: TrafficProfile) {
     this.#habits = habits;
   }
 
