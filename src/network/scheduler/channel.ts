@@ -29,15 +29,15 @@ export interface Tracked {
 }
 
 /** Data or the end of a stream, with the statements that it carries or responds to. */
-export interface Parcel {
+export interface HeldChunk {
   readonly statements: readonly Tracked[];
   readonly pass: () => void;
 }
 
 export class Channel {
   readonly tap: Tap;
-  readonly requests: Parcel[] = [];
-  readonly replies: Parcel[] = [];
+  readonly requests: HeldChunk[] = [];
+  readonly replies: HeldChunk[] = [];
   readonly #reset: () => void;
 
   constructor(tap: Tap, reset: () => void) {
@@ -52,7 +52,7 @@ export class Channel {
 }
 
 /** The end of a stream must not overtake its data. */
-export function behindHeld(queue: Parcel[] | undefined, pass: () => void): void {
+export function behindHeld(queue: HeldChunk[] | undefined, pass: () => void): void {
   if (queue?.length) queue.push({ statements: [], pass });
   else pass();
 }

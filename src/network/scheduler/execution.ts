@@ -4,7 +4,7 @@ import type { GatedRequest, GateTraffic } from '../../core/seams/gate.ts';
 import { isBlockingPop } from '../wire/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
-import type { Channel, Parcel, Tracked } from './channel.ts';
+import type { Channel, HeldChunk, Tracked } from './channel.ts';
 import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
 import type { TrafficProfile } from './habits.ts';
 import { Recording } from './recording.ts';
@@ -164,7 +164,7 @@ export class Execution {
     };
   }
 
-  #drain(queue: Parcel[], isReply: boolean): void {
+  #drain(queue: HeldChunk[], isReply: boolean): void {
     while (queue.length > 0 && this.turns?.admits(queue[0]!, isReply) !== false) {
       const { statements, pass } = queue.shift()!;
       for (const each of statements) {

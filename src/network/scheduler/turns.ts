@@ -6,7 +6,7 @@
  * the rest of A, and chance would decide the order.
  */
 import type { LockQuery } from '../../core/seams/gate.ts';
-import type { Channel, Owner, Parcel, Tracked } from './channel.ts';
+import type { Channel, Owner, HeldChunk, Tracked } from './channel.ts';
 import type { Recording } from './recording.ts';
 
 /** How long to wait for more statements from a request that has sent some in parallel, or late. */
@@ -38,7 +38,7 @@ export class Turns {
   #other: Owner;
   #sinceMs = performance.now();
   /** Where the turn has ended. It passes on once the parallel statements have arrived. */
-  #stop: Parcel | undefined;
+  #stop: HeldChunk | undefined;
   #hasSwitched = false;
   #timeouts = 0;
   /** Known to wait, since the last statement that could have released a lock. */
@@ -69,7 +69,7 @@ export class Turns {
   }
 
   /** A batch is held as a whole, since its sender does not wait between its statements. */
-  admits(parcel: Parcel, isReply: boolean): boolean {
+  admits(parcel: HeldChunk, isReply: boolean): boolean {
     const { statements } = parcel;
     if (this.isOver || statements.every(({ owner }) => owner === undefined)) return true;
     if (!statements.some(({ owner }) => owner === this.#turn)) return false;
@@ -184,7 +184,8 @@ export class Turns {
 
   /** As on a Redis connection that the requests share. */
   #isQueuedBehindOther(): boolean {
-    const isOwn = ({ statements }: Parcel) => statements.some(({ owner }) => owner === this.#turn);
+    const isOwn = ({ statements }: HeldChunk) =>
+      statements.some(({ owner }) => owner === this.#turn);
     return this.#channels
       .values()
       .some(({ requests, replies }) => requests.findIndex(isOwn) > 0 || replies.some(isOwn));
