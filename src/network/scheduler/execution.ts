@@ -8,14 +8,14 @@ import type { Channel, HeldChunk, Tracked } from './channel.ts';
 import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
 import type { TrafficProfile } from './habits.ts';
 import { Recording } from './recording.ts';
-import { Turns } from './turns.ts';
+import { RaceScheduler } from './turns.ts';
 
 /** A worker may repeat a failed statement after a pause, and so disturb the next trial. */
 const workerRetryMs = 1000;
 
 export class Execution {
   readonly recording: Recording;
-  turns: Turns | undefined;
+  turns: RaceScheduler | undefined;
   readonly #channels: ReadonlyMap<number, Channel>;
   readonly #habits: TrafficProfile;
   readonly #disturbance: Disturbance | null;
@@ -54,7 +54,7 @@ export class Execution {
       before,
       atReplyTo: sharing.map(({ predecessors }) => predecessors.get(before)).find(Boolean),
     }));
-    this.turns = new Turns(recording, this.#channels, second, switches);
+    this.turns = new RaceScheduler(recording, this.#channels, second, switches);
     return race.first;
   }
 

@@ -29,7 +29,7 @@ interface Switch {
   readonly atReplyTo: string | undefined;
 }
 
-export class Turns {
+export class RaceScheduler {
   isOver = false;
   /** Those that are still to be made. */
   readonly #switches: Switch[];
