@@ -2,7 +2,7 @@
 import { messageOf } from '../core/errors.ts';
 import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import type { GatedRequest, GateTraffic } from '../core/seams/gate.ts';
+import type { AnnouncedRequest, RecordedTraffic } from '../core/seams/gate.ts';
 
 /** All databases of the cluster. Sequences are never reset. */
 export interface State extends AsyncDisposable {
@@ -20,7 +20,7 @@ export interface State extends AsyncDisposable {
   isBlocked(node: NodeId, session: number): Promise<boolean>;
 }
 
-export interface Sender extends GatedRequest {
+export interface Sender extends AnnouncedRequest {
   send(): Promise<Reply>;
 }
 
@@ -35,7 +35,7 @@ export interface Scheduler {
   /** Waits until no statement runs, and none was sent for `ms`. Gives up after `msMax`. */
   quiet(ms: number, msMax: number): Promise<void>;
   /** Waits up to `patienceMs` for the recorded transactions to end. */
-  end(patienceMs: number): Promise<GateTraffic>;
+  end(patienceMs: number): Promise<RecordedTraffic>;
 }
 
 /** Makes a subject `unknown`. The message gives the cause, and what to do about it. */

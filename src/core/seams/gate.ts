@@ -2,7 +2,7 @@
 import type { Actor, Disturbance, Statement } from '../model/explore.ts';
 import type { NodeId } from '../model/ids.ts';
 
-export interface GatedRequest {
+export interface AnnouncedRequest {
   readonly actor: Actor;
   readonly node: NodeId;
   /** How long the request takes undisturbed. */
@@ -23,7 +23,7 @@ export interface RaceStep {
   readonly queries: readonly LockQuery[];
 }
 
-export interface GateTraffic {
+export interface RecordedTraffic {
   readonly statements: readonly Statement[];
   /** Whether the failure was injected, or each switch was made. */
   readonly hasFired: boolean;
@@ -34,12 +34,12 @@ export interface GateTraffic {
 }
 
 /** Calls may overlap. Those that wait return within a second, and are then repeated. */
-export interface Gate {
+export interface StatementScheduler {
   learn(isOn: boolean): Promise<void>;
   /** The times of statements count from `originNs`. */
   begin(originNs: number, disturbance: Disturbance | null): Promise<void>;
   /** Precedes the requests. If they race, returns the actor to send first. */
-  announce(requests: readonly GatedRequest[]): Promise<Actor | null>;
+  announce(requests: readonly AnnouncedRequest[]): Promise<Actor | null>;
   responded(actor: Actor): Promise<void>;
   /** Runs the race until it needs the controller. `blocked` answers the last step's queries. */
   advance(blocked: readonly string[]): Promise<RaceStep>;
@@ -47,5 +47,5 @@ export interface Gate {
   awaitQuiet(ms: number, msMax: number): Promise<boolean>;
   /** Whether the recorded transactions have ended within `msMax`. */
   awaitTransactions(msMax: number): Promise<boolean>;
-  end(): Promise<GateTraffic>;
+  end(): Promise<RecordedTraffic>;
 }

@@ -14,7 +14,7 @@ import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
 import type { Errors } from './errors.ts';
-import type { Gate } from './gate.ts';
+import type { StatementScheduler } from './gate.ts';
 import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { ForeignPath, StartGuard } from './start-guard.ts';
@@ -357,7 +357,7 @@ export interface Links {
   readonly errors?: Errors;
   /** Present if real links have a relay. */
   readonly wire?: Wire;
-  readonly gate?: Gate;
+  readonly scheduler?: StatementScheduler;
   /** Present, like `Cluster.messageCounts`, where dsp passes the messages itself. */
   readonly messages?: MessageFaults;
 }

@@ -14,9 +14,9 @@ export function openScheduler(
   state: Pick<State, 'isBlocked' | 'nodes'>,
   { originNs, signal }: { readonly originNs: number; readonly signal: AbortSignal },
 ): Scheduler {
-  if (cluster.links.gate === undefined)
+  if (cluster.links.scheduler === undefined)
     throw environmentError('cannot explore: the relay on the links did not start');
-  const { gate } = cluster.links;
+  const { scheduler: gate } = cluster.links;
   const spared = new Set<string>(
     cluster.topology.roles.flatMap((role) => (role.faults || role.linkFaults ? [] : role.nodes)),
   );

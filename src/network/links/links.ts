@@ -94,7 +94,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       connections: relayed.connections,
       errors: relayed.errors,
       wire: relayed.wire,
-      gate: relayed.gate,
+      scheduler: relayed.scheduler,
     }),
     address: (link) => linkOf(link).address,
     async install(link, fault) {

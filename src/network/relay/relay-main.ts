@@ -5,4 +5,4 @@ import { createRelay } from './relay.ts';
 
 const inTurn = createMutex();
 // The gate's calls wait for each other's effects.
-serveParent(createRelay(), (call, method) => (method === 'gate' ? call() : inTurn(call)));
+serveParent(createRelay(), (call, method) => (method === 'scheduler' ? call() : inTurn(call)));

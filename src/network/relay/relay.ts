@@ -15,7 +15,7 @@ import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { trueTimeNow } from '../../core/time.ts';
-import { RelayGate } from '../scheduler/gate.ts';
+import { RelayScheduler } from '../scheduler/gate.ts';
 import { Activity } from '../wire/activity.ts';
 import { ReplyDropper } from '../wire/dropper.ts';
 import { errorPolicy } from '../wire/error-policy.ts';
@@ -47,7 +47,7 @@ export interface RelayApi extends Connections, Errors, Replies, Pick<Wire, 'reco
   take(): Promise<ReturnType<Backlog['take']>>;
   tlsFailures(): Promise<readonly TlsFailure[]>;
   /** Calls a method of `Gate`. */
-  gate(request: RpcRequest): Promise<unknown>;
+  scheduler(request: RpcRequest): Promise<unknown>;
 }
 
 /** A relay in this process, without routes. */
@@ -59,7 +59,7 @@ export function createRelay(): RelayApi & Disposable {
   const holds = new RationedHolds();
   const backlog = new Backlog();
   const { policy, errors } = errorPolicy({ fraction, lastConnection: () => state.accepted });
-  const gate = new RelayGate();
+  const gate = new RelayScheduler();
   const policies = [holds, dropper, policy, gate.policy];
   const parts = { policies, gate, late, backlog, reads: false };
   const state: RelayState = {
@@ -106,7 +106,7 @@ export function createRelay(): RelayApi & Disposable {
     hold: async (share, msMax) => holds.use(holdPolicy(random, share), msMax),
     take: async () => backlog.take(),
     tlsFailures: async () => tls.failures.all,
-    gate: (request) => invoke(gate.api, request),
+    scheduler: (request) => invoke(gate.api, request),
     lose: async (links, fault) => dropper.start(links, fault),
     lostCount: async () => dropper.count,
     heal: async () => dropper.stop(),

@@ -5,7 +5,7 @@ import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { UnreadLink } from '../../core/wire/exchange.ts';
 import { behindHeld, Channel } from '../scheduler/channel.ts';
-import type { RelayGate } from '../scheduler/gate.ts';
+import type { RelayScheduler } from '../scheduler/gate.ts';
 import { resetSocket } from '../links/reset-socket.ts';
 import type { Activity } from '../wire/activity.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
@@ -18,7 +18,7 @@ export interface RelayState {
   readonly policies: readonly Policy[];
   readonly backlog: Backlog;
   readonly activity: Activity;
-  readonly gate: RelayGate;
+  readonly scheduler: RelayScheduler;
   reads: boolean;
   readonly late: LateMessages;
   /** The hosts that have vanished. */
@@ -132,7 +132,7 @@ export class RelayedConnection {
   }
 
   #joinGate(): void {
-    const { gate } = this.#state;
+    const { scheduler: gate } = this.#state;
     const channel = (this.#channel = new Channel(this.#tap, () => this.#cut()));
     gate.channels.set(this.#number, channel);
     this.#receiver.on('close', () => {
@@ -144,14 +144,14 @@ export class RelayedConnection {
 
   #fromSender(bytes: Buffer, pass: (bytes: Uint8Array, chunk: Chunk) => void): void {
     const chunk = this.#tap.fromSender(bytes);
-    const execution = this.#state.gate.execution;
+    const execution = this.#state.scheduler.execution;
     if (execution && this.#channel)
       execution.forward(this.#channel, chunk, () => pass(bytes, chunk));
     else pass(bytes, chunk);
   }
 
   #fromReceiver(bytes: Buffer, pass: (bytes: Uint8Array) => void): void {
-    const execution = this.#channel && this.#state.gate.execution;
+    const execution = this.#channel && this.#state.scheduler.execution;
     const awaited = execution?.trackedOf(this.#tap.open);
     if (!this.#tap.fromReceiver(bytes)) return;
     const reply = this.#tap.editedReply ?? bytes;
@@ -173,10 +173,10 @@ export class RelayedConnection {
       policies: this.#policies,
       nowNs: trueTimeNow,
       reset: () => this.#cut(),
-      identifiesCalls: () => this.#state.gate.execution !== undefined,
+      identifiesCalls: () => this.#state.scheduler.execution !== undefined,
       ended: (request) => {
         this.#record(request);
-        if (this.#channel) this.#state.gate.ended(this.#channel, request);
+        if (this.#channel) this.#state.scheduler.ended(this.#channel, request);
       },
       unread: (link) => (this.#unread = link),
     });

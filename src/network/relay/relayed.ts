@@ -6,7 +6,7 @@ import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Errors } from '../../core/seams/errors.ts';
-import type { Gate } from '../../core/seams/gate.ts';
+import type { StatementScheduler } from '../../core/seams/gate.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
@@ -29,7 +29,7 @@ export interface Relayed {
   readonly connections: Connections;
   readonly errors: Errors;
   readonly wire: Wire;
-  readonly gate: Gate;
+  readonly scheduler: StatementScheduler;
   /** Stops listening for the link, or listens again, as its proxies do. */
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
   refuses(link: HostPair): boolean;
@@ -58,9 +58,9 @@ export async function openRoutes(
     refuses: (link) => refused.get(linkName(link)) === true,
     connections: api,
     errors: api,
-    gate: remote<Gate>(({ method, args }) =>
+    scheduler: remote<StatementScheduler>(({ method, args }) =>
       // The origin is the only time that the gate is given.
-      api.gate({
+      api.scheduler({
         method,
         args: method === 'begin' ? args.with(0, Number(args[0]) - offsetNs) : args,
       }),

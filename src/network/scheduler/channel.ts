@@ -1,13 +1,13 @@
 /** One connection between two roles, with the data that the gate holds back on it. */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Statement } from '../../core/model/explore.ts';
-import type { GatedRequest } from '../../core/seams/gate.ts';
+import type { AnnouncedRequest } from '../../core/seams/gate.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { Tap } from '../wire/tap.ts';
 
 /** A client's request, which statements belong to. */
-export interface Owner extends GatedRequest {
+export interface Owner extends AnnouncedRequest {
   isSent: boolean;
   respondedMs?: number;
   /** When one of its statements last moved. */

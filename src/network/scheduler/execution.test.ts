@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import type { Disturbance } from '../../core/model/explore.ts';
 import { link, resp, tapWith } from '../wire/tap.fixture.ts';
 import { Channel } from './channel.ts';
-import { RelayGate } from './gate.ts';
+import { RelayScheduler } from './gate.ts';
 
 /** A gate with one connection to Redis. */
 function gated() {
-  const gate = new RelayGate();
+  const gate = new RelayScheduler();
   const { tap, seen } = tapWith([gate.policy], { ended: (each) => gate.ended(channel, each) });
   const channel: Channel = new Channel(tap, () => seen.resets++);
   gate.channels.set(1, channel);
@@ -92,7 +92,7 @@ test('a request keeps a query that a health check sends for another key', async 
 
 /** The same with PostgreSQL. Each query leaves a transaction open, except for COMMIT. */
 function gatedSql() {
-  const gate = new RelayGate();
+  const gate = new RelayScheduler();
   const { tap } = tapWith([], { ended: (each) => gate.ended(channel, each) });
   const channel: Channel = new Channel(tap, () => {});
   const message = (type: string, body: string): string =>

@@ -1,6 +1,6 @@
 /** The gate from `begin` to `end`: moves the data of all channels under one disturbance. */
 import type { Actor, Disturbance, Statement } from '../../core/model/explore.ts';
-import type { GatedRequest, GateTraffic } from '../../core/seams/gate.ts';
+import type { AnnouncedRequest, RecordedTraffic } from '../../core/seams/gate.ts';
 import { isBlockingPop } from '../wire/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
@@ -35,7 +35,7 @@ export class Execution {
     if (disturbance && disturbance.kind !== 'race') this.#armed = new ArmedFailure(disturbance);
   }
 
-  announce(requests: readonly GatedRequest[]): Actor | null {
+  announce(requests: readonly AnnouncedRequest[]): Actor | null {
     const { recording } = this;
     const planned = this.#disturbance;
     const race = planned?.kind === 'race' && requests.length === 2 && !this.turns && planned;
@@ -138,7 +138,7 @@ export class Execution {
     return openTransactions.length === 0;
   }
 
-  end(originNs: number): GateTraffic {
+  end(originNs: number): RecordedTraffic {
     if (this.turns) this.turns.isOver = true;
     this.pump();
     const { tracked, owners, takenOver, openTransactions } = this.recording;

@@ -1,7 +1,7 @@
 /** The gate in the relay. It decides locally, so a statement costs no call to the controller. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { isServiceCall } from '../../core/protocols/registry.ts';
-import type { Gate, RaceStep } from '../../core/seams/gate.ts';
+import type { StatementScheduler, RaceStep } from '../../core/seams/gate.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 import type { Channel } from './channel.ts';
 import { Execution } from './execution.ts';
@@ -9,7 +9,7 @@ import { TrafficProfile } from './habits.ts';
 
 const stepMsMax = 200;
 
-export class RelayGate {
+export class RelayScheduler {
   /** By connection. Those of clients and probes are not among them. */
   readonly channels = new Map<number, Channel>();
   execution: Execution | undefined;
@@ -25,7 +25,7 @@ export class RelayGate {
     },
   };
 
-  readonly api: Gate = {
+  readonly api: StatementScheduler = {
     learn: async (isOn) => {
       this.#isLearning = isOn;
       // A long poll may outlast the whole period.
