@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Backlog } from './backlog.ts';
+import { ExchangeBacklog } from './backlog.ts';
 
 test('a backlog that is not taken stops growing, and names the link', () => {
-  const backlog = new Backlog();
+  const backlog = new ExchangeBacklog();
   backlog.isRecording = true;
   const sent = { text: 'x'.repeat(2 ** 20), parameters: [] };
   const exchange = { ...sent, from: 'api', to: 'db', connection: 1, arrivedNs: 0 };

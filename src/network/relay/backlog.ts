@@ -6,7 +6,7 @@ const charsMax = 2 ** 24;
 /** The approximate size of an exchange without its text, parameters and result. */
 const overheadChars = 400;
 
-export class Backlog {
+export class ExchangeBacklog {
   isRecording = false;
   #exchanges: Exchange[] = [];
   #chars = 0;

@@ -20,7 +20,7 @@ import { Activity } from '../wire/activity.ts';
 import { ReplyDropper } from '../wire/dropper.ts';
 import { errorPolicy } from '../wire/error-policy.ts';
 import { holdPolicy } from '../wire/holds.ts';
-import { Backlog } from './backlog.ts';
+import { ExchangeBacklog } from './backlog.ts';
 import { LateMessages } from './late-messages.ts';
 import { type Ends, MysqlTls } from './mysql-tls.ts';
 import { RationedHolds } from './rationed-holds.ts';
@@ -28,7 +28,7 @@ import { RelayedConnection, type RelayState } from './relayed-connection.ts';
 import type { TlsFailure } from './tls-failures.ts';
 
 /** One port of a link. */
-export interface Route {
+export interface RelayRoute {
   readonly link: Link;
   readonly listen: Address;
   readonly proxy: Address;
@@ -40,11 +40,11 @@ export interface Route {
 
 export interface RelayApi extends Connections, Errors, Replies, Pick<Wire, 'record' | 'hold'> {
   /** Listens for all routes, or rejects and listens for none. */
-  open(routes: readonly Route[], seed: string, reads: boolean): Promise<void>;
+  open(routes: readonly RelayRoute[], seed: string, reads: boolean): Promise<void>;
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
   /** The relay's clock, which gives the times of lost replies and exchanges. */
   nowNs(): Promise<number>;
-  take(): Promise<ReturnType<Backlog['take']>>;
+  take(): Promise<ReturnType<ExchangeBacklog['take']>>;
   tlsFailures(): Promise<readonly TlsFailure[]>;
   /** Calls a method of `Gate`. */
   scheduler(request: RpcRequest): Promise<unknown>;
@@ -57,7 +57,7 @@ export function createRelay(): RelayApi & Disposable {
   const dropper = new ReplyDropper({ nowNs: trueTimeNow, fraction });
   const late = new LateMessages();
   const holds = new RationedHolds();
-  const backlog = new Backlog();
+  const backlog = new ExchangeBacklog();
   const { policy, errors } = errorPolicy({ fraction, lastConnection: () => state.accepted });
   const gate = new RelayScheduler();
   const policies = [holds, dropper, policy, gate.policy];
@@ -71,10 +71,10 @@ export function createRelay(): RelayApi & Disposable {
     messages: 0,
   };
   const tls = new MysqlTls();
-  const servers = new Map<Route, Server>();
+  const servers = new Map<RelayRoute, Server>();
   const close = (): void => servers.forEach((server) => server.close());
 
-  async function setListening(route: Route, isWanted: boolean): Promise<void> {
+  async function setListening(route: RelayRoute, isWanted: boolean): Promise<void> {
     const server = servers.get(route)!;
     if (server.listening === isWanted) return;
     if (isWanted) await once(server.listen({ ...route.listen, ...listening }), 'listening');
@@ -133,7 +133,7 @@ const listening = { exclusive: true, backlog: 4096 };
 const socketOptions = { allowHalfOpen: true, noDelay: true };
 
 function serverFor(
-  { link, proxy, probe, decrypts }: Route,
+  { link, proxy, probe, decrypts }: RelayRoute,
   state: RelayState,
   tls: MysqlTls,
 ): Server {

@@ -4,19 +4,19 @@ import { clientsHost, type HostId, type HostPair, type Link } from '../../core/m
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { UnreadLink } from '../../core/wire/exchange.ts';
-import { behindHeld, Channel } from '../scheduler/channel.ts';
+import { releaseAfterHeld, ScheduledChannel } from '../scheduler/channel.ts';
 import type { RelayScheduler } from '../scheduler/gate.ts';
 import { resetSocket } from '../links/reset-socket.ts';
 import type { Activity } from '../wire/activity.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 import { type Chunk, Tap } from '../wire/tap.ts';
-import type { Backlog } from './backlog.ts';
+import type { ExchangeBacklog } from './backlog.ts';
 import type { LateMessages } from './late-messages.ts';
 
 /** What the connections of a relay share. */
 export interface RelayState {
   readonly policies: readonly Policy[];
-  readonly backlog: Backlog;
+  readonly backlog: ExchangeBacklog;
   readonly activity: Activity;
   readonly scheduler: RelayScheduler;
   reads: boolean;
@@ -41,7 +41,7 @@ export class RelayedConnection {
   #isProbe = true;
   readonly #number: number;
   /** Absent for probes and clients. */
-  #channel: Channel | undefined;
+  #channel: ScheduledChannel | undefined;
   /** Present once the host at one end has vanished. */
   #halfOpen: { readonly survivor: Socket; readonly lost: HostId; mode: HalfOpenMode } | undefined;
 
@@ -72,13 +72,13 @@ export class RelayedConnection {
       if (!this.#swallows(receiver)) this.#fromReceiver(bytes, backward.pass);
     });
     const senderEnded = (act: () => void) => () =>
-      this.#hidesEnd(sender) || behindHeld(this.#channel?.requests, () => forward.next(act));
+      this.#hidesEnd(sender) || releaseAfterHeld(this.#channel?.requests, () => forward.next(act));
     const receiverEnded = (act: () => void) => () => {
       // A host that is gone does not refuse new connections either.
       if (!wasAnswered && state.gone.has(link.to)) this.abandon(link.to, 'reset');
       // A sender that hangs does not learn that the receiver has gone.
       if (!this.#hidesEnd(receiver) && !tap.isBroken)
-        behindHeld(this.#channel?.replies, () => backward.next(act));
+        releaseAfterHeld(this.#channel?.replies, () => backward.next(act));
     };
     sender.on(
       'end',
@@ -133,7 +133,7 @@ export class RelayedConnection {
 
   #joinGate(): void {
     const { scheduler: gate } = this.#state;
-    const channel = (this.#channel = new Channel(this.#tap, () => this.#cut()));
+    const channel = (this.#channel = new ScheduledChannel(this.#tap, () => this.#cut()));
     gate.channels.set(this.#number, channel);
     this.#receiver.on('close', () => {
       gate.channels.delete(this.#number);

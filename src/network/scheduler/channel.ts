@@ -7,7 +7,7 @@ import type { OpenExchange } from '../wire/policy.ts';
 import type { Tap } from '../wire/tap.ts';
 
 /** A client's request, which statements belong to. */
-export interface Owner extends AnnouncedRequest {
+export interface ClientRequest extends AnnouncedRequest {
   isSent: boolean;
   respondedMs?: number;
   /** When one of its statements last moved. */
@@ -17,11 +17,11 @@ export interface Owner extends AnnouncedRequest {
 }
 
 /** A statement that is recorded. */
-export interface Tracked {
+export interface TrackedStatement {
   readonly request: OpenExchange;
-  readonly channel: Channel;
+  readonly channel: ScheduledChannel;
   /** Undefined for a worker's. */
-  readonly owner: Owner | undefined;
+  readonly owner: ClientRequest | undefined;
   readonly facts: Writable<Omit<Statement, keyof Exchange>>;
   /** The id of its transaction's BEGIN, which has passed before its owner was known. */
   beginId?: string;
@@ -30,11 +30,11 @@ export interface Tracked {
 
 /** Data or the end of a stream, with the statements that it carries or responds to. */
 export interface HeldChunk {
-  readonly statements: readonly Tracked[];
+  readonly statements: readonly TrackedStatement[];
   readonly pass: () => void;
 }
 
-export class Channel {
+export class ScheduledChannel {
   readonly tap: Tap;
   readonly requests: HeldChunk[] = [];
   readonly replies: HeldChunk[] = [];
@@ -52,7 +52,7 @@ export class Channel {
 }
 
 /** The end of a stream must not overtake its data. */
-export function behindHeld(queue: HeldChunk[] | undefined, pass: () => void): void {
+export function releaseAfterHeld(queue: HeldChunk[] | undefined, pass: () => void): void {
   if (queue?.length) queue.push({ statements: [], pass });
   else pass();
 }

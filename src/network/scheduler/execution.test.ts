@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Disturbance } from '../../core/model/explore.ts';
 import { link, resp, tapWith } from '../wire/tap.fixture.ts';
-import { Channel } from './channel.ts';
+import { ScheduledChannel } from './channel.ts';
 import { RelayScheduler } from './gate.ts';
 
 /** A gate with one connection to Redis. */
 function gated() {
   const gate = new RelayScheduler();
   const { tap, seen } = tapWith([gate.policy], { ended: (each) => gate.ended(channel, each) });
-  const channel: Channel = new Channel(tap, () => seen.resets++);
+  const channel: ScheduledChannel = new ScheduledChannel(tap, () => seen.resets++);
   gate.channels.set(1, channel);
   /** Returns the reply as the sender gets it. */
   function ask(commands: string, replies = '+OK'): string | undefined {
@@ -94,7 +94,7 @@ test('a request keeps a query that a health check sends for another key', async 
 function gatedSql() {
   const gate = new RelayScheduler();
   const { tap } = tapWith([], { ended: (each) => gate.ended(channel, each) });
-  const channel: Channel = new Channel(tap, () => {});
+  const channel: ScheduledChannel = new ScheduledChannel(tap, () => {});
   const message = (type: string, body: string): string =>
     `${type}\0\0\0${String.fromCodePoint(body.length + 4)}${body}`;
   gate.channels.set(1, channel);

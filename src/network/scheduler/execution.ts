@@ -4,34 +4,34 @@ import type { AnnouncedRequest, RecordedTraffic } from '../../core/seams/gate.ts
 import { isBlockingPop } from '../wire/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
-import type { Channel, HeldChunk, Tracked } from './channel.ts';
+import type { ScheduledChannel, HeldChunk, TrackedStatement } from './channel.ts';
 import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
 import type { TrafficProfile } from './habits.ts';
-import { Recording } from './recording.ts';
+import { StatementRecorder } from './recording.ts';
 import { RaceScheduler } from './turns.ts';
 
 /** A worker may repeat a failed statement after a pause, and so disturb the next trial. */
 const workerRetryMs = 1000;
 
-export class Execution {
-  readonly recording: Recording;
+export class ScheduledExecution {
+  readonly recording: StatementRecorder;
   turns: RaceScheduler | undefined;
-  readonly #channels: ReadonlyMap<number, Channel>;
+  readonly #channels: ReadonlyMap<number, ScheduledChannel>;
   readonly #habits: TrafficProfile;
   readonly #disturbance: Disturbance | null;
   readonly #armed: ArmedFailure | undefined;
   readonly #unread = new Set<string>();
-  #awaited: ReadonlySet<Tracked> | undefined;
+  #awaited: ReadonlySet<TrackedStatement> | undefined;
 
   constructor(
-    channels: ReadonlyMap<number, Channel>,
+    channels: ReadonlyMap<number, ScheduledChannel>,
     habits: TrafficProfile,
     disturbance: Disturbance | null,
   ) {
     this.#channels = channels;
     this.#habits = habits;
     this.#disturbance = disturbance;
-    this.recording = new Recording(habits);
+    this.recording = new StatementRecorder(habits);
     if (disturbance && disturbance.kind !== 'race') this.#armed = new ArmedFailure(disturbance);
   }
 
@@ -60,7 +60,7 @@ export class Execution {
 
   /** Called while the statement is read, and only if an error could replace it. */
   errorFor(
-    channel: Channel,
+    channel: ScheduledChannel,
     request: OpenExchange,
     conflicts: () => readonly string[],
   ): ErrorDecision | undefined {
@@ -70,7 +70,7 @@ export class Execution {
     return this.#armed?.errorFor(tracked);
   }
 
-  forward(channel: Channel, { requests, brief }: Chunk, pass: () => void): void {
+  forward(channel: ScheduledChannel, { requests, brief }: Chunk, pass: () => void): void {
     const { recording } = this;
     const { tap } = channel;
     if (tap.unreadReason)
@@ -90,23 +90,27 @@ export class Execution {
   }
 
   /** `awaited` had no result before this data was read. */
-  backward(channel: Channel, awaited: readonly Tracked[], pass: () => void): void {
+  backward(
+    channel: ScheduledChannel,
+    awaited: readonly TrackedStatement[],
+    pass: () => void,
+  ): void {
     if (this.#armed?.loses(channel, awaited)) return;
     const answered = awaited.filter((each, i) => i === 0 || !this.recording.pending.has(each));
     channel.replies.push({ statements: answered, pass });
     this.pump();
   }
 
-  trackedOf(requests: Iterable<OpenExchange>): Tracked[] {
+  trackedOf(requests: Iterable<OpenExchange>): TrackedStatement[] {
     return [...requests].flatMap((request) => this.recording.tracked.get(request) ?? []);
   }
 
-  ended(channel: Channel, request: OpenExchange): void {
+  ended(channel: ScheduledChannel, request: OpenExchange): void {
     this.recording.ended(channel, request);
     for (const tracked of this.trackedOf([request])) this.turns?.ended(tracked);
   }
 
-  closed(channel: Channel): void {
+  closed(channel: ScheduledChannel): void {
     const { pending } = this.recording;
     for (const each of pending) if (each.channel === channel) pending.delete(each);
     for (const parcel of [...channel.replies.splice(0), ...channel.requests.splice(0)])
@@ -176,7 +180,10 @@ export class Execution {
   }
 }
 
-function statementOf({ request: { exchange }, facts }: Tracked, originNs: number): Statement {
+function statementOf(
+  { request: { exchange }, facts }: TrackedStatement,
+  originNs: number,
+): Statement {
   const statement = { ...exchange, ...facts, arrivedNs: exchange.arrivedNs - originNs };
   if (statement.endedNs !== undefined) statement.endedNs -= originNs;
   // A blocking pop has arrived long before the job that it takes.

@@ -3,7 +3,7 @@ import type { Failure, Statement } from '../../core/model/explore.ts';
 import type { ErrorCode } from '../../core/protocols/protocol.ts';
 import { isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
-import type { Channel, Tracked } from './channel.ts';
+import type { ScheduledChannel, TrackedStatement } from './channel.ts';
 
 /** The errors that need no concurrent transaction. */
 export const outagesOf = (request: OpenExchange): string[] =>
@@ -19,20 +19,20 @@ export function injectableErrors(statement: Statement): readonly string[] {
 export class ArmedFailure {
   readonly failure: Failure;
   hasFired = false;
-  #target: Tracked | undefined;
+  #target: TrackedStatement | undefined;
 
   constructor(failure: Failure) {
     this.failure = failure;
   }
 
-  errorFor(statement: Tracked): ErrorDecision | undefined {
+  errorFor(statement: TrackedStatement): ErrorDecision | undefined {
     if (this.failure.kind !== 'error' || !this.#aimsAt([statement])) return undefined;
     const [code, moment] = this.failure.error!.split(' ') as [ErrorCode, string?];
     return { by: 'explore', code, isAfter: moment === 'after', injected: () => this.#fire() };
   }
 
   /** Whether it has cut the connection before these statements. */
-  cuts(statements: readonly Tracked[]): boolean {
+  cuts(statements: readonly TrackedStatement[]): boolean {
     if (!this.#aimsAt(statements) || this.failure.kind !== 'cut') return false;
     this.#target!.request.exchange.injectedBy = 'explore';
     this.#target!.channel.cut();
@@ -41,7 +41,7 @@ export class ArmedFailure {
   }
 
   /** Whether the data just read is lost. The reset waits for the result, to be sure of it. */
-  loses(channel: Channel, awaited: readonly Tracked[]): boolean {
+  loses(channel: ScheduledChannel, awaited: readonly TrackedStatement[]): boolean {
     if (this.failure.kind !== 'lost-reply' || this.#target?.channel !== channel) return false;
     const { endedNs, protocol } = this.#target.request.exchange;
     // The head of an HTTP response would give the result away.
@@ -52,7 +52,7 @@ export class ArmedFailure {
     return true;
   }
 
-  #aimsAt(statements: readonly Tracked[]): boolean {
+  #aimsAt(statements: readonly TrackedStatement[]): boolean {
     if (this.#target !== undefined) return false;
     const id = this.failure.statement;
     this.#target = statements.find(({ facts, beginId }) => facts.id === id || beginId === id);

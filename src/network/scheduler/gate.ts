@@ -3,16 +3,16 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { isServiceCall } from '../../core/protocols/registry.ts';
 import type { StatementScheduler, RaceStep } from '../../core/seams/gate.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
-import type { Channel } from './channel.ts';
-import { Execution } from './execution.ts';
+import type { ScheduledChannel } from './channel.ts';
+import { ScheduledExecution } from './execution.ts';
 import { TrafficProfile } from './habits.ts';
 
 const stepMsMax = 200;
 
 export class RelayScheduler {
   /** By connection. Those of clients and probes are not among them. */
-  readonly channels = new Map<number, Channel>();
-  execution: Execution | undefined;
+  readonly channels = new Map<number, ScheduledChannel>();
+  execution: ScheduledExecution | undefined;
   readonly #habits = new TrafficProfile();
   #isLearning = false;
   #originNs = 0;
@@ -36,7 +36,7 @@ export class RelayScheduler {
     begin: async (originNs, disturbance) => {
       this.execution?.end(originNs);
       this.#originNs = originNs;
-      this.execution = new Execution(this.channels, this.#habits, disturbance);
+      this.execution = new ScheduledExecution(this.channels, this.#habits, disturbance);
     },
     announce: async (requests) => this.execution?.announce(requests) ?? null,
     responded: async (actor) => {
@@ -70,7 +70,7 @@ export class RelayScheduler {
     },
   };
 
-  ended(channel: Channel, request: OpenExchange): void {
+  ended(channel: ScheduledChannel, request: OpenExchange): void {
     if (this.#isLearning) this.#habits.learnIdle(request.exchange);
     this.execution?.ended(channel, request);
   }

@@ -3,7 +3,7 @@ import type { Actor } from '../../core/model/explore.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import { isBlockingPop, isClaim, isEmptyResult, withoutTimes } from '../wire/consumers.ts';
-import type { Owner, Tracked } from './channel.ts';
+import type { ClientRequest, TrackedStatement } from './channel.ts';
 import { templateOf } from './templates.ts';
 
 /** The latest undisturbed execution of a request. */
@@ -29,7 +29,10 @@ export class TrafficProfile {
     this.#idle.set(key, known);
   }
 
-  learnRequest({ actor, isConcurrent = false }: Owner, statements: readonly Tracked[]): void {
+  learnRequest(
+    { actor, isConcurrent = false }: ClientRequest,
+    statements: readonly TrackedStatement[],
+  ): void {
     const ids = new Set(statements.map(({ facts }) => facts.id));
     const before = this.usual.get(actor);
     const predecessors = new Map<string, string | undefined>();

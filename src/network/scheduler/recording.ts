@@ -7,28 +7,28 @@
 import { isKeyValue, protocolNamed } from '../../core/protocols/registry.ts';
 import { isClaim } from '../wire/consumers.ts';
 import type { OpenExchange } from '../wire/policy.ts';
-import type { Channel, Owner, Tracked } from './channel.ts';
+import type { ScheduledChannel, ClientRequest, TrackedStatement } from './channel.ts';
 import type { TrafficProfile } from './habits.ts';
 import { isHousekeeping, templateOf } from './templates.ts';
 
 /** A statement in autocommit mode counts as one. */
 interface Transaction {
   begin?: OpenExchange;
-  first?: Tracked;
+  first?: TrackedStatement;
 }
 
-export class Recording {
-  readonly owners: Owner[] = [];
-  readonly tracked = new Map<OpenExchange, Tracked>();
+export class StatementRecorder {
+  readonly owners: ClientRequest[] = [];
+  readonly tracked = new Map<OpenExchange, TrackedStatement>();
   /** Held or running. */
-  readonly pending = new Set<Tracked>();
+  readonly pending = new Set<TrackedStatement>();
   /** The request that may move, or the one that was sent last. */
-  turn: Owner | undefined;
+  turn: ClientRequest | undefined;
   activeMs = performance.now();
   /** The start of a transaction that its request left open, and another user continued. */
-  takenOver: Tracked | undefined;
+  takenOver: TrackedStatement | undefined;
   readonly #habits: TrafficProfile;
-  readonly #transactions = new Map<Channel, Transaction>();
+  readonly #transactions = new Map<ScheduledChannel, Transaction>();
   readonly #counts = new Map<string, number>();
   readonly #seen = new WeakSet<OpenExchange>();
   /** The nodes whose poll has found work. */
@@ -39,7 +39,7 @@ export class Recording {
   }
 
   /** The first statement of each SQL transaction that is open. */
-  get openTransactions(): Tracked[] {
+  get openTransactions(): TrackedStatement[] {
     return [...this.#transactions].flatMap(([{ tap }, { first }]) => {
       const isLive = tap.protocol !== undefined && tap.session !== undefined && !tap.isBroken;
       return first && isLive && (tap.isInTransaction || tap.open.size > 0) ? first : [];
@@ -52,7 +52,11 @@ export class Recording {
   }
 
   /** Undefined for what is not recorded. `wantedId` is the statement that is to fail. */
-  track(channel: Channel, request: OpenExchange, wantedId?: string): Tracked | undefined {
+  track(
+    channel: ScheduledChannel,
+    request: OpenExchange,
+    wantedId?: string,
+  ): TrackedStatement | undefined {
     if (this.#seen.has(request)) return this.tracked.get(request);
     this.#seen.add(request);
     const { exchange, access } = request;
@@ -86,7 +90,7 @@ export class Recording {
     return transaction.first;
   }
 
-  ended(channel: Channel, request: OpenExchange): void {
+  ended(channel: ScheduledChannel, request: OpenExchange): void {
     const { exchange, access } = request;
     const tracked = this.tracked.get(request);
     if (tracked === undefined) return this.#polled(channel, request);
@@ -105,16 +109,16 @@ export class Recording {
     }
   }
 
-  touch(owner: Owner | undefined): void {
+  touch(owner: ClientRequest | undefined): void {
     this.activeMs = performance.now();
     if (owner) owner.activeMs = this.activeMs;
   }
 
-  pendingOf(owner: Owner): Tracked[] {
+  pendingOf(owner: ClientRequest): TrackedStatement[] {
     return [...this.pending].filter((each) => each.owner === owner);
   }
 
-  #polled(channel: Channel, request: OpenExchange): void {
+  #polled(channel: ScheduledChannel, request: OpenExchange): void {
     if (isHousekeeping(request.exchange) || !this.#habits.hasFoundWork(request.exchange)) return;
     this.#working.add(request.exchange.from);
     // A plain read may only refresh a cache, and would then find the same rows forever.
@@ -124,7 +128,7 @@ export class Recording {
     this.#transactions.set(channel, { first: poll, ...this.#transactions.get(channel) });
   }
 
-  #ownerOf(request: OpenExchange): Owner | undefined {
+  #ownerOf(request: OpenExchange): ClientRequest | undefined {
     if (this.owners.length === 0) return undefined;
     const { from } = request.exchange;
     // A role that is being called works for its caller.
@@ -144,18 +148,22 @@ export class Recording {
     return !open.includes(likely) || this.#isUsual(request, waiting) ? waiting : likely;
   }
 
-  #isStopped(owner: Owner, node: string): boolean {
+  #isStopped(owner: ClientRequest, node: string): boolean {
     const replies = [...this.#transactions.keys()].flatMap((channel) => channel.replies);
     return [...this.pending, ...replies.flatMap((parcel) => parcel.statements)].some(
       (each) => each.owner === owner && each.request.exchange.from === node,
     );
   }
 
-  #isUsual(request: OpenExchange, owner: Owner): boolean {
+  #isUsual(request: OpenExchange, owner: ClientRequest): boolean {
     return this.#habits.usual.get(owner.actor)?.ids.has(this.#nextId(request, owner)) === true;
   }
 
-  #add(channel: Channel, request: OpenExchange, owner: Owner | undefined): Tracked {
+  #add(
+    channel: ScheduledChannel,
+    request: OpenExchange,
+    owner: ClientRequest | undefined,
+  ): TrackedStatement {
     const isLate = owner?.respondedMs !== undefined;
     const facts = {
       id: this.#nextId(request, owner),
@@ -179,16 +187,16 @@ export class Recording {
     return tracked;
   }
 
-  #nextId(request: OpenExchange, owner: Owner | undefined): string {
+  #nextId(request: OpenExchange, owner: ClientRequest | undefined): string {
     const stem = stemOf(request, owner);
     return `${stem}#${(this.#counts.get(stem) ?? 0) + 1}`;
   }
 
-  #count(request: OpenExchange, owner: Owner | undefined, change: number): void {
+  #count(request: OpenExchange, owner: ClientRequest | undefined, change: number): void {
     const stem = stemOf(request, owner);
     this.#counts.set(stem, (this.#counts.get(stem) ?? 0) + change);
   }
 }
 
-const stemOf = ({ exchange }: OpenExchange, owner: Owner | undefined): string =>
+const stemOf = ({ exchange }: OpenExchange, owner: ClientRequest | undefined): string =>
   `${owner?.actor ?? 'worker'}:${templateOf(exchange)}`;

@@ -6,8 +6,8 @@
  * the rest of A, and chance would decide the order.
  */
 import type { LockQuery } from '../../core/seams/gate.ts';
-import type { Channel, Owner, HeldChunk, Tracked } from './channel.ts';
-import type { Recording } from './recording.ts';
+import type { ScheduledChannel, ClientRequest, HeldChunk, TrackedStatement } from './channel.ts';
+import type { StatementRecorder } from './recording.ts';
 
 /** How long to wait for more statements from a request that has sent some in parallel, or late. */
 const concurrentMs = 25;
@@ -33,23 +33,23 @@ export class RaceScheduler {
   isOver = false;
   /** Those that are still to be made. */
   readonly #switches: Switch[];
-  readonly #recording: Recording;
-  readonly #channels: ReadonlyMap<number, Channel>;
-  #other: Owner;
+  readonly #recording: StatementRecorder;
+  readonly #channels: ReadonlyMap<number, ScheduledChannel>;
+  #other: ClientRequest;
   #sinceMs = performance.now();
   /** Where the turn has ended. It passes on once the parallel statements have arrived. */
   #stop: HeldChunk | undefined;
   #hasSwitched = false;
   #timeouts = 0;
   /** Known to wait, since the last statement that could have released a lock. */
-  readonly #blocked = new Set<Tracked>();
-  #queried: Tracked[] = [];
+  readonly #blocked = new Set<TrackedStatement>();
+  #queried: TrackedStatement[] = [];
   #queriedMs = 0;
 
   constructor(
-    recording: Recording,
-    channels: ReadonlyMap<number, Channel>,
-    second: Owner,
+    recording: StatementRecorder,
+    channels: ReadonlyMap<number, ScheduledChannel>,
+    second: ClientRequest,
     switches: readonly Switch[],
   ) {
     this.#recording = recording;
@@ -64,7 +64,7 @@ export class RaceScheduler {
     return this.#hasSwitched && this.#switches.every(({ before }) => ids.has(before));
   }
 
-  get #turn(): Owner {
+  get #turn(): ClientRequest {
     return this.#recording.turn!;
   }
 
@@ -85,7 +85,7 @@ export class RaceScheduler {
     return false;
   }
 
-  ended({ request: { access, exchange }, channel }: Tracked): void {
+  ended({ request: { access, exchange }, channel }: TrackedStatement): void {
     const mayRelease = access.locks || exchange.isError || access.kind === 'other';
     if (!mayRelease && channel.tap.isInTransaction) return;
     this.#blocked.clear();
@@ -151,14 +151,14 @@ export class RaceScheduler {
     this.#sinceMs = this.#turn.activeMs = performance.now();
   }
 
-  #hasMoreToSend(owner: Owner): boolean {
+  #hasMoreToSend(owner: ClientRequest): boolean {
     const { openTransactions, pending } = this.#recording;
     const isSwitchAhead = !this.#other.isSent && this.#switches.length > 0;
     return isSwitchAhead || [...openTransactions, ...pending].some((each) => each.owner === owner);
   }
 
   /** A login or a PREPARE counts, and a call whose receiver is held does not. */
-  #isRunning(owner: Owner): boolean {
+  #isRunning(owner: ClientRequest): boolean {
     const pending = this.#recording.pendingOf(owner);
     const senders = new Set<string>(pending.map(({ channel }) => channel.tap.link.from));
     return (
@@ -169,12 +169,12 @@ export class RaceScheduler {
     );
   }
 
-  #isBlocked(owner: Owner): boolean {
+  #isBlocked(owner: ClientRequest): boolean {
     return this.#recording.pendingOf(owner).some((each) => this.#blocked.has(each));
   }
 
   /** The SQL statements that a server is executing, and that are not known to wait. */
-  #unsettled(owner: Owner): Tracked[] {
+  #unsettled(owner: ClientRequest): TrackedStatement[] {
     return this.#recording.pendingOf(owner).filter((each) => {
       const { session, open } = each.channel.tap;
       const isExecuting = session !== undefined && open.values().next().value === each.request;
