@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { ExploreSettings, Observation, Statement } from '../core/model/explore.ts';
 import { TrialQueue } from './agenda.ts';
 import { blindSpotsOf } from './blind-spots.ts';
-import { selected, subjectsOf } from './subjects.ts';
-import type { Surveyed } from './survey.ts';
+import { selectSubjects, planSubjects } from './subjects.ts';
+import type { SurveyedRequest } from './survey.ts';
 
 const shape = { key: ['id'], times: [], generated: [], references: {} };
 const orders = { ...shape, references: { customer: 'users' } };
@@ -34,7 +34,7 @@ const observationOf = (statements: readonly Statement[]): Observation => ({
   statements,
 });
 
-const request = (id: string, ...texts: string[]): Surveyed => ({
+const request = (id: string, ...texts: string[]): SurveyedRequest => ({
   id,
   action: id.split('.')[0]!,
   after: [],
@@ -46,10 +46,10 @@ const request = (id: string, ...texts: string[]): Surveyed => ({
   writes: true,
   isOpenEnded: false,
   quietMs: 0,
-  unread: [],
+  unreadLinks: [],
 });
 
-function trialsOf(requests: readonly Surveyed[], preemptions = 1): string[] {
+function trialsOf(requests: readonly SurveyedRequest[], preemptions = 1): string[] {
   const agenda = new TrialQueue({ id: '', requests, isDuplicate: true }, schema, preemptions);
   const raced = observationOf([...statementsOf(0, [read]), ...statementsOf(1, [read, write])]);
   const made: string[] = [];
@@ -88,7 +88,7 @@ test('a trial that did not fire is not counted as tried', () => {
   expect(agenda.coverage).toMatchObject({ tried: 0, planned: 1 });
 });
 
-const all = subjectsOf(
+const all = planSubjects(
   [
     request('buy.1', write),
     request('buy.2', 'INSERT INTO orders VALUES (1)'),
@@ -98,7 +98,7 @@ const all = subjectsOf(
   schema,
 );
 const idsWith = (settings: Partial<ExploreSettings>): string[] =>
-  selected(all, { preemptions: 1, ...settings }, false).map(({ id }) => id);
+  selectSubjects(all, { preemptions: 1, ...settings }, false).map(({ id }) => id);
 
 test.each([
   ['buy', ['buy.1', 'buy.2']],
@@ -111,7 +111,7 @@ test.each([
 
 test('a pair without a common table is a subject only if it is named', () => {
   const requests = [request('buy', write), request('leave', 'DELETE FROM users')];
-  const idsOf = (...only: string[]) => subjectsOf(requests, [], schema, only).map(({ id }) => id);
+  const idsOf = (...only: string[]) => planSubjects(requests, [], schema, only).map(({ id }) => id);
   expect(idsOf()).not.toContain('buy+leave');
   expect(idsOf('buy+leave')).toContain('buy+leave');
 });

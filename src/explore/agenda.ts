@@ -8,7 +8,7 @@ import {
   ranks,
   regularStatements,
 } from './disturbances.ts';
-import { type Footprint, footprintOf, type Schema } from './footprint.ts';
+import { type Footprint, footprintOf, type DatabaseSchema } from './footprint.ts';
 import type { PlannedSubject } from './subjects.ts';
 
 /** The first visit makes this many likely trials. */
@@ -18,7 +18,7 @@ const trialsPerVisitMin = 12;
 
 export class TrialQueue {
   readonly subject: PlannedSubject;
-  readonly #schema: Schema;
+  readonly #schema: DatabaseSchema;
   readonly #preemptions: number;
   /** By its JSON, whether each disturbance fired. */
   readonly #made = new Map<string, boolean>();
@@ -26,7 +26,7 @@ export class TrialQueue {
   #left: Candidate[] = [];
   #footprints: Footprint[] = [];
 
-  constructor(subject: PlannedSubject, schema: Schema, preemptions: number) {
+  constructor(subject: PlannedSubject, schema: DatabaseSchema, preemptions: number) {
     this.subject = subject;
     this.#schema = schema;
     this.#preemptions = preemptions;

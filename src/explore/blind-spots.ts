@@ -1,18 +1,18 @@
 /** Why the trials of a request would not show all its bugs. */
 import { isServiceCall } from '../core/protocols/registry.ts';
 import { accessBy, bareName } from './footprint.ts';
-import { isAccepted, type Surveyed } from './survey.ts';
+import { isAccepted, type SurveyedRequest } from './survey.ts';
 import { unreadLink } from './visit.ts';
 
 type Doubt = readonly [type: string, why: string];
 
 /** For every request of the selected actions, even one that is part of no subject. */
 export function blindSpotsOf(
-  request: Surveyed,
+  request: SurveyedRequest,
   restless: readonly string[],
   hasReaders: boolean,
 ): Doubt[] {
-  const { line, observed, unread, isRead, isOpenEnded, writes, changesRows } = request;
+  const { line, observed, unreadLinks: unread, isRead, isOpenEnded, writes, changesRows } = request;
   const doubts = unread.map((link): Doubt => ['unread-link', unreadLink(link)]);
   if (!isAccepted(request)) {
     const why = `${line} gets ${observed.replies[0]!.status}, alone and after the other actions`;

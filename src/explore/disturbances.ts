@@ -1,7 +1,13 @@
 /** Lists the races and failures that a subject's undisturbed statements allow. */
 import type { Disturbance, Observation, Race, Statement } from '../core/model/explore.ts';
 import { isKeyValue } from '../core/protocols/registry.ts';
-import { accessBy, conflict, type Footprint, footprintOf, type Schema } from './footprint.ts';
+import {
+  accessBy,
+  conflict,
+  type Footprint,
+  footprintOf,
+  type DatabaseSchema,
+} from './footprint.ts';
 
 export interface Candidate {
   readonly disturbance: Disturbance;
@@ -50,7 +56,7 @@ export function racesOf(
   race: Race,
   turn: readonly Statement[],
   other: Footprint,
-  schema: Schema,
+  schema: DatabaseSchema,
 ): Candidate[] {
   const found: Candidate[] = [];
   const checked = new Set<string>();

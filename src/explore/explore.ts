@@ -2,11 +2,11 @@
 import { TrialQueue } from './agenda.ts';
 import { blindSpotsOf } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
-import type { Schema } from './footprint.ts';
+import type { DatabaseSchema } from './footprint.ts';
 import { Unexplorable } from './seams.ts';
 import { RequestPreparer } from './stage.ts';
-import { namesAction, selected, subjectsOf } from './subjects.ts';
-import { isReading, surveyAction, type Surveyed, watchIdle } from './survey.ts';
+import { namesAction, selectSubjects, planSubjects } from './subjects.ts';
+import { isReading, surveyAction, type SurveyedRequest, watchIdle } from './survey.ts';
 import { type SharedExploration, SubjectRunner } from './visit.ts';
 
 /** Resolves also when it is interrupted, after recording what is left. */
@@ -17,7 +17,7 @@ class Explorer {
   readonly #stage: RequestPreparer;
   readonly #startMs = performance.now();
   readonly #doubts = new Set<string>();
-  readonly #surveyed: Surveyed[] = [];
+  readonly #surveyed: SurveyedRequest[] = [];
   #restless: readonly string[] = [];
   #agendas: readonly TrialQueue[] = [];
 
@@ -54,8 +54,8 @@ class Explorer {
     for (const request of this.#surveyed.filter(({ action }) => this.#isSelected(action)))
       for (const [type, why] of blindSpotsOf(request, this.#restless, readers.length > 0))
         this.#doubt(request.id, type, why);
-    const all = subjectsOf(this.#surveyed, requests.idempotent, schema, settings.only);
-    this.#agendas = selected(all, settings, this.#doubts.size > 0).map(
+    const all = planSubjects(this.#surveyed, requests.idempotent, schema, settings.only);
+    this.#agendas = selectSubjects(all, settings, this.#doubts.size > 0).map(
       (subject) => new TrialQueue(subject, schema, settings.preemptions),
     );
     return {
@@ -70,7 +70,7 @@ class Explorer {
     };
   }
 
-  async #survey(action: string, schema: Schema): Promise<void> {
+  async #survey(action: string, schema: DatabaseSchema): Promise<void> {
     this.#showProgress(action);
     if (this.#isOverdue()) return this.#doubt(action, 'not-begun', 'the time limit came first');
     try {

@@ -3,7 +3,7 @@ import type { Observation, RowChange, Statement, TableShape } from '../core/mode
 import { isSql } from '../core/protocols/registry.ts';
 import { type Access, accessOf } from '../core/wire/access.ts';
 
-export interface Schema {
+export interface DatabaseSchema {
   readonly tables: Readonly<Record<string, TableShape>>;
   /** Tables and `table.column`. */
   readonly ignore: readonly string[];
@@ -25,7 +25,7 @@ export const bareName = (table: string): string =>
 /** Keys and paths hold ids that differ between executions, so their server stands for them. */
 export function footprintOf(
   { statements, rows }: Pick<Observation, 'statements' | 'rows'>,
-  { tables }: Schema,
+  { tables }: DatabaseSchema,
 ): Footprint {
   const known = new Map(Object.entries(tables).map(([name, shape]) => [bareName(name), shape]));
   const reads = new Set<string>();
@@ -57,7 +57,10 @@ const affects = ({ writes }: Footprint, other: Footprint): boolean =>
 export const conflict = (a: Footprint, b: Footprint): boolean => affects(a, b) || affects(b, a);
 
 /** The tables that gained or lost rows, and the changed columns, apart from times that moved on. */
-export function changedPlaces(rows: readonly RowChange[], { tables, ignore }: Schema): string[] {
+export function changedPlaces(
+  rows: readonly RowChange[],
+  { tables, ignore }: DatabaseSchema,
+): string[] {
   const places = rows.flatMap(({ table, before, after }) => {
     if (ignore.includes(table)) return [];
     if (!before || !after) return [table];

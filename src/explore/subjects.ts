@@ -2,28 +2,28 @@
 import { createHash } from 'node:crypto';
 import { usageError } from '../core/errors.ts';
 import type { ExploreSettings } from '../core/model/explore.ts';
-import { conflict, footprintOf, type Schema } from './footprint.ts';
-import type { Surveyed } from './survey.ts';
+import { conflict, footprintOf, type DatabaseSchema } from './footprint.ts';
+import type { SurveyedRequest } from './survey.ts';
 
 export interface PlannedSubject {
   readonly id: string;
   /** By actor. */
-  readonly requests: readonly Surveyed[];
+  readonly requests: readonly SurveyedRequest[];
   readonly isDuplicate: boolean;
 }
 
 const duplicate = 'duplicate';
 
-const subjectOf = (requests: readonly Surveyed[], isDuplicate = false): PlannedSubject => ({
+const subjectOf = (requests: readonly SurveyedRequest[], isDuplicate = false): PlannedSubject => ({
   id: requests.map(({ id }, actor) => (isDuplicate && actor > 0 ? duplicate : id)).join('+'),
   requests,
   isDuplicate,
 });
 
-export function subjectsOf(
-  surveyed: readonly Surveyed[],
+export function planSubjects(
+  surveyed: readonly SurveyedRequest[],
   idempotent: readonly string[],
-  schema: Schema,
+  schema: DatabaseSchema,
   only: readonly string[] = [],
 ): PlannedSubject[] {
   const writers = surveyed.filter(({ writes }) => writes);
@@ -45,7 +45,7 @@ export function subjectsOf(
 }
 
 /** If the survey `hasDoubts`, they explain a missing subject better than a usage error would. */
-export function selected(
+export function selectSubjects(
   all: readonly PlannedSubject[],
   { only, shard }: ExploreSettings,
   hasDoubts: boolean,

@@ -5,11 +5,11 @@ import { isSql } from '../core/protocols/registry.ts';
 import { nsPerMs } from '../core/time.ts';
 import type { ExploreContext } from './context.ts';
 import { regularStatements } from './disturbances.ts';
-import { accessBy, bareName, changedPlaces, type Schema } from './footprint.ts';
+import { accessBy, bareName, changedPlaces, type DatabaseSchema } from './footprint.ts';
 import { type PreparedRequests, settle } from './scene.ts';
 import { requestsMax, type RequestPath, type RequestPreparer } from './stage.ts';
 
-export interface Surveyed extends RequestPath {
+export interface SurveyedRequest extends RequestPath {
   readonly id: string;
   readonly line: string;
   readonly isRead: boolean;
@@ -20,7 +20,7 @@ export interface Surveyed extends RequestPath {
   /** Work continues after its response, and the workload has no `settled`. */
   readonly isOpenEnded: boolean;
   readonly quietMs: number;
-  readonly unread: readonly string[];
+  readonly unreadLinks: readonly string[];
 }
 
 const idleMs = 700;
@@ -48,14 +48,14 @@ export async function surveyAction(
   action: string,
   context: ExploreContext,
   stage: RequestPreparer,
-  schema: Schema,
-): Promise<Surveyed[]> {
+  schema: DatabaseSchema,
+): Promise<SurveyedRequest[]> {
   const { actions } = context.requests;
   const before = actions.slice(0, actions.indexOf(action));
   const others = actions.filter((each) => each !== action).map((each) => [each]);
-  let best: Surveyed[] | undefined;
+  let best: SurveyedRequest[] | undefined;
   for (const after of [[], ...others, ...(before.length > 1 ? [before] : [])]) {
-    const found: Omit<Surveyed, 'id'>[] = [];
+    const found: Omit<SurveyedRequest, 'id'>[] = [];
     for (let index = 0; index < requestsMax; index++) {
       const route = { after, action, index };
       const setting = { routes: [route], readers: [], fillsCaches: false, quietMs: 0 };
@@ -78,11 +78,11 @@ export async function surveyAction(
   return best!;
 }
 
-export const isAccepted = ({ observed }: Pick<Surveyed, 'observed'>): boolean =>
+export const isAccepted = ({ observed }: Pick<SurveyedRequest, 'observed'>): boolean =>
   observed.replies[0]!.outcome === 'accepted' || observed.replies[0]!.assertion !== undefined;
 
 /** JSON-RPC reads with POST. A write that happens to change nothing still sends its statement. */
-export const isReading = (request: Surveyed): boolean =>
+export const isReading = (request: SurveyedRequest): boolean =>
   request.isRead ||
   (isAccepted(request) &&
     !request.writes &&
@@ -91,8 +91,8 @@ export const isReading = (request: Surveyed): boolean =>
 async function surveyRequest(
   scene: PreparedRequests,
   { requests }: ExploreContext,
-  schema: Schema,
-): Promise<Omit<Surveyed, 'id' | keyof RequestPath>> {
+  schema: DatabaseSchema,
+): Promise<Omit<SurveyedRequest, 'id' | keyof RequestPath>> {
   const { line, isRead } = scene.participants.actors[0]!.action;
   const manner = { isBrief: true, quietMs: quietMs.backgroundWork } as const;
   const ignored = new Set(schema.ignore.map(bareName));
@@ -123,7 +123,7 @@ async function surveyRequest(
     isOpenEnded: unawaited.some(isWrite),
     // A job that only reads here may write for another client, and must not reach the next trial.
     quietMs: unawaited.length > 0 ? quietMs.backgroundWork : usualMs,
-    unread: [...scene.unread],
+    unreadLinks: [...scene.unread],
   };
 }
 

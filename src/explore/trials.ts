@@ -12,7 +12,7 @@ import type {
 import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
-import { changedPlaces, type Schema } from './footprint.ts';
+import { changedPlaces, type DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
@@ -42,7 +42,7 @@ export class TrialRunner {
     context: ExploreContext,
     scene: PreparedRequests,
     { id, requests }: PlannedSubject,
-    schema: Schema,
+    schema: DatabaseSchema,
   ): Promise<TrialRunner> {
     const named = scene.participants.actors.map(({ action: { line }, node }, actor) => {
       const request = requests[actor]!;

@@ -3,7 +3,7 @@ import type { Difference } from '../../checkers/explore/oracle.ts';
 import type { Disturbance } from '../core/model/explore.ts';
 import type { TrialQueue } from './agenda.ts';
 import type { ExploreContext } from './context.ts';
-import type { Schema } from './footprint.ts';
+import type { DatabaseSchema } from './footprint.ts';
 import type { PreparedRequests } from './scene.ts';
 import { Unexplorable } from './seams.ts';
 import type { RequestPreparer } from './stage.ts';
@@ -13,7 +13,7 @@ import { isDamaging, type TrialOutcome, TrialRunner } from './trials.ts';
 export interface SharedExploration {
   readonly context: ExploreContext;
   readonly stage: RequestPreparer;
-  readonly schema: Schema;
+  readonly schema: DatabaseSchema;
   readonly readers: readonly string[];
   /** The keys of the differences that have been reported. */
   readonly known: Set<string>;
