@@ -4,31 +4,31 @@
  * between the two runs is masked, left out, or makes the subject inconclusive.
  */
 import type { Observation, References, Subject } from '../../src/core/model/explore.ts';
-import { essential, type Fact, FactReader, minus } from './facts.ts';
-import { anyValue, json, Masks, sorted } from './masks.ts';
-import { isBookkeepingColumn, isLabel, wordsOf } from './names.ts';
+import { essential, type RowFact, FactReader, subtractFacts } from './facts.ts';
+import { anyValue, json, Masks, sortedByJson } from './masks.ts';
+import { isBookkeepingColumn, isLabel, delimitedWords } from './names.ts';
 
 /** An observation whose rows and reads have their varying values masked. */
-export interface Outcome extends Observation {
-  readonly facts: readonly Fact[];
+export interface MaskedObservation extends Observation {
+  readonly facts: readonly RowFact[];
   /** The same facts, grouped by the cell or table that they are about. */
-  readonly byLabel: ReadonlyMap<string, readonly Fact[]>;
+  readonly byLabel: ReadonlyMap<string, readonly RowFact[]>;
 }
 
-export class Baseline {
+export class ReferenceBaseline {
   readonly subject: Subject;
   readonly references: References;
   /** No request was sent. */
-  readonly nothing: Outcome;
+  readonly nothing: MaskedObservation;
   /** By actor: only that actor's request was sent. */
-  readonly alone: readonly Outcome[];
+  readonly alone: readonly MaskedObservation[];
   /** By the actor that went first. For a single request, it was sent twice. */
-  readonly serial: readonly Outcome[];
+  readonly serial: readonly MaskedObservation[];
   /**
    * The executions that a user may really cause. One request sent twice is not among them, because
    * that breaks any `once`.
    */
-  readonly expected: readonly Outcome[];
+  readonly expected: readonly MaskedObservation[];
   /** Why the references cannot be used, if their repetitions disagree. */
   readonly instability: string | undefined;
   /** The reads and checks that are ignored, because they depend on state that is not restored. */
@@ -45,7 +45,7 @@ export class Baseline {
     this.#readMasks = new Masks(
       observed.map((group) => group.map(({ reads }) => Object.entries(reads))),
     );
-    const groups = observed.map((group) => group.map((each) => this.outcomeOf(each)));
+    const groups = observed.map((group) => group.map((each) => this.mask(each)));
     const firsts = groups.map(([first]) => first!);
     // For a single request, the serial group has the request twice, which is not expected.
     const expectedEnd = alone.length === 1 ? 2 : undefined;
@@ -71,7 +71,7 @@ export class Baseline {
     };
   }
 
-  outcomeOf(observed: Observation): Outcome {
+  mask(observed: Observation): MaskedObservation {
     const facts = this.#reader.factsOf(observed.rows);
     const reads = Object.entries(observed.reads).map(
       ([name, value]) => [name, this.#normalize(this.#readMasks.apply(name, value))] as const,
@@ -82,18 +82,20 @@ export class Baseline {
 
   /** Drops ignored and bookkeeping fields, and sorts lists: a reset changes the order of rows. */
   #normalize(value: unknown): unknown {
-    if (Array.isArray(value)) return sorted(value.map((item) => this.#normalize(item)));
+    if (Array.isArray(value)) return sortedByJson(value.map((item) => this.#normalize(item)));
     if (typeof value !== 'object' || value === null) return value;
-    const ignored = new Set(this.references.ignore.map((name) => wordsOf(name.split('.').at(-1)!)));
+    const ignored = new Set(
+      this.references.ignore.map((name) => delimitedWords(name.split('.').at(-1)!)),
+    );
     return Object.fromEntries(
       Object.entries(value)
-        .filter(([name]) => !ignored.has(wordsOf(name)) && !isBookkeepingColumn(name))
+        .filter(([name]) => !ignored.has(delimitedWords(name)) && !isBookkeepingColumn(name))
         .map(([name, item]) => [name, this.#normalize(item)]),
     );
   }
 
   /** Describes how the repetitions of one reference disagree, if they do. */
-  #instabilityOf(group: readonly Outcome[]): string | undefined {
+  #instabilityOf(group: readonly MaskedObservation[]): string | undefined {
     const { id } = this.subject;
     const crash = group.find((each) => each.crash !== undefined)?.crash;
     if (crash !== undefined) return `a node exited during an undisturbed run of ${id}: ${crash}`;
@@ -108,7 +110,7 @@ export class Baseline {
     const drifting = group[0]!.facts.filter(
       (fact) => fact.value === anyValue && !fact.isIncidental && this.isQuantity(fact, fact.before),
     );
-    const unequal = group.flatMap((each) => differing(group[0]!, each));
+    const unequal = group.flatMap((each) => differingFacts(group[0]!, each));
     // Bookkeeping often depends on timers, and counts only if the requests change nothing else.
     const isAllIncidental = this.alone.every((each) => essential(each.facts).length === 0);
     const facts = [...drifting, ...(isAllIncidental ? unequal : essential(unequal))];
@@ -117,7 +119,7 @@ export class Baseline {
   }
 
   /** Whether the value is a number that can be added up, as opposed to an id or a status code. */
-  isQuantity({ table, column }: Fact, value: unknown): boolean {
+  isQuantity({ table, column }: RowFact, value: unknown): boolean {
     const shape = this.references.tables[table];
     const isId = shape?.references[column] !== undefined || shape?.generated.includes(column);
     return /^"?-?\d+(\.\d+)?"?$/.test(json(value)) && !isId && !isLabel(column);
@@ -136,24 +138,25 @@ const withoutTokens = (value: unknown): unknown =>
 export const statusesOf = ({ replies }: Observation): string =>
   replies.flatMap((reply) => reply?.status ?? []).join(' and ');
 
-export const differing = (a: Outcome, b: Outcome): Fact[] => [
-  ...minus(a.facts, b.facts),
-  ...minus(b.facts, a.facts),
+export const differingFacts = (a: MaskedObservation, b: MaskedObservation): RowFact[] => [
+  ...subtractFacts(a.facts, b.facts),
+  ...subtractFacts(b.facts, a.facts),
 ];
 
-export const hasSameRows = (a: Outcome, b: Outcome): boolean => differing(a, b).length === 0;
+export const hasSameRows = (a: MaskedObservation, b: MaskedObservation): boolean =>
+  differingFacts(a, b).length === 0;
 
 /** An outcome's facts about the same cell, or about new or deleted rows of the same table. */
-export const factsAt = ({ byLabel }: Outcome, { label }: Fact): readonly Fact[] =>
+export const factsAt = ({ byLabel }: MaskedObservation, { label }: RowFact): readonly RowFact[] =>
   byLabel.get(label) ?? [];
 
 /** Keeps one fact for each cell, and one for the new or the deleted rows of each table. */
-export const distinct = (facts: readonly Fact[]): Fact[] => [
+export const onePerLabel = (facts: readonly RowFact[]): RowFact[] => [
   ...new Map(facts.map((fact) => [fact.label, fact])).values(),
 ];
 
-export const namesOf = (facts: readonly Fact[]): string[] =>
+export const namesOf = (facts: readonly RowFact[]): string[] =>
   [...new Set(facts.map(({ name }) => name))].toSorted();
 
-export const ignoreLineOf = (facts: readonly Fact[]): string =>
+export const ignoreLineOf = (facts: readonly RowFact[]): string =>
   `explore: { ignore: ['${namesOf(facts).join("', '")}'] }`;

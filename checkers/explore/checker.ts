@@ -19,7 +19,7 @@ import type { NamedChecker } from '../spec.ts';
 import { livenessTypes } from './common-rules.ts';
 import { type ExploreMark, exploreMarksIn } from './marks.ts';
 import { json } from './masks.ts';
-import { type Difference, Oracle } from './oracle.ts';
+import { type TrialDifference, Oracle } from './oracle.ts';
 import { hasPlaceholder } from '../../src/core/redaction/placeholder.ts';
 
 export const explore: NamedChecker = {
@@ -35,7 +35,7 @@ export const explore: NamedChecker = {
 
 /** One trial, or one serial run, that showed a difference. */
 interface Occurrence {
-  readonly difference: Difference;
+  readonly difference: TrialDifference;
   readonly subject: Subject;
   /** The index of its mark in the history. */
   readonly index: number;

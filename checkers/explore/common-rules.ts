@@ -6,15 +6,21 @@ import { coveredByPolicy, type Observation, type Statement } from '../../src/cor
 import { isServiceCall } from '../../src/core/protocols/registry.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
 import { briefOf } from '../../src/core/wire/brief.ts';
-import { type Baseline, hasSameRows, namesOf, type Outcome, statusesOf } from './baseline.ts';
+import {
+  type ReferenceBaseline,
+  hasSameRows,
+  namesOf,
+  type MaskedObservation,
+  statusesOf,
+} from './baseline.ts';
 import { json } from './masks.ts';
-import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
 
 export const livenessTypes = ['crash', 'open-transaction', 'hang', 'no-recovery'];
 
 /** Finds a crash, a leaked transaction, a hang, or a service that did not recover. */
-export function outage(
-  { baseline, run, again, when }: Evidence,
+export function findOutage(
+  { baseline, run, retry: again, when }: TrialEvidence,
   unrecovered?: Observation,
 ): Ruling | undefined {
   const { id, requests } = baseline.subject;
@@ -41,9 +47,9 @@ export function outage(
 }
 
 /** Reports the user's checks that fail: `once`, invariants and the assertions of actions. */
-export function brokenChecks(
-  { subject, leftOut }: Baseline,
-  run: Outcome,
+export function findBrokenChecks(
+  { subject, leftOut }: ReferenceBaseline,
+  run: MaskedObservation,
   when: string,
   isFinal: boolean,
 ): Ruling[] {
@@ -74,7 +80,7 @@ export function brokenChecks(
 }
 
 /** For a trial that differs from its references only in bookkeeping data. */
-export function incidentalChange({ changed, when }: Evidence): Ruling {
+export function judgeIncidentalChange({ changed, when }: TrialEvidence): Ruling {
   const name = namesOf(changed)[0]!;
   const summary = `${name} ends differently ${when}, which may be harmless`;
   return ruling('warning', 'incidental-change', name, summary);
@@ -84,17 +90,17 @@ export function incidentalChange({ changed, when }: Evidence): Ruling {
  * Finds a read-only action whose result is wrong although the rows match a reference. If the result
  * is that of an earlier state, a cache is probably stale.
  */
-export function wrongReads({
+export function findWrongReads({
   baseline,
   run,
   allowed,
   succeeded,
   isFinal,
   when,
-}: Evidence): Ruling[] {
+}: TrialEvidence): Ruling[] {
   const withSameRows = allowed.filter((each) => hasSameRows(run, each));
   return Object.keys(run.reads).flatMap((name) => {
-    const hasSameResult = ({ reads }: Outcome): boolean =>
+    const hasSameResult = ({ reads }: MaskedObservation): boolean =>
       json(reads[name]) === json(run.reads[name]);
     if (
       withSameRows.length === 0 ||
@@ -120,7 +126,7 @@ export function wrongReads({
 }
 
 /** Finds an HTTP call to another role that took effect more often than in any reference. */
-export function repeatedCalls({ baseline, run, when }: Evidence): Ruling[] {
+export function findRepeatedCalls({ baseline, run, when }: TrialEvidence): Ruling[] {
   const referenceCalls = baseline.expected.map(effectiveCalls);
   return [...effectiveCalls(run)].flatMap(([route, calls]) => {
     const countMax = Math.max(1, ...referenceCalls.map((each) => each.get(route)?.length ?? 0));
@@ -135,7 +141,7 @@ export function repeatedCalls({ baseline, run, when }: Evidence): Ruling[] {
  * The successful POST and PATCH calls, by their route without ids. PUT and DELETE are idempotent by
  * definition, and calls with the same idempotency key count once.
  */
-function effectiveCalls({ statements }: Outcome): Map<string, Statement[]> {
+function effectiveCalls({ statements }: MaskedObservation): Map<string, Statement[]> {
   const calls = statements
     .filter(({ protocol, text }) => isServiceCall(protocol) && /^(POST|PATCH) /.test(text))
     .filter(({ replacedStatus, result }) => String(replacedStatus ?? result).startsWith('2'))

@@ -5,29 +5,35 @@
 import { fields } from '../../src/core/data/fields.ts';
 import { type Comparison, plural } from '../../src/core/findings/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
-import { type Baseline, distinct, factsAt, type Outcome, varies } from './baseline.ts';
-import { essential, type Fact } from './facts.ts';
+import {
+  type ReferenceBaseline,
+  onePerLabel,
+  factsAt,
+  type MaskedObservation,
+  varies,
+} from './baseline.ts';
+import { essential, type RowFact } from './facts.ts';
 import { anyTime, anyValue, json } from './masks.ts';
 
 const rowsMax = 20;
 const cellLengthMax = 240;
 
 /** The table has a row for each reply, and for each cell or read that differs between columns. */
-export function compare(
-  baseline: Baseline,
-  run: Outcome,
+export function comparisonTable(
+  baseline: ReferenceBaseline,
+  run: MaskedObservation,
   heading: string,
-  changed: readonly Fact[],
+  changed: readonly RowFact[],
 ): Comparison {
   const ids = baseline.subject.requests.map(({ id }) => id);
   const names = ids[0] === ids[1] ? ids.map((id, actor) => `${id} ${'AB'[actor]}`) : ids;
   const isPair = ids.length > 1;
   const outcomes = [run, ...(isPair ? baseline.serial : [baseline.nothing, ...baseline.alone])];
-  const row = (label: string, cellOf: (outcome: Outcome) => string) => ({
+  const row = (label: string, cellOf: (outcome: MaskedObservation) => string) => ({
     label,
     cells: outcomes.map(cellOf),
   });
-  const facts = distinct([
+  const facts = onePerLabel([
     ...essential(changed),
     ...changed,
     ...outcomes.flatMap((each) => each.facts),
@@ -59,7 +65,10 @@ export function compare(
  * Returns the function that fills the table's cells for one fact. For a new row it shows the
  * columns that differ, or else the first few whose values are not masked or empty.
  */
-function cellFormatter(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outcome) => string {
+function cellFormatter(
+  fact: RowFact,
+  outcomes: readonly MaskedObservation[],
+): (outcome: MaskedObservation) => string {
   if (fact.kind === 'update') return (outcome) => cellIn(outcome, fact);
   const all = outcomes.flatMap((each) => factsAt(each, fact));
   const sample = fields(fact.value);
@@ -70,7 +79,7 @@ function cellFormatter(fact: Fact, outcomes: readonly Outcome[]): (outcome: Outc
     (name) => ![anyTime, anyValue, null, ''].includes(sample[name] as string),
   );
   const columns = varying.length > 0 ? varying : informative.slice(0, 4);
-  const describe = ({ value }: Fact): string =>
+  const describe = ({ value }: RowFact): string =>
     typeof value === 'string'
       ? value
       : columns.map((name) => `${name} = ${formatValue(fields(value)[name])}`).join(', ');
@@ -94,12 +103,16 @@ function excerpts(values: readonly string[], lengthMax: number): string[] {
 
 const formatValue = (value: unknown): string => json(value).replaceAll(/"(<[^"<>]+>)"/g, '$1');
 
-const cellIn = (outcome: Outcome, fact: Fact): string =>
+const cellIn = (outcome: MaskedObservation, fact: RowFact): string =>
   formatValue((factsAt(outcome, fact)[0] ?? { value: fact.before }).value);
 
 /** `products.stock is 4 instead of 3, and orders has 2 new rows instead of 1`. */
-export function effectOf(run: Outcome, nearest: Outcome, changed: readonly Fact[]): string {
-  const clauses = distinct([...essential(changed), ...changed]).map((fact) => {
+export function describeEffect(
+  run: MaskedObservation,
+  nearest: MaskedObservation,
+  changed: readonly RowFact[],
+): string {
+  const clauses = onePerLabel([...essential(changed), ...changed]).map((fact) => {
     if (fact.kind === 'update') {
       const values = excerpts([cellIn(run, fact), cellIn(nearest, fact)], 48);
       return `${fact.name} is ${values.join(' instead of ')}`;

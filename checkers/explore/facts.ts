@@ -7,17 +7,17 @@
  * of its row and of the rows that point to it, and not on the order of the inserts.
  */
 import type { References, Row, RowChange, Subject } from '../../src/core/model/explore.ts';
-import { anyTime, anyValue, json, Masks, type Sample, sorted } from './masks.ts';
+import { anyTime, anyValue, json, Masks, type Sample, sortedByJson } from './masks.ts';
 import {
   isBookkeepingColumn,
   isBookkeepingTable,
   isMessageTable,
   isSigned,
-  wordsOf,
+  delimitedWords,
 } from './names.ts';
 
 /** An inserted row, a deleted row, or an updated cell. */
-export interface Fact {
+export interface RowFact {
   readonly kind: 'insert' | 'delete' | 'update';
   readonly table: string;
   /** Empty for a whole row. */
@@ -73,7 +73,7 @@ export class FactReader {
     );
   }
 
-  factsOf(rows: readonly RowChange[]): Fact[] {
+  factsOf(rows: readonly RowChange[]): RowFact[] {
     const cells = this.#cellsOf(rows);
     const ranks = this.#ranksOf(cells);
     const valueOf = ({ path, value, target }: Cell): unknown => {
@@ -105,7 +105,13 @@ export class FactReader {
     });
   }
 
-  #fact(kind: Fact['kind'], table: string, column: string, label: string, value: unknown): Fact {
+  #fact(
+    kind: RowFact['kind'],
+    table: string,
+    column: string,
+    label: string,
+    value: unknown,
+  ): RowFact {
     const name = column === '' ? table : `${table}.${column}`;
     const isIncidental = this.#isIncidental(table) || isBookkeepingColumn(column);
     return { kind, table, column, name, label, value, text: label + json(value), isIncidental };
@@ -179,7 +185,7 @@ export class FactReader {
         target,
         signature: json([
           contentOf(target),
-          sorted(from.map(({ path, row }) => [path, contentOf(row)])),
+          sortedByJson(from.map(({ path, row }) => [path, contentOf(row)])),
         ]),
       }),
     );
@@ -206,7 +212,7 @@ function mainTablesOf({ requests }: Subject, { alone }: References): Set<string>
       .map(({ table }) => table)
       .filter((table) => !isBookkeepingTable(table));
     const isNamed = (table: string): boolean =>
-      wordsOf(line).includes(wordsOf(table).split('_').at(-2) ?? '');
+      delimitedWords(line).includes(delimitedWords(table).split('_').at(-2) ?? '');
     const hasNoOther = !line.startsWith('GET ') && tables.every(isMessageTable);
     return hasNoOther ? tables : tables.filter(isNamed);
   });
@@ -225,23 +231,23 @@ const writtenColumns = ({ before, after = {} }: RowChange): [string, unknown][] 
 
 /** Matches `order_id` with `orders`, for schemas that declare no foreign key. */
 const isNamedAfter = (column: string, table: string): boolean =>
-  wordsOf(column) === wordsOf(table).replace(/s?_$/, '_id_');
+  delimitedWords(column) === delimitedWords(table).replace(/s?_$/, '_id_');
 
 /** The facts that `others` lacks. Both lists are multisets, so each fact matches only once. */
-export function minus(facts: readonly Fact[], others: readonly Fact[]): Fact[] {
+export function subtractFacts(facts: readonly RowFact[], others: readonly RowFact[]): RowFact[] {
   const unmatched = Map.groupBy(others, ({ text }) => text);
   return facts.filter(({ text }) => unmatched.get(text)?.pop() === undefined);
 }
 
 /** The facts that are not bookkeeping. */
-export const essential = (facts: readonly Fact[]): Fact[] =>
+export const essential = (facts: readonly RowFact[]): RowFact[] =>
   facts.filter(({ isIncidental }) => !isIncidental);
 
 /**
  * The content of an inserted row, without its bookkeeping columns and without the numbers in its
  * symbols, which depend on the other new rows.
  */
-export const contentOf = ({ value }: Fact): string =>
+export const contentOf = ({ value }: RowFact): string =>
   json(Object.entries(value as Row).filter(([column]) => !isBookkeepingColumn(column))).replaceAll(
     / \d+>"/g,
     '>"',

@@ -3,19 +3,21 @@
  * or not at all, and only once.
  */
 import { isServiceCall } from '../../src/core/protocols/registry.ts';
-import { distinct, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
-import { contentOf, essential, type Fact, minus } from './facts.ts';
+import { onePerLabel, factsAt, hasSameRows, namesOf, statusesOf } from './baseline.ts';
+import { contentOf, essential, type RowFact, subtractFacts } from './facts.ts';
 import { isDisposable } from './names.ts';
-import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
 
 /** Classifies a trial whose rows differ from each reference that fits its reply. */
-export function judgeFailure(evidence: Evidence): Ruling {
-  const { baseline, run, again, changed, succeeded, isFinal, when } = evidence;
+export function judgeFailure(evidence: TrialEvidence): Ruling {
+  const { baseline, run, retry: again, changed, succeeded, isFinal, when } = evidence;
   const once = baseline.alone[0]!;
   const { id, line } = baseline.subject.requests[0]!;
   const response = `${id} got ${statusesOf(run)} ${when}`;
-  const extra = minus(run.facts, once.facts);
-  const [doubled] = namesOf(distinct(essential(extra)).filter((fact) => isDoubled(evidence, fact)));
+  const extra = subtractFacts(run.facts, once.facts);
+  const [doubled] = namesOf(
+    onePerLabel(essential(extra)).filter((fact) => isDoubled(evidence, fact)),
+  );
   if (doubled !== undefined)
     return ruling('violation', 'applied-twice', doubled, `${id} took effect twice ${when}`);
   if (hasSameRows(run, once))
@@ -42,18 +44,19 @@ export function judgeFailure(evidence: Evidence): Ruling {
 }
 
 /** Whether the fact looks like the effect of sending the request twice. */
-function isDoubled({ baseline, run }: Evidence, fact: Fact): boolean {
+function isDoubled({ baseline, run }: TrialEvidence, fact: RowFact): boolean {
   const once = factsAt(baseline.alone[0]!, fact);
   const twice = baseline.serial.flatMap((each) => factsAt(each, fact));
   const found = factsAt(run, fact);
   if (once.length === 0 || isDisposable(fact.name)) return false;
-  if (fact.kind === 'delete') return found.length > once.length && minus(found, twice).length === 0;
+  if (fact.kind === 'delete')
+    return found.length > once.length && subtractFacts(found, twice).length === 0;
   if (fact.kind === 'insert') {
     // A row that records a failed attempt, or compensates for it, is not a second effect.
     const knownRows = new Set([...once, ...twice].map(contentOf));
     return found.length > once.length && found.every((row) => knownRows.has(contentOf(row)));
   }
-  const delta = ({ value, before }: Fact): number => Number(value) - Number(before);
+  const delta = ({ value, before }: RowFact): number => Number(value) - Number(before);
   if (baseline.isQuantity(fact, fact.value) && delta(fact) === 2 * delta(once[0]!)) return true;
   return fact.text === twice[0]?.text && !fact.text.includes('"<new ');
 }

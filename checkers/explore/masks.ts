@@ -70,13 +70,13 @@ function mapLeaves(
   );
   // Masked names must stay distinct, or the object would lose entries.
   return Object.fromEntries(
-    sorted(entries).map(([name, item], i) => [name.includes('<') ? name + i : name, item]),
+    sortedByJson(entries).map(([name, item], i) => [name.includes('<') ? name + i : name, item]),
   );
 }
 
 const looksLikeId = /^\d|\d.*\d|[-_:]\d/;
 
-export const sorted = <T>(items: readonly T[]): T[] =>
+export const sortedByJson = <T>(items: readonly T[]): T[] =>
   items
     .map((item) => ({ item, text: json(item) }))
     .toSorted((a, b) => Number(a.text > b.text) - Number(a.text < b.text))

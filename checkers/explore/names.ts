@@ -4,13 +4,13 @@
  */
 
 /** `lastSeenAt` and `last-seen-at` both become `_last_seen_at_`. */
-export const wordsOf = (name: string): string =>
+export const delimitedWords = (name: string): string =>
   `_${name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, '_')}_`.toLowerCase().replaceAll(/[\W_]+/g, '_');
 
 /** Returns a test for any of these space-separated patterns, as a whole word or its plural. */
 function hasWord(...lines: readonly string[]): (name: string) => boolean {
   const pattern = new RegExp(`_(${lines.join(' ').replaceAll(' ', '|')})s?_`);
-  return (name) => pattern.test(wordsOf(name));
+  return (name) => pattern.test(delimitedWords(name));
 }
 
 export const isBookkeepingTable = hasWord(

@@ -11,27 +11,27 @@ import type { Observation, References, Subject, Trial } from '../../src/core/mod
 import { shortened } from '../../src/core/text/visible-text.ts';
 import { accessOf } from '../../src/core/wire/access.ts';
 import {
-  Baseline,
-  differing,
+  ReferenceBaseline,
+  differingFacts,
   hasSameRows,
   ignoreLineOf,
-  type Outcome,
+  type MaskedObservation,
   statusesOf,
 } from './baseline.ts';
 import {
-  brokenChecks,
-  incidentalChange,
-  outage,
-  repeatedCalls,
-  wrongReads,
+  findBrokenChecks,
+  judgeIncidentalChange,
+  findOutage,
+  findRepeatedCalls,
+  findWrongReads,
 } from './common-rules.ts';
-import { compare, effectOf } from './comparison.ts';
-import { essential, type Fact } from './facts.ts';
+import { comparisonTable, describeEffect } from './comparison.ts';
+import { essential, type RowFact } from './facts.ts';
 import { judgeFailure } from './failure-rules.ts';
-import { bothAccepted, judgeRace, raceError } from './race-rules.ts';
-import { type Evidence, type Ruling, ruling } from './ruling.ts';
+import { findBothAccepted, judgeRace, findRaceError } from './race-rules.ts';
+import { type TrialEvidence, type Ruling, ruling } from './ruling.ts';
 
-export interface Difference
+export interface TrialDifference
   extends Ruling, Pick<ExploreDetails, 'effect' | 'comparison' | 'ignoreLine'> {
   /** Identifies the bug. It is the same across trials, restarts and runs. */
   readonly key: string;
@@ -41,23 +41,24 @@ export class Oracle {
   /** Why the references cannot be used, with the `ignore` line if one would help. */
   readonly instability: string | undefined;
   /** An invariant, `once` or assertion that fails in a serial run. */
-  readonly serialViolation: Difference | undefined;
-  readonly leftOut: Baseline['leftOut'];
-  readonly #baseline: Baseline;
-  readonly #brokenSerially: readonly Difference[];
+  readonly serialViolation: TrialDifference | undefined;
+  readonly leftOut: ReferenceBaseline['leftOut'];
+  readonly #baseline: ReferenceBaseline;
+  readonly #brokenSerially: readonly TrialDifference[];
 
   constructor(subject: Subject, references: References) {
-    const baseline = new Baseline(subject, references);
+    const baseline = new ReferenceBaseline(subject, references);
     this.#baseline = baseline;
     this.instability = baseline.instability;
     this.leftOut = baseline.leftOut;
     this.#brokenSerially = baseline.expected.flatMap((run) => {
       const isFinal = !references.isOpenEnded && !run.isUnsettled;
-      return brokenChecks(baseline, run, `in a serial run of ${subject.id}`, isFinal).map((found) =>
-        Object.assign(withKey(found), {
-          effect: '',
-          comparison: compare(baseline, run, 'serial run', []),
-        }),
+      return findBrokenChecks(baseline, run, `in a serial run of ${subject.id}`, isFinal).map(
+        (found) =>
+          Object.assign(withKey(found), {
+            effect: '',
+            comparison: comparisonTable(baseline, run, 'serial run', []),
+          }),
       );
     });
     this.serialViolation = this.instability
@@ -69,36 +70,37 @@ export class Oracle {
   matches(observed: Observation): boolean {
     const { alone, serial } = this.#baseline;
     const reference = (alone.length === 1 ? alone : serial)[0]!;
-    const run = this.#baseline.outcomeOf(observed);
+    const run = this.#baseline.mask(observed);
     // Bookkeeping may depend on the clock, like a session that is extended once a minute.
     return (
-      statusesOf(run) === statusesOf(reference) && essential(differing(run, reference)).length === 0
+      statusesOf(run) === statusesOf(reference) &&
+      essential(differingFacts(run, reference)).length === 0
     );
   }
 
   /** Returns the most severe difference. Among equals, the rule that is listed first wins. */
-  judge(trial: Trial): Difference | undefined {
+  judge(trial: Trial): TrialDifference | undefined {
     const evidence = this.#evidenceOf(trial);
     const { baseline, run, allowed, changed, isFinal, when } = evidence;
     const isRace = trial.disturbance.kind === 'race';
-    const byReplies = isRace ? bothAccepted(evidence) : undefined;
+    const byReplies = isRace ? findBothAccepted(evidence) : undefined;
     const judgeRows = isRace ? judgeRace : judgeFailure;
     let byRows: Ruling | undefined;
     if (essential(changed).length > 0) byRows = judgeRows(evidence);
-    else if (changed.length > 0) byRows = incidentalChange(evidence);
+    else if (changed.length > 0) byRows = judgeIncidentalChange(evidence);
     const rulings = [
-      outage(evidence, trial.unrecovered),
+      findOutage(evidence, trial.unrecovered),
       // A check that also fails serially is reported for the serial run, and not for each trial.
-      ...brokenChecks(baseline, run, when, isFinal)
+      ...findBrokenChecks(baseline, run, when, isFinal)
         .filter(({ title }) => !this.#brokenSerially.some((each) => each.title === title))
         .map((each) =>
           Object.assign(each, { title: `${each.title} (${isRace ? 'race' : 'failure'})` }),
         ),
-      ...repeatedCalls(evidence),
+      ...findRepeatedCalls(evidence),
       byReplies,
       byRows,
-      ...wrongReads(evidence),
-      isRace ? raceError(evidence) : undefined,
+      ...findWrongReads(evidence),
+      isRace ? findRaceError(evidence) : undefined,
       run.isUnsettled &&
         ruling(
           'warning',
@@ -117,8 +119,8 @@ export class Oracle {
       (worst === byRows || worst === byReplies);
     return {
       ...withKey(worst),
-      effect: effectOf(run, allowed[0]!, [...named, ...changed]),
-      comparison: compare(baseline, run, isRace ? 'race' : 'after the failure', [
+      effect: describeEffect(run, allowed[0]!, [...named, ...changed]),
+      comparison: comparisonTable(baseline, run, isRace ? 'race' : 'after the failure', [
         ...named,
         ...changed,
       ]),
@@ -127,16 +129,16 @@ export class Oracle {
   }
 
   /** Finds the references that the trial's replies allow, and sorts them by their distance. */
-  #evidenceOf(trial: Trial): Evidence {
+  #evidenceOf(trial: Trial): TrialEvidence {
     const baseline = this.#baseline;
-    const run = baseline.outcomeOf(trial.observed);
+    const run = baseline.mask(trial.observed);
     const succeeded = run.replies.map(
       (reply, actor) =>
         reply?.outcome === 'accepted' &&
         baseline.expected.some(({ replies }) => replies[actor]?.status === reply.status),
     );
     // After an error a request may have taken effect or not; after a refusal it must not have.
-    const fits = ({ replies }: Outcome): boolean =>
+    const fits = ({ replies }: MaskedObservation): boolean =>
       run.replies.every((reply, actor) =>
         succeeded[actor]
           ? replies[actor]?.outcome === 'accepted'
@@ -146,15 +148,15 @@ export class Oracle {
     // A serial order with other replies may still explain the rows: two racing deletes may both get
     // 204, and an update of a row that is being deleted may get 200.
     const haveBothSucceeded = succeeded.length > 1 && !succeeded.includes(false);
-    const isPlausible = (each: Outcome): boolean =>
+    const isPlausible = (each: MaskedObservation): boolean =>
       fitting.length === 0 || (haveBothSucceeded && hasSameRows(run, each));
     const ranked = [...fitting, ...baseline.serial.filter(isPlausible)]
-      .map((reference) => ({ reference, changed: differing(run, reference) }))
+      .map((reference) => ({ reference, changed: differingFacts(run, reference) }))
       .toSorted((a, b) => byDistance(a.changed, b.changed));
     return {
       baseline,
       run,
-      again: trial.again && baseline.outcomeOf(trial.again),
+      retry: trial.again && baseline.mask(trial.again),
       allowed: ranked.map(({ reference }) => reference),
       changed: ranked[0]!.changed,
       succeeded,
@@ -171,7 +173,7 @@ const withKey = (found: Ruling): Ruling & { key: string } => ({
   key: `${found.grade} ${found.type} ${found.title}`,
 });
 
-const byDistance = (a: readonly Fact[], b: readonly Fact[]): number =>
+const byDistance = (a: readonly RowFact[], b: readonly RowFact[]): number =>
   essential(a).length - essential(b).length || a.length - b.length;
 
 /** `when buy races restock`, or `after a lost reply to COMMIT`. */

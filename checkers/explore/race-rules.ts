@@ -5,14 +5,27 @@
  */
 import { fields } from '../../src/core/data/fields.ts';
 import { accessOf } from '../../src/core/wire/access.ts';
-import { distinct, factsAt, hasSameRows, namesOf, type Outcome, varies } from './baseline.ts';
-import { contentOf, essential, type Fact } from './facts.ts';
+import {
+  onePerLabel,
+  factsAt,
+  hasSameRows,
+  namesOf,
+  type MaskedObservation,
+  varies,
+} from './baseline.ts';
+import { contentOf, essential, type RowFact } from './facts.ts';
 import { json } from './masks.ts';
-import { isAmount, isBookkeepingColumn, isDisposable, isMeantUnique, wordsOf } from './names.ts';
-import { type Evidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
+import {
+  isAmount,
+  isBookkeepingColumn,
+  isDisposable,
+  isMeantUnique,
+  delimitedWords,
+} from './names.ts';
+import { type TrialEvidence, hasRedirect, type Ruling, ruling, violationIf } from './ruling.ts';
 
 /** Classifies a race whose rows differ from each reference that fits its replies. */
-export function judgeRace(evidence: Evidence): Ruling {
+export function judgeRace(evidence: TrialEvidence): Ruling {
   const { baseline, run, changed, succeeded, isFinal, when } = evidence;
   const name = namesOf(essential(changed))[0]!;
   const grade = violationIf(isFinal && !hasRedirect(run));
@@ -32,7 +45,7 @@ export function judgeRace(evidence: Evidence): Ruling {
   const found = findDuplicates(evidence) ?? findWrongCell(evidence);
   if (found) return found;
   // If the rows are those of one request alone, the other request's insert was lost.
-  const lacksRows = distinct(essential(changed)).some(
+  const lacksRows = onePerLabel(essential(changed)).some(
     (fact) =>
       fact.kind === 'insert' &&
       baseline.alone.some((each) => factsAt(each, fact).length > 0) &&
@@ -45,13 +58,13 @@ export function judgeRace(evidence: Evidence): Ruling {
 }
 
 /** Finds a race in which both requests succeeded, although each serial order refuses one. */
-export function bothAccepted(evidence: Evidence): Ruling | undefined {
+export function findBothAccepted(evidence: TrialEvidence): Ruling | undefined {
   const { baseline, changed, succeeded } = evidence;
   const refusals = baseline.serial.map(({ replies }) =>
     replies.find((reply) => reply?.outcome !== 'accepted'),
   );
   if (succeeded.includes(false) || refusals.includes(undefined)) return undefined;
-  const [first, second] = baseline.alone as [Outcome, Outcome];
+  const [first, second] = baseline.alone as [MaskedObservation, MaskedObservation];
   const shared = essential(first.facts).filter((fact) => factsAt(second, fact).length > 0);
   // The rows can look serial: the last owner of a seat wins, or both spend the same balance.
   const isContested = shared.some(
@@ -74,10 +87,16 @@ export function bothAccepted(evidence: Evidence): Ruling | undefined {
 }
 
 /** Finds a request that fails only in the race, or rows that make later requests fail. */
-export function raceError({ baseline, run, again, changed, when }: Evidence): Ruling | undefined {
+export function findRaceError({
+  baseline,
+  run,
+  retry: again,
+  changed,
+  when,
+}: TrialEvidence): Ruling | undefined {
   const findNewFailure = (
-    outcome: Outcome | undefined,
-    referenceReplies: readonly Outcome['replies'][],
+    outcome: MaskedObservation | undefined,
+    referenceReplies: readonly MaskedObservation['replies'][],
   ) =>
     baseline.subject.requests
       .map(({ id }, actor) => ({ id, actor, reply: outcome?.replies[actor] }))
@@ -87,7 +106,7 @@ export function raceError({ baseline, run, again, changed, when }: Evidence): Ru
       );
   const serial = baseline.serial.map(({ replies }) => replies);
   const failsOnRetry = findNewFailure(again, [...serial, ...baseline.references.later]);
-  const hasError = ({ reads }: Outcome, name: string): boolean =>
+  const hasError = ({ reads }: MaskedObservation, name: string): boolean =>
     [reads[name]].flat().some((response) => String(fields(response)['status']).startsWith('5'));
   const broken =
     failsOnRetry?.id ??
@@ -110,22 +129,22 @@ export function raceError({ baseline, run, again, changed, when }: Evidence): Ru
   );
 }
 
-const bothSucceeded = ({ baseline }: Evidence): string =>
+const bothSucceeded = ({ baseline }: TrialEvidence): string =>
   `${baseline.subject.requests.map(({ id }) => id).join(' and ')} both succeeded`;
 
 /** Many services accept that concurrent edits mix, or that the last one wins. */
-const areEdits = ({ baseline }: Evidence, actors: readonly number[] = [0, 1]): boolean =>
+const areEdits = ({ baseline }: TrialEvidence, actors: readonly number[] = [0, 1]): boolean =>
   actors.every((actor) => /^(PUT|PATCH) /.test(baseline.subject.requests[actor]!.line));
 
 /** Finds more new rows than a serial order leaves, or a repeated value that should be unique. */
-function findDuplicates(evidence: Evidence): Ruling | undefined {
+function findDuplicates(evidence: TrialEvidence): Ruling | undefined {
   const { baseline, run, changed } = evidence;
   for (const fact of sortedByName(changed)) {
     if (fact.kind !== 'insert' || isDisposable(fact.name)) continue;
     if (baseline.alone.some((each) => factsAt(each, fact).length === 0)) continue;
-    const exceeds = (count: (rows: readonly Fact[]) => number): boolean =>
+    const exceeds = (count: (rows: readonly RowFact[]) => number): boolean =>
       baseline.serial.every((each) => count(factsAt(run, fact)) > count(factsAt(each, fact)));
-    const repeats = (valueOf: (row: Fact) => string): boolean =>
+    const repeats = (valueOf: (row: RowFact) => string): boolean =>
       exceeds((rows) => rows.length - new Set(rows.map(valueOf)).size);
     if (exceeds((rows) => rows.length)) {
       const isMerge = areEdits(evidence) || run.byLabel.has(`deleted rows of ${fact.table}`);
@@ -153,14 +172,15 @@ function findDuplicates(evidence: Evidence): Ruling | undefined {
  * other's update was lost. That is a violation if the updates should have accumulated, and a
  * warning if the last writer may win.
  */
-function findWrongCell(evidence: Evidence): Ruling | undefined {
+function findWrongCell(evidence: TrialEvidence): Ruling | undefined {
   const { baseline, run, changed, isFinal } = evidence;
   const rulings = sortedByName(changed)
     .flatMap((fact) => cellsOf(evidence, fact))
     .flatMap((cell) => {
       const { name } = cell;
       const value = valueIn(run, cell);
-      const hasSameValue = (other: Outcome): boolean => json(valueIn(other, cell)) === json(value);
+      const hasSameValue = (other: MaskedObservation): boolean =>
+        json(valueIn(other, cell)) === json(value);
       if (baseline.serial.some(hasSameValue) || json(value).startsWith('"<')) return [];
       const writers = [0, 1].filter((actor) => factsAt(baseline.alone[actor]!, cell).length > 0);
       const isQuantity = baseline.isQuantity(cell, value);
@@ -186,7 +206,7 @@ function findWrongCell(evidence: Evidence): Ruling | undefined {
  * The cells that a fact is about. An inserted row counts if the first request of a serial order
  * inserts it and the second one updates it.
  */
-function cellsOf({ baseline, run }: Evidence, fact: Fact): Fact[] {
+function cellsOf({ baseline, run }: TrialEvidence, fact: RowFact): RowFact[] {
   if (fact.kind === 'update') return [fact];
   if ([run, ...baseline.expected].some((each) => factsAt(each, fact).length !== 1)) return [];
   return Array.from(columnsOf(fact), (column) => ({
@@ -196,26 +216,28 @@ function cellsOf({ baseline, run }: Evidence, fact: Fact): Fact[] {
   }));
 }
 
-function valueIn(outcome: Outcome, cell: Fact): unknown {
+function valueIn(outcome: MaskedObservation, cell: RowFact): unknown {
   const [fact] = factsAt(outcome, cell);
   if (fact === undefined) return cell.before;
   return fact.kind === 'insert' ? fields(fact.value)[cell.column] : fact.value;
 }
 
-const columnsOf = ({ value }: Fact): string[] =>
+const columnsOf = ({ value }: RowFact): string[] =>
   Object.keys(fields(value)).filter((column) => !isBookkeepingColumn(column));
 
 /** Sorts the essential facts, because the first match names the finding. */
-const sortedByName = (facts: readonly Fact[]): Fact[] =>
-  distinct(essential(facts)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
+const sortedByName = (facts: readonly RowFact[]): RowFact[] =>
+  onePerLabel(essential(facts)).toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
 /** If both did, an update was overwritten, and is not merely waiting for a worker. */
-const haveBothWritten = ({ statements }: Outcome, table: string): boolean =>
+const haveBothWritten = ({ statements }: MaskedObservation, table: string): boolean =>
   [0, 1].every((writer) =>
     statements.some(
       ({ actor, protocol, text, isLate }) =>
         actor === writer &&
         !isLate &&
-        accessOf(protocol, text).writes.some((name) => wordsOf(name) === wordsOf(table)),
+        accessOf(protocol, text).writes.some(
+          (name) => delimitedWords(name) === delimitedWords(table),
+        ),
     ),
   );

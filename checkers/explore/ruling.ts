@@ -1,17 +1,17 @@
 /** The input and the output of the oracle's rules: the evidence of a trial, and a ruling on it. */
-import type { Baseline, Outcome } from './baseline.ts';
-import type { Fact } from './facts.ts';
+import type { ReferenceBaseline, MaskedObservation } from './baseline.ts';
+import type { RowFact } from './facts.ts';
 
-export interface Evidence {
-  readonly baseline: Baseline;
+export interface TrialEvidence {
+  readonly baseline: ReferenceBaseline;
   /** How the trial ended. */
-  readonly run: Outcome;
+  readonly run: MaskedObservation;
   /** How a retry of the requests ended, without a reset. Present only if the trial differed. */
-  readonly again: Outcome | undefined;
+  readonly retry: MaskedObservation | undefined;
   /** The references that fit the trial's replies, the nearest first. */
-  readonly allowed: readonly Outcome[];
+  readonly allowed: readonly MaskedObservation[];
   /** The facts in which the trial differs from the nearest of those references. */
-  readonly changed: readonly Fact[];
+  readonly changed: readonly RowFact[];
   /** By actor: whether the request was accepted, with a status that it also gets undisturbed. */
   readonly succeeded: readonly boolean[];
   /** No background work can still supply a missing effect. */
@@ -40,5 +40,5 @@ export const violationIf = (isCertain: boolean): Ruling['grade'] =>
   isCertain ? 'violation' : 'warning';
 
 /** A form redirects after an error too, so a redirect does not prove a success. */
-export const hasRedirect = ({ replies }: Outcome): boolean =>
+export const hasRedirect = ({ replies }: MaskedObservation): boolean =>
   replies.some((reply) => reply?.status.startsWith('3'));

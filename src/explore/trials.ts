@@ -1,6 +1,6 @@
 /** Makes the references and the trials of one scene, and records them. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Difference, Oracle } from '../../checkers/explore/oracle.ts';
+import { type TrialDifference, Oracle } from '../../checkers/explore/oracle.ts';
 import type {
   Actor,
   Disturbance,
@@ -20,7 +20,7 @@ import type { PlannedSubject } from './subjects.ts';
 export interface TrialOutcome {
   readonly trial: Trial;
   /** Never a note. */
-  readonly difference: Difference | undefined;
+  readonly difference: TrialDifference | undefined;
   /** Whether it has shown what was suspected. */
   readonly isRepetition: boolean;
 }
@@ -98,7 +98,7 @@ export class TrialRunner {
   async make(
     disturbance: Disturbance,
     known: ReadonlySet<string>,
-    suspected?: Difference,
+    suspected?: TrialDifference,
   ): Promise<TrialOutcome | undefined> {
     const observed = await this.#fire(disturbance);
     if (observed === undefined) return undefined;
@@ -167,7 +167,7 @@ export class TrialRunner {
     return (await this.#scene.execute(this.#everyone, manner)).observed;
   }
 
-  #judge(trial: Trial): Difference | undefined {
+  #judge(trial: Trial): TrialDifference | undefined {
     const difference = this.oracle.judge(trial);
     return difference?.grade === 'note' ? undefined : difference;
   }

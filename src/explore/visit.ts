@@ -1,5 +1,5 @@
 /** Works through a subject's trials, and confirms what they find. */
-import type { Difference } from '../../checkers/explore/oracle.ts';
+import type { TrialDifference } from '../../checkers/explore/oracle.ts';
 import type { Disturbance } from '../core/model/explore.ts';
 import type { TrialQueue } from './agenda.ts';
 import type { ExploreContext } from './context.ts';
@@ -24,7 +24,7 @@ export interface SharedExploration {
 
 /** Without a disturbance, it showed in a serial order. */
 interface Suspicion {
-  readonly difference: Difference;
+  readonly difference: TrialDifference;
   readonly disturbance?: Disturbance;
 }
 
@@ -165,7 +165,7 @@ export class SubjectRunner {
     return isDamaged;
   }
 
-  #report({ grade, key, summary }: Difference): void {
+  #report({ grade, key, summary }: TrialDifference): void {
     const { known, context } = this.#shared;
     if (grade !== 'note' && !known.has(key)) context.onFinding(grade, summary);
     known.add(key);
