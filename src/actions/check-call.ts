@@ -6,49 +6,49 @@ import type { Key } from '../core/history/entry.ts';
 import type { InspectionContext, InspectionResult } from '../core/seams/inspection.ts';
 import { WebSession } from './cookies.ts';
 import type { CheckContext } from './define-actions.ts';
-import { type Exchange, reportedError } from './exchange.ts';
+import { type HttpExchange, reportedError } from './exchange.ts';
 import { HttpConnections } from './http.ts';
-import { ownClient, type RunState } from './run-state.ts';
+import { internalClient, type RunState } from './run-state.ts';
 import { awaitHint, StrictCall } from './strict-call.ts';
 import { bugOf, failedAssertionOf } from './thrown.ts';
 
-export type Check = (context: CheckContext<string, Key>) => unknown;
+export type CheckFunction = (context: CheckContext<string, Key>) => unknown;
 
 /** Runs a check, and resolves to its result. `exchanges` receives the requests that it makes. */
-export type Call = (
-  check: Check,
+export type CheckCaller = (
+  check: CheckFunction,
   context: InspectionContext,
-  exchanges?: Exchange[],
+  exchanges?: HttpExchange[],
 ) => Promise<unknown>;
 
 /**
  * Also logs in, if there is no session yet or this call got a 401. It does not renew a session
  * beforehand, because a check that reads only the database must work while the service is down.
  */
-export function loggedInCall(state: RunState): Call {
+export function loggedInCall(state: RunState): CheckCaller {
   const call = checkCall(state);
   if (state.definition.login === undefined) return call;
   return async (check, context, exchanges = []) => {
     const { node } = context;
-    if (state.session(ownClient, node) !== undefined) {
+    if (state.session(internalClient, node) !== undefined) {
       const first = call(check, context, exchanges);
       await first.catch(() => {});
       if (!exchanges.some(({ reply }) => reply === '401')) return first;
       exchanges.length = 0;
     }
-    await state.logIn(ownClient, node);
+    await state.logIn(internalClient, node);
     return call(check, context, exchanges);
   };
 }
 
 /** Runs a check with the current session, or an empty one, and never logs in. */
 export const checkCall =
-  (state: RunState): Call =>
+  (state: RunState): CheckCaller =>
   async (check, context, exchanges = []) => {
     const { nodes, node, rules, operations, signal } = context;
     const { common, prepared, surroundings } = state;
     const { headers = {} } = state.definition;
-    const session = state.session(ownClient, node) ?? new WebSession();
+    const session = state.session(internalClient, node) ?? new WebSession();
     const call = new StrictCall(context.onMistake);
     const onRequest = (): void => (call.onRequest(), context.onRequest());
     const connections = new HttpConnections(nodes[node], surroundings);
@@ -72,7 +72,7 @@ export const checkCall =
   };
 
 /** Reports a bug in the check as its result. Rethrows a transient error, like a lost connection. */
-export function mistakeOf(thrown: unknown): InspectionResult {
+export function bugResultOf(thrown: unknown): InspectionResult {
   const bug = bugOf(thrown);
   if (bug === undefined) throw thrown;
   return { state: 'mistaken', problem: `threw ${bug}` };

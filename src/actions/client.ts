@@ -12,7 +12,7 @@ import type { ClientContext, Perform } from '../core/seams/workload.ts';
 import { shown } from '../core/text/shown.ts';
 import { traceparentFor } from '../core/wire/tags.ts';
 import {
-  type Exchange,
+  type HttpExchange,
   HttpError,
   isAccepted,
   isNotFound,
@@ -23,7 +23,7 @@ import type { HookError } from './hooks.ts';
 import { HttpConnections } from './http.ts';
 import type { RunState } from './run-state.ts';
 import { awaitHint, StrictCall } from './strict-call.ts';
-import { bugOrWrongQueryOf, failedAssertionOf, isOwnError, withOrigin } from './thrown.ts';
+import { bugOrWrongQueryOf, failedAssertionOf, isUserError, withOrigin } from './thrown.ts';
 
 /** Names the action in the logs of the service, and in the simulator's record of its calls. */
 export const actionHeader = 'x-dsp-action';
@@ -35,7 +35,7 @@ export function actionsClient(state: RunState, session: object, context: ClientC
   const rules = rulesOf(context);
   const connections = new HttpConnections(context.nodes[node], state.surroundings);
   const randoms = seededRandom(context.seed).fork('actions');
-  let exchanges: Pick<Exchange, 'request' | 'reply'>[] = [];
+  let exchanges: Pick<HttpExchange, 'request' | 'reply'>[] = [];
   context.onClose(() => connections.close());
   context.describeRequests(() => exchanges.map(({ request, reply }) => `${request} → ${reply}`));
   // Logins and `prepare` run before the invocation. If one fails, the action is not sent.
@@ -52,7 +52,7 @@ export function actionsClient(state: RunState, session: object, context: ClientC
   });
   return async ({ f: action, key, value }, signal) => {
     const id = value as number;
-    const actionExchanges: Exchange[] = (exchanges = []);
+    const actionExchanges: HttpExchange[] = (exchanges = []);
     const webSession = state.session(client, node)!;
     const call = new StrictCall((problem) =>
       note('workload-error', { message: `the action ${action} ${problem}` }),
@@ -111,7 +111,7 @@ const notSentErrors = {
  */
 export function outcomeOfThrown(
   thrown: unknown,
-  exchanges: readonly Exchange[],
+  exchanges: readonly HttpExchange[],
   { action, id }: { readonly action: string; readonly id: number },
   signal: AbortSignal,
   note: NoteMark,
@@ -135,7 +135,7 @@ export function outcomeOfThrown(
  */
 function noteUnasserted(
   thrown: unknown,
-  exchanges: readonly Exchange[],
+  exchanges: readonly HttpExchange[],
   { action, id }: { readonly action: string; readonly id: number },
   note: NoteMark,
 ): void {
@@ -155,7 +155,7 @@ function noteUnasserted(
   else if (
     exchanges.length > 0 &&
     exchanges.every(isAccepted) &&
-    isOwnError(thrown) &&
+    isUserError(thrown) &&
     failedAssertionOf(thrown) === undefined
   )
     warn(
@@ -165,7 +165,7 @@ function noteUnasserted(
 }
 
 /** An action has failed for certain only if none of its requests can have changed anything. */
-function outcomeOf(error: HttpError, exchanges: readonly Exchange[]): OperationError {
+function outcomeOf(error: HttpError, exchanges: readonly HttpExchange[]): OperationError {
   const isPartial = error.outcome === 'fail' && exchanges.some((each) => each.mayHaveChanged);
   const isDefinite = error.outcome === 'fail' && !isPartial;
   // Throwing replaces the client, and makes it wait a little if its node stays unreachable.

@@ -18,7 +18,7 @@ export class HttpError extends Error {
 }
 
 /** One request of an action. The fields about the response are filled in when it arrives. */
-export interface Exchange {
+export interface HttpExchange {
   /** `POST /wallets/3/deposits`. */
   readonly request: string;
   /** `201`, `200 with errors`, `reset`, `refused` or `no reply`. */
@@ -36,21 +36,21 @@ export interface Exchange {
   error?: HttpError;
 }
 
-export const isAccepted = ({ reply }: Exchange): boolean => /^2\d\d$/.test(reply);
+export const isAccepted = ({ reply }: HttpExchange): boolean => /^2\d\d$/.test(reply);
 
 export const isNotFound = (thrown: unknown): thrown is HttpError =>
   thrown instanceof HttpError && (thrown.status === 404 || thrown.status === 410);
 
 /** The error of the first 2xx response with errors, which `http` returns instead of throwing. */
-export const reportedError = (exchanges: readonly Exchange[]): HttpError | undefined =>
+export const reportedError = (exchanges: readonly HttpExchange[]): HttpError | undefined =>
   exchanges.find(({ reply }) => reply.endsWith(withErrors))?.error;
 
 export const withErrors = ' with errors';
 
 /** Completes the error and the record for a request that got no response. */
-export function unanswered(
+export function recordNoResponse(
   error: HttpError,
-  exchange: Exchange,
+  exchange: HttpExchange,
   cause: NodeJS.ErrnoException,
   signal: AbortSignal,
 ): HttpError {
@@ -69,9 +69,9 @@ export function unanswered(
  * Completes the error and the record for an unsuccessful response. A 4xx means that the request had
  * no effect, except that a proxy may send 408 or 499 after it has passed the request on.
  */
-export function rejected(
+export function recordRejection(
   error: HttpError,
-  exchange: Exchange,
+  exchange: HttpExchange,
   { status, headers, body }: HttpResponse<unknown>,
   isStrict: boolean,
 ): HttpError {

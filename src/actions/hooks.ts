@@ -10,12 +10,12 @@ import { isOperationError } from '../core/seams/client.ts';
 import { nsPerMs } from '../core/time.ts';
 import type { WebSession } from './cookies.ts';
 import type { ActionsDefinition } from './define-actions.ts';
-import { type Exchange, HttpError, reportedError } from './exchange.ts';
+import { type HttpExchange, HttpError, reportedError } from './exchange.ts';
 import { HttpConnections } from './http.ts';
 import { locatedAt } from './source-lines.ts';
 import { SqlError } from './sql.ts';
 import { awaitHint, StrictCall } from './strict-call.ts';
-import { bugOf, failedAssertionOf, isOwnError, oneLine } from './thrown.ts';
+import { bugOf, failedAssertionOf, isUserError, oneLine } from './thrown.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { WorkloadRunContext } from '../core/seams/workload.ts';
 
@@ -60,7 +60,7 @@ export class Hooks {
     const connections = new HttpConnections(nodes[node], this.#surroundings);
     const controller = new AbortController();
     const { signal } = controller;
-    const exchanges: Exchange[] = [];
+    const exchanges: HttpExchange[] = [];
     const { headers = {} } = this.#definition;
     const onRequest = (): void => call.onRequest();
     const http = connections.http({ headers, signal, exchanges, rules, session, onRequest });
@@ -110,7 +110,7 @@ export class Hooks {
     return Math.min(operationTimeoutMs + queueMs, limitMs);
   }
 
-  #errorOf(hook: Hook, thrown: unknown, exchanges: Exchange[], isTimeout: boolean): HookError {
+  #errorOf(hook: Hook, thrown: unknown, exchanges: HttpExchange[], isTimeout: boolean): HookError {
     // If the stack has no line of the user's code, the message points to the hook's definition.
     const hasLine = /:\d+$/.test(originOf(thrown) ?? '');
     const origin = originOf(hasLine ? thrown : locatedAt(new Error(), this.#definition, [hook]));
@@ -135,6 +135,6 @@ function codeOf(thrown: unknown): HookError['code'] {
   if (thrown instanceof SqlError)
     return /^(2|3|42)/.test(thrown.sqlState) ? 'refused' : 'unavailable';
   if (isOperationError(thrown)) return thrown.type === 'fail' ? 'refused' : 'unavailable';
-  const isFromUserCode = !(thrown instanceof Error) || isOwnError(thrown);
+  const isFromUserCode = !(thrown instanceof Error) || isUserError(thrown);
   return isFromUserCode || bugOf(thrown) || failedAssertionOf(thrown) ? 'refused' : 'unavailable';
 }

@@ -8,10 +8,10 @@ import { shortened } from '../core/text/visible-text.ts';
 import { accessOf } from '../core/wire/access.ts';
 import type { WebSession } from './cookies.ts';
 import type { HttpOptions, HttpResponse } from './define-http.ts';
-import type { Exchange } from './exchange.ts';
+import type { HttpExchange } from './exchange.ts';
 import { isGraphQlQuery } from './http-body.ts';
 
-export interface HttpRequest {
+export interface HttpCall {
   /** The function of `http` that was called. */
   readonly call: string;
   readonly method: string;
@@ -33,7 +33,7 @@ const pathLengthMax = 120;
 const redirectsMax = 10;
 
 /** Returns the encoded path and query. Throws if the arguments of the call are wrong. */
-export function targetOf({ call, path, body, options }: HttpRequest): string {
+export function targetOf({ call, path, body, options }: HttpCall): string {
   if (typeof path !== 'string' || !path.startsWith('/'))
     throw new TypeError(`http.${call} takes a path that begins with /, and got ${path}`);
   const known = [...(call === 'send' ? ['body'] : []), 'headers', 'allowErrors', 'follow'];
@@ -51,7 +51,7 @@ export function targetOf({ call, path, body, options }: HttpRequest): string {
  * frameworks accept without configuration, unlike the address of a link.
  */
 export function headersOf(
-  request: HttpRequest,
+  request: HttpCall,
   common: Readonly<Record<string, string>>,
   session: WebSession,
   { webClients }: Rules,
@@ -67,7 +67,7 @@ export function headersOf(
 }
 
 /** Starts the record of a request that has no reply yet. */
-export function exchangeOf(request: HttpRequest, bytes: Uint8Array | undefined): Exchange {
+export function exchangeOf(request: HttpCall, bytes: Uint8Array | undefined): HttpExchange {
   const { call, method, body, options } = request;
   const target = targetOf(request);
   const field = call === 'graphql' ? firstField(String(fields(body)['query'])) : undefined;
@@ -90,10 +90,10 @@ export function firstField(query: string): string | undefined {
 
 /** The request that follows a redirect. Undefined without `follow`, or for another host. */
 export function redirected(
-  request: HttpRequest,
+  request: HttpCall,
   { status, headers: { location } }: HttpResponse,
   host: string,
-): HttpRequest | undefined {
+): HttpCall | undefined {
   const { method, options, redirects = 0 } = request;
   if (options?.follow !== true || location === undefined) return undefined;
   if (!/^30[12378]$/.test(String(status)) || redirects >= redirectsMax) return undefined;

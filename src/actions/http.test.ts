@@ -8,7 +8,7 @@ import { currentRules, rulesOf } from '../core/model/rules.ts';
 import { realSurroundings } from '../core/seams/surroundings.ts';
 import { defineWorkload } from '../config/definitions/define-workload.ts';
 import { Cookies, WebSession } from './cookies.ts';
-import type { Exchange } from './exchange.ts';
+import type { HttpExchange } from './exchange.ts';
 import { HttpConnections } from './http.ts';
 import { stateOf } from './run-state.fixture.ts';
 
@@ -34,7 +34,7 @@ afterAll(() => void server.close());
 const { signal } = new AbortController();
 
 function client(rules = currentRules) {
-  const exchanges: Exchange[] = [];
+  const exchanges: HttpExchange[] = [];
   const connections = new HttpConnections({ host: '127.0.0.1', port: port() }, realSurroundings);
   const use = { headers: {}, signal, exchanges, session: new WebSession(), onRequest() {} };
   return { exchanges, http: connections.http({ ...use, rules: rulesOf({ rules }) }) };

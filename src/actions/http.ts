@@ -12,11 +12,11 @@ import { ConnectionPool } from './connection-pool.ts';
 import type { OnCookies, WebSession } from './cookies.ts';
 import type { Http, HttpOptions, HttpResponse, Json } from './define-http.ts';
 import {
-  type Exchange,
+  type HttpExchange,
   excerptOf,
   HttpError,
-  rejected,
-  unanswered,
+  recordRejection,
+  recordNoResponse,
   withErrors,
 } from './exchange.ts';
 import {
@@ -25,14 +25,14 @@ import {
   encodeBody,
   encodeForm,
   learnSecrets,
-  parseBody,
+  parseResponseBody,
   reportsErrors,
 } from './http-body.ts';
 import {
   type EncodedRequest,
   exchangeOf,
   headersOf,
-  type HttpRequest,
+  type HttpCall,
   redirected,
   targetOf,
 } from './http-request.ts';
@@ -45,7 +45,7 @@ export interface HttpUse {
   readonly session: WebSession;
   readonly onRequest: () => void;
   /** Receives each request when it is sent. */
-  readonly exchanges?: Exchange[];
+  readonly exchanges?: HttpExchange[];
   /** Replaces the network, unless it returns undefined. */
   readonly transport?: (
     request: EncodedRequest,
@@ -74,7 +74,7 @@ export class HttpConnections {
   http(use: HttpUse): Http {
     const { session } = use;
     // The error is made here, where the stack still has the user's line.
-    const start = (call: HttpRequest): Promise<Json> => this.#send(call, use, new HttpError());
+    const start = (call: HttpCall): Promise<Json> => this.#send(call, use, new HttpError());
     const send = (method: string) => (path: string, body?: unknown, options?: HttpOptions) =>
       start({ call: method.toLowerCase(), method, path, body, options });
     return {
@@ -121,7 +121,7 @@ export class HttpConnections {
     this.#pool.close();
   }
 
-  async #send(call: HttpRequest, use: HttpUse, error: HttpError): Promise<unknown> {
+  async #send(call: HttpCall, use: HttpUse, error: HttpError): Promise<unknown> {
     if (this.#address === undefined) throw new TypeError('this system has no HTTP address');
     const { method, body } = call;
     const { signal, rules, session } = use;
@@ -139,7 +139,7 @@ export class HttpConnections {
     const exchange = exchangeOf(call, bytes);
     use.exchanges?.push(exchange);
     const response = await sent;
-    if (response instanceof Error) throw unanswered(error, exchange, response, signal);
+    if (response instanceof Error) throw recordNoResponse(error, exchange, response, signal);
     if (rules.webClients) this.#pool.responded(agent, response.headers['connection']);
     exchange.reply = String(response.status);
     exchange.response = response;
@@ -153,9 +153,9 @@ export class HttpConnections {
 
 /** Returns what the `http` function resolves to, or throws `error` for an unsuccessful response. */
 function resultOf(
-  { call, options }: HttpRequest,
+  { call, options }: HttpCall,
   response: HttpResponse<unknown>,
-  exchange: Exchange,
+  exchange: HttpExchange,
   { rules: { strictChecks, webClients }, onServerError }: HttpUse,
   error: HttpError,
 ): unknown {
@@ -167,7 +167,7 @@ function resultOf(
   if (status >= 500 || hasErrors)
     onServerError?.({ request: exchange.request, status, body: excerptOf(body, strictChecks) });
   if (!isSuccess && (call !== 'send' || status >= 400)) {
-    rejected(error, exchange, response, strictChecks);
+    recordRejection(error, exchange, response, strictChecks);
     const hint = options?.follow ? '' : ', or pass { follow: true }';
     if (webClients && status < 400 && 'location' in headers)
       error.message = `${exchange.request} → ${status} to ${excerptOf(headers['location'], true)}: read the redirect with http.send${hint}`;
@@ -175,7 +175,7 @@ function resultOf(
   }
   if (hasErrors && strictChecks && options?.allowErrors !== true) {
     exchange.reply += withErrors;
-    rejected(error, exchange, response, strictChecks);
+    recordRejection(error, exchange, response, strictChecks);
     if (call === 'graphql') throw error;
   }
   if (call === 'send') exchange.body = response;
@@ -201,7 +201,7 @@ function readResponse(
     );
     const bytes = decompressed(Buffer.concat(chunks), decodes ? headers['content-encoding'] : '');
     if (bytes instanceof Error) return done(bytes);
-    const body = parseBody(bytes, headers, decodes);
+    const body = parseResponseBody(bytes, headers, decodes);
     learnSecrets(message.headers, body);
     done({ status: message.statusCode!, headers, body });
   });

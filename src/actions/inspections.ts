@@ -7,7 +7,13 @@ import { compareEffects } from '../../checkers/actions/effects.ts';
 import { shownList } from '../../checkers/claims/shown.ts';
 import type { Inspection, InspectionContext, InspectionResult } from '../core/seams/inspection.ts';
 import { shown } from '../core/text/shown.ts';
-import { type Call, type Check, checkCall, loggedInCall, mistakeOf } from './check-call.ts';
+import {
+  type CheckCaller,
+  type CheckFunction,
+  checkCall,
+  loggedInCall,
+  bugResultOf,
+} from './check-call.ts';
 import { InvariantInspection } from './invariant.ts';
 import { invariantQuery, onceQuery } from './queries.ts';
 import type { RunState } from './run-state.ts';
@@ -38,13 +44,13 @@ export function inspectionsOf(state: RunState): readonly Inspection[] {
   ];
 }
 
-function onceInspection(action: string, listIds: Check, call: Call): Inspection {
+function onceInspection(action: string, listIds: CheckFunction, call: CheckCaller): Inspection {
   /** The ids that each instance returned before the first action, such as seed data. */
   const idsAtStart = new Map<string, readonly number[]>();
   // If the function builds its list from `operations`, the list lacks the actions that never
   // returned. The getter below detects that.
   let readsOutcomes = false;
-  const read: Check = (context) =>
+  const read: CheckFunction = (context) =>
     listIds({
       ...context,
       get operations() {
@@ -64,7 +70,7 @@ function onceInspection(action: string, listIds: Check, call: Call): Inspection 
       try {
         returned = await call(read, context);
       } catch (thrown) {
-        return mistakeOf(thrown);
+        return bugResultOf(thrown);
       }
       const problem = wrongShapeOf(returned);
       if (problem !== undefined) return { state: 'mistaken', problem };

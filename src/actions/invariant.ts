@@ -8,24 +8,30 @@ import { present } from '../core/data/present.ts';
 import type { FailedAssertion } from '../core/model/action-marks.ts';
 import type { Inspection, InspectionContext, InspectionResult } from '../core/seams/inspection.ts';
 import { shown } from '../core/text/shown.ts';
-import { type Call, type Check, mistakeOf } from './check-call.ts';
-import { type Exchange, isAccepted, isNotFound, reportedError } from './exchange.ts';
+import { type CheckCaller, type CheckFunction, bugResultOf } from './check-call.ts';
+import { type HttpExchange, isAccepted, isNotFound, reportedError } from './exchange.ts';
 import { hasAssertions, isBlank, wrongResultOf } from './returned.ts';
-import { failedAssertionOf, isOwnError, notFoundFailure, withOrigin } from './thrown.ts';
+import { failedAssertionOf, isUserError, notFoundFailure, withOrigin } from './thrown.ts';
 
 export class InvariantInspection implements Inspection {
   readonly name: string;
   readonly underLoad: boolean;
   readonly #title: string;
-  readonly #check: Check;
-  readonly #call: Call;
+  readonly #check: CheckFunction;
+  readonly #call: CheckCaller;
   readonly #query: string | undefined;
   /** The routes that have worked, each with its instance. A 404 from any other may be a typo. */
   readonly #workingRoutes = new Set<string>();
   /** Whether the first result was empty, as a list of violations would be before the load. */
   #wasBlankAtFirst: boolean | undefined;
 
-  constructor(title: string, check: Check, during: boolean, call: Call, query?: string) {
+  constructor(
+    title: string,
+    check: CheckFunction,
+    during: boolean,
+    call: CheckCaller,
+    query?: string,
+  ) {
     this.name = `the invariant "${title}"`;
     this.underLoad = during;
     this.#title = title;
@@ -35,7 +41,7 @@ export class InvariantInspection implements Inspection {
   }
 
   async inspect(context: InspectionContext): Promise<InspectionResult> {
-    const exchanges: Exchange[] = [];
+    const exchanges: HttpExchange[] = [];
     let returned: unknown;
     try {
       returned = await this.#call(this.#check, context, exchanges);
@@ -58,7 +64,7 @@ export class InvariantInspection implements Inspection {
   /** Describes the result if it clearly lists violations. If that is unclear, warns instead. */
   #describeReturnedViolations(
     returned: unknown,
-    exchanges: readonly Exchange[],
+    exchanges: readonly HttpExchange[],
     { warn }: InspectionContext,
   ): string | undefined {
     const isEmpty = isBlank(returned);
@@ -78,7 +84,7 @@ export class InvariantInspection implements Inspection {
 
   #classifyThrown(
     thrown: unknown,
-    exchanges: readonly Exchange[],
+    exchanges: readonly HttpExchange[],
     { rules, node }: InspectionContext,
   ): InspectionResult {
     const failure = failedAssertionOf(thrown);
@@ -88,11 +94,11 @@ export class InvariantInspection implements Inspection {
     const source = present({ query: rules.wireLayer ? this.#query : undefined });
     if (failure !== undefined)
       return this.#failed(isFinal ? 'broken' : 'late', { ...failure, ...source });
-    if (!rules.strictChecks) return mistakeOf(thrown);
-    if (isOwnError(thrown))
+    if (!rules.strictChecks) return bugResultOf(thrown);
+    if (isUserError(thrown))
       return { state: 'unread', problem: `threw: ${withOrigin(thrown)}`, isSuspect: true };
     // A 404 on a route that has worked before suggests that the service has lost data.
-    if (!isNotFound(thrown)) return mistakeOf(thrown);
+    if (!isNotFound(thrown)) return bugResultOf(thrown);
     const request = exchanges.find(({ error }) => error === thrown)?.request ?? '';
     if (!this.#workingRoutes.has(`${node} ${routeOf(request)}`)) throw thrown;
     const late = this.#failed('late', notFoundFailure(thrown, request));
@@ -110,7 +116,7 @@ export class InvariantInspection implements Inspection {
     };
   }
 
-  #learnRoutes(exchanges: readonly Exchange[], { node }: InspectionContext): void {
+  #learnRoutes(exchanges: readonly HttpExchange[], { node }: InspectionContext): void {
     for (const { request } of exchanges.filter(isAccepted))
       this.#workingRoutes.add(`${node} ${routeOf(request)}`);
   }

@@ -45,7 +45,7 @@ export function withUrls(nodes: NodeAddresses): NodeAddresses {
   return Object.defineProperties({}, Object.fromEntries(descriptors) as PropertyDescriptorMap);
 }
 
-export function serviceNodes(
+export function buildServiceNodes(
   nodes: NodeAddresses,
   sqlAt: (name: string) => Sql,
   surroundings: Surroundings,

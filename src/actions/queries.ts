@@ -3,14 +3,14 @@
  * function.
  */
 import { shown } from '../core/text/shown.ts';
-import type { Check } from './check-call.ts';
+import type { CheckFunction } from './check-call.ts';
 import type { RunState } from './run-state.ts';
 import { locatedAt } from './source-lines.ts';
-import type { Table } from './sql-drivers.ts';
+import type { ResultTable } from './sql-drivers.ts';
 import { objectsOf } from './sql.ts';
 
 /** The query's first column holds the ids of the actions that took effect. */
-export function onceQuery(state: RunState, action: string, query: string): Check {
+export function onceQuery(state: RunState, action: string, query: string): CheckFunction {
   /** The values of the first call that are not ids. They are seed data, and are not an error. */
   let seeded: ReadonlySet<string> | undefined;
   return queryCheck(state, ['once', action], query, ({ columns, rows }) => {
@@ -26,7 +26,7 @@ export function onceQuery(state: RunState, action: string, query: string): Check
 const isNumeric = (value: unknown): boolean => /^-?\d+(\.\d+)? *$/.test(String(value));
 
 /** The query must return no rows. */
-export const invariantQuery = (state: RunState, title: string, query: string): Check =>
+export const invariantQuery = (state: RunState, title: string, query: string): CheckFunction =>
   queryCheck(state, ['invariants', title], query, (table) => {
     if (table.rows.length === 0) return;
     // Imitates a failed `assert.deepEqual(rows, [])`, without the cost of its diff.
@@ -38,7 +38,7 @@ export const invariantQuery = (state: RunState, title: string, query: string): C
   });
 
 /** The work is done if the query returns no rows, or one true value. */
-export const settledQuery = (state: RunState, query: string): Check =>
+export const settledQuery = (state: RunState, query: string): CheckFunction =>
   queryCheck(state, ['explore', 'settled'], query, ({ rows }) => {
     const [value, ...others] = rows.flat();
     if (rows.length !== 1 || others.length > 0) return rows.length === 0;
@@ -51,7 +51,12 @@ export const settledQuery = (state: RunState, query: string): Check =>
 
 /** `path` is the query's field in the workload, so that an error can point to its line. */
 const queryCheck =
-  (state: RunState, path: string[], query: string, read: (table: Table) => unknown): Check =>
+  (
+    state: RunState,
+    path: string[],
+    query: string,
+    read: (table: ResultTable) => unknown,
+  ): CheckFunction =>
   async () => {
     try {
       const tables = await state.databases.query(query);

@@ -13,11 +13,11 @@ import { WebSession } from './cookies.ts';
 import type { ActionsDefinition, ServiceContext } from './define-actions.ts';
 import { type Hook, type HookError, Hooks } from './hooks.ts';
 import { firstKeys } from './load.ts';
-import { serviceNodes } from './nodes.ts';
-import { Databases } from './sql.ts';
+import { buildServiceNodes } from './nodes.ts';
+import { SqlDatabases } from './sql.ts';
 
 /** The client that runs `prepare`, `once` and invariants. Load thread t is client t + 1. */
-export const ownClient = 0;
+export const internalClient = 0;
 
 const retryMs = 250;
 const fewerClientsHint = '; the service may limit logins or sessions, so try --concurrency 4';
@@ -25,7 +25,7 @@ const fewerClientsHint = '; the service may limit logins or sessions, so try --c
 export class RunState {
   readonly definition: ActionsDefinition;
   readonly surroundings: Surroundings;
-  readonly databases: Databases;
+  readonly databases: SqlDatabases;
   /** What every function of the workload receives. */
   readonly common: Omit<ServiceContext, 'http' | 'signal'> & { data: unknown };
   readonly prepared = new Map<Key, unknown>();
@@ -45,8 +45,8 @@ export class RunState {
   constructor(definition: ActionsDefinition, run: WorkloadRunContext, surroundings: Surroundings) {
     this.definition = definition;
     this.surroundings = surroundings;
-    this.databases = new Databases(run, surroundings);
-    const nodes = serviceNodes(run.nodes, (name) => this.databases.sql(name), surroundings);
+    this.databases = new SqlDatabases(run, surroundings);
+    const nodes = buildServiceNodes(run.nodes, (name) => this.databases.sql(name), surroundings);
     this.common = { nodes, sql: this.databases.sql(), options: run.plan.options, data: undefined };
     this.#run = run;
     this.#hooks = new Hooks(definition, run, surroundings);
@@ -69,7 +69,7 @@ export class RunState {
           this.common.data = await this.#hooks.call('setUp', first, new WebSession(), this.common);
         });
       if (definition.prepare || hasCheckFunctions(definition))
-        for (const node of clientNodes) await step(() => this.logIn(ownClient, node));
+        for (const node of clientNodes) await step(() => this.logIn(internalClient, node));
       for (let thread = 0; thread < (this.clientLimit ?? plan.concurrency); thread++)
         try {
           await step(() => this.logIn(thread + 1, clientNodes[thread % clientNodes.length]!));
@@ -119,8 +119,8 @@ export class RunState {
     const isFirst = !this.#triedKeys.has(key);
     this.#triedKeys.add(key);
     const attempt = async (mayRepeat: boolean): Promise<void> => {
-      await this.logIn(ownClient, node);
-      const session = this.session(ownClient, node)!;
+      await this.logIn(internalClient, node);
+      const session = this.session(internalClient, node)!;
       const context = { ...this.common, user: session.user, key };
       try {
         this.prepared.set(key, await this.#hooks.call('prepare', node, session, context));
@@ -208,7 +208,7 @@ export class RunState {
  * each may keep its sessions in memory.
  */
 const sessionName = (client: number, node: NodeId): string =>
-  client === ownClient ? `at ${node}` : String(client);
+  client === internalClient ? `at ${node}` : String(client);
 
 export const hasCheckFunctions = ({ once = {}, invariants = {} }: ActionsDefinition): boolean =>
   [...Object.values(once), ...Object.values(invariants)].some(

@@ -8,21 +8,21 @@ import type * as Pg from 'pg';
 import { protocolOfUrl } from '../core/protocols/registry.ts';
 import { exactInteger } from './http-body.ts';
 
-export interface Table {
+export interface ResultTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly unknown[])[];
 }
 
-export interface Connection {
+export interface SqlConnection {
   /** Resolves to one table for each result, and closes the connection unless `staysOpen` is set. */
-  query(text: string, values: unknown[] | undefined, staysOpen?: boolean): Promise<Table[]>;
+  query(text: string, values: unknown[] | undefined, staysOpen?: boolean): Promise<ResultTable[]>;
   isOpen(): boolean;
   destroy(): void;
 }
 
 interface Driver {
   readonly packageName: string;
-  connect(library: unknown, url: string): Connection;
+  connect(library: unknown, url: string): SqlConnection;
 }
 
 const drivers: readonly Driver[] = [
@@ -38,7 +38,7 @@ export function driverFor(url = ''): Driver | undefined {
 /** A connection's error needs no handler, because it also rejects the running query. */
 const ignore = (): void => {};
 
-function connectPostgres({ Client, types }: typeof Pg, connectionString: string): Connection {
+function connectPostgres({ Client, types }: typeof Pg, connectionString: string): SqlConnection {
   // Only the URL may ask for TLS: the shell's PGSSLMODE is meant for another server.
   const client = new Client({ connectionString, ssl: false }).on('error', ignore);
   client.setTypeParser(types.builtins.INT8, exactInteger);
@@ -60,7 +60,7 @@ function connectPostgres({ Client, types }: typeof Pg, connectionString: string)
   };
 }
 
-function connectMysql({ createConnection }: typeof Mysql, uri: string): Connection {
+function connectMysql({ createConnection }: typeof Mysql, uri: string): SqlConnection {
   const settings = { multipleStatements: true, supportBigNumbers: true, rowsAsArray: true };
   const connection = createConnection({ uri, timezone: 'Z', ...settings }).on('error', ignore);
   const socket = (): Socket => Reflect.get(connection, 'stream') as Socket;
@@ -88,7 +88,7 @@ function connectMysql({ createConnection }: typeof Mysql, uri: string): Connecti
 
 type Columns = readonly { readonly name: string }[];
 
-const tableOf = (columns: Columns, rows: Table['rows']): Table => ({
+const tableOf = (columns: Columns, rows: ResultTable['rows']): ResultTable => ({
   columns: columns.map(({ name }) => name),
   rows,
 });

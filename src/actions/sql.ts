@@ -6,7 +6,7 @@ import { fields } from '../core/data/fields.ts';
 import { messageOf } from '../core/errors.ts';
 import type { Surroundings } from '../core/seams/surroundings.ts';
 import type { WorkloadRunContext } from '../core/seams/workload.ts';
-import { type Connection, driverFor, type Table } from './sql-drivers.ts';
+import { type SqlConnection, driverFor, type ResultTable } from './sql-drivers.ts';
 
 /** Resolves to the rows of a query. Placeholders are `$1` in PostgreSQL and `?` in MySQL. */
 // oxlint-disable-next-line typescript/no-explicit-any -- the user knows the shape
@@ -26,7 +26,7 @@ type Cluster = Pick<WorkloadRunContext, 'nodes' | 'directUrl'>;
 const changesSession =
   /(^|;)\s*(begin|start|set|lock|use|create|prepare|declare)\b|_lock\(|set_config/i;
 
-export class Databases {
+export class SqlDatabases {
   /** Only an exploration turns this on. Under faults, an idle connection may be silently dead. */
   reusesConnections = false;
   /** How many queries have been started. */
@@ -34,8 +34,8 @@ export class Databases {
   readonly #cluster: Cluster;
   readonly #surroundings: Surroundings;
   readonly #packages = new Map<string, Promise<object>>();
-  readonly #open = new Set<Connection>();
-  readonly #idle = new Map<string, Connection[]>();
+  readonly #open = new Set<SqlConnection>();
+  readonly #idle = new Map<string, SqlConnection[]>();
   #isClosed = false;
 
   constructor(cluster: Cluster, surroundings: Surroundings) {
@@ -56,7 +56,7 @@ export class Databases {
     text: string,
     values?: readonly unknown[],
     node = this.#onlyDatabase(),
-  ): Promise<Table[]> {
+  ): Promise<ResultTable[]> {
     if (typeof text !== 'string' || !Array.isArray(values ?? []))
       throw new TypeError('sql takes a query as a string, and optionally a list of values');
     const driver = driverFor(this.#cluster.nodes[node]?.url);
@@ -65,7 +65,7 @@ export class Databases {
     const error = new SqlError();
     this.queries += 1;
     const reuses = this.reusesConnections && !changesSession.test(text);
-    let connection: Connection | undefined;
+    let connection: SqlConnection | undefined;
     try {
       const loaded = await this.#load(driver.packageName);
       if (this.#isClosed) throw new Error('the run has ended');
@@ -89,7 +89,7 @@ export class Databases {
     for (const connection of [...this.#open, ...this.#idle.values()].flat()) connection.destroy();
   }
 
-  #idleAt(node: string): Connection[] {
+  #idleAt(node: string): SqlConnection[] {
     const idle = this.#idle.get(node)?.filter((each) => each.isOpen()) ?? [];
     this.#idle.set(node, idle);
     return idle;
@@ -115,5 +115,5 @@ export class Databases {
 
 const urlHint = 'use postgres() or mysql(), or give the role a postgres:// or mysql:// url';
 
-export const objectsOf = ({ columns, rows }: Table): object[] =>
+export const objectsOf = ({ columns, rows }: ResultTable): object[] =>
   rows.map((row) => Object.fromEntries(columns.map((name, index) => [name, row[index]])));

@@ -7,7 +7,7 @@ import { isPromise } from 'node:util/types';
 import { messageOf } from '../core/errors.ts';
 import { originOf } from '../core/host/origin.ts';
 import { asUserCode, type ConsoleAssertion, currentErrorSink } from '../core/host/user-code.ts';
-import { bugOf, failedAssertionOf, isOwnAssertion, isOwnError } from './thrown.ts';
+import { bugOf, failedAssertionOf, isUserAssertion, isUserError } from './thrown.ts';
 
 export class StrictCall {
   readonly #onMistake: (problem: string) => void;
@@ -53,7 +53,7 @@ export class StrictCall {
   readonly #sink = Object.assign(
     (thrown: unknown): void => {
       const isUserBug = bugOf(thrown) !== undefined && originOf(thrown) !== undefined;
-      if (!isOwnAssertion(thrown) && !isOwnError(thrown) && !isUserBug) this.#outerSink?.(thrown);
+      if (!isUserAssertion(thrown) && !isUserError(thrown) && !isUserBug) this.#outerSink?.(thrown);
       else if (this.#state === 'running') this.#unhandled.push(thrown);
       else if (this.#state === 'returned') {
         const message = failedAssertionOf(thrown)?.message ?? messageOf(thrown);
@@ -62,7 +62,7 @@ export class StrictCall {
     },
     {
       onConsoleAssertion: (failure: ConsoleAssertion): void => {
-        if (!isOwnAssertion(failure)) return;
+        if (!isUserAssertion(failure)) return;
         if (this.#state === 'running') this.#consoleFailure ??= failure;
         else this.#sink(failure);
       },

@@ -56,7 +56,7 @@ export const bugOrWrongQueryOf = (thrown: unknown): string | undefined =>
     : bugOf(thrown);
 
 /** Whether the user's assertion failed. A driver's assertion says nothing about the service. */
-export const isOwnAssertion = (thrown: unknown): boolean =>
+export const isUserAssertion = (thrown: unknown): boolean =>
   failedAssertionOf(thrown) !== undefined &&
   /:\d+$|chai|expect|vitest|should|assert/.test(originOf(thrown) ?? '');
 
@@ -64,7 +64,7 @@ export const isOwnAssertion = (thrown: unknown): boolean =>
  * Whether the user's code created this error, as in `throw new Error('booked twice')`. Errors that
  * are passed on from Node.js, a driver or `http` have a code, a cause or another top frame.
  */
-export const isOwnError = (thrown: unknown): thrown is Error =>
+export const isUserError = (thrown: unknown): thrown is Error =>
   thrown instanceof Error &&
   thrown.cause === undefined &&
   !('code' in thrown) &&

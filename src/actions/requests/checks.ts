@@ -10,7 +10,7 @@ import { settledQuery } from '../queries.ts';
 import type { RunState } from '../run-state.ts';
 import { locatedAt } from '../source-lines.ts';
 import { bugOrWrongQueryOf } from '../thrown.ts';
-import { userCodeMsMax, within } from './within.ts';
+import { userCodeMsMax, withTimeout } from './within.ts';
 
 /** After a cut, the service may need a few requests to replace its connections. */
 const retryDelaysMs = [10, 100, 500];
@@ -74,7 +74,9 @@ async function failureOf(
   for (const node of run.clientNodes) {
     const abandoned = new AbortController();
     const work = inspection.inspect({ ...context, node, signal: abandoned.signal }).catch(resultOf);
-    const result = await within(run, userCodeMsMax(run), work).finally(() => abandoned.abort());
+    const result = await withTimeout(run, userCodeMsMax(run), work).finally(() =>
+      abandoned.abort(),
+    );
     if (result?.state === 'mistaken') {
       onMistake(result.problem);
       throw new Error(`${name} ${result.problem}`);

@@ -4,19 +4,23 @@
  * translation, `if (order.reference !== uuid) return fail(…)` would look like a refusal.
  */
 import type { EncodedRequest } from '../http-request.ts';
-import type { Received } from './execution.ts';
+import type { ReceivedResponse } from './execution.ts';
 
 /** A word that may be a generated value. Shorter words could occur in a response by chance. */
 const token = /\w[\w.:-]{5,}/g;
 
-export const textOf = ({ method, path, headers, bytes }: EncodedRequest): string =>
+export const requestAsString = ({ method, path, headers, bytes }: EncodedRequest): string =>
   [method, path, Buffer.from(bytes ?? []).toString('latin1'), ...Object.values(headers)].join(' ');
 
 /**
  * Replaces the words of the captured requests with those of the replayed ones, wherever they occur
  * in the response. Both lists have one string for each request.
  */
-export function translated(received: Received, captured: string[], replayed: string[]): Received {
+export function translateEchoes(
+  received: ReceivedResponse,
+  captured: string[],
+  replayed: string[],
+): ReceivedResponse {
   const replacements = new Map<string, string>();
   for (const [index, text] of captured.entries()) {
     if (text === replayed[index]) continue;
@@ -32,5 +36,5 @@ export function translated(received: Received, captured: string[], replayed: str
     if (typeof value === 'number') return Number(replace(String(value)));
     return typeof value === 'string' ? replace(value) : value;
   });
-  return { ...received, response: response as Received['response'] };
+  return { ...received, response: response as ReceivedResponse['response'] };
 }

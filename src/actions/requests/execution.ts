@@ -14,15 +14,15 @@ import { actionHeader, outcomeOfThrown, recordable } from '../client.ts';
 import { type OnCookies, WebSession } from '../cookies.ts';
 import { copyOf } from '../copy.ts';
 import type { HttpResponse } from '../define-http.ts';
-import { type Exchange, reportedError } from '../exchange.ts';
+import { type HttpExchange, reportedError } from '../exchange.ts';
 import type { EncodedRequest } from '../http-request.ts';
 import { HttpConnections } from '../http.ts';
-import { serviceNodes } from '../nodes.ts';
+import { buildServiceNodes } from '../nodes.ts';
 import type { RunState } from '../run-state.ts';
 import type { Sql } from '../sql.ts';
 import { StrictCall } from '../strict-call.ts';
 import type { SystemSessions } from './system-sessions.ts';
-import { userCodeMsMax, within } from './within.ts';
+import { userCodeMsMax, withTimeout } from './within.ts';
 
 /** Everything that one call of an action needs. */
 export interface ActionScope {
@@ -53,7 +53,7 @@ export function unfinished({ call: { action, key, id, node }, run }: ActionScope
   return { action, key, id, node, requests: [], ...ending, ...times };
 }
 
-export interface Received {
+export interface ReceivedResponse {
   readonly response: HttpResponse | Error;
   readonly cookies: Parameters<OnCookies>;
 }
@@ -61,11 +61,11 @@ export interface Received {
 /** Intercepts an `sql` call. It may run the query, or return an earlier result. */
 type OnQuery = (query: () => Promise<unknown[]>) => Promise<unknown[]>;
 
-export class Execution implements Disposable {
+export class ActionExecution implements Disposable {
   /** The requests that were held so far, including those that still wait. */
-  readonly requests: (EncodedRequest & { respond(received: Received): void })[] = [];
+  readonly requests: (EncodedRequest & { respond(received: ReceivedResponse): void })[] = [];
   /** The records of all requests, in the same order. */
-  readonly exchanges: Exchange[] = [];
+  readonly exchanges: HttpExchange[] = [];
   /** Undefined while the action runs. */
   ending: { readonly result?: unknown; readonly error?: OperationError } | undefined;
   /** The message of an assertion that has failed in the action. */
@@ -100,12 +100,12 @@ export class Execution implements Disposable {
       this.#onProgress = () => (this.ending ?? this.requests[index]) && resolve();
       this.#onProgress();
     });
-    await within(this.#scope.run, timeoutMs, progress);
+    await withTimeout(this.#scope.run, timeoutMs, progress);
     return this.ending === undefined && index < this.requests.length;
   }
 
   /** Gives a held request its response, and lets the action run until it ends or waits again. */
-  respond(index: number, received: Received): Promise<void> {
+  respond(index: number, received: ReceivedResponse): Promise<void> {
     this.requests[index]!.respond(received);
     return new Promise((resolve) => setImmediate(resolve));
   }
@@ -150,7 +150,7 @@ export class Execution implements Disposable {
       const sql = state.databases.sql(node);
       return onQuery ? (...query) => onQuery(() => sql(...query)) as Promise<never[]> : sql;
     };
-    const nodes = serviceNodes(run.nodes, sqlAt, state.surroundings);
+    const nodes = buildServiceNodes(run.nodes, sqlAt, state.surroundings);
     const random = seededRandom(run.plan.seed).fork('actions').fork(String(id));
     const context = { ...state.common, user: web.user, prepared, key, id, random, signal };
     const result = await strict.run(async () =>
@@ -162,9 +162,9 @@ export class Execution implements Disposable {
     return recordable(result);
   }
 
-  #hold(request: EncodedRequest, onCookies: OnCookies): Promise<Received['response']> {
+  #hold(request: EncodedRequest, onCookies: OnCookies): Promise<ReceivedResponse['response']> {
     return new Promise((resolve) => {
-      const respond = ({ response, cookies }: Received): void => {
+      const respond = ({ response, cookies }: ReceivedResponse): void => {
         onCookies(...cookies);
         resolve(response instanceof Error ? response : structuredClone(response));
       };

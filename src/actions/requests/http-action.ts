@@ -14,10 +14,16 @@ import type { NodeId } from '../../core/model/ids.ts';
 import type { PausedAction } from '../../core/seams/requests.ts';
 import { copyOf } from '../copy.ts';
 import { HttpConnections } from '../http.ts';
-import { textOf, translated } from './echo.ts';
-import { type ActionScope, Execution, isolated, type Received, sourceOf } from './execution.ts';
+import { requestAsString, translateEchoes } from './echo.ts';
+import {
+  type ActionScope,
+  ActionExecution,
+  isolated,
+  type ReceivedResponse,
+  sourceOf,
+} from './execution.ts';
 import { replyOf, timedOut } from './reply.ts';
-import { within } from './within.ts';
+import { withTimeout } from './within.ts';
 
 /** An action with these calls is not replayed, because a replay would make them again. */
 const otherCalls = /\bfetch\(|\bsession(\.\w+)+\(/;
@@ -40,9 +46,9 @@ export class HttpAction implements PausedAction {
   readonly #initialScope: ActionScope;
   readonly #source: string;
   readonly #replays: Replays;
-  readonly #original: Execution;
+  readonly #original: ActionExecution;
   /** The responses to the original's earlier requests, and the results of its queries. */
-  readonly #responses: Received[] = [];
+  readonly #responses: ReceivedResponse[] = [];
   readonly #queries: Promise<unknown[]>[] = [];
   readonly #performed = new WeakMap<Reply, PerformedAction>();
   #wasSent = false;
@@ -52,7 +58,7 @@ export class HttpAction implements PausedAction {
     this.#initialScope = isolated(scope);
     this.#source = sourceOf(scope);
     this.#replays = replays;
-    this.#original = new Execution(scope, async (query) => {
+    this.#original = new ActionExecution(scope, async (query) => {
       this.#queries.push(query());
       return copyOf(await this.#queries.at(-1)!);
     });
@@ -114,14 +120,14 @@ export class HttpAction implements PausedAction {
   }
 
   /** Uses a new connection, because an idle one may have been closed after a 500 or a restart. */
-  async #transmit(timeoutMs: number, node: NodeId): Promise<Received> {
+  async #transmit(timeoutMs: number, node: NodeId): Promise<ReceivedResponse> {
     const { state, run } = this.#scope;
     const connections = new HttpConnections(run.nodes[node], state.surroundings);
     const request = this.#original.requests[this.#responses.length]!;
-    let cookies: Received['cookies'] = [];
+    let cookies: ReceivedResponse['cookies'] = [];
     try {
       const sent = connections.transmit(request, (...received) => (cookies = received), run);
-      return { response: (await within(run, timeoutMs, sent)) ?? timedOut, cookies };
+      return { response: (await withTimeout(run, timeoutMs, sent)) ?? timedOut, cookies };
     } finally {
       connections.close();
     }
@@ -131,11 +137,11 @@ export class HttpAction implements PausedAction {
    * Runs the action again up to this request. Resolves to undefined if it takes another path, or
    * sends a query that the original did not.
    */
-  async #replay(index: number): Promise<Execution | undefined> {
+  async #replay(index: number): Promise<ActionExecution | undefined> {
     if (otherCalls.test(this.#source)) return undefined;
     const queries = [...this.#queries];
     const recall = () => queries.shift()?.then(copyOf) ?? new Promise<never>(() => {});
-    const replay = new Execution(isolated(this.#initialScope), recall);
+    const replay = new ActionExecution(isolated(this.#initialScope), recall);
     for (let position = 0; await replay.reaches(position); position++) {
       if (replay.requests[position]!.method !== this.#original.requests[position]!.method) break;
       if (position === index) return replay;
@@ -146,11 +152,16 @@ export class HttpAction implements PausedAction {
   }
 
   /** Gives a replay its response. Resolves to whether it has made exactly the captured requests. */
-  async #feed(replay: Execution, index: number, received: Received): Promise<boolean> {
-    const textsOf = ({ requests }: Execution) => requests.slice(0, index + 1).map(textOf);
+  async #feed(
+    replay: ActionExecution,
+    index: number,
+    received: ReceivedResponse,
+  ): Promise<boolean> {
+    const textsOf = ({ requests }: ActionExecution) =>
+      requests.slice(0, index + 1).map(requestAsString);
     const captured = textsOf(this.#original);
     const replayed = textsOf(replay);
-    await replay.respond(index, translated(received, captured, replayed));
+    await replay.respond(index, translateEchoes(received, captured, replayed));
     return captured.every((text, position) => text === replayed[position]);
   }
 
@@ -158,7 +169,11 @@ export class HttpAction implements PausedAction {
    * Detects an action that keeps state between calls, by giving it the same response again.
    * `assert(!seen.has(seat)); seen.add(seat)` fails in a replay, whatever the service does.
    */
-  async #testReplay(first: Execution, index: number, received: Received): Promise<void> {
+  async #testReplay(
+    first: ActionExecution,
+    index: number,
+    received: ReceivedResponse,
+  ): Promise<void> {
     const { action } = this.#scope.call;
     const name = `${action}.${index}`;
     if (first.ending?.error !== undefined || this.#replays.tested.has(name)) return;

@@ -5,16 +5,16 @@
 import type { Reply } from '../../core/model/explore.ts';
 import { withErrors } from '../exchange.ts';
 import { reportsErrors } from '../http-body.ts';
-import type { Execution, Received } from './execution.ts';
+import type { ActionExecution, ReceivedResponse } from './execution.ts';
 
 export const timedOut = new Error('timeout');
 
 /** `seenBy` is an execution of the action that got this response to its request number `index`. */
 export function replyOf(
   line: string,
-  { response }: Received,
+  { response }: ReceivedResponse,
   index: number,
-  seenBy: Execution | undefined,
+  seenBy: ActionExecution | undefined,
 ): Reply {
   if (response instanceof Error)
     return { outcome: response === timedOut ? 'timeout' : 'failed', status: 'no reply' };
@@ -31,7 +31,7 @@ export function replyOf(
 }
 
 /** The reply of an action that counts as one request. */
-export function replyOfWhole({ ending, assertion }: Execution): Reply {
+export function replyOfWhole({ ending, assertion }: ActionExecution): Reply {
   if (ending === undefined) return { outcome: 'timeout', status: 'no reply' };
   if (assertion !== undefined) return { outcome: 'accepted', status: 'ok', assertion };
   const { error } = ending;

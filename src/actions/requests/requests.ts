@@ -10,7 +10,7 @@ import type { WorkloadRunContext } from '../../core/seams/workload.ts';
 import { WebSession } from '../cookies.ts';
 import { copyOf } from '../copy.ts';
 import { unusedKey, weightedActions } from '../load.ts';
-import { hasCheckFunctions, ownClient, type RunState } from '../run-state.ts';
+import { hasCheckFunctions, internalClient, type RunState } from '../run-state.ts';
 import { problemsOf, settledCheck } from './checks.ts';
 import { type ActionScope, isolated, sourceOf } from './execution.ts';
 import { HttpAction, type Replays } from './http-action.ts';
@@ -54,8 +54,8 @@ export class ActionRequests implements Requests {
     const { clientNodes } = this.#run;
     // The checks cannot log in by themselves: the reset after each trial would undo their login.
     if (hasCheckFunctions(definition) || typeof definition.explore?.settled === 'function')
-      for (const node of clientNodes) await this.#state.logIn(ownClient, node);
-    else if (definition.prepare) await this.#state.logIn(ownClient, clientNodes[0]!);
+      for (const node of clientNodes) await this.#state.logIn(internalClient, node);
+    else if (definition.prepare) await this.#state.logIn(internalClient, clientNodes[0]!);
     await this.#state.logIn(call.client, call.node);
     await this.#state.prepare(call.key, clientNodes[0]!);
   }

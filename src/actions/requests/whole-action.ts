@@ -5,11 +5,11 @@
 import type { PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Reply } from '../../core/model/explore.ts';
 import type { PausedAction } from '../../core/seams/requests.ts';
-import { type ActionScope, Execution, isolated, unfinished } from './execution.ts';
+import { type ActionScope, ActionExecution, isolated, unfinished } from './execution.ts';
 import { replyOfWhole } from './reply.ts';
 
-export async function runWhole(scope: ActionScope, timeoutMs: number): Promise<Execution> {
-  using execution = new Execution(scope);
+export async function runWhole(scope: ActionScope, timeoutMs: number): Promise<ActionExecution> {
+  using execution = new ActionExecution(scope);
   await execution.reaches(Infinity, timeoutMs);
   // After an unknown outcome the session may still be busy, so the next call gets a new one.
   if (execution.performed().outcome === 'info') scope.sessions.close(scope.call);

@@ -3,7 +3,7 @@ import type { WorkloadRunContext } from '../../core/seams/workload.ts';
 import { nsPerMs } from '../../core/time.ts';
 
 /** Resolves to undefined after the timeout. Rejects when the run is interrupted. */
-export async function within<T>(
+export async function withTimeout<T>(
   { clock, signal }: WorkloadRunContext,
   timeoutMs: number,
   work: Promise<T>,
