@@ -2,7 +2,7 @@
 import { isServiceCall } from '../core/protocols/registry.ts';
 import { accessBy, bareName } from './footprint.ts';
 import { isAccepted, type SurveyedRequest } from './survey.ts';
-import { unreadLink } from './visit.ts';
+import { unreadLink } from './subject-runner.ts';
 
 type Doubt = readonly [type: string, why: string];
 

@@ -1,13 +1,13 @@
 /** `dsp explore`: every race of two requests, and every failure of one statement. See ADR 32. */
-import { TrialQueue } from './agenda.ts';
+import { TrialQueue } from './trial-queue.ts';
 import { blindSpotsOf } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import { Unexplorable } from './seams.ts';
-import { RequestPreparer } from './stage.ts';
+import { RequestPreparer } from './request-preparer.ts';
 import { namesAction, selectSubjects, planSubjects } from './subjects.ts';
 import { isReading, surveyAction, type SurveyedRequest, watchIdle } from './survey.ts';
-import { type SharedExploration, SubjectRunner } from './visit.ts';
+import { type SharedExploration, SubjectRunner } from './subject-runner.ts';
 
 /** Resolves also when it is interrupted, after recording what is left. */
 export const explore = (context: ExploreContext): Promise<void> => new Explorer(context).run();

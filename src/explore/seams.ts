@@ -2,7 +2,7 @@
 import { messageOf } from '../core/errors.ts';
 import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import type { AnnouncedRequest, RecordedTraffic } from '../core/seams/gate.ts';
+import type { AnnouncedRequest, RecordedTraffic } from '../core/seams/statement-scheduler.ts';
 
 /** All databases of the cluster. Sequences are never reset. */
 export interface State extends AsyncDisposable {

@@ -6,8 +6,8 @@ import { nsPerMs } from '../core/time.ts';
 import type { ExploreContext } from './context.ts';
 import { regularStatements } from './disturbances.ts';
 import { accessBy, bareName, changedPlaces, type DatabaseSchema } from './footprint.ts';
-import { type PreparedRequests, settle } from './scene.ts';
-import { requestsMax, type RequestPath, type RequestPreparer } from './stage.ts';
+import { type PreparedRequests, settle } from './prepared-requests.ts';
+import { requestsMax, type RequestPath, type RequestPreparer } from './request-preparer.ts';
 
 export interface SurveyedRequest extends RequestPath {
   readonly id: string;

@@ -10,7 +10,7 @@ import { settledQuery } from '../queries.ts';
 import type { RunState } from '../run-state.ts';
 import { locatedAt } from '../source-lines.ts';
 import { bugOrWrongQueryOf } from '../thrown.ts';
-import { userCodeMsMax, withTimeout } from './within.ts';
+import { userCodeMsMax, withTimeout } from './with-timeout.ts';
 
 /** After a cut, the service may need a few requests to replace its connections. */
 const retryDelaysMs = [10, 100, 500];

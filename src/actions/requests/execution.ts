@@ -22,7 +22,7 @@ import type { RunState } from '../run-state.ts';
 import type { Sql } from '../sql.ts';
 import { StrictCall } from '../strict-call.ts';
 import type { SystemSessions } from './system-sessions.ts';
-import { userCodeMsMax, withTimeout } from './within.ts';
+import { userCodeMsMax, withTimeout } from './with-timeout.ts';
 
 /** Everything that one call of an action needs. */
 export interface ActionScope {

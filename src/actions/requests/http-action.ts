@@ -23,7 +23,7 @@ import {
   sourceOf,
 } from './execution.ts';
 import { replyOf, timedOut } from './reply.ts';
-import { withTimeout } from './within.ts';
+import { withTimeout } from './with-timeout.ts';
 
 /** An action with these calls is not replayed, because a replay would make them again. */
 const otherCalls = /\bfetch\(|\bsession(\.\w+)+\(/;

@@ -14,7 +14,7 @@ import type { Assertions } from './assertions.ts';
 import type { Capability } from './capability.ts';
 import type { Connections } from './connections.ts';
 import type { Errors } from './errors.ts';
-import type { StatementScheduler } from './gate.ts';
+import type { StatementScheduler } from './statement-scheduler.ts';
 import type { FaultLedger } from './external.ts';
 import type { Clocks, Disks } from './host-faults.ts';
 import type { ForeignPath, StartGuard } from './start-guard.ts';

@@ -15,7 +15,7 @@ import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
 import { trueTimeNow } from '../../core/time.ts';
-import { RelayScheduler } from '../scheduler/gate.ts';
+import { RelayScheduler } from '../scheduler/relay-scheduler.ts';
 import { Activity } from '../wire/activity.ts';
 import { ReplyDropper } from '../wire/dropper.ts';
 import { errorPolicy } from '../wire/error-policy.ts';

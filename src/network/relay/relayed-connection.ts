@@ -5,7 +5,7 @@ import type { HalfOpenMode } from '../../core/seams/connections.ts';
 import { trueTimeNow } from '../../core/time.ts';
 import type { UnreadLink } from '../../core/wire/exchange.ts';
 import { releaseAfterHeld, ScheduledChannel } from '../scheduler/channel.ts';
-import type { RelayScheduler } from '../scheduler/gate.ts';
+import type { RelayScheduler } from '../scheduler/relay-scheduler.ts';
 import { resetSocket } from '../links/reset-socket.ts';
 import type { Activity } from '../wire/activity.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';

@@ -6,7 +6,7 @@ import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LostReply } from '../../core/faults/lost-replies.ts';
 import type { Connections } from '../../core/seams/connections.ts';
 import type { Errors } from '../../core/seams/errors.ts';
-import type { StatementScheduler } from '../../core/seams/gate.ts';
+import type { StatementScheduler } from '../../core/seams/statement-scheduler.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';

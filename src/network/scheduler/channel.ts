@@ -1,7 +1,7 @@
 /** One connection between two roles, with the data that the gate holds back on it. */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Statement } from '../../core/model/explore.ts';
-import type { AnnouncedRequest } from '../../core/seams/gate.ts';
+import type { AnnouncedRequest } from '../../core/seams/statement-scheduler.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { Tap } from '../wire/tap.ts';

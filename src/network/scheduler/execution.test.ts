@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Disturbance } from '../../core/model/explore.ts';
 import { link, resp, tapWith } from '../wire/tap.fixture.ts';
 import { ScheduledChannel } from './channel.ts';
-import { RelayScheduler } from './gate.ts';
+import { RelayScheduler } from './relay-scheduler.ts';
 
 /** A gate with one connection to Redis. */
 function gated() {

@@ -1,14 +1,14 @@
 /** The gate from `begin` to `end`: moves the data of all channels under one disturbance. */
 import type { Actor, Disturbance, Statement } from '../../core/model/explore.ts';
-import type { AnnouncedRequest, RecordedTraffic } from '../../core/seams/gate.ts';
+import type { AnnouncedRequest, RecordedTraffic } from '../../core/seams/statement-scheduler.ts';
 import { isBlockingPop } from '../wire/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
 import type { ScheduledChannel, HeldChunk, TrackedStatement } from './channel.ts';
 import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
-import type { TrafficProfile } from './habits.ts';
-import { StatementRecorder } from './recording.ts';
-import { RaceScheduler } from './turns.ts';
+import type { TrafficProfile } from './traffic-profile.ts';
+import { StatementRecorder } from './statement-recorder.ts';
+import { RaceScheduler } from './race-scheduler.ts';
 
 /** A worker may repeat a failed statement after a pause, and so disturb the next trial. */
 const workerRetryMs = 1000;

@@ -4,7 +4,7 @@ import { present } from '../core/data/present.ts';
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor, Disturbance, Observation, Reply } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import type { RecordedTraffic } from '../core/seams/gate.ts';
+import type { RecordedTraffic } from '../core/seams/statement-scheduler.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
 import { orGiveUp } from './seams.ts';

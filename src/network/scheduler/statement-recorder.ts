@@ -8,7 +8,7 @@ import { isKeyValue, protocolNamed } from '../../core/protocols/registry.ts';
 import { isClaim } from '../wire/consumers.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { ScheduledChannel, ClientRequest, TrackedStatement } from './channel.ts';
-import type { TrafficProfile } from './habits.ts';
+import type { TrafficProfile } from './traffic-profile.ts';
 import { isHousekeeping, templateOf } from './templates.ts';
 
 /** A statement in autocommit mode counts as one. */

@@ -5,9 +5,9 @@
  * Replies are held too. If B waits for a row that A's COMMIT releases, B would otherwise run beside
  * the rest of A, and chance would decide the order.
  */
-import type { LockQuery } from '../../core/seams/gate.ts';
+import type { LockQuery } from '../../core/seams/statement-scheduler.ts';
 import type { ScheduledChannel, ClientRequest, HeldChunk, TrackedStatement } from './channel.ts';
-import type { StatementRecorder } from './recording.ts';
+import type { StatementRecorder } from './statement-recorder.ts';
 
 /** How long to wait for more statements from a request that has sent some in parallel, or late. */
 const concurrentMs = 25;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ExploreSettings, Observation, Statement } from '../core/model/explore.ts';
-import { TrialQueue } from './agenda.ts';
+import { TrialQueue } from './trial-queue.ts';
 import { blindSpotsOf } from './blind-spots.ts';
 import { selectSubjects, planSubjects } from './subjects.ts';
 import type { SurveyedRequest } from './survey.ts';

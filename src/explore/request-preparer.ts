@@ -3,7 +3,7 @@ import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor } from '../core/model/explore.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
-import { PreparedRequests, settle } from './scene.ts';
+import { PreparedRequests, settle } from './prepared-requests.ts';
 import { orGiveUp } from './seams.ts';
 
 /** How a client gets to one request. */

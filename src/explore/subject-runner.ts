@@ -1,13 +1,13 @@
 /** Works through a subject's trials, and confirms what they find. */
 import type { TrialDifference } from '../../checkers/explore/oracle.ts';
 import type { Disturbance } from '../core/model/explore.ts';
-import type { TrialQueue } from './agenda.ts';
+import type { TrialQueue } from './trial-queue.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
-import type { PreparedRequests } from './scene.ts';
+import type { PreparedRequests } from './prepared-requests.ts';
 import { Unexplorable } from './seams.ts';
-import type { RequestPreparer } from './stage.ts';
-import { isDamaging, type TrialOutcome, TrialRunner } from './trials.ts';
+import type { RequestPreparer } from './request-preparer.ts';
+import { isDamaging, type TrialOutcome, TrialRunner } from './trial-runner.ts';
 
 /** What the visits of all subjects share. */
 export interface SharedExploration {

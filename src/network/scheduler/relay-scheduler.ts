@@ -1,11 +1,11 @@
 /** The gate in the relay. It decides locally, so a statement costs no call to the controller. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { isServiceCall } from '../../core/protocols/registry.ts';
-import type { StatementScheduler, RaceStep } from '../../core/seams/gate.ts';
+import type { StatementScheduler, RaceStep } from '../../core/seams/statement-scheduler.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
 import type { ScheduledChannel } from './channel.ts';
 import { ScheduledExecution } from './execution.ts';
-import { TrafficProfile } from './habits.ts';
+import { TrafficProfile } from './traffic-profile.ts';
 
 const stepMsMax = 200;
 

@@ -13,7 +13,7 @@ import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
 import { changedPlaces, type DatabaseSchema } from './footprint.ts';
-import type { ExecuteOptions, PreparedRequests } from './scene.ts';
+import type { ExecuteOptions, PreparedRequests } from './prepared-requests.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
