@@ -37,6 +37,9 @@ export interface Clock {
   after(delayNs: number, callback: () => void): Cancel;
 }
 
+/** The clock's time in milliseconds, for measuring durations. */
+export const clockMs = (clock: Clock): number => clock.now() / nsPerMs;
+
 export const trueTimeNow = (): TrueTimeNs => Number(process.hrtime.bigint()) as TrueTimeNs;
 
 /** The host's monotonic clock and timers. */

@@ -1,47 +1,59 @@
-/** Why the trials of a request would not show all its bugs. */
+/**
+ * Finds the reasons why a request's trials could miss a bug, from what the survey saw. Each reason
+ * makes the request inconclusive, so that it cannot pass without having been tested.
+ */
 import { isServiceCall } from '../core/protocols/registry.ts';
-import { accessBy, bareName } from './footprint.ts';
-import { isAccepted, type SurveyedRequest } from './survey.ts';
-import { unreadLink } from './subject-runner.ts';
+import { bareName, statementAccess } from './footprint.ts';
+import { isAcceptedInSurvey, type SurveyedRequest } from './survey.ts';
 
-type Doubt = readonly [type: string, why: string];
+type BlindSpot = readonly [type: string, why: string];
 
-/** For every request of the selected actions, even one that is part of no subject. */
+/**
+ * Applies to every request of the selected actions, even one that is part of no subject.
+ * `backgroundWrites` lists the tables and columns that change while the service is idle.
+ */
 export function blindSpotsOf(
   request: SurveyedRequest,
-  restless: readonly string[],
+  backgroundWrites: readonly string[],
   hasReaders: boolean,
-): Doubt[] {
-  const { line, observed, unreadLinks: unread, isRead, isOpenEnded, writes, changesRows } = request;
-  const doubts = unread.map((link): Doubt => ['unread-link', unreadLink(link)]);
-  if (!isAccepted(request)) {
+): BlindSpot[] {
+  const { line, observed, unreadLinks, isRead, isOpenEnded, writes, changesRows } = request;
+  const spots = unreadLinks.map((link): BlindSpot => ['unread-link', describeUnreadLink(link)]);
+  if (!isAcceptedInSurvey(request)) {
     const why = `${line} gets ${observed.replies[0]!.status}, alone and after the other actions`;
-    doubts.push(['never-succeeds', `${why}: create what it needs in prepare`]);
+    spots.push(['never-succeeds', `${why}: create what it needs in prepare`]);
   }
   if (isOpenEnded)
-    doubts.push([
+    spots.push([
       'background-work',
       'its work continues after the response: add explore.settled to the workload',
     ]);
-  const own = observed.statements.filter(({ actor }) => actor !== undefined).map(accessBy);
-  const hidden = restless.find((place) =>
-    own.some(({ writes: tables, assigns = [] }) =>
-      tables.some(
-        (table) =>
-          bareName(place) === bareName(table) ||
-          assigns.some((column) => `.${place}`.endsWith(`.${table}.${column}`)),
-      ),
-    ),
-  );
+  const hidden = backgroundWrites.find((name) => writesTo(request, name));
   if (hidden !== undefined) {
     const why = `it writes ${hidden}, which also changes while the service is idle`;
-    doubts.push(['not-compared', `${why}: stop that job, or add '${hidden}' to explore.ignore`]);
+    spots.push(['not-compared', `${why}: stop that job, or add '${hidden}' to explore.ignore`]);
   }
   const callsRole = observed.statements.some(({ protocol }) => isServiceCall(protocol));
   if (writes && !isRead && !changesRows && !callsRole && !hasReaders)
-    doubts.push([
+    spots.push([
       'not-compared',
       'it changes only Redis, which is not compared: add an action that reads its effect',
     ]);
-  return doubts;
+  return spots;
+}
+
+export const describeUnreadLink = (link: string): string => `dsp cannot read the link ${link}`;
+
+/** Whether a statement of the request itself writes `name`, a table or a `table.column`. */
+function writesTo({ observed }: SurveyedRequest, name: string): boolean {
+  const accesses = observed.statements
+    .filter(({ actor }) => actor !== undefined)
+    .map(statementAccess);
+  return accesses.some(({ writes, assigns = [] }) =>
+    writes.some(
+      (table) =>
+        bareName(name) === bareName(table) ||
+        assigns.some((column) => `.${name}`.endsWith(`.${table}.${column}`)),
+    ),
+  );
 }

@@ -1,35 +1,44 @@
-/** What a run gives to an exploration. */
+/**
+ * Everything that an exploration needs from outside. `src/run/exploration` builds the context from
+ * a real cluster, and the tests build it from an in-memory service on a virtual clock.
+ */
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { ExploreMarks, ExploreSettings } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { Requests } from '../core/seams/requests.ts';
+import type { Clock } from '../core/time.ts';
 import type { Scheduler, State } from './seams.ts';
 
 export interface ExploreProgress {
+  /** The subject or action that is running now. */
   readonly subject: string;
+  /** The numbers of trials, over all subjects. */
   readonly tried: number;
   readonly planned: number;
 }
 
 export interface ExploreContext {
   readonly settings: ExploreSettings;
+  /** The only source of time and timers. */
+  readonly clock: Clock;
+  /** The workload, as single requests that can be sent many times. */
   readonly requests: Requests;
   readonly state: State;
   readonly scheduler: Scheduler;
-  /** The instances that serve clients. */
+  /** The instances of the service that clients send their requests to. */
   readonly instances: readonly NodeId[];
-  /** The actions of the warm-up whose effects are part of the state. */
+  /** The actions of the warm-up whose effects are still in the databases. */
   readonly warmUp: readonly PerformedAction[];
   /** How long the service may take to respond, to recover and to settle. */
   readonly boundMs: number;
   /** Restarts the service and its workers, and resolves when they are ready. */
   readonly restart: () => Promise<void>;
-  /** Describes a node that has exited since the last call, once it is ready again. */
+  /** If a node has exited since the last call, waits until it is ready, and describes the exit. */
   readonly takeCrash: () => Promise<string | undefined>;
-  /** Redacts the mark, and records it. */
+  /** Redacts a mark, and records it in the history. */
   readonly note: <Name extends keyof ExploreMarks>(name: Name, value: ExploreMarks[Name]) => void;
   readonly onProgress: (progress: ExploreProgress) => void;
-  /** The summary is not redacted. */
+  /** Called once for each confirmed finding. The summary is not redacted. */
   readonly onFinding: (grade: 'violation' | 'warning', summary: string) => void;
   readonly signal: AbortSignal;
 }

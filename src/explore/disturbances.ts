@@ -1,93 +1,111 @@
-/** Lists the races and failures that a subject's undisturbed statements allow. */
+/**
+ * Derives the trials of a subject from the statements that its requests send undisturbed: where to
+ * inject a failure, and where to preempt a request in a race. Each trial gets a rank, by how likely
+ * it is to find a bug.
+ */
 import type { Disturbance, Observation, Race, Statement } from '../core/model/explore.ts';
 import { isKeyValue } from '../core/protocols/registry.ts';
 import {
-  accessBy,
-  conflict,
+  canConflict,
+  type DatabaseSchema,
   type Footprint,
   footprintOf,
-  type DatabaseSchema,
+  statementAccess,
 } from './footprint.ts';
 
-export interface Candidate {
+export interface PlannedTrial {
   readonly disturbance: Disturbance;
-  /** The lower, the likelier it shows a bug. */
+  /** Trials with a lower rank run first. */
   readonly rank: number;
 }
 
-export const ranks = { likeliest: 0, likely: 1, other: 2 } as const;
+/** Each further preemption of a race ranks it behind all of these. */
+export const trialRanks = { likeliest: 0, likely: 1, other: 2 } as const;
 
-/** Those of every repetition. The others come from a cold cache, a new connection or a timer. */
-export function regularStatements(runs: readonly Pick<Observation, 'statements'>[]): Statement[] {
-  const ids = runs.map(({ statements }) => new Set(statements.map(({ id }) => id)));
-  return runs.at(-1)!.statements.filter(({ id }) => ids.every((each) => each.has(id)));
+/**
+ * The statements that occur in every run. Any other comes from a cold cache, a new connection or a
+ * timer, so a trial could not rely on it.
+ */
+export function commonStatements(runs: readonly Pick<Observation, 'statements'>[]): Statement[] {
+  const idsByRun = runs.map(({ statements }) => new Set(statements.map(({ id }) => id)));
+  return runs.at(-1)!.statements.filter(({ id }) => idsByRun.every((ids) => ids.has(id)));
 }
 
-export function failuresOf(statements: readonly Statement[]): Candidate[] {
-  return statements.flatMap((each): Candidate[] => {
-    const { kind, transaction } = accessBy(each);
-    // A queue's own commands vary with its timers. The sweep tests those.
-    const isQueue = each.actor === undefined && isKeyValue(each.protocol);
-    if (kind === 'session' || isQueue || each.isSpared) return [];
-    const rank = kind === 'write' || kind === 'commit' ? ranks.likely : ranks.other;
-    // Within a transaction, and for a plain read, a lost reply ends like a cut.
-    const mayWrite = kind === 'write' || kind === 'other' || isFunctionCall(each);
-    const isDurable =
-      kind === 'commit' || (mayWrite && (!each.isInTransaction || transaction === 'closed'));
-    const statement = each.id;
-    const lost: Candidate = { disturbance: { kind: 'lost-reply', statement }, rank: rank - 1 };
-    const errors = each.possibleErrors.map((error): Candidate => ({
+/** For each statement: its possible errors, a cut, and a lost reply where that differs from a cut. */
+export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
+  return statements.flatMap((target): PlannedTrial[] => {
+    const { kind } = statementAccess(target);
+    // A job queue's own Redis commands vary with its timers. The sweep tests those.
+    const isQueueCommand = target.actor === undefined && isKeyValue(target.protocol);
+    if (kind === 'session' || isQueueCommand || target.isSpared) return [];
+    const rank = kind === 'write' || kind === 'commit' ? trialRanks.likely : trialRanks.other;
+    const statement = target.id;
+    const trials = target.possibleErrors.map((error): PlannedTrial => ({
       disturbance: { kind: 'error', statement, error },
       rank,
     }));
-    return errors.concat({ disturbance: { kind: 'cut', statement }, rank }, isDurable ? lost : []);
+    trials.push({ disturbance: { kind: 'cut', statement }, rank });
+    if (mayCommit(target))
+      trials.push({ disturbance: { kind: 'lost-reply', statement }, rank: rank - 1 });
+    return trials;
   });
 }
 
-function isFunctionCall(statement: Statement): boolean {
-  const { kind, reads } = accessBy(statement);
-  return kind === 'read' && reads.length === 0 && statement.text.includes('(');
+/** Otherwise, as for a plain read or inside a transaction, a lost reply ends like a cut. */
+function mayCommit(statement: Statement): boolean {
+  const { kind, reads, transaction } = statementAccess(statement);
+  const isFunctionCall = kind === 'read' && reads.length === 0 && statement.text.includes('(');
+  const mayWrite = kind === 'write' || kind === 'other' || isFunctionCall;
+  const endsTransaction = !statement.isInTransaction || transaction === 'closed';
+  return kind === 'commit' || (mayWrite && endsTransaction);
 }
 
 /**
- * `race` with one more switch, before each statement of `turn` that the other request can affect.
+ * Extends `race` by one preemption, in each way that can matter. `turn` lists the statements of the
+ * request that is to be preempted, and `other` is the footprint of the request that then runs.
+ *
+ * A preemption matters before a commit, or before a statement that conflicts with the other
+ * request. The likeliest is before a write to a table that the request has read: check, then act.
  */
 export function racesOf(
   race: Race,
   turn: readonly Statement[],
   other: Footprint,
   schema: DatabaseSchema,
-): Candidate[] {
-  const found: Candidate[] = [];
-  const checked = new Set<string>();
-  let hasBegun = false;
+): PlannedTrial[] {
+  const trials: PlannedTrial[] = [];
+  const tablesRead = new Set<string>();
+  const depthPenalty = race.switches.length * (trialRanks.other + 1);
+  // Until the request has touched shared data, a preemption only gives a serial order.
+  let hasTouchedSharedData = false;
   for (const statement of turn) {
-    const { kind } = accessBy(statement);
+    const { kind } = statementAccess(statement);
     if (statement.actor === undefined || statement.isLate) continue;
     if (kind === 'session' || kind === 'begin' || kind === 'rollback') continue;
-    const own = footprintOf({ statements: [statement], rows: [] }, schema);
-    const matters = kind === 'commit' || conflict(own, other);
-    // A switch before the first conflict is a serial order.
-    if (matters && hasBegun) {
-      const usual = kind === 'read' ? ranks.other : ranks.likely;
-      const rank = own.writes.isDisjointFrom(checked) ? usual : ranks.likeliest;
-      found.push({
+    const footprint = footprintOf({ statements: [statement], rows: [] }, schema);
+    const matters = kind === 'commit' || canConflict(footprint, other);
+    if (matters && hasTouchedSharedData) {
+      const isCheckThenAct = !footprint.writes.isDisjointFrom(tablesRead);
+      const rankByKind = kind === 'read' ? trialRanks.other : trialRanks.likely;
+      trials.push({
         disturbance: { ...race, switches: [...race.switches, statement.id] },
-        rank: rank + race.switches.length * (ranks.other + 1),
+        rank: (isCheckThenAct ? trialRanks.likeliest : rankByKind) + depthPenalty,
       });
     }
-    // Any statement of a transaction may take its snapshot.
-    hasBegun ||= matters || statement.isInTransaction;
-    if (kind === 'read') for (const name of own.reads) checked.add(name);
+    // Any statement of a transaction may take the transaction's snapshot.
+    hasTouchedSharedData ||= matters || statement.isInTransaction;
+    if (kind === 'read') for (const table of footprint.reads) tablesRead.add(table);
   }
-  return found;
+  return trials;
 }
 
-/** What ran after the last switch of a race, until its request ended or had to wait. */
+/** The statements that ran after a race's last switch, until their request ended or had to wait. */
 export function lastTurnOf({ switches }: Race, statements: readonly Statement[]): Statement[] {
   const turns: Statement[][] = [];
-  for (const each of statements.filter(({ actor }) => actor !== undefined))
-    if (turns.at(-1)?.[0]!.actor === each.actor) turns.at(-1)!.push(each);
-    else turns.push([each]);
+  for (const statement of statements.filter(({ actor }) => actor !== undefined)) {
+    const turn = turns.at(-1);
+    if (turn !== undefined && turn[0]!.actor === statement.actor) turn.push(statement);
+    else turns.push([statement]);
+  }
   return turns[switches.length] ?? [];
 }

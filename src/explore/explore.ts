@@ -1,116 +1,140 @@
-/** `dsp explore`: every race of two requests, and every failure of one statement. See ADR 32. */
-import { TrialQueue } from './trial-queue.ts';
+/**
+ * The entry point of `dsp explore`, which tries the races of two requests and the failures of
+ * single statements. README.md follows an example through this folder, and defines the terms.
+ *
+ * An exploration watches the idle service, surveys each request, derives the subjects from the
+ * survey, and runs each subject's trials. It reaches no verdict: it records marks in the history,
+ * which `checkers/explore` judges afterwards.
+ */
+import { clockMs } from '../core/time.ts';
 import { blindSpotsOf } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
-import { Unexplorable } from './seams.ts';
 import { RequestPreparer } from './request-preparer.ts';
-import { namesAction, selectSubjects, planSubjects } from './subjects.ts';
-import { isReading, surveyAction, type SurveyedRequest, watchIdle } from './survey.ts';
+import { Unexplorable } from './seams.ts';
 import { type SharedExploration, SubjectRunner } from './subject-runner.ts';
+import { namesAction, planSubjects, selectSubjects } from './subjects.ts';
+import { isReadOnly, surveyAction, type SurveyedRequest, watchIdleService } from './survey.ts';
+import { TrialQueue } from './trial-queue.ts';
 
-/** Resolves also when it is interrupted, after recording what is left. */
+/** Also resolves if the run is interrupted, after recording which trials are left. */
 export const explore = (context: ExploreContext): Promise<void> => new Explorer(context).run();
 
 class Explorer {
   readonly #context: ExploreContext;
-  readonly #stage: RequestPreparer;
-  readonly #startMs = performance.now();
-  readonly #doubts = new Set<string>();
+  readonly #preparer: RequestPreparer;
+  readonly #startMs: number;
+  /** The type and subject of each inconclusive result that has been recorded. */
+  readonly #inconclusive = new Set<string>();
   readonly #surveyed: SurveyedRequest[] = [];
-  #restless: readonly string[] = [];
-  #agendas: readonly TrialQueue[] = [];
+  /** The tables and columns that change while the service is idle. They are not compared. */
+  #backgroundWrites: readonly string[] = [];
+  /** One queue for each selected subject. */
+  #queues: readonly TrialQueue[] = [];
 
   constructor(context: ExploreContext) {
     this.#context = context;
-    this.#stage = new RequestPreparer(context);
+    this.#preparer = new RequestPreparer(context);
+    this.#startMs = clockMs(context.clock);
   }
 
   async run(): Promise<void> {
     const { note, signal } = this.#context;
     try {
-      await this.#visitAll(await this.#plan());
+      await this.#runSubjects(await this.#plan());
     } catch (error) {
       if (!signal.aborted) throw error;
       note('explore-doubt', { type: 'interrupted', why: 'the exploration was interrupted' });
     }
     note('explore-ended', {
-      coverage: this.#agendas.map(({ coverage }) => coverage),
-      seconds: Number(this.#seconds().toFixed(1)),
+      coverage: this.#queues.map(({ coverage }) => coverage),
+      seconds: Number(this.#elapsedSeconds().toFixed(1)),
       hasWritten: this.#surveyed.some((each) => (each.isRead ? each.changesRows : each.writes)),
-      restless: this.#restless,
+      restless: this.#backgroundWrites,
     });
   }
 
+  /** Surveys the service, and fills a trial queue for each selected subject. */
   async #plan(): Promise<SharedExploration> {
     const context = this.#context;
-    const stage = this.#stage;
     const { requests, state, settings } = context;
-    this.#restless = await watchIdle(context);
-    const schema = { tables: state.tables, ignore: [...requests.ignore, ...this.#restless] };
+    this.#backgroundWrites = await watchIdleService(context);
+    const schema = {
+      tables: state.tables,
+      ignore: [...requests.ignore, ...this.#backgroundWrites],
+    };
     for (const action of requests.actions) await this.#survey(action, schema);
+
     const byAction = Map.groupBy(this.#surveyed, ({ action }) => action);
-    const readers = requests.actions.filter((name) => byAction.get(name)?.every(isReading));
+    const readers = requests.actions.filter((name) => byAction.get(name)?.every(isReadOnly));
     for (const request of this.#surveyed.filter(({ action }) => this.#isSelected(action)))
-      for (const [type, why] of blindSpotsOf(request, this.#restless, readers.length > 0))
-        this.#doubt(request.id, type, why);
-    const all = planSubjects(this.#surveyed, requests.idempotent, schema, settings.only);
-    this.#agendas = selectSubjects(all, settings, this.#doubts.size > 0).map(
+      for (const [type, why] of blindSpotsOf(request, this.#backgroundWrites, readers.length > 0))
+        this.#markInconclusive(request.id, type, why);
+
+    const subjects = planSubjects(this.#surveyed, requests.idempotent, schema, settings.only);
+    this.#queues = selectSubjects(subjects, settings, this.#inconclusive.size > 0).map(
       (subject) => new TrialQueue(subject, schema, settings.preemptions),
     );
     return {
       context,
-      stage,
+      preparer: this.#preparer,
       schema,
       readers,
-      known: new Set(),
-      markInconclusive: (...doubt) => this.#doubt(...doubt),
+      reported: new Set(),
+      markInconclusive: (subject, type, why) => this.#markInconclusive(subject, type, why),
       onTrial: (subject) => this.#showProgress(subject),
-      isOverdue: () => this.#isOverdue(),
+      isOutOfTime: () => this.#isOutOfTime(),
     };
   }
 
   async #survey(action: string, schema: DatabaseSchema): Promise<void> {
     this.#showProgress(action);
-    if (this.#isOverdue()) return this.#doubt(action, 'not-begun', 'the time limit came first');
+    if (this.#isOutOfTime())
+      return this.#markInconclusive(action, 'not-begun', 'the time limit came first');
     try {
-      this.#surveyed.push(...(await surveyAction(action, this.#context, this.#stage, schema)));
+      this.#surveyed.push(...(await surveyAction(action, this.#context, this.#preparer, schema)));
     } catch (error) {
       this.#giveUp(action, error);
     }
   }
 
-  /** The first round makes the likeliest trials of every subject. */
-  async #visitAll(shared: SharedExploration): Promise<void> {
-    const open = new Set(this.#agendas);
-    for (const isFirst of [true, false])
-      for (const agenda of open) {
-        const { id } = agenda.subject;
-        if (this.#isOverdue()) return;
+  /**
+   * Runs the subjects in two rounds. The first has only the trials that are likeliest to find a
+   * bug, so that a time limit does not leave the later subjects untried.
+   */
+  async #runSubjects(shared: SharedExploration): Promise<void> {
+    const unfinished = new Set(this.#queues);
+    for (const isFirstRound of [true, false])
+      for (const queue of unfinished) {
+        const { id } = queue.subject;
+        if (this.#isOutOfTime()) return;
         this.#showProgress(id);
         try {
-          await new SubjectRunner(shared, agenda, isFirst).run();
-          if (agenda.peek(false) === undefined) open.delete(agenda);
+          await new SubjectRunner(shared, queue, isFirstRound).run();
+          if (queue.isEmpty) unfinished.delete(queue);
         } catch (error) {
           this.#giveUp(id, error);
-          open.delete(agenda);
+          unfinished.delete(queue);
         }
       }
   }
 
+  /** An `Unexplorable` ends only its subject. Any other error ends the exploration. */
   #giveUp(subject: string, error: unknown): void {
     if (!(error instanceof Unexplorable) || this.#context.signal.aborted) throw error;
-    this.#doubt(subject, error.type, error.message);
+    this.#markInconclusive(subject, error.type, error.message);
   }
 
-  #doubt(subject: string, type: string, why: string): void {
-    if (this.#doubts.has(`${type} ${subject}`)) return;
-    this.#doubts.add(`${type} ${subject}`);
+  /** Records why a subject cannot pass, once for each type of cause. */
+  #markInconclusive(subject: string, type: string, why: string): void {
+    const key = `${type} ${subject}`;
+    if (this.#inconclusive.has(key)) return;
+    this.#inconclusive.add(key);
     this.#context.note('explore-doubt', { subject, type, why });
   }
 
   #showProgress(subject: string): void {
-    const all = this.#agendas.map(({ coverage }) => coverage);
+    const all = this.#queues.map(({ coverage }) => coverage);
     const total = (count: 'tried' | 'planned') => all.reduce((sum, each) => sum + each[count], 0);
     this.#context.onProgress({ subject, tried: total('tried'), planned: total('planned') });
   }
@@ -119,11 +143,11 @@ class Explorer {
     return this.#context.settings.only?.some((pattern) => namesAction(pattern, action)) ?? true;
   }
 
-  #isOverdue(): boolean {
-    return this.#seconds() >= (this.#context.settings.timeLimitSeconds ?? Infinity);
+  #isOutOfTime(): boolean {
+    return this.#elapsedSeconds() >= (this.#context.settings.timeLimitSeconds ?? Infinity);
   }
 
-  #seconds(): number {
-    return (performance.now() - this.#startMs) / 1000;
+  #elapsedSeconds(): number {
+    return (clockMs(this.#context.clock) - this.#startMs) / 1000;
   }
 }

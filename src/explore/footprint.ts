@@ -1,75 +1,86 @@
-/** What a request reads and writes, and so which requests and statements can affect each other. */
+/**
+ * A footprint is the set of tables and servers that a request, or one statement, reads and writes.
+ * Two requests can race only if one writes what the other reads or writes, so footprints decide
+ * which pairs and which preemption points are worth a trial.
+ */
 import type { Observation, RowChange, Statement, TableShape } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
 import { type Access, accessOf } from '../core/wire/access.ts';
 
 export interface DatabaseSchema {
   readonly tables: Readonly<Record<string, TableShape>>;
-  /** Tables and `table.column`. */
+  /** The tables and columns (`table.column`) that are not compared. */
   readonly ignore: readonly string[];
 }
 
+/** Each name is a table, `@node` for a Redis or HTTP server, or `*` for anything. */
 export interface Footprint {
   readonly reads: ReadonlySet<string>;
   readonly writes: ReadonlySet<string>;
 }
 
-/** A view, a function or a script may read anything. */
+/** A view or a function may read anything. */
 const anything = '*';
 
-export const accessBy = ({ protocol, text }: Statement): Access => accessOf(protocol, text);
+export const statementAccess = ({ protocol, text }: Statement): Access => accessOf(protocol, text);
 
+/** `public."Orders"` becomes `orders`. */
 export const bareName = (table: string): string =>
   table.split('.').at(-1)!.replaceAll(/["`]/g, '').toLowerCase();
 
-/** Keys and paths hold ids that differ between executions, so their server stands for them. */
 export function footprintOf(
   { statements, rows }: Pick<Observation, 'statements' | 'rows'>,
   { tables }: DatabaseSchema,
 ): Footprint {
-  const known = new Map(Object.entries(tables).map(([name, shape]) => [bareName(name), shape]));
+  const shapes = new Map(Object.entries(tables).map(([name, shape]) => [bareName(name), shape]));
   const reads = new Set<string>();
   const writes = new Set(rows.map(({ table }) => bareName(table)));
   for (const statement of statements) {
-    const access = accessBy(statement);
+    const access = statementAccess(statement);
     if (['session', 'begin', 'commit', 'rollback'].includes(access.kind)) continue;
     if (!isSql(statement.protocol)) {
+      // Redis keys and URL paths hold ids that differ between executions, so the server is used.
       (access.kind === 'read' ? reads : writes).add(`@${statement.to}`);
       continue;
     }
     const names = [...access.reads, ...access.writes].map(bareName);
-    for (const name of names) reads.add(known.has(name) ? name : anything);
-    if (names.length === 0 && statement.text.includes('(')) reads.add(anything);
+    for (const name of names) reads.add(shapes.has(name) ? name : anything);
+    const isFunctionCall = names.length === 0 && statement.text.includes('(');
+    if (isFunctionCall) reads.add(anything);
+    // A locking read conflicts like a write.
     for (const name of access.locks ? names : access.writes) writes.add(bareName(name));
   }
-  // A foreign key checks its parent.
+  // A write to a table with a foreign key also reads the parent table.
   for (const name of writes)
-    for (const parent of Object.values(known.get(name)?.references ?? {}))
+    for (const parent of Object.values(shapes.get(name)?.references ?? {}))
       reads.add(bareName(parent));
   return { reads, writes };
 }
+
+export const canConflict = (a: Footprint, b: Footprint): boolean => affects(a, b) || affects(b, a);
 
 const affects = ({ writes }: Footprint, other: Footprint): boolean =>
   writes
     .values()
     .some((name) => other.reads.has(anything) || other.reads.has(name) || other.writes.has(name));
 
-export const conflict = (a: Footprint, b: Footprint): boolean => affects(a, b) || affects(b, a);
-
-/** The tables that gained or lost rows, and the changed columns, apart from times that moved on. */
-export function changedPlaces(
+/**
+ * Names what the rows have changed: each table that gained or lost a row, and each updated
+ * `table.column`. Ignored names, and timestamps that only moved, are left out.
+ */
+export function changedNames(
   rows: readonly RowChange[],
   { tables, ignore }: DatabaseSchema,
 ): string[] {
-  const places = rows.flatMap(({ table, before, after }) => {
+  const names = rows.flatMap(({ table, before, after }) => {
     if (ignore.includes(table)) return [];
     if (!before || !after) return [table];
+    const isMovedTimestamp = (column: string) =>
+      tables[table]?.times.includes(column) && before[column] && after[column];
     return Object.keys(after)
       .filter((column) => JSON.stringify(before[column]) !== JSON.stringify(after[column]))
-      .filter(
-        (column) => !(tables[table]?.times.includes(column) && before[column] && after[column]),
-      )
+      .filter((column) => !isMovedTimestamp(column))
       .map((column) => `${table}.${column}`);
   });
-  return [...new Set(places)].filter((place) => !ignore.includes(place));
+  return [...new Set(names)].filter((name) => !ignore.includes(name));
 }

@@ -1,110 +1,128 @@
-/** Requests that are ready to be sent, and the state to which each of their executions returns. */
-import { setTimeout as sleep } from 'node:timers/promises';
+/**
+ * One or two requests that are ready to be sent, any number of times, from the same database state.
+ *
+ * `execute` is the basic step of an exploration. It resets the databases, sends the requests
+ * through the scheduler, and observes the replies, the statements and the changed rows. The survey,
+ * the references and the trials are all made of such executions.
+ */
 import { present } from '../core/data/present.ts';
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor, Disturbance, Observation, Reply } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
-import type { RecordedTraffic } from '../core/seams/statement-scheduler.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
+import { clockMs, nsPerMs, sleep } from '../core/time.ts';
 import type { ExploreContext } from './context.ts';
 import { orGiveUp } from './seams.ts';
+import { awaitSettled } from './settle.ts';
 
 export interface Participants {
-  /** By actor. A duplicate is the same action twice. */
+  /** By actor: an action that is paused before its request. A duplicate is the same action twice. */
   readonly actors: readonly { readonly action: PausedAction; readonly node: NodeId }[];
-  /** The whole actions that the state includes. */
+  /** The finished actions whose effects are in the databases. `once` and invariants need them. */
   readonly earlier: readonly PerformedAction[];
+  /** The read-only actions that run after each execution, to show what clients would see. */
   readonly readers: readonly ActionCall[];
-  /** The silence after which the service has finished a request. */
+  /** The service counts as done with a request after this long without a statement. */
   readonly quietMs: number;
-}
-
-export interface ExecutionResult extends Pick<RecordedTraffic, 'hasFired'> {
-  readonly observed: Observation;
 }
 
 export interface ExecuteOptions {
   readonly disturbance?: Disturbance;
-  /** Continues from what the last execution left. */
-  readonly continues?: true;
-  /** Omits the reading actions, `once` and the invariants. */
-  readonly isBrief?: true;
+  /** Starts from the rows that the last execution left, without a reset. */
+  readonly skipsReset?: true;
+  /** Omits the readers, `once` and the invariants. */
+  readonly skipsChecks?: true;
+  /** Overrides `Participants.quietMs`. */
   readonly quietMs?: number;
 }
 
-const transactionPatienceMs = 2000;
-const settledPollMs = 10;
+export interface ExecutionResult {
+  readonly observed: Observation;
+  /** Whether the disturbance happened as planned. */
+  readonly hasFired: boolean;
+}
+
+/** A transaction that is still open this long after an execution counts as leaked. */
+const transactionTimeoutMs = 2000;
+/** A held request takes longer, so its timeout grows by this multiple of its usual duration. */
+const timeoutFactor = 10;
 
 export class PreparedRequests {
   readonly participants: Participants;
-  readonly unread = new Set<string>();
+  /** The links that an execution has used, and whose traffic dsp cannot read. */
+  readonly unreadLinks = new Set<string>();
   readonly #context: ExploreContext;
+  /** By actor, how long the request last took undisturbed. */
   readonly #usualMs: number[] = [];
 
-  constructor(context: ExploreContext, cast: Participants) {
+  constructor(context: ExploreContext, participants: Participants) {
     this.#context = context;
-    this.participants = cast;
+    this.participants = participants;
   }
 
-  /** Sends these actors' requests one after the other, or as the race says. */
-  async execute(order: readonly Actor[], manner: ExecuteOptions = {}): Promise<ExecutionResult> {
+  /** Sends these actors' requests: together in a race, and otherwise one after the other. */
+  async execute(order: readonly Actor[], options: ExecuteOptions = {}): Promise<ExecutionResult> {
     const { state, scheduler, takeCrash, signal } = this.#context;
-    const { disturbance, quietMs = this.participants.quietMs } = manner;
+    const { disturbance, quietMs = this.participants.quietMs } = options;
     signal.throwIfAborted();
-    if (!manner.continues) await state.reset();
+    if (!options.skipsReset) await state.reset();
+
     await scheduler.begin(disturbance);
     const replies = this.participants.actors.map((): Reply | null => null);
+    const batches = disturbance?.kind === 'race' ? [order] : order.map((actor) => [actor]);
     let isSettled = true;
-    for (const together of disturbance?.kind === 'race' ? [order] : order.map((each) => [each])) {
-      const got = await this.#send(together, disturbance === undefined);
-      for (const [at, actor] of together.entries()) replies[actor] = got[at]!;
-      isSettled = await settle(this.#context, quietMs);
+    for (const batch of batches) {
+      const batchReplies = await this.#send(batch, disturbance === undefined);
+      for (const [index, actor] of batch.entries()) replies[actor] = batchReplies[index]!;
+      isSettled = await awaitSettled(this.#context, quietMs);
     }
-    const { hasFired, unread, ...traffic } = await scheduler.end(transactionPatienceMs);
-    for (const link of unread) this.unread.add(link);
+    const { hasFired, unread, ...traffic } = await scheduler.end(transactionTimeoutMs);
+    for (const link of unread) this.unreadLinks.add(link);
+
     const crash = await takeCrash();
-    const effects = await this.#effects(replies, manner.isBrief ?? crash !== undefined);
+    const effects = await this.#observeEffects(replies, options.skipsChecks ?? crash !== undefined);
     signal.throwIfAborted();
     const flags = { ...present({ crash }), ...(!isSettled && { isUnsettled: true as const }) };
     return { observed: { replies, ...traffic, ...effects, ...flags }, hasFired };
   }
 
-  /** The same execution a while later: the service may repair a state by itself. */
-  async lookAgain(observed: Observation, afterMs: number): Promise<Observation> {
-    await sleep(afterMs, undefined, { signal: this.#context.signal });
-    const crash = await this.#context.takeCrash();
-    const effects = await this.#effects(observed.replies, crash !== undefined);
+  /** Observes the last execution again after a pause, in which the service may repair its data. */
+  async observeAgain(observed: Observation, afterMs: number): Promise<Observation> {
+    const { clock, takeCrash, signal } = this.#context;
+    await sleep(clock, afterMs * nsPerMs, signal);
+    const crash = await takeCrash();
+    const effects = await this.#observeEffects(observed.replies, crash !== undefined);
     return { ...observed, ...effects, ...present({ crash }) };
   }
 
-  async #send(actors: readonly Actor[], isUsual: boolean): Promise<Reply[]> {
-    const { scheduler, boundMs } = this.#context;
-    const startMs = performance.now();
-    const senders = actors.map((actor) => {
-      const [{ action, node }, usualMs = 0] = [
-        this.participants.actors[actor]!,
-        this.#usualMs[actor],
-      ];
-      return { actor, node, usualMs, send: () => action.send(boundMs + 10 * usualMs, node) };
+  async #send(actors: readonly Actor[], isUndisturbed: boolean): Promise<Reply[]> {
+    const { clock, scheduler, boundMs } = this.#context;
+    const startMs = clockMs(clock);
+    const requests = actors.map((actor) => {
+      const { action, node } = this.participants.actors[actor]!;
+      const usualMs = this.#usualMs[actor] ?? 0;
+      const timeoutMs = boundMs + timeoutFactor * usualMs;
+      return { actor, node, usualMs, send: () => action.send(timeoutMs, node) };
     });
-    const replies = await scheduler.send(senders);
-    if (isUsual && replies[0]!.outcome === 'accepted')
-      this.#usualMs[actors[0]!] = performance.now() - startMs;
+    const replies = await scheduler.send(requests);
+    if (isUndisturbed && replies[0]!.outcome === 'accepted')
+      this.#usualMs[actors[0]!] = clockMs(clock) - startMs;
     return replies;
   }
 
-  async #effects(
+  async #observeEffects(
     replies: Observation['replies'],
-    isBrief: boolean,
+    skipsChecks: boolean,
   ): Promise<Pick<Observation, 'rows' | 'reads' | 'broken'>> {
     const { state, requests, boundMs } = this.#context;
     const { readers, earlier } = this.participants;
     const rows = await state.changes();
-    if (isBrief) return { rows, reads: {}, broken: {} };
-    // What a read writes, such as a counter of views, must not show in a later look at the rows.
+    if (skipsChecks) return { rows, reads: {}, broken: {} };
+    // A reader may write, as to a counter of views. That must not show in a later observation.
     if (readers.length > 0) await state.checkpoint();
     try {
-      const broken = await orGiveUp(requests.inspect([...earlier, ...this.#performed(replies)]));
+      const actions = [...earlier, ...this.#performedActions(replies)];
+      const broken = await orGiveUp(requests.inspect(actions));
       const reads: Record<string, unknown> = {};
       for (const call of readers) reads[call.action] = await requests.read(call, boundMs);
       return { rows, reads, broken };
@@ -113,30 +131,17 @@ export class PreparedRequests {
     }
   }
 
-  /** A request and its duplicate are one action, which succeeded if either of them did. */
-  #performed(replies: Observation['replies']): PerformedAction[] {
+  /** A request and its duplicate count as one action, which succeeded if either of them did. */
+  #performedActions(replies: Observation['replies']): PerformedAction[] {
     const actions = this.participants.actors.map(({ action }) => action);
     return [...new Set(actions)].map((action) => {
-      const own = replies
+      const repliesToAction = replies
         .filter((_, actor) => actions[actor] === action)
-        .filter((each) => each !== null);
-      const [reply] = ['accepted', 'failed', 'timeout', 'refused'].flatMap((outcome) =>
-        own.filter((each) => each.outcome === outcome),
+        .filter((reply) => reply !== null);
+      const [decisive] = ['accepted', 'failed', 'timeout', 'refused'].flatMap((outcome) =>
+        repliesToAction.filter((reply) => reply.outcome === outcome),
       );
-      return action.performed(reply);
+      return action.performed(decisive);
     });
   }
-}
-
-/** Waits until the service has finished its work. False if `settled` never returned true. */
-export async function settle(context: ExploreContext, quietMs: number): Promise<boolean> {
-  const { scheduler, requests, boundMs, signal } = context;
-  await scheduler.quiet(quietMs, boundMs);
-  if (requests.isSettled === undefined) return true;
-  for (const endMs = performance.now() + boundMs; !(await orGiveUp(requests.isSettled()));) {
-    if (performance.now() > endMs) return false;
-    await sleep(settledPollMs, undefined, { signal });
-  }
-  await scheduler.quiet(quietMs, boundMs);
-  return true;
 }

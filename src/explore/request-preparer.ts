@@ -1,116 +1,139 @@
-/** Brings clients up to the requests of a subject, and undoes that afterwards. */
+/**
+ * Runs each action until just before the request under test, and undoes that afterwards.
+ *
+ * The third request of `checkout` needs a login, a prepared key, perhaps other actions, and the
+ * first two requests of `checkout`. All of that runs once. The databases are then checkpointed, so
+ * that the request can be sent many times from the same state.
+ */
 import type { PerformedAction } from '../core/history/performed-actions.ts';
 import type { Actor } from '../core/model/explore.ts';
 import type { ActionCall, PausedAction } from '../core/seams/requests.ts';
 import type { ExploreContext } from './context.ts';
-import { PreparedRequests, settle } from './prepared-requests.ts';
+import { PreparedRequests } from './prepared-requests.ts';
 import { orGiveUp } from './seams.ts';
+import { awaitSettled } from './settle.ts';
 
 /** How a client gets to one request. */
 export interface RequestPath {
-  /** The actions that it needs first, as `cancel` needs `buy`. */
+  /** The actions that must run first, as `buy` must before `cancel`. */
   readonly after: readonly string[];
   readonly action: string;
-  /** The number of the action's requests before it. */
+  /** How many of the action's requests come before this one. */
   readonly index: number;
 }
 
 export interface RequestSetup {
-  readonly routes: readonly RequestPath[];
+  /** By actor. */
+  readonly paths: readonly RequestPath[];
+  /** Adds a second actor that sends the same request as the first. */
   readonly isDuplicate?: boolean;
+  /** The names of the read-only actions to run after each execution. */
   readonly readers: readonly string[];
   /** Whether the readers also run beforehand, so that a cache has something to invalidate. */
   readonly fillsCaches: boolean;
+  /** See `Participants.quietMs`. */
   readonly quietMs: number;
 }
 
-/** An action that polls may never end. */
+/** The limit on the requests of one action, because an action that polls may never end. */
 export const requestsMax = 50;
-/** A service may remember ids, so each scene has new ones. This step keeps `id % n` for small n. */
+/**
+ * A service may remember the ids of actions, so each preparation uses new ones. This step keeps
+ * `id % n` the same for small n, so an action that branches on its id takes the same path.
+ */
 const idStep = 120;
 
 export class RequestPreparer {
-  /** The silence after which the service has finished any of its requests. */
+  /** The silence to wait for after each preparing step. The survey raises it for slow requests. */
   quietMs = 25;
   readonly #context: ExploreContext;
-  #scenes = 0;
+  #preparations = 0;
 
   constructor(context: ExploreContext) {
     this.#context = context;
   }
 
-  /** Resolves to undefined if an action ends before it gets to its request. */
+  /**
+   * Prepares the requests, calls `work`, and restores the databases. Resolves to undefined, without
+   * calling `work`, if an action ends before it gets to its request.
+   */
   async withPreparedRequests<T>(
-    setting: RequestSetup,
-    work: (scene: PreparedRequests) => Promise<T>,
+    setup: RequestSetup,
+    work: (prepared: PreparedRequests) => Promise<T>,
   ): Promise<T | undefined> {
     const { requests, instances, warmUp, boundMs } = this.#context;
-    const { routes, isDuplicate, fillsCaches, quietMs } = setting;
-    const number = this.#scenes++;
-    const key = requests.key(
-      number,
-      warmUp.map((each) => each.key),
-    );
+    const { paths, isDuplicate, fillsCaches, quietMs } = setup;
+    const ordinal = this.#preparations++;
+    const usedKeys = warmUp.map((action) => action.key);
+    // All actors use one key, so that their requests touch the same rows.
+    const key = requests.key(ordinal, usedKeys);
     const nodeOf = (actor: Actor) => instances[actor % instances.length]!;
-    const callOf = (action: string, actor: Actor, nth = 0): ActionCall => {
-      const id = number * idStep + 10 * nth + actor + 1;
+    // `slot` is 0 for the action under test, and counts from 1 for the actions before it.
+    const callOf = (action: string, actor: Actor, slot = 0): ActionCall => {
+      const id = ordinal * idStep + 10 * slot + actor + 1;
       return { action, client: actor + 1, node: nodeOf(actor), key, id };
     };
-    // Logins and prepared keys stay, because a service may keep a part of them outside its
-    // database.
-    await this.#settled(async () => {
-      for (const [actor, { action }] of routes.entries())
+    // Logins and prepared keys are not undone, because a service may keep a part of them outside
+    // its databases.
+    await this.#runAndSettle(async () => {
+      for (const [actor, { action }] of paths.entries())
         await orGiveUp(requests.ready(callOf(action, actor)));
     });
-    return this.#undoing(async () => {
+    return this.#withRollback(async () => {
       const earlier: PerformedAction[] = [...warmUp];
-      for (const [actor, { after }] of routes.entries())
-        for (const [at, name] of after.entries())
-          earlier.push(
-            (await this.#advanced(callOf(name, actor, at + 1), requestsMax)).performed(),
-          );
+      for (const [actor, { after }] of paths.entries())
+        for (const [index, name] of after.entries()) {
+          const finished = await this.#advance(callOf(name, actor, index + 1), requestsMax);
+          earlier.push(finished.performed());
+        }
       const actions: PausedAction[] = [];
-      for (const [actor, { action, index }] of routes.entries())
-        actions.push(await this.#advanced(callOf(action, actor), index));
-      if (actions.some(({ line }) => line === undefined)) return undefined;
+      for (const [actor, { action, index }] of paths.entries())
+        actions.push(await this.#advance(callOf(action, actor), index));
+      const hasEndedEarly = actions.some(({ line }) => line === undefined);
+      if (hasEndedEarly) return undefined;
       if (isDuplicate) actions.push(actions[0]!);
-      const readers = setting.readers.map((name) => callOf(name, 0));
-      for (const call of fillsCaches ? readers : [])
-        await this.#settled(() => requests.read(call, boundMs));
+
+      const readers = setup.readers.map((name) => callOf(name, 0));
+      if (fillsCaches)
+        for (const call of readers) await this.#runAndSettle(() => requests.read(call, boundMs));
       const actors = actions.map((action, actor) => ({ action, node: nodeOf(actor) }));
-      const scene = new PreparedRequests(this.#context, { actors, earlier, readers, quietMs });
-      return this.#undoing(() => work(scene));
+      const prepared = new PreparedRequests(this.#context, { actors, earlier, readers, quietMs });
+      // Each execution resets the databases to this inner checkpoint.
+      return this.#withRollback(() => work(prepared));
     });
   }
 
-  async #advanced(call: ActionCall, count: number): Promise<PausedAction> {
+  /** Starts an action, and sends up to `count` of its requests. */
+  async #advance(call: ActionCall, count: number): Promise<PausedAction> {
     const { requests, boundMs } = this.#context;
     const action = await orGiveUp(requests.begin(call));
     if (count > 0)
-      await this.#settled(async () => {
+      await this.#runAndSettle(async () => {
         for (let sent = 0; sent < count && action.line !== undefined; sent++)
           await action.advance(boundMs);
       });
     return action;
   }
 
-  async #settled(work: () => Promise<unknown>): Promise<void> {
+  /** The scheduler records the step only so that it can tell when the service is quiet again. */
+  async #runAndSettle(work: () => Promise<unknown>): Promise<void> {
     const { scheduler, boundMs, signal } = this.#context;
     signal.throwIfAborted();
     await scheduler.begin();
     await work();
-    await settle(this.#context, this.quietMs);
+    await awaitSettled(this.#context, this.quietMs);
     await scheduler.end(boundMs);
   }
 
-  async #undoing<T>(work: () => Promise<T>): Promise<T> {
+  /** Undoes what `work` changes in the databases and in the clients' sessions. */
+  async #withRollback<T>(work: () => Promise<T>): Promise<T> {
     const { state, requests, signal } = this.#context;
     await state.checkpoint();
-    const forget = requests.checkpoint();
+    const restoreClients = requests.checkpoint();
     try {
       return await work();
     } finally {
-      forget();
+      restoreClients();
       if (!signal.aborted) await state.rollBack();
     }
   }

@@ -1,45 +1,54 @@
-/** The parts of an exploration that touch the cluster. */
+/**
+ * The interfaces through which an exploration touches the cluster: `State` for the databases
+ * (`state/`), and `Scheduler` for the links (`scheduler/`). Both, like the rest of this folder,
+ * throw `Unexplorable` to give up on a subject.
+ */
 import { messageOf } from '../core/errors.ts';
 import type { Disturbance, Reply, RowChange, TableShape } from '../core/model/explore.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { AnnouncedRequest, RecordedTraffic } from '../core/seams/statement-scheduler.ts';
 
-/** All databases of the cluster. Sequences are never reset. */
+/**
+ * The data of all the cluster's databases, with a stack of checkpoints. Opening the state makes the
+ * first checkpoint. Sequences are never reset.
+ */
 export interface State extends AsyncDisposable {
   readonly tables: Readonly<Record<string, TableShape>>;
   /** The nodes whose data is restored. */
   readonly nodes: readonly NodeId[];
-  /** The net change of rows since the newest checkpoint. Opening the state makes the first. */
+  /** The net change of rows since the newest checkpoint. */
   changes(): Promise<RowChange[]>;
-  /** Returns to the newest checkpoint. Rejects with an `Unexplorable` if it cannot. */
+  /** Restores the newest checkpoint. Rejects with an `Unexplorable` if it cannot. */
   reset(): Promise<void>;
   checkpoint(): Promise<void>;
-  /** Returns to the newest checkpoint, and drops it. */
+  /** Restores the newest checkpoint, and drops it. */
   rollBack(): Promise<void>;
   /** Whether this session of a SQL server waits for a lock. */
   isBlocked(node: NodeId, session: number): Promise<boolean>;
 }
 
-export interface Sender extends AnnouncedRequest {
+/** A client request that the scheduler sends when its turn comes. */
+export interface SendableRequest extends AnnouncedRequest {
   send(): Promise<Reply>;
 }
 
-/** Controls the statements on the links between roles. */
+/** Records, orders and fails the statements on the links between roles. */
 export interface Scheduler {
-  /** Watches the idle service. What it sends is never held, failed or recorded afterwards. */
+  /** Watches the idle service for `ms`. What it sends is never held, failed or recorded later. */
   learnBackground(ms: number): Promise<void>;
-  /** Starts to record. A failure stays armed until `end`, so it can hit a worker. */
+  /** Starts to record. A failure stays armed until `end`, so it can also hit a worker. */
   begin(disturbance?: Disturbance): Promise<void>;
   /** Sends one request, or two that race. May be called again before `end`. */
-  send(senders: readonly Sender[]): Promise<Reply[]>;
+  send(requests: readonly SendableRequest[]): Promise<Reply[]>;
   /** Waits until no statement runs, and none was sent for `ms`. Gives up after `msMax`. */
-  quiet(ms: number, msMax: number): Promise<void>;
-  /** Waits up to `patienceMs` for the recorded transactions to end. */
-  end(patienceMs: number): Promise<RecordedTraffic>;
+  awaitQuiet(ms: number, msMax: number): Promise<void>;
+  /** Waits up to `timeoutMs` for the recorded transactions to end, and ends the recording. */
+  end(timeoutMs: number): Promise<RecordedTraffic>;
 }
 
-/** Makes a subject `unknown`. The message gives the cause, and what to do about it. */
+/** Makes a subject inconclusive. The message gives the cause, and what to do about it. */
 export class Unexplorable extends Error {
+  /** The kind of cause, such as `unstable`. It becomes the type of the finding. */
   readonly type: string;
 
   constructor(type: string, message: string) {
@@ -48,7 +57,7 @@ export class Unexplorable extends Error {
   }
 }
 
-/** If a login, `prepare` or check fails, its subject becomes unknown and the run continues. */
+/** Wraps the user's login, `prepare` or check, so that its failure ends only the subject. */
 export const orGiveUp = <T>(work: Promise<T>): Promise<T> =>
   work.catch((error: unknown) => {
     throw new Unexplorable('workload-failed', messageOf(error));

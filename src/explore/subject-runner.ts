@@ -1,175 +1,226 @@
-/** Works through a subject's trials, and confirms what they find. */
+/**
+ * Runs one round of a subject's trials, and confirms what they find.
+ *
+ * The work is divided into passes. A pass prepares the requests, collects their references, and
+ * runs trials from the queue. A new violation might come from what earlier trials left in the
+ * service's memory, so it is only a suspicion at first. It ends the pass, the service is restarted,
+ * and the next pass repeats the trial, with new ids and references, before it continues the queue.
+ */
 import type { TrialDifference } from '../../checkers/explore/oracle.ts';
 import type { Disturbance } from '../core/model/explore.ts';
-import type { TrialQueue } from './trial-queue.ts';
+import { describeUnreadLink } from './blind-spots.ts';
 import type { ExploreContext } from './context.ts';
 import type { DatabaseSchema } from './footprint.ts';
 import type { PreparedRequests } from './prepared-requests.ts';
-import { Unexplorable } from './seams.ts';
 import type { RequestPreparer } from './request-preparer.ts';
-import { isDamaging, type TrialOutcome, TrialRunner } from './trial-runner.ts';
+import { Unexplorable } from './seams.ts';
+import type { TrialQueue } from './trial-queue.ts';
+import { needsRestart, type TrialOutcome, TrialRunner } from './trial-runner.ts';
 
-/** What the visits of all subjects share. */
+/** What the runners of all subjects share. */
 export interface SharedExploration {
   readonly context: ExploreContext;
-  readonly stage: RequestPreparer;
+  readonly preparer: RequestPreparer;
   readonly schema: DatabaseSchema;
+  /** The names of the read-only actions. */
   readonly readers: readonly string[];
-  /** The keys of the differences that have been reported. */
-  readonly known: Set<string>;
+  /** The keys of the differences that need no further confirmation. */
+  readonly reported: Set<string>;
+  /** Records why a subject cannot pass. Its trials may continue. */
   readonly markInconclusive: (subject: string, type: string, why: string) => void;
   readonly onTrial: (subject: string) => void;
-  readonly isOverdue: () => boolean;
+  readonly isOutOfTime: () => boolean;
 }
 
-/** Without a disturbance, it showed in a serial order. */
+/** A difference that must be reproduced after a restart. */
 interface Suspicion {
   readonly difference: TrialDifference;
+  /** Absent if a serial run showed the difference. */
   readonly disturbance?: Disturbance;
 }
 
-type Ending = 'done' | 'restart';
+type NextStep = 'continue' | 'restart';
 
+/** How often a trial is repeated to reproduce its difference. */
 const repetitionsMax = 3;
-/** A timer of the service may disturb the references, and a cold instance may do extra work. */
-const unstableScenesMax = 3;
+/**
+ * How often to collect references that turn out unstable. A timer of the service may disturb them,
+ * and a cold instance may do extra work.
+ */
+const referenceAttemptsMax = 3;
 
 export class SubjectRunner {
   readonly #shared: SharedExploration;
-  readonly #agenda: TrialQueue;
-  readonly #isFirst: boolean;
+  readonly #queue: TrialQueue;
+  readonly #isFirstRound: boolean;
   #suspicion: Suspicion | undefined;
+  /** Whether the current pass has usable references. Until then, it may be retried. */
   #hasReferences = false;
 
-  constructor(shared: SharedExploration, agenda: TrialQueue, isFirst: boolean) {
+  constructor(shared: SharedExploration, queue: TrialQueue, isFirstRound: boolean) {
     this.#shared = shared;
-    this.#agenda = agenda;
-    this.#isFirst = isFirst;
+    this.#queue = queue;
+    this.#isFirstRound = isFirstRound;
   }
 
   /** Rejects with an `Unexplorable` if the subject must be given up. */
   async run(): Promise<void> {
-    const { context } = this.#shared;
-    for (let ending = await this.#playStable(); ending === 'restart';) {
-      await context.restart();
-      ending = await this.#playRestarted();
+    let next = await this.#runPassWithRetries();
+    while (next === 'restart') {
+      await this.#shared.context.restart();
+      next = await this.#runPassAfterRestart();
     }
   }
 
-  /** Clients log in again only if their sessions have ended, because a login changes the state. */
-  async #playRestarted(): Promise<Ending> {
+  /**
+   * A restart may have ended the clients' sessions. They log in again only if the pass fails
+   * without that, because a login changes the databases.
+   */
+  async #runPassAfterRestart(): Promise<NextStep> {
     try {
-      return await this.#playStable();
+      return await this.#runPassWithRetries();
     } catch (error) {
       if (!(error instanceof Unexplorable) || this.#hasReferences) throw error;
       this.#shared.context.requests.logOut();
-      return this.#playStable();
+      return this.#runPassWithRetries();
     }
   }
 
-  async #playStable(): Promise<Ending> {
+  async #runPassWithRetries(): Promise<NextStep> {
     for (let attempt = 1; ; attempt++)
       try {
         this.#hasReferences = false;
-        return await this.#play();
+        return await this.#runPass();
       } catch (error) {
-        const mayPass = error instanceof Unexplorable && error.type === 'unstable';
-        if (!mayPass || this.#hasReferences || attempt === unstableScenesMax) throw error;
+        const isUnstable = error instanceof Unexplorable && error.type === 'unstable';
+        if (!isUnstable || this.#hasReferences || attempt === referenceAttemptsMax) throw error;
       }
   }
 
-  async #play(): Promise<Ending> {
-    const { stage, readers, markInconclusive: doubt } = this.#shared;
-    const { id, requests, isDuplicate } = this.#agenda.subject;
-    const routes = isDuplicate ? requests.slice(0, 1) : requests;
-    const quietMs = Math.max(...requests.map((each) => each.quietMs));
+  async #runPass(): Promise<NextStep> {
+    const { preparer, readers } = this.#shared;
+    const { requests, isDuplicate } = this.#queue.subject;
+    const paths = isDuplicate ? requests.slice(0, 1) : requests;
+    const quietMs = Math.max(...requests.map((request) => request.quietMs));
     const fillsCaches = !requests.some(({ isRead }) => isRead);
-    const setting = { routes, isDuplicate, readers, fillsCaches, quietMs };
-    const ending = await stage.withPreparedRequests(setting, (scene) =>
-      this.#work(scene).finally(() => {
-        for (const link of scene.unread) doubt(id, 'unread-link', unreadLink(link));
+    const setup = { paths, isDuplicate, readers, fillsCaches, quietMs };
+    const next = await preparer.withPreparedRequests(setup, (prepared) =>
+      this.#runTrials(prepared).finally(() => {
+        for (const link of prepared.unreadLinks)
+          this.#markInconclusive('unread-link', describeUnreadLink(link));
       }),
     );
-    if (ending !== undefined) return ending;
-    if (routes.length === 1 || this.#agenda.coverage.tried > 0 || this.#suspicion)
+    if (next !== undefined) return next;
+    // An action ended before its request. That is normal only for a pair that has never run: one
+    // action's earlier requests may stop the other's, so that the two cannot race at all.
+    if (paths.length === 1 || this.#queue.coverage.tried > 0 || this.#suspicion)
       throw new Unexplorable('unreached', 'its action no longer gets as far as this request');
-    this.#agenda.clear();
-    return 'done';
+    this.#queue.clear();
+    return 'continue';
   }
 
-  async #work(scene: PreparedRequests): Promise<Ending> {
-    const { context, schema, known, isOverdue } = this.#shared;
-    const trials = await TrialRunner.open(context, scene, this.#agenda.subject, schema);
+  async #runTrials(prepared: PreparedRequests): Promise<NextStep> {
+    const { context, schema, reported, isOutOfTime } = this.#shared;
+    const runner = await TrialRunner.open(context, prepared, this.#queue.subject, schema);
     this.#hasReferences = true;
-    this.#agenda.plan(trials.references);
-    if (this.#suspicion !== undefined && (await this.#confirm(trials))) return 'restart';
-    trials.recordReferences(false);
-    const { serialViolation: difference } = trials.oracle;
-    if (difference !== undefined && !known.has(difference.key)) {
-      this.#suspicion = { difference };
+    this.#queue.plan(runner.references);
+    if (this.#suspicion !== undefined && (await this.#confirmSuspicion(runner)) === 'restart')
+      return 'restart';
+
+    runner.recordReferences(false);
+    const { serialViolation } = runner.oracle;
+    if (serialViolation !== undefined && !reported.has(serialViolation.key)) {
+      this.#suspicion = { difference: serialViolation };
       return 'restart';
     }
-    for (let next; !isOverdue() && (next = this.#agenda.peek(this.#isFirst));)
-      if (await this.#try(trials, next)) return 'restart';
-    await trials.checkDrift();
-    return 'done';
+    while (!isOutOfTime()) {
+      const disturbance = this.#queue.peek(this.#isFirstRound);
+      if (disturbance === undefined) break;
+      if ((await this.#runNextTrial(runner, disturbance)) === 'restart') return 'restart';
+    }
+    await runner.checkDrift();
+    return 'continue';
   }
 
-  /** Resolves to whether a restart is needed. */
-  async #try(trials: TrialRunner, disturbance: Disturbance): Promise<boolean> {
-    const { known, markInconclusive: doubt, onTrial } = this.#shared;
-    const { id } = this.#agenda.subject;
-    let outcome = await trials.make(disturbance, known);
-    this.#agenda.markDone(outcome?.trial.observed);
-    onTrial(id);
+  async #runNextTrial(runner: TrialRunner, disturbance: Disturbance): Promise<NextStep> {
+    const outcome = await runner.runTrial(disturbance, this.#shared.reported);
+    this.#queue.markDone(outcome?.trial.observed);
+    this.#shared.onTrial(this.#queue.subject.id);
     if (outcome === undefined) {
-      doubt(id, 'not-fired', `a trial did not take effect at ${trials.aimOf(disturbance)}`);
-      return false;
+      const why = `a trial did not take effect at ${runner.describeTarget(disturbance)}`;
+      this.#markInconclusive('not-fired', why);
+      return 'continue';
     }
-    if (outcome.trial.observed.isUnsettled)
-      doubt(id, 'unsettled', 'explore.settled did not come true: raise --recovery-bound-seconds');
-    // A timer of the service can cause a difference, so a warning must show twice in a row.
-    for (let made = 0; outcome !== undefined; made++) {
+    if (outcome.trial.observed.isUnsettled) {
+      const why = 'explore.settled did not come true: raise --recovery-bound-seconds';
+      this.#markInconclusive('unsettled', why);
+    }
+    return this.#followUp(runner, disturbance, outcome);
+  }
+
+  /**
+   * Acts on a trial's difference. A new violation becomes the suspicion. A new warning needs no
+   * restart, but must show twice in a row, because a timer of the service may have caused it.
+   */
+  async #followUp(
+    runner: TrialRunner,
+    disturbance: Disturbance,
+    first: TrialOutcome,
+  ): Promise<NextStep> {
+    const { reported } = this.#shared;
+    let outcome: TrialOutcome | undefined = first;
+    for (let repetitions = 0; outcome !== undefined; repetitions++) {
       const { trial, difference, isRepetition }: TrialOutcome = outcome;
       if (isRepetition) this.#report(difference!);
-      if (difference === undefined || known.has(difference.key)) return isDamaging(trial);
-      if (difference.grade === 'violation' || isDamaging(trial)) {
+      if (difference === undefined || reported.has(difference.key))
+        return needsRestart(trial) ? 'restart' : 'continue';
+      if (difference.grade === 'violation' || needsRestart(trial)) {
         this.#suspicion = { difference, disturbance };
-        return true;
+        return 'restart';
       }
-      if (made === repetitionsMax) break;
-      outcome = await trials.make(disturbance, known, difference);
+      if (repetitions === repetitionsMax) break;
+      outcome = await runner.runTrial(disturbance, reported, difference);
     }
-    doubt(id, 'not-repeated', `a trial at ${trials.aimOf(disturbance)} ends differently each time`);
-    return false;
+    const why = `a trial at ${runner.describeTarget(disturbance)} ends differently each time`;
+    this.#markInconclusive('not-repeated', why);
+    return 'continue';
   }
 
-  /** Resolves to whether another restart is needed. */
-  async #confirm(trials: TrialRunner): Promise<boolean> {
-    const { known, markInconclusive: doubt } = this.#shared;
+  /** Tries to reproduce the suspicion on the restarted service, and reports it if that works. */
+  async #confirmSuspicion(runner: TrialRunner): Promise<NextStep> {
     const { difference: suspected, disturbance } = this.#suspicion!;
     this.#suspicion = undefined;
-    trials.recordReferences(true);
-    let found = disturbance ? undefined : trials.oracle.serialViolation;
-    let isDamaged = false;
-    for (let made = 0; made < repetitionsMax && !found && !isDamaged; made++) {
-      const outcome = disturbance && (await trials.make(disturbance, known, suspected));
-      if (outcome?.isRepetition) found = outcome.difference;
-      isDamaged = outcome !== undefined && isDamaging(outcome.trial);
+    runner.recordReferences(true);
+    if (disturbance === undefined) {
+      this.#conclude(suspected, runner.oracle.serialViolation);
+      // A serial violation that comes and goes would otherwise cause restarts without end.
+      this.#shared.reported.add(suspected.key);
+      return 'continue';
     }
+    let reproduced: TrialDifference | undefined;
+    let mustRestart = false;
+    for (let attempt = 0; attempt < repetitionsMax && !reproduced && !mustRestart; attempt++) {
+      const outcome = await runner.runTrial(disturbance, this.#shared.reported, suspected);
+      if (outcome?.isRepetition) reproduced = outcome.difference;
+      mustRestart = outcome !== undefined && needsRestart(outcome.trial);
+    }
+    this.#conclude(suspected, reproduced);
+    return mustRestart ? 'restart' : 'continue';
+  }
+
+  #conclude(suspected: TrialDifference, reproduced: TrialDifference | undefined): void {
+    if (reproduced !== undefined) return this.#report(reproduced);
     const why = `this was seen once, but not on restarted instances: ${suspected.summary}`;
-    if (found === undefined) doubt(this.#agenda.subject.id, 'not-repeated', why);
-    else this.#report(found);
-    // A serial violation that comes and goes would cause restarts without end.
-    if (disturbance === undefined) known.add(suspected.key);
-    return isDamaged;
+    this.#markInconclusive('not-repeated', why);
   }
 
   #report({ grade, key, summary }: TrialDifference): void {
-    const { known, context } = this.#shared;
-    if (grade !== 'note' && !known.has(key)) context.onFinding(grade, summary);
-    known.add(key);
+    const { reported, context } = this.#shared;
+    if (grade !== 'note' && !reported.has(key)) context.onFinding(grade, summary);
+    reported.add(key);
+  }
+
+  #markInconclusive(type: string, why: string): void {
+    this.#shared.markInconclusive(this.#queue.subject.id, type, why);
   }
 }
-
-export const unreadLink = (link: string): string => `dsp cannot read the link ${link}`;

@@ -1,14 +1,18 @@
-/** Chooses the subjects of an exploration, the likeliest first. */
+/**
+ * Lists the subjects of an exploration, and applies `--only` and `--shard` to them. A subject is
+ * one request with its failures (`buy`), or a pair of requests with its races (`buy+restock`).
+ */
 import { createHash } from 'node:crypto';
 import { usageError } from '../core/errors.ts';
 import type { ExploreSettings } from '../core/model/explore.ts';
-import { conflict, footprintOf, type DatabaseSchema } from './footprint.ts';
+import { canConflict, type DatabaseSchema, footprintOf } from './footprint.ts';
 import type { SurveyedRequest } from './survey.ts';
 
 export interface PlannedSubject {
   readonly id: string;
   /** By actor. */
   readonly requests: readonly SurveyedRequest[];
+  /** The second request is a copy of the first, as when a client retries: `buy+duplicate`. */
   readonly isDuplicate: boolean;
 }
 
@@ -20,6 +24,7 @@ const subjectOf = (requests: readonly SurveyedRequest[], isDuplicate = false): P
   isDuplicate,
 });
 
+/** The subjects of all requests that write, with the likeliest to have a bug first. */
 export function planSubjects(
   surveyed: readonly SurveyedRequest[],
   idempotent: readonly string[],
@@ -27,12 +32,14 @@ export function planSubjects(
   only: readonly string[] = [],
 ): PlannedSubject[] {
   const writers = surveyed.filter(({ writes }) => writes);
-  const prints = new Map(writers.map((each) => [each, footprintOf(each.observed, schema)]));
-  const pairs = writers.flatMap((a, at) =>
+  const footprints = new Map(writers.map((each) => [each, footprintOf(each.observed, schema)]));
+  // A regression test names its pair, and must still run if the fix has removed the conflict.
+  const isPair = (a: SurveyedRequest, b: SurveyedRequest): boolean =>
+    canConflict(footprints.get(a)!, footprints.get(b)!) || only.includes(`${a.id}+${b.id}`);
+  const pairs = writers.flatMap((a, index) =>
     writers
-      .slice(at + 1)
-      // A regression test names its pair, and must pass if the fix has removed the conflict.
-      .filter((b) => conflict(prints.get(a)!, prints.get(b)!) || only.includes(`${a.id}+${b.id}`))
+      .slice(index + 1)
+      .filter((b) => isPair(a, b))
       .map((b) => subjectOf([a, b])),
   );
   const repeatable = writers.filter(({ action }) => idempotent.includes(action));
@@ -44,36 +51,42 @@ export function planSubjects(
   ];
 }
 
-/** If the survey `hasDoubts`, they explain a missing subject better than a usage error would. */
+/**
+ * Throws a usage error if a pattern of `--only` matches no subject, unless the survey was
+ * inconclusive: its reasons then explain the missing subject better.
+ */
 export function selectSubjects(
   all: readonly PlannedSubject[],
   { only, shard }: ExploreSettings,
-  hasDoubts: boolean,
+  isSurveyInconclusive: boolean,
 ): PlannedSubject[] {
-  const wrong = only?.find((pattern) => !all.some((subject) => matches(pattern, subject)));
-  if (wrong !== undefined && !hasDoubts)
+  const unmatched = only?.find((pattern) => !all.some((subject) => matches(pattern, subject)));
+  if (unmatched !== undefined && !isSurveyInconclusive)
     throw usageError(
-      `--only: "${wrong}" is neither a request that writes nor a pair that can conflict`,
+      `--only: "${unmatched}" is neither a request that writes nor a pair that can conflict`,
       `valid: ${all.map(({ id }) => id).join(', ') || 'none'}`,
     );
-  // By name and not by position, because two machines may not see exactly the same pairs.
-  const shardOf = (id: string, count: number): number =>
-    (createHash('sha256').update(id).digest().readUInt32BE() % count) + 1;
   return all
     .filter((subject) => only?.some((pattern) => matches(pattern, subject)) ?? true)
     .filter(({ id }) => shard === undefined || shardOf(id, shard.count) === shard.index);
 }
 
+/** Whether a pattern of `--only`, such as `checkout.3+buy`, mentions the action. */
 export const namesAction = (pattern: string, action: string): boolean =>
   pattern.split('+').some((name) => name === action || name.replace(/\.\d+$/, '') === action);
 
+/** Uses the id and not the position, because two machines may not find exactly the same pairs. */
+const shardOf = (id: string, count: number): number =>
+  (createHash('sha256').update(id).digest().readUInt32BE() % count) + 1;
+
+/** A pattern names a pair in either order, and an action's name stands for all its requests. */
 function matches(pattern: string, subject: PlannedSubject): boolean {
   const { requests, isDuplicate } = subject;
-  const fits = (name: string, actor: number): boolean =>
+  const namesActor = (name: string, actor: number): boolean =>
     isDuplicate && actor > 0
       ? name === duplicate
       : name === requests[actor]!.id || name === requests[actor]!.action;
   const names = pattern.split('+');
   if (names.length !== requests.length) return pattern === subject.id;
-  return names.every(fits) || names.toReversed().every(fits);
+  return names.every(namesActor) || names.toReversed().every(namesActor);
 }

@@ -1,143 +1,183 @@
-/** Sends each request of each action undisturbed, to learn what it does. */
-import { setTimeout as sleep } from 'node:timers/promises';
+/**
+ * The first phase of an exploration. It watches the idle service, and then sends each request of
+ * each action undisturbed, to learn what the request needs, what it writes and when it is done.
+ */
 import type { Observation, Statement } from '../core/model/explore.ts';
 import { isSql } from '../core/protocols/registry.ts';
-import { nsPerMs } from '../core/time.ts';
+import { nsPerMs, sleep } from '../core/time.ts';
 import type { ExploreContext } from './context.ts';
-import { regularStatements } from './disturbances.ts';
-import { accessBy, bareName, changedPlaces, type DatabaseSchema } from './footprint.ts';
-import { type PreparedRequests, settle } from './prepared-requests.ts';
-import { requestsMax, type RequestPath, type RequestPreparer } from './request-preparer.ts';
+import { commonStatements } from './disturbances.ts';
+import { bareName, changedNames, type DatabaseSchema, statementAccess } from './footprint.ts';
+import type { PreparedRequests } from './prepared-requests.ts';
+import { type RequestPath, type RequestPreparer, requestsMax } from './request-preparer.ts';
+import { awaitSettled } from './settle.ts';
 
 export interface SurveyedRequest extends RequestPath {
+  /** `buy`, or `checkout.3` for the third request of several. */
   readonly id: string;
+  /** `POST /orders`. */
   readonly line: string;
+  /** The request is a read by its method, or a GraphQL query. It may still write. */
   readonly isRead: boolean;
   readonly observed: Observation;
   readonly changesRows: boolean;
-  /** It changes rows, or writes to Redis or another role. */
+  /** The request changes rows, or writes to Redis or another role. */
   readonly writes: boolean;
-  /** Work continues after its response, and the workload has no `settled`. */
+  /** Writes continue long after the response, and the workload has no `settled` to wait for. */
   readonly isOpenEnded: boolean;
+  /** The service counts as done with the request after this long without a statement. */
   readonly quietMs: number;
   readonly unreadLinks: readonly string[];
 }
 
-const idleMs = 700;
-/** The silence that ends a request, by what may follow its response. */
-const quietMs = { nothing: 2, promptWrites: 25, backgroundWork: 300 };
+const idleWatchMs = 700;
+/** The silence that ends a request, by what follows its response. */
+const quietMsAfter = { nothing: 2, promptWrites: 25, backgroundWork: 300 };
 
-/** Resolves to the tables and columns that keep changing without any request. */
-export async function watchIdle(context: ExploreContext): Promise<string[]> {
-  const { state, scheduler, requests, signal } = context;
-  await settle(context, 0);
-  await sleep(quietMs.backgroundWork, undefined, { signal });
+/**
+ * Lets the scheduler learn the background traffic. Resolves to the background writes: the tables
+ * and columns that change without any request, in two periods in a row.
+ */
+export async function watchIdleService(context: ExploreContext): Promise<string[]> {
+  const { clock, state, scheduler, requests, signal } = context;
+  await awaitSettled(context, 0);
+  await sleep(clock, quietMsAfter.backgroundWork * nsPerMs, signal);
   const watch = async (): Promise<string[]> => {
     await state.checkpoint();
-    await scheduler.learnBackground(idleMs);
-    return changedPlaces(await state.changes(), { tables: state.tables, ignore: requests.ignore });
+    await scheduler.learnBackground(idleWatchMs);
+    return changedNames(await state.changes(), { tables: state.tables, ignore: requests.ignore });
   };
   const first = await watch();
-  return first.length === 0 ? [] : (await watch()).filter((place) => first.includes(place));
+  return first.length === 0 ? [] : (await watch()).filter((name) => first.includes(name));
 }
 
 /**
- * An action that has no effect by itself is tried after each other one, and after all before it.
+ * Surveys the requests of one action. An action such as `cancel` is refused, or has no effect, by
+ * itself. It is then tried after each other action, and after all those that are defined before it.
+ * If nothing helps, the result is the first attempt that was accepted, or else the first of all.
  */
 export async function surveyAction(
   action: string,
   context: ExploreContext,
-  stage: RequestPreparer,
+  preparer: RequestPreparer,
   schema: DatabaseSchema,
 ): Promise<SurveyedRequest[]> {
   const { actions } = context.requests;
-  const before = actions.slice(0, actions.indexOf(action));
-  const others = actions.filter((each) => each !== action).map((each) => [each]);
+  const eachOther = actions.filter((name) => name !== action).map((name) => [name]);
+  const allEarlier = actions.slice(0, actions.indexOf(action));
+  const prerequisites = [[], ...eachOther, ...(allEarlier.length > 1 ? [allEarlier] : [])];
   let best: SurveyedRequest[] | undefined;
-  for (const after of [[], ...others, ...(before.length > 1 ? [before] : [])]) {
-    const found: Omit<SurveyedRequest, 'id'>[] = [];
-    for (let index = 0; index < requestsMax; index++) {
-      const route = { after, action, index };
-      const setting = { routes: [route], readers: [], fillsCaches: false, quietMs: 0 };
-      const request = await stage.withPreparedRequests(setting, (scene) =>
-        surveyRequest(scene, context, schema),
-      );
-      if (request === undefined) break;
-      stage.quietMs = Math.max(stage.quietMs, request.quietMs);
-      found.push({ ...route, ...request });
-      if (!isAccepted(request)) break;
-    }
-    const named = found.map((each) =>
-      Object.assign(each, { id: found.length === 1 ? action : `${action}.${each.index + 1}` }),
-    );
-    const works = named.every(isAccepted);
-    if (works && named.some(({ writes, isRead }) => writes && !isRead)) return named;
-    if (works && named.every(({ isRead }) => isRead)) return named;
-    if (best === undefined || (works && !best.every(isAccepted))) best = named;
+  for (const after of prerequisites) {
+    const requests = await surveyActionAfter({ after, action }, context, preparer, schema);
+    const isAccepted = requests.every(isAcceptedInSurvey);
+    const hasEffect = requests.some(({ writes, isRead }) => writes && !isRead);
+    if (isAccepted && (hasEffect || requests.every(({ isRead }) => isRead))) return requests;
+    if (best === undefined || (isAccepted && !best.every(isAcceptedInSurvey))) best = requests;
   }
   return best!;
 }
 
-export const isAccepted = ({ observed }: Pick<SurveyedRequest, 'observed'>): boolean =>
-  observed.replies[0]!.outcome === 'accepted' || observed.replies[0]!.assertion !== undefined;
+/** A response that fails an assertion counts too, so that the trials report the assertion. */
+export function isAcceptedInSurvey({ observed }: Pick<SurveyedRequest, 'observed'>): boolean {
+  const { outcome, assertion } = observed.replies[0]!;
+  return outcome === 'accepted' || assertion !== undefined;
+}
 
-/** JSON-RPC reads with POST. A write that happens to change nothing still sends its statement. */
-export const isReading = (request: SurveyedRequest): boolean =>
+/**
+ * The method alone does not decide, because JSON-RPC reads with POST. Nor do the rows, because a
+ * write may happen to change nothing.
+ */
+export const isReadOnly = (request: SurveyedRequest): boolean =>
   request.isRead ||
-  (isAccepted(request) &&
+  (isAcceptedInSurvey(request) &&
     !request.writes &&
-    request.observed.statements.every((each) => accessBy(each).kind !== 'write'));
+    request.observed.statements.every((each) => statementAccess(each).kind !== 'write'));
+
+/** Surveys an action's requests in order, until the action ends or a request is not accepted. */
+async function surveyActionAfter(
+  { after, action }: Omit<RequestPath, 'index'>,
+  context: ExploreContext,
+  preparer: RequestPreparer,
+  schema: DatabaseSchema,
+): Promise<SurveyedRequest[]> {
+  const found: Omit<SurveyedRequest, 'id'>[] = [];
+  for (let index = 0; index < requestsMax; index++) {
+    const path = { after, action, index };
+    const setup = { paths: [path], readers: [], fillsCaches: false, quietMs: 0 };
+    const request = await preparer.withPreparedRequests(setup, (prepared) =>
+      surveyRequest(prepared, context, schema),
+    );
+    if (request === undefined) break;
+    preparer.quietMs = Math.max(preparer.quietMs, request.quietMs);
+    found.push({ ...path, ...request });
+    if (!isAcceptedInSurvey(request)) break;
+  }
+  return found.map((each) =>
+    Object.assign(each, { id: found.length === 1 ? action : `${action}.${each.index + 1}` }),
+  );
+}
 
 async function surveyRequest(
-  scene: PreparedRequests,
+  prepared: PreparedRequests,
   { requests }: ExploreContext,
   schema: DatabaseSchema,
 ): Promise<Omit<SurveyedRequest, 'id' | keyof RequestPath>> {
-  const { line, isRead } = scene.participants.actors[0]!.action;
-  const manner = { isBrief: true, quietMs: quietMs.backgroundWork } as const;
-  const ignored = new Set(schema.ignore.map(bareName));
-  const isWrite = (each: Statement): boolean => {
-    const { kind, writes } = accessBy(each);
-    const isIgnored = isSql(each.protocol) && writes.every((name) => ignored.has(bareName(name)));
-    return kind === 'write' && !isIgnored;
-  };
-  const { observed } = await scene.execute([0], manner);
+  const { line, isRead } = prepared.participants.actors[0]!.action;
+  const options = { skipsChecks: true, quietMs: quietMsAfter.backgroundWork } as const;
+  const { observed } = await prepared.execute([0], options);
   const runs = [observed];
-  const trails = (each: Statement): boolean => each.isLate === true || each.actor === undefined;
-  // A timer of the service may have fired by chance.
-  if (observed.statements.some(trails)) runs.push((await scene.execute([0], manner)).observed);
-  const regular = regularStatements(runs);
-  const unawaited =
-    requests.isSettled === undefined
-      ? regularStatements(runs.map(({ statements }) => ({ statements: deferred(statements) })))
-      : [];
-  const changesRows = changedPlaces(observed.rows, schema).length > 0;
-  const usualMs = regular.some(trails) ? quietMs.promptWrites : quietMs.nothing;
+  // A timer of the service may have fired by chance, so trailing statements must occur twice.
+  if (observed.statements.some(isTrailing))
+    runs.push((await prepared.execute([0], options)).observed);
+
+  const deferredByRun = runs.map(({ statements }) => ({ statements: deferredOf(statements) }));
+  const unawaited = requests.isSettled === undefined ? commonStatements(deferredByRun) : [];
+  let quietMs = quietMsAfter.nothing;
+  if (commonStatements(runs).some(isTrailing)) quietMs = quietMsAfter.promptWrites;
+  // A job that only reads here may write for another client, and must not reach the next trial.
+  if (unawaited.length > 0) quietMs = quietMsAfter.backgroundWork;
+
+  const changesRows = changedNames(observed.rows, schema).length > 0;
+  const writesElsewhere = observed.statements.some(
+    (each) => !isSql(each.protocol) && isWrite(each, schema),
+  );
   return {
     line: line!,
     isRead,
     observed,
     changesRows,
-    writes:
-      changesRows || observed.statements.some((each) => isWrite(each) && !isSql(each.protocol)),
-    isOpenEnded: unawaited.some(isWrite),
-    // A job that only reads here may write for another client, and must not reach the next trial.
-    quietMs: unawaited.length > 0 ? quietMs.backgroundWork : usualMs,
-    unreadLinks: [...scene.unread],
+    writes: changesRows || writesElsewhere,
+    isOpenEnded: unawaited.some((each) => isWrite(each, schema)),
+    quietMs,
+    unreadLinks: [...prepared.unreadLinks],
   };
 }
 
-/** The statements of workers, and those that come well after the response, or after a silence. */
-function deferred(statements: readonly Statement[]): Statement[] {
+/** Whether the statement came after the response, or from a worker. */
+const isTrailing = ({ isLate, actor }: Statement): boolean =>
+  isLate === true || actor === undefined;
+
+/** A write to ignored tables does not count. */
+function isWrite(statement: Statement, { ignore }: DatabaseSchema): boolean {
+  const { kind, writes } = statementAccess(statement);
+  const ignored = new Set(ignore.map(bareName));
+  const isIgnored =
+    isSql(statement.protocol) && writes.every((table) => ignored.has(bareName(table)));
+  return kind === 'write' && !isIgnored;
+}
+
+/**
+ * The statements that a short wait after the response could miss: those of workers, and those of
+ * the request from the first one that follows a silence or comes well after the response.
+ */
+function deferredOf(statements: readonly Statement[]): Statement[] {
+  const promptNs = quietMsAfter.promptWrites * nsPerMs;
   const respondedNs = statements.findLast(({ isLate }) => !isLate)?.endedNs ?? 0;
-  const promptNs = quietMs.promptWrites * nsPerMs;
-  const resumed = statements.findIndex(
-    ({ isLate, arrivedNs }, at) =>
-      isLate &&
-      arrivedNs >
-        Math.min((statements[at - 1]?.endedNs ?? 0) + promptNs, respondedNs + 3 * promptNs),
-  );
+  const firstDeferred = statements.findIndex(({ isLate, arrivedNs }, index) => {
+    const followsSilence = arrivedNs > (statements[index - 1]?.endedNs ?? 0) + promptNs;
+    return isLate && (followsSilence || arrivedNs > respondedNs + 3 * promptNs);
+  });
   return statements.filter(
-    ({ actor }, at) => actor === undefined || (resumed >= 0 && at >= resumed),
+    ({ actor }, index) => actor === undefined || (firstDeferred >= 0 && index >= firstDeferred),
   );
 }

@@ -50,12 +50,12 @@ const request = (id: string, ...texts: string[]): SurveyedRequest => ({
 });
 
 function trialsOf(requests: readonly SurveyedRequest[], preemptions = 1): string[] {
-  const agenda = new TrialQueue({ id: '', requests, isDuplicate: true }, schema, preemptions);
+  const queue = new TrialQueue({ id: '', requests, isDuplicate: true }, schema, preemptions);
   const raced = observationOf([...statementsOf(0, [read]), ...statementsOf(1, [read, write])]);
   const made: string[] = [];
-  for (let next; (next = agenda.peek(false)); agenda.markDone(raced))
+  for (let next; (next = queue.peek(false)); queue.markDone(raced))
     made.push(next.kind === 'race' ? next.switches.join(' | ') : `${next.kind} ${next.statement}`);
-  expect(agenda.coverage).toMatchObject({ tried: made.length, planned: made.length });
+  expect(queue.coverage).toMatchObject({ tried: made.length, planned: made.length });
   return made;
 }
 
@@ -83,9 +83,9 @@ test('fails each statement, and loses only the replies that confirm a change', (
 
 test('a trial that did not fire is not counted as tried', () => {
   const subject = { id: 'buy', requests: [request('buy', read)], isDuplicate: false };
-  const agenda = new TrialQueue(subject, schema, 1);
-  agenda.markDone(undefined);
-  expect(agenda.coverage).toMatchObject({ tried: 0, planned: 1 });
+  const queue = new TrialQueue(subject, schema, 1);
+  queue.markDone(undefined);
+  expect(queue.coverage).toMatchObject({ tried: 0, planned: 1 });
 });
 
 const all = planSubjects(
@@ -130,6 +130,6 @@ test.each([
   ['stock.n', ['not-compared']],
   ['stock.polls', []],
   ['notes', []],
-])('if a timer changes %s, a write of stock.n has the doubts %j', (place, types) => {
-  expect(blindSpotsOf(request('buy', write), [place], false).map(([type]) => type)).toEqual(types);
+])('if a timer changes %s, a write of stock.n has the blind spots %j', (name, types) => {
+  expect(blindSpotsOf(request('buy', write), [name], false).map(([type]) => type)).toEqual(types);
 });

@@ -1,29 +1,40 @@
-/** The trials of one subject: those that were made, and those that are left. */
+/**
+ * The trials of one subject that remain to be run, with the likeliest to find a bug first.
+ *
+ * The queue is planned from the statements of undisturbed executions: first from the survey, and
+ * again from each new set of references. It remembers the finished trials, so that replanning does
+ * not repeat them. With `--preemptions` above 1, each finished race adds its deeper races.
+ */
 import type { Coverage, Disturbance, Observation, References } from '../core/model/explore.ts';
 import {
-  type Candidate,
+  commonStatements,
   failuresOf,
   lastTurnOf,
+  type PlannedTrial,
   racesOf,
-  ranks,
-  regularStatements,
+  trialRanks,
 } from './disturbances.ts';
-import { type Footprint, footprintOf, type DatabaseSchema } from './footprint.ts';
+import { type DatabaseSchema, type Footprint, footprintOf } from './footprint.ts';
 import type { PlannedSubject } from './subjects.ts';
 
-/** The first visit makes this many likely trials. */
-const firstTrialsMax = 6;
-/** Another visit costs about as many executions for its references. */
-const trialsPerVisitMin = 12;
+/** The first round runs at most this many likely trials of a subject. */
+const firstRoundTrialsMax = 6;
+/**
+ * The first round finishes a queue that is this short, because a second round would need about as
+ * many executions for its references.
+ */
+const shortQueueLength = 12;
 
 export class TrialQueue {
   readonly subject: PlannedSubject;
   readonly #schema: DatabaseSchema;
   readonly #preemptions: number;
-  /** By its JSON, whether each disturbance fired. */
-  readonly #made = new Map<string, boolean>();
+  /** The finished trials, by the JSON of their disturbance, and whether it fired. */
+  readonly #done = new Map<string, boolean>();
+  /** The ids of the statements that finished failure trials have targeted. */
   readonly #failedStatements = new Set<string>();
-  #left: Candidate[] = [];
+  #remaining: PlannedTrial[] = [];
+  /** By actor. */
   #footprints: Footprint[] = [];
 
   constructor(subject: PlannedSubject, schema: DatabaseSchema, preemptions: number) {
@@ -33,67 +44,72 @@ export class TrialQueue {
     this.plan({ alone: subject.requests.map(({ observed }) => [observed]), serial: [] });
   }
 
+  get isEmpty(): boolean {
+    return this.#remaining.length === 0;
+  }
+
   get coverage(): Coverage {
     const { id, requests } = this.subject;
-    const aims = this.#left.flatMap(({ disturbance: each }) =>
-      each.kind === 'race' ? [] : each.statement,
+    const remainingTargets = this.#remaining.flatMap(({ disturbance }) =>
+      disturbance.kind === 'race' ? [] : disturbance.statement,
     );
     return {
       subject: id,
       kind: requests.length === 1 ? 'failures' : 'races',
-      tried: [...this.#made.values()].filter(Boolean).length,
-      planned: this.#made.size + this.#left.length,
-      statements: this.#failedStatements.union(new Set(aims)).size,
+      tried: [...this.#done.values()].filter(Boolean).length,
+      planned: this.#done.size + this.#remaining.length,
+      statements: this.#failedStatements.union(new Set(remainingTargets)).size,
     };
   }
 
-  /** Replaces what is left by what these executions allow. */
+  /** Replaces the remaining trials with those that these undisturbed executions allow. */
   plan({ alone, serial }: Pick<References, 'alone' | 'serial'>): void {
-    // A request may take another path when it comes second.
-    const inOrders = serial.flat().flatMap(({ statements }) => statements);
+    // The serial orders count too, because a request may take another path when it comes second.
+    const serialStatements = serial.flat().flatMap(({ statements }) => statements);
     this.#footprints = alone.map((runs, actor) => {
       const { rows, statements } = runs[0]!;
-      const own = [...statements, ...inOrders.filter((each) => each.actor === actor)];
-      return footprintOf({ rows, statements: own }, this.#schema);
+      const all = [...statements, ...serialStatements.filter((each) => each.actor === actor)];
+      return footprintOf({ rows, statements: all }, this.#schema);
     });
-    const turns = alone.slice(0, this.subject.isDuplicate ? 1 : 2).map(regularStatements);
-    const candidates = turns.flatMap((turn, first) =>
-      alone.length === 1
-        ? failuresOf(turn)
-        : racesOf(
-            { kind: 'race', first, switches: [] },
-            turn,
-            this.#footprints[1 - first]!,
-            this.#schema,
-          ),
-    );
-    const deeper = this.#left.filter(({ rank }) => rank > ranks.other);
-    this.#left = [...candidates, ...deeper]
-      .filter(({ disturbance }) => !this.#made.has(JSON.stringify(disturbance)))
+    // A request and its duplicate are identical, so only one of them needs to go first.
+    const firstActors = alone.slice(0, this.subject.isDuplicate ? 1 : 2);
+    const trials = firstActors.flatMap((runs, first) => {
+      const statements = commonStatements(runs);
+      if (alone.length === 1) return failuresOf(statements);
+      const other = this.#footprints[1 - first]!;
+      return racesOf({ kind: 'race', first, switches: [] }, statements, other, this.#schema);
+    });
+    // Races with several preemptions come from finished trials, so they must be kept.
+    const deeperRaces = this.#remaining.filter(({ rank }) => rank > trialRanks.other);
+    this.#remaining = [...trials, ...deeperRaces]
+      .filter(({ disturbance }) => !this.#done.has(JSON.stringify(disturbance)))
       .toSorted((a, b) => a.rank - b.rank);
   }
 
-  peek(isFirstVisit: boolean): Disturbance | undefined {
-    const [next] = this.#left;
+  /** The next trial's disturbance, or undefined if no more are due in this round. */
+  peek(isFirstRound: boolean): Disturbance | undefined {
+    const [next] = this.#remaining;
     if (next === undefined) return undefined;
-    const isLikely = next.rank < ranks.other && this.#made.size < firstTrialsMax;
-    const isDue = !isFirstVisit || isLikely || this.#left.length <= trialsPerVisitMin;
+    const isLikely = next.rank < trialRanks.other && this.#done.size < firstRoundTrialsMax;
+    const isDue = !isFirstRound || isLikely || this.#remaining.length <= shortQueueLength;
     return isDue ? next.disturbance : undefined;
   }
 
-  /** Ticks off the next trial. `observed` is undefined if it did not fire. */
+  /** Removes the next trial. `observed` is undefined if its disturbance did not fire. */
   markDone(observed: Observation | undefined): void {
-    const { disturbance } = this.#left.shift()!;
-    this.#made.set(JSON.stringify(disturbance), observed !== undefined);
-    if (disturbance.kind !== 'race') return void this.#failedStatements.add(disturbance.statement);
-    if (observed === undefined || disturbance.switches.length >= this.#preemptions) return;
-    const turn = lastTurnOf(disturbance, observed.statements);
-    const other = this.#footprints[1 - (turn[0]?.actor ?? 0)]!;
-    this.#left.push(...racesOf(disturbance, turn, other, this.#schema));
+    const { disturbance } = this.#remaining.shift()!;
+    this.#done.set(JSON.stringify(disturbance), observed !== undefined);
+    if (disturbance.kind !== 'race') {
+      this.#failedStatements.add(disturbance.statement);
+    } else if (observed !== undefined && disturbance.switches.length < this.#preemptions) {
+      const lastTurn = lastTurnOf(disturbance, observed.statements);
+      const other = this.#footprints[1 - (lastTurn[0]?.actor ?? 0)]!;
+      this.#remaining.push(...racesOf(disturbance, lastTurn, other, this.#schema));
+    }
   }
 
-  /** Drops all trials, for a pair whose two requests cannot both be reached. */
+  /** Drops all remaining trials, for a pair whose two requests cannot both be reached. */
   clear(): void {
-    this.#left = [];
+    this.#remaining = [];
   }
 }

@@ -1,5 +1,10 @@
-/** Makes the references and the trials of one scene, and records them. */
-import { setTimeout as sleep } from 'node:timers/promises';
+/**
+ * Runs single trials against one set of references, and records both in the history.
+ *
+ * A trial is one execution with a disturbance. The oracle compares it with the references at once,
+ * because a difference calls for more evidence: whether the service repairs it, and what a retry
+ * does. After a failure, the runner also checks that the service recovers.
+ */
 import { type TrialDifference, Oracle } from '../../checkers/explore/oracle.ts';
 import type {
   Actor,
@@ -10,161 +15,176 @@ import type {
   Trial,
 } from '../core/model/explore.ts';
 import { isServiceCall } from '../core/protocols/registry.ts';
+import { clockMs, nsPerMs, sleep } from '../core/time.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { ExploreContext } from './context.ts';
-import { changedPlaces, type DatabaseSchema } from './footprint.ts';
+import type { DatabaseSchema } from './footprint.ts';
 import type { ExecuteOptions, PreparedRequests } from './prepared-requests.ts';
+import { collectReferences, outsideStateHint, requireUsableReferences } from './references.ts';
 import { Unexplorable } from './seams.ts';
 import type { PlannedSubject } from './subjects.ts';
 
 export interface TrialOutcome {
   readonly trial: Trial;
-  /** Never a note. */
+  /** A violation or a warning. A difference of the grade `note` is left out. */
   readonly difference: TrialDifference | undefined;
-  /** Whether it has shown what was suspected. */
+  /** Whether the trial has reproduced the suspected difference. */
   readonly isRepetition: boolean;
 }
 
-/** For a fault to fire, and for a request to end as usual: drivers reconnect after a delay. */
-const pausesMs = [0, 50, 250, 1000];
+/** The pauses before each attempt at an execution. A driver may reconnect only after a delay. */
+const retryPausesMs = [0, 50, 250, 1000];
+/** How long the service gets to repair a difference by itself. */
 const repairMs = 400;
-const outsideState = 'it depends on state that dsp cannot reset, such as a cache in the service';
 
 export class TrialRunner {
   readonly references: References;
   readonly oracle: Oracle;
   readonly #context: ExploreContext;
-  readonly #scene: PreparedRequests;
+  readonly #prepared: PreparedRequests;
   readonly #subject: Subject;
-  readonly #everyone: readonly Actor[];
+  readonly #allActors: readonly Actor[];
 
+  /** Collects the references. Rejects with an `Unexplorable` if they cannot be used. */
   static async open(
     context: ExploreContext,
-    scene: PreparedRequests,
-    { id, requests }: PlannedSubject,
+    prepared: PreparedRequests,
+    planned: PlannedSubject,
     schema: DatabaseSchema,
   ): Promise<TrialRunner> {
-    const named = scene.participants.actors.map(({ action: { line }, node }, actor) => {
-      const request = requests[actor]!;
-      return { id: request.id, action: request.action, line: line!, node };
+    const requests = prepared.participants.actors.map(({ action: { line }, node }, actor) => {
+      const { id, action } = planned.requests[actor]!;
+      return { id, action, line: line!, node };
     });
-    const isOpenEnded = requests.some((each) => each.isOpenEnded);
-    const references = { ...(await referencesOf(scene)), ...schema, isOpenEnded };
-    const trials = new TrialRunner(context, scene, { id, requests: named }, references);
-    const all = [...references.alone, ...references.serial].flat();
-    if (all.some(({ isUnsettled }) => isUnsettled))
-      throw new Unexplorable(
-        'unsettled',
-        'explore.settled does not come true, even without a fault',
-      );
-    const { instability } = trials.oracle;
-    if (instability !== undefined) throw new Unexplorable('unstable', instability);
-    // Under a rate limit, every trial would agree with its references.
-    const replies = references.alone.map(([run], actor) => run!.replies[actor]!);
-    if (replies.every(({ outcome }) => outcome !== 'accepted'))
-      throw new Unexplorable('never-succeeds', `it gets ${replies[0]!.status} even undisturbed`);
-    const isIdle = all.every(({ rows }) => changedPlaces(rows, schema).length === 0);
-    if (isIdle && requests.every(({ changesRows, isRead }) => changesRows && !isRead))
-      throw new Unexplorable('unstable', `it changed rows only the first time: ${outsideState}`);
-    return trials;
+    const references = await collectReferences(prepared, planned, schema);
+    const runner = new TrialRunner(context, prepared, { id: planned.id, requests }, references);
+    requireUsableReferences(references, runner.oracle, planned);
+    return runner;
   }
 
   private constructor(
     context: ExploreContext,
-    scene: PreparedRequests,
+    prepared: PreparedRequests,
     subject: Subject,
     references: References,
   ) {
     this.#context = context;
-    this.#scene = scene;
+    this.#prepared = prepared;
     this.#subject = subject;
     this.references = references;
     this.oracle = new Oracle(subject, references);
-    this.#everyone = [...subject.requests.keys()];
+    this.#allActors = [...subject.requests.keys()];
   }
 
+  /** The checker compares the trials that follow this mark with these references. */
   recordReferences(isRestarted: boolean): void {
-    const { nothing, alone, serial } = this.references;
-    const shortened = (runs: readonly Observation[]) =>
-      this.oracle.serialViolation ? runs : runs.map(withOnlyCalls);
-    const runs = { nothing, alone: alone.map(shortened), serial: serial.map(shortened) };
-    const references = { ...this.references, ...runs };
+    const { alone, serial } = this.references;
+    const compact = (runs: readonly Observation[]) =>
+      this.oracle.serialViolation ? runs : runs.map(withOnlyHttpCalls);
+    const references = {
+      ...this.references,
+      alone: alone.map(compact),
+      serial: serial.map(compact),
+    };
     this.#context.note('explore-subject', { subject: this.#subject, references, isRestarted });
   }
 
   /**
-   * Undefined if the disturbance does not fire. Waits for a repair only if a difference is new.
+   * Runs and records one trial. Resolves to undefined if the disturbance does not fire. `reported`
+   * has the keys of known differences, and `suspected` is the difference to reproduce, if any.
    */
-  async make(
+  async runTrial(
     disturbance: Disturbance,
-    known: ReadonlySet<string>,
+    reported: ReadonlySet<string>,
     suspected?: TrialDifference,
   ): Promise<TrialOutcome | undefined> {
-    const observed = await this.#fire(disturbance);
+    const observed = await this.#executeUntilFired(disturbance);
     if (observed === undefined) return undefined;
     let trial: Trial = { disturbance, observed };
-    const first = this.#judge(trial);
-    if (first && !known.has(first.key) && !isDamaging(trial)) {
-      // Unless it shows a repair or a crash, the later look only adds the work of timers.
-      const later = { disturbance, observed: await this.#scene.lookAgain(observed, repairMs) };
-      if (this.#judge(later) === undefined || isDamaging(later)) trial = later;
+    const initial = this.#judge(trial);
+    if (initial && !reported.has(initial.key) && !needsRestart(trial))
+      trial = await this.#afterRepair(trial);
+    if (initial && this.#judge(trial) && !needsRestart(trial)) {
+      const retry = await this.#executeUndisturbed({ skipsReset: true });
+      trial = { ...trial, again: withOnlyHttpCalls(retry) };
     }
-    if (first && this.#judge(trial) && !isDamaging(trial))
-      trial = { ...trial, again: withOnlyCalls(await this.#undisturbed({ continues: true })) };
-    if (disturbance.kind !== 'race' && !isDamaging(trial)) trial = await this.#recovered(trial);
+    if (disturbance.kind !== 'race' && !needsRestart(trial))
+      trial = await this.#afterRecovery(trial);
+
     const difference = this.#judge(trial);
-    const isRepetition =
-      suspected !== undefined &&
-      (difference?.key === suspected.key ||
-        (difference?.grade === 'violation' && suspected.grade === 'violation'));
-    const kept = isRepetition ? trial.observed : withOnlyCalls(trial.observed);
-    const grade = difference?.grade === 'violation' && { isViolation: true as const };
-    this.#context.note('explore-trial', { ...trial, observed: kept, isRepetition, ...grade });
+    const isRepetition = suspected !== undefined && reproduces(difference, suspected);
+    this.#context.note('explore-trial', {
+      ...trial,
+      // The report draws the statements of the trial that confirms a finding.
+      observed: isRepetition ? trial.observed : withOnlyHttpCalls(trial.observed),
+      isRepetition,
+      ...(difference?.grade === 'violation' && { isViolation: true }),
+    });
     return { trial, difference, isRepetition };
   }
 
-  /** The statement at which the disturbance acts, without its values. */
-  aimOf(disturbance: Disturbance): string {
-    const aim = disturbance.kind === 'race' ? disturbance.switches.at(-1) : disturbance.statement;
+  /** Describes the statement at which the disturbance acts, without its values. */
+  describeTarget(disturbance: Disturbance): string {
+    const targetId =
+      disturbance.kind === 'race' ? disturbance.switches.at(-1) : disturbance.statement;
     const all = this.references.alone.flat().flatMap(({ statements }) => statements);
-    const { protocol, text } = all.find(({ id }) => id === aim) ?? {};
-    return text === undefined ? 'one of its statements' : briefOf(protocol, text);
+    const target = all.find(({ id }) => id === targetId);
+    return target === undefined ? 'one of its statements' : briefOf(target.protocol, target.text);
   }
 
-  /** Throws unless the requests still end as their references do. */
+  /** Throws an `Unexplorable` unless the undisturbed requests still end like their references. */
   async checkDrift(): Promise<void> {
-    for (const ms of pausesMs) {
+    for (const ms of retryPausesMs) {
       await this.#pause(ms);
-      if (this.oracle.matches(await this.#undisturbed({ isBrief: true }))) return;
+      if (this.oracle.matches(await this.#executeUndisturbed({ skipsChecks: true }))) return;
     }
-    throw new Unexplorable('unstable', `it no longer ends as it did at first: ${outsideState}`);
+    const why = `it no longer ends as it did at first: ${outsideStateHint}`;
+    throw new Unexplorable('unstable', why);
   }
 
-  async #fire(disturbance: Disturbance): Promise<Observation | undefined> {
-    for (const ms of pausesMs) {
+  async #executeUntilFired(disturbance: Disturbance): Promise<Observation | undefined> {
+    for (const ms of retryPausesMs) {
       await this.#pause(ms);
-      const { observed, hasFired } = await this.#scene.execute(this.#everyone, { disturbance });
+      const { observed, hasFired } = await this.#prepared.execute(this.#allActors, { disturbance });
       if (hasFired) return observed;
     }
     return undefined;
   }
 
-  async #recovered(trial: Trial): Promise<Trial> {
-    const endMs = performance.now() + this.#context.boundMs;
+  /**
+   * Observes the trial again after a pause. The later observation counts only if it shows a repair
+   * or a crash. Otherwise it would merely add what the service's timers have written.
+   */
+  async #afterRepair(trial: Trial): Promise<Trial> {
+    const observed = await this.#prepared.observeAgain(trial.observed, repairMs);
+    const later = { ...trial, observed };
+    return this.#judge(later) === undefined || needsRestart(later) ? later : trial;
+  }
+
+  /**
+   * Sends the request undisturbed until it works again. If the service crashes or does not recover
+   * in time, the returned trial says so.
+   */
+  async #afterRecovery(trial: Trial): Promise<Trial> {
+    const { clock, boundMs } = this.#context;
+    const deadlineMs = clockMs(clock) + boundMs;
     for (let attempt = 0; ; attempt++) {
-      const control = await this.#undisturbed({ isBrief: true });
-      const { crash, replies } = control;
+      const probe = await this.#executeUndisturbed({ skipsChecks: true });
+      const { crash, replies } = probe;
       if (crash !== undefined) return { ...trial, observed: { ...trial.observed, crash } };
-      if (this.oracle.matches(control)) return trial;
-      if (replies[0]!.outcome === 'accepted' || replies[0]!.outcome === 'refused')
-        return this.checkDrift().then(() => trial);
-      if (performance.now() > endMs) return { ...trial, unrecovered: control };
-      await this.#pause(pausesMs[attempt] ?? pausesMs.at(-1)!);
+      if (this.oracle.matches(probe)) return trial;
+      // The service works, but differs from its references. That is drift, and not an outage.
+      if (replies[0]!.outcome === 'accepted' || replies[0]!.outcome === 'refused') {
+        await this.checkDrift();
+        return trial;
+      }
+      if (clockMs(clock) > deadlineMs) return { ...trial, unrecovered: probe };
+      await this.#pause(retryPausesMs[attempt] ?? retryPausesMs.at(-1)!);
     }
   }
 
-  async #undisturbed(manner: ExecuteOptions): Promise<Observation> {
-    return (await this.#scene.execute(this.#everyone, manner)).observed;
+  async #executeUndisturbed(options: ExecuteOptions): Promise<Observation> {
+    return (await this.#prepared.execute(this.#allActors, options)).observed;
   }
 
   #judge(trial: Trial): TrialDifference | undefined {
@@ -173,35 +193,21 @@ export class TrialRunner {
   }
 
   async #pause(ms: number): Promise<void> {
-    if (ms > 0) await sleep(ms, undefined, { signal: this.#context.signal });
+    if (ms > 0) await sleep(this.#context.clock, ms * nsPerMs, this.#context.signal);
   }
 }
 
-/** Whether the service needs a restart before the next trial. */
-export const isDamaging = ({ observed, again, unrecovered }: Trial): boolean =>
+/** Whether the trial left the service crashed, hanging or unrecovered. */
+export const needsRestart = ({ observed, again, unrecovered }: Trial): boolean =>
   (unrecovered ?? observed.crash ?? again?.crash) !== undefined ||
   observed.replies.some((reply) => reply?.outcome === 'timeout');
 
-const withOnlyCalls = (observed: Observation): Observation => ({
+/** Any violation confirms a suspected one, because the same trial may break another rule. */
+const reproduces = (found: TrialDifference | undefined, suspected: TrialDifference): boolean =>
+  found?.key === suspected.key || (found?.grade === 'violation' && suspected.grade === 'violation');
+
+/** Keeps the history small. The HTTP calls stay, because the oracle looks for repeated calls. */
+const withOnlyHttpCalls = (observed: Observation): Observation => ({
   ...observed,
   statements: observed.statements.filter(({ protocol }) => isServiceCall(protocol)),
 });
-
-async function referencesOf(
-  scene: PreparedRequests,
-): Promise<Pick<References, 'nothing' | 'alone' | 'serial' | 'later'>> {
-  const run = async (order: readonly Actor[], manner?: ExecuteOptions) =>
-    (await scene.execute(order, manner)).observed;
-  const actors = [...scene.participants.actors.keys()];
-  const before = await run([]);
-  const [alone, serial]: [Observation[][], Observation[][]] = [[], []];
-  const later: Observation['replies'][] = [];
-  for (const actor of actors) alone.push([await run([actor]), await run([actor])]);
-  for (const first of actors) {
-    const order = [first, actors.length - 1 - first];
-    serial.push([await run(order), await run(order)]);
-    if (actors.length > 1)
-      later.push((await run(actors, { continues: true, isBrief: true })).replies);
-  }
-  return { nothing: [before, await run([])], alone, serial, later };
-}

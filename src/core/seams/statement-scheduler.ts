@@ -1,31 +1,45 @@
-/** The part of the relay that records, orders and fails statements for `dsp explore`. */
+/**
+ * The calls with which `dsp explore` controls the statement scheduler.
+ *
+ * The scheduler (`src/network/scheduler`) runs in the relay, between a service and its databases.
+ * It records their statements, orders those of two racing requests, and injects failures. The
+ * relay may be another process, so all arguments and results are JSON.
+ */
 import type { Actor, Disturbance, Statement } from '../model/explore.ts';
 import type { NodeId } from '../model/ids.ts';
 
+/** A client request that the controller is about to send to the service. */
 export interface AnnouncedRequest {
   readonly actor: Actor;
+  /** The instance of the service that receives the request. */
   readonly node: NodeId;
-  /** How long the request takes undisturbed. */
+  /** How long the request takes undisturbed. The scheduler's timeouts grow with it. */
   readonly usualMs: number;
 }
 
-/** A running statement that may be waiting for a lock. */
+/** A running statement that may be waiting for a lock. Only the database can tell. */
 export interface LockQuery {
+  /** The id of the statement. */
   readonly statement: string;
   readonly node: NodeId;
+  /** The database server's number for the connection. */
   readonly session: number;
 }
 
+/** What the controller must do next in a race. */
 export interface RaceStep {
+  /** The second request must be sent now. */
   readonly isSecondDue: boolean;
-  /** Nothing is held any more. */
+  /** The scheduler no longer holds any statement. */
   readonly isOver: boolean;
+  /** The controller must ask the databases whether these statements are blocked. */
   readonly queries: readonly LockQuery[];
 }
 
+/** What the scheduler saw between `begin` and `end`. */
 export interface RecordedTraffic {
   readonly statements: readonly Statement[];
-  /** Whether the failure was injected, or each switch was made. */
+  /** Whether the failure was injected, or each switch of the race was made. */
   readonly hasFired: boolean;
   /** A statement of a transaction that stayed open. Its connection has been reset. */
   readonly openTransaction?: string;
@@ -33,19 +47,25 @@ export interface RecordedTraffic {
   readonly unread: readonly string[];
 }
 
-/** Calls may overlap. Those that wait return within a second, and are then repeated. */
+/** Calls may overlap. A call that waits returns within a second, and the controller repeats it. */
 export interface StatementScheduler {
+  /** While learning is on, the scheduler treats all statements as background traffic. */
   learn(isOn: boolean): Promise<void>;
-  /** The times of statements count from `originNs`. */
+  /** Starts to record one execution. The times of its statements count from `originNs`. */
   begin(originNs: number, disturbance: Disturbance | null): Promise<void>;
-  /** Precedes the requests. If they race, returns the actor to send first. */
+  /** Must precede the requests. If they race, resolves to the actor to send first. */
   announce(requests: readonly AnnouncedRequest[]): Promise<Actor | null>;
+  /** Reports that this actor's request has received its response. */
   responded(actor: Actor): Promise<void>;
-  /** Runs the race until it needs the controller. `blocked` answers the last step's queries. */
+  /**
+   * Runs the race until it needs the controller. `blocked` lists those of the last step's `queries`
+   * that wait for a lock.
+   */
   advance(blocked: readonly string[]): Promise<RaceStep>;
-  /** Whether, within `msMax`, no statement was running and none had run for `ms`. */
+  /** Waits until no statement has run for `ms`. Resolves to false if `msMax` passes first. */
   awaitQuiet(ms: number, msMax: number): Promise<boolean>;
-  /** Whether the recorded transactions have ended within `msMax`. */
+  /** Waits for the recorded transactions to end. Resolves to false if `msMax` passes first. */
   awaitTransactions(msMax: number): Promise<boolean>;
+  /** Releases all held data, and ends the recording. */
   end(): Promise<RecordedTraffic>;
 }

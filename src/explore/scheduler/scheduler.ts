@@ -1,46 +1,59 @@
-/** The controller's side of the gate: sends the requests, and asks the databases about locks. */
-import { setTimeout } from 'node:timers/promises';
+/**
+ * The controller's half of the scheduler. The other half (`src/network/scheduler`) runs in the
+ * relay, where it holds and releases statements. This half does what the relay cannot: it sends the
+ * client requests when they are due, and asks the databases which statements wait for a lock.
+ */
 import { environmentError } from '../../core/errors.ts';
 import type { Reply } from '../../core/model/explore.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Links } from '../../core/seams/runtime.ts';
-import type { Scheduler, Sender, State } from '../seams.ts';
+import { type Clock, nsPerMs, sleep } from '../../core/time.ts';
+import type { Scheduler, SendableRequest, State } from '../seams.ts';
 
-/** A longer wait in the relay would delay Ctrl-C. */
+interface ScheduledCluster {
+  readonly clock: Clock;
+  readonly links: Pick<Links, 'scheduler'>;
+  readonly topology: Pick<Topology, 'roles'>;
+}
+
+/** The longest wait in one call to the relay. A longer one would delay Ctrl-C. */
 const callMsMax = 200;
 
 export function openScheduler(
-  cluster: { readonly links: Pick<Links, 'gate'>; readonly topology: Pick<Topology, 'roles'> },
+  { clock, links, topology }: ScheduledCluster,
   state: Pick<State, 'isBlocked' | 'nodes'>,
   { originNs, signal }: { readonly originNs: number; readonly signal: AbortSignal },
 ): Scheduler {
-  if (cluster.links.scheduler === undefined)
+  if (links.scheduler === undefined)
     throw environmentError('cannot explore: the relay on the links did not start');
-  const { scheduler: gate } = cluster.links;
-  const spared = new Set<string>(
-    cluster.topology.roles.flatMap((role) => (role.faults || role.linkFaults ? [] : role.nodes)),
+  const relay = links.scheduler;
+  const nodesWithoutFaults = new Set<string>(
+    topology.roles.flatMap((role) => (role.faults || role.linkFaults ? [] : role.nodes)),
   );
 
-  async function wait(msMax: number, call: (ms: number) => Promise<boolean>): Promise<void> {
+  /** Repeats a waiting call until it resolves to true, or `msMax` has passed. */
+  async function waitInSteps(msMax: number, call: (ms: number) => Promise<boolean>): Promise<void> {
     for (let leftMs = msMax; leftMs > 0; leftMs -= callMsMax) {
       signal.throwIfAborted();
       if (await call(Math.min(leftMs, callMsMax))) return;
     }
   }
 
-  async function send(sender: Sender): Promise<Reply> {
+  async function sendOne(request: SendableRequest): Promise<Reply> {
     try {
-      return await sender.send();
+      return await request.send();
     } finally {
-      await gate.responded(sender.actor);
+      await relay.responded(request.actor);
     }
   }
 
-  async function runRace(startSecond: () => void): Promise<void> {
-    for (let blocked: string[] = []; ;) {
+  /** Does what the relay asks for, until the race is over. */
+  async function driveRace(sendSecond: () => void): Promise<void> {
+    let blocked: string[] = [];
+    for (;;) {
       signal.throwIfAborted();
-      const { isSecondDue, isOver, queries } = await gate.advance(blocked);
-      if (isSecondDue) startSecond();
+      const { isSecondDue, isOver, queries } = await relay.advance(blocked);
+      if (isSecondDue) sendSecond();
       if (isOver) return;
       blocked = [];
       for (const { statement, node, session } of queries)
@@ -51,27 +64,29 @@ export function openScheduler(
 
   return {
     async learnBackground(ms) {
-      await gate.learn(true);
-      await setTimeout(ms, undefined, { signal }).catch(() => signal.throwIfAborted());
-      await gate.learn(false);
+      await relay.learn(true);
+      await sleep(clock, ms * nsPerMs, signal);
+      await relay.learn(false);
     },
-    begin: (disturbance) => gate.begin(originNs, disturbance ?? null),
-    async send(senders) {
-      const requests = senders.map(({ actor, node, usualMs }) => ({ actor, node, usualMs }));
-      const first = await gate.announce(requests);
-      if (first === null) return Promise.all(senders.map(send));
-      const second = Promise.withResolvers<void>();
-      const replies = senders.map((each) =>
-        each.actor === first ? send(each) : second.promise.then(() => send(each)),
+    begin: (disturbance) => relay.begin(originNs, disturbance ?? null),
+    async send(requests) {
+      const announced = requests.map(({ actor, node, usualMs }) => ({ actor, node, usualMs }));
+      const first = await relay.announce(announced);
+      if (first === null) return Promise.all(requests.map(sendOne));
+      const secondDue = Promise.withResolvers<void>();
+      const sent = requests.map((request) =>
+        request.actor === first ? sendOne(request) : secondDue.promise.then(() => sendOne(request)),
       );
-      return (await Promise.all([Promise.all(replies), runRace(second.resolve)]))[0];
+      const [replies] = await Promise.all([Promise.all(sent), driveRace(secondDue.resolve)]);
+      return replies;
     },
-    quiet: (ms, msMax) => wait(msMax, (callMs) => gate.awaitQuiet(ms, callMs)),
-    async end(patienceMs) {
-      await wait(patienceMs, (callMs) => gate.awaitTransactions(callMs));
-      const traffic = await gate.end();
-      for (const each of traffic.statements)
-        if (spared.has(each.from) || spared.has(each.to)) Object.assign(each, { isSpared: true });
+    awaitQuiet: (ms, msMax) => waitInSteps(msMax, (callMs) => relay.awaitQuiet(ms, callMs)),
+    async end(timeoutMs) {
+      await waitInSteps(timeoutMs, (callMs) => relay.awaitTransactions(callMs));
+      const traffic = await relay.end();
+      for (const statement of traffic.statements)
+        if (nodesWithoutFaults.has(statement.from) || nodesWithoutFaults.has(statement.to))
+          Object.assign(statement, { isSpared: true });
       return traffic;
     },
   };

@@ -1,8 +1,10 @@
 /**
- * The relay reads the links, and has the faults of single connections. It listens where the senders
- * of links connect, and continues each connection to the link's proxy. It is in front of Toxiproxy,
- * because Toxiproxy would turn its resets into orderly closes. It runs in Toxiproxy's network, and
- * is controlled by calls in JSON.
+ * The relay is a TCP proxy on the links of a cluster. It reads their protocols, injects the faults
+ * that act on single connections, and hosts the statement scheduler of `dsp explore`.
+ *
+ * It listens where the senders of links connect, and forwards each connection to the link's
+ * Toxiproxy. It must come first, because Toxiproxy would turn its resets into orderly closes. It
+ * runs in Toxiproxy's network, so the controller calls it through `RelayApi`, in JSON.
  */
 import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
@@ -14,7 +16,7 @@ import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import type { Wire } from '../../core/seams/wire.ts';
-import { trueTimeNow } from '../../core/time.ts';
+import { hostClock, trueTimeNow } from '../../core/time.ts';
 import { RelayScheduler } from '../scheduler/relay-scheduler.ts';
 import { Activity } from '../wire/activity.ts';
 import { ReplyDropper } from '../wire/dropper.ts';
@@ -39,18 +41,18 @@ export interface RelayRoute {
 }
 
 export interface RelayApi extends Connections, Errors, Replies, Pick<Wire, 'record' | 'hold'> {
-  /** Listens for all routes, or rejects and listens for none. */
+  /** Listens for all routes, or rejects and listens for none. `reads` turns protocol reading on. */
   open(routes: readonly RelayRoute[], seed: string, reads: boolean): Promise<void>;
   setRefused(link: HostPair, isRefused: boolean): Promise<void>;
   /** The relay's clock, which gives the times of lost replies and exchanges. */
   nowNs(): Promise<number>;
   take(): Promise<ReturnType<ExchangeBacklog['take']>>;
   tlsFailures(): Promise<readonly TlsFailure[]>;
-  /** Calls a method of `Gate`. */
+  /** Calls a method of `StatementScheduler`. */
   scheduler(request: RpcRequest): Promise<unknown>;
 }
 
-/** A relay in this process, without routes. */
+/** Creates a relay in this process. It has no routes until `open`. */
 export function createRelay(): RelayApi & Disposable {
   let random = seededRandom('');
   const fraction = (): number => random.fraction();
@@ -59,11 +61,14 @@ export function createRelay(): RelayApi & Disposable {
   const holds = new RationedHolds();
   const backlog = new ExchangeBacklog();
   const { policy, errors } = errorPolicy({ fraction, lastConnection: () => state.accepted });
-  const gate = new RelayScheduler();
-  const policies = [holds, dropper, policy, gate.policy];
-  const parts = { policies, gate, late, backlog, reads: false };
+  const scheduler = new RelayScheduler(hostClock);
+  const policies = [holds, dropper, policy, scheduler.policy];
   const state: RelayState = {
-    ...parts,
+    policies,
+    scheduler,
+    late,
+    backlog,
+    reads: false,
     activity: new Activity(),
     gone: new Set(),
     open: new Set(),
@@ -95,7 +100,7 @@ export function createRelay(): RelayApi & Disposable {
       }
     },
     async setRefused(link, isRefused) {
-      const routes = [...servers.keys()].filter((to) => linkName(to.link) === linkName(link));
+      const routes = [...servers.keys()].filter((each) => linkName(each.link) === linkName(link));
       await Promise.all(routes.map((route) => setListening(route, !isRefused)));
     },
     nowNs: async () => trueTimeNow(),
@@ -106,7 +111,7 @@ export function createRelay(): RelayApi & Disposable {
     hold: async (share, msMax) => holds.use(holdPolicy(random, share), msMax),
     take: async () => backlog.take(),
     tlsFailures: async () => tls.failures.all,
-    scheduler: (request) => invoke(gate.api, request),
+    scheduler: (request) => invoke(scheduler.api, request),
     lose: async (links, fault) => dropper.start(links, fault),
     lostCount: async () => dropper.count,
     heal: async () => dropper.stop(),
@@ -128,7 +133,7 @@ export function createRelay(): RelayApi & Disposable {
   };
 }
 
-/** The backlog is Toxiproxy's, so that a burst of connections fares the same. */
+/** The listen backlog equals Toxiproxy's, so that the relay does not limit a burst of connections. */
 const listening = { exclusive: true, backlog: 4096 };
 const socketOptions = { allowHalfOpen: true, noDelay: true };
 
@@ -137,9 +142,9 @@ function serverFor(
   state: RelayState,
   tls: MysqlTls,
 ): Server {
-  const ask = Buffer.from(probe, 'base64');
+  const probeBytes = Buffer.from(probe, 'base64');
   const relay = ({ sender, receiver }: Ends): RelayedConnection =>
-    new RelayedConnection(link, sender, receiver, ask, state);
+    new RelayedConnection(link, sender, receiver, probeBytes, state);
   const server = createServer(socketOptions, (sender) => {
     const ends = { sender, receiver: connect({ ...proxy, ...socketOptions }) };
     if (decrypts) tls.accept(link, ends, (plain, greeting) => relay(plain).readGreeting(greeting));

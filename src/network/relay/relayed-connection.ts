@@ -1,4 +1,12 @@
-/** One connection through the relay, with the faults that act on single connections. */
+/**
+ * Forwards one connection through the relay, between its sender (the side that connected) and its
+ * receiver.
+ *
+ * Data passes the tap, which reads it and may inject an error or lose a reply, then the scheduler of
+ * an exploration, and then its direction's lane, which may delay it. If the host at one end
+ * vanishes, the connection becomes half open: data is dropped, and the other end sees no close.
+ * dsp's probes of the link are exempt from the tap's faults, the scheduler and the delays.
+ */
 import type { Socket } from 'node:net';
 import { clientsHost, type HostId, type HostPair, type Link } from '../../core/model/ids.ts';
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
@@ -19,12 +27,15 @@ export interface RelayState {
   readonly backlog: ExchangeBacklog;
   readonly activity: Activity;
   readonly scheduler: RelayScheduler;
+  /** Whether new connections have their protocol read. */
   reads: boolean;
   readonly late: LateMessages;
   /** The hosts that have vanished. */
   readonly gone: Set<HostId>;
   readonly open: Set<RelayedConnection>;
+  /** The number of connections so far. */
   accepted: number;
+  /** The number of chunks that nodes have sent to each other. */
   messages: number;
 }
 
@@ -34,19 +45,20 @@ export class RelayedConnection {
   readonly #receiver: Socket;
   readonly #state: RelayState;
   readonly #tap: Tap;
-  /** Empty as long as the connection may be a probe. */
+  /** The tap's policies. The list is empty as long as the connection may be a probe. */
   readonly #policies: Policy[] = [];
-  /** Reported with the next traffic that is recorded. */
+  /** Why the tap cannot read the connection. It is reported with the next recorded traffic. */
   #unread: UnreadLink | undefined;
+  /** True until the sender sends something that a probe would not. */
   #isProbe = true;
   readonly #number: number;
-  /** Absent for probes and clients. */
+  /** The scheduler's view of the connection. Absent for probes and clients. */
   #channel: ScheduledChannel | undefined;
   /** Present once the host at one end has vanished. */
   #halfOpen: { readonly survivor: Socket; readonly lost: HostId; mode: HalfOpenMode } | undefined;
 
-  /** `ask` is what a probe sends, once or several times, and nothing else. */
-  constructor(link: Link, sender: Socket, receiver: Socket, ask: Uint8Array, state: RelayState) {
+  /** A probe sends the bytes of `probe`, once or several times, and nothing else. */
+  constructor(link: Link, sender: Socket, receiver: Socket, probe: Uint8Array, state: RelayState) {
     this.#link = link;
     this.#sender = sender;
     this.#receiver = receiver;
@@ -56,27 +68,30 @@ export class RelayedConnection {
     const forward = this.#lane(sender, receiver, link);
     const backward = this.#lane(receiver, sender, { from: link.to, to: link.from });
     let sentBytes = 0;
-    let wasAnswered = false;
+    let hasReceiverSent = false;
     sender.on('data', (bytes: Buffer) => {
-      if (this.#isProbe && bytes.some((byte, i) => byte !== ask[(sentBytes + i) % ask.length])) {
+      if (
+        this.#isProbe &&
+        bytes.some((byte, i) => byte !== probe[(sentBytes + i) % probe.length])
+      ) {
         this.#isProbe = false;
         tap.observer = state.activity;
         this.#policies.push(...state.policies);
-        if (link.from !== clientsHost && !receiver.destroyed) this.#joinGate();
+        if (link.from !== clientsHost && !receiver.destroyed) this.#joinScheduler();
       }
       sentBytes += bytes.length;
-      if (!this.#swallows(sender) && !tap.isBroken) this.#fromSender(bytes, forward.pass);
+      if (!this.#dropsDataFrom(sender) && !tap.isBroken) this.#fromSender(bytes, forward.pass);
     });
     receiver.on('data', (bytes: Buffer) => {
-      wasAnswered = true;
-      if (!this.#swallows(receiver)) this.#fromReceiver(bytes, backward.pass);
+      hasReceiverSent = true;
+      if (!this.#dropsDataFrom(receiver)) this.#fromReceiver(bytes, backward.pass);
     });
     const senderEnded = (act: () => void) => () =>
       this.#hidesEnd(sender) || releaseAfterHeld(this.#channel?.requests, () => forward.next(act));
     const receiverEnded = (act: () => void) => () => {
-      // A host that is gone does not refuse new connections either.
-      if (!wasAnswered && state.gone.has(link.to)) this.abandon(link.to, 'reset');
-      // A sender that hangs does not learn that the receiver has gone.
+      // A vanished host must not refuse a new connection either, so the refusal is hidden.
+      if (!hasReceiverSent && state.gone.has(link.to)) this.abandon(link.to, 'reset');
+      // After a lost reply the sender must keep waiting, so it does not get the receiver's end.
       if (!this.#hidesEnd(receiver) && !tap.isBroken)
         releaseAfterHeld(this.#channel?.replies, () => backward.next(act));
     };
@@ -113,50 +128,45 @@ export class RelayedConnection {
     if (bytes.length > 0) this.#tap.fromReceiver(bytes);
   }
 
+  /** Records the requests that have no result yet. */
   recordOpen(): void {
     for (const request of this.#tap.open) this.#record(request);
   }
 
-  /** Whether this made it half open. */
+  /** Makes the connection half open if `host` is at one end. Returns whether it did. */
   abandon(host: HostId, mode: HalfOpenMode): boolean {
     const { from, to } = this.#link;
     if ((host !== from && host !== to) || host === this.#halfOpen?.lost) return false;
+    // If the other end has already vanished, nothing is left of the connection.
     if (this.#halfOpen !== undefined) return this.#reset();
     this.#halfOpen = { survivor: host === to ? this.#sender : this.#receiver, lost: host, mode };
     return true;
   }
 
-  /** Whether it stays half open. */
+  /** Called when the vanished hosts return. Returns whether the connection stays half open. */
   reappear(): boolean {
     return this.#halfOpen !== undefined && (this.#halfOpen.mode !== 'reset' || this.#reset());
   }
 
-  #joinGate(): void {
-    const { scheduler: gate } = this.#state;
-    const channel = (this.#channel = new ScheduledChannel(this.#tap, () => this.#cut()));
-    gate.channels.set(this.#number, channel);
+  #joinScheduler(): void {
+    const { scheduler } = this.#state;
+    this.#channel = new ScheduledChannel(this.#tap, () => this.#cut());
+    scheduler.addChannel(this.#number, this.#channel);
     this.#receiver.on('close', () => {
-      gate.channels.delete(this.#number);
       this.#channel = undefined;
-      gate.execution?.closed(channel);
+      scheduler.removeChannel(this.#number);
     });
   }
 
   #fromSender(bytes: Buffer, pass: (bytes: Uint8Array, chunk: Chunk) => void): void {
-    const chunk = this.#tap.fromSender(bytes);
-    const execution = this.#state.scheduler.execution;
-    if (execution && this.#channel)
-      execution.forward(this.#channel, chunk, () => pass(bytes, chunk));
-    else pass(bytes, chunk);
+    const send = (chunk: Chunk): void => pass(bytes, chunk);
+    if (this.#channel) this.#state.scheduler.fromSender(this.#channel, bytes, send);
+    else send(this.#tap.fromSender(bytes));
   }
 
   #fromReceiver(bytes: Buffer, pass: (bytes: Uint8Array) => void): void {
-    const execution = this.#channel && this.#state.scheduler.execution;
-    const awaited = execution?.trackedOf(this.#tap.open);
-    if (!this.#tap.fromReceiver(bytes)) return;
-    const reply = this.#tap.editedReply ?? bytes;
-    if (execution) execution.backward(this.#channel!, awaited!, () => pass(reply));
-    else pass(reply);
+    if (this.#channel) this.#state.scheduler.fromReceiver(this.#channel, bytes, pass);
+    else if (this.#tap.fromReceiver(bytes)) pass(this.#tap.editedReply ?? bytes);
   }
 
   #cut(): void {
@@ -173,10 +183,10 @@ export class RelayedConnection {
       policies: this.#policies,
       nowNs: trueTimeNow,
       reset: () => this.#cut(),
-      identifiesCalls: () => this.#state.scheduler.execution !== undefined,
+      identifiesCalls: () => this.#state.scheduler.isExecuting,
       ended: (request) => {
         this.#record(request);
-        if (this.#channel) this.#state.scheduler.ended(this.#channel, request);
+        if (this.#channel) this.#state.scheduler.statementEnded(this.#channel, request);
       },
       unread: (link) => (this.#unread = link),
     });
@@ -186,8 +196,11 @@ export class RelayedConnection {
     if (!this.#isProbe) this.#state.backlog.add(exchange);
   }
 
-  /** Whether data from this socket is lost. TCP would send it again until it gets a reset. */
-  #swallows(from: Socket): boolean {
+  /**
+   * Returns whether data from this socket is lost. TCP would retransmit it, so unless the mode is
+   * `silent`, the connection is reset once the vanished host is back.
+   */
+  #dropsDataFrom(from: Socket): boolean {
     const halfOpen = this.#halfOpen;
     if (halfOpen?.survivor === from && halfOpen.mode !== 'silent') {
       halfOpen.mode = 'reset';
@@ -196,8 +209,9 @@ export class RelayedConnection {
     return halfOpen !== undefined;
   }
 
-  #hidesEnd(of: Socket): boolean {
-    if (this.#halfOpen?.survivor === of) this.#reset();
+  /** A half-open connection passes on no close. If its surviving end closes, it is discarded. */
+  #hidesEnd(socket: Socket): boolean {
+    if (this.#halfOpen?.survivor === socket) this.#reset();
     return this.#halfOpen !== undefined;
   }
 
@@ -207,18 +221,21 @@ export class RelayedConnection {
     return false;
   }
 
-  /** One direction. Whatever follows late or held data waits behind it, also the end. */
+  /**
+   * Creates one direction of the connection. `pass` writes data, possibly after a delay. `next` runs
+   * an action in order with the data, so that nothing overtakes a delayed chunk, not even a close.
+   */
   #lane(from: Socket, to: Socket, pair: HostPair) {
-    let behind: (() => void)[] | undefined;
-    const next = (act: () => void): void => void (behind ? behind.push(act) : act());
+    let queued: (() => void)[] | undefined;
+    const next = (act: () => void): void => void (queued ? queued.push(act) : act());
     const write = (bytes: Uint8Array): void => {
       if (to.write(bytes) || to.destroyed) return;
       from.pause();
       to.once('drain', () => from.resume());
     };
     const release = (): void => {
-      const waiting = behind!;
-      behind = undefined;
+      const waiting = queued!;
+      queued = undefined;
       from.resume();
       for (const act of waiting) act();
     };
@@ -229,11 +246,11 @@ export class RelayedConnection {
         state.backlog.addUnread(this.#unread);
         this.#unread = undefined;
       }
-      const mayBeLate = state.late.isActive && !this.#isProbe && behind === undefined;
+      const mayBeLate = state.late.isActive && !this.#isProbe && queued === undefined;
       const lateMs = mayBeLate ? state.late.delayMsOf(pair, performance.now()) : 0;
       const delayMs = Math.max(lateMs, chunk?.holdMs ?? 0);
-      if (delayMs > 0 && behind === undefined) {
-        behind = [];
+      if (delayMs > 0 && queued === undefined) {
+        queued = [];
         from.pause();
         setTimeout(release, delayMs).unref();
       }

@@ -1,4 +1,7 @@
-/** The controller's side of the relay, wherever that runs. */
+/**
+ * The controller's client of the relay, which may run in another process or in a container. It
+ * opens the routes, and converts times between the two clocks.
+ */
 import { clockOffsetNs } from '../../core/clock-offset.ts';
 import { messageOf, usageError } from '../../core/errors.ts';
 import { remote } from '../../core/host/rpc.ts';
@@ -18,9 +21,11 @@ export interface RelayOptions {
   readonly api: RelayApi;
   readonly scripts: ProbeScripts;
   readonly seed: string;
+  /** Whether the relay reads the protocols on the links. */
   readonly reads: boolean;
+  /** Selects the links on which the relay terminates MySQL's TLS. */
   readonly decrypts?: ((link: Link) => boolean) | undefined;
-  /** Present if the links can do without the relay. Called if it does not start. */
+  /** Called if the relay does not start. Absent if the run cannot do without it. */
   readonly onFailure?: ((error: unknown) => undefined) | undefined;
 }
 
@@ -59,7 +64,7 @@ export async function openRoutes(
     connections: api,
     errors: api,
     scheduler: remote<StatementScheduler>(({ method, args }) =>
-      // The origin is the only time that the gate is given.
+      // The origin in `begin` is the only point in time that the scheduler receives.
       api.scheduler({
         method,
         args: method === 'begin' ? args.with(0, Number(args[0]) - offsetNs) : args,
@@ -70,7 +75,7 @@ export async function openRoutes(
       hold: (share, msMax) => api.hold(share, msMax),
       take: async () => ({ ...(await api.take()), offsetNs }),
       async requireDecrypted(cause) {
-        // The end of the relay is reported elsewhere, and must not hide `cause`.
+        // If the relay has exited, that is reported elsewhere, and must not hide `cause`.
         const [failure] = await api.tlsFailures().catch(() => []);
         if (failure !== undefined) throw cannotDecrypt(failure, cause);
       },
@@ -80,7 +85,7 @@ export async function openRoutes(
       lostCount: () => api.lostCount(),
       async heal() {
         const { count, listed } = await api.heal();
-        return { count, listed: listed.map((each) => later(each, offsetNs)) };
+        return { count, listed: listed.map((each) => shifted(each, offsetNs)) };
       },
     },
   };
@@ -95,7 +100,7 @@ function cannotDecrypt({ link: { from, to }, reason }: TlsFailure, cause: unknow
   );
 }
 
-const later = (reply: LostReply, byNs: number): LostReply => ({
+const shifted = (reply: LostReply, byNs: number): LostReply => ({
   ...reply,
   atNs: reply.atNs + byNs,
 });

@@ -1,4 +1,10 @@
-/** One connection between two roles, with the data that the gate holds back on it. */
+/**
+ * The scheduler's data: connections, the data held on them, statements and client requests.
+ *
+ * A client request, such as `POST /deposits`, makes the service send statements, such as `SELECT`
+ * and `UPDATE`. Statements and their replies cross a channel in chunks, which the scheduler holds
+ * or releases as a whole.
+ */
 import type { Writable } from '../../core/data/writable.ts';
 import type { Statement } from '../../core/model/explore.ts';
 import type { AnnouncedRequest } from '../../core/seams/statement-scheduler.ts';
@@ -6,34 +12,45 @@ import type { Exchange } from '../../core/wire/exchange.ts';
 import type { OpenExchange } from '../wire/policy.ts';
 import type { Tap } from '../wire/tap.ts';
 
-/** A client's request, which statements belong to. */
+/** An announced request of a client, and its progress. */
 export interface ClientRequest extends AnnouncedRequest {
+  /** False for the second request of a race, until its first turn. */
   isSent: boolean;
+  /** When the client got the response. */
   respondedMs?: number;
-  /** When one of its statements last moved. */
+  /** When one of the request's statements last arrived, was released or ended. */
   activeMs: number;
-  /** It has sent statements in parallel, or after its response. */
+  /** The request has sent statements in parallel, or after its response. */
   isConcurrent?: boolean;
 }
 
-/** A statement that is recorded. */
+/** A statement that is part of the recording. */
 export interface TrackedStatement {
+  /** The statement as the wire layer read it. */
   readonly request: OpenExchange;
   readonly channel: ScheduledChannel;
-  /** Undefined for a worker's. */
+  /** The client request that caused the statement. Undefined if a background worker sent it. */
   readonly owner: ClientRequest | undefined;
+  /** The fields that the scheduler adds to the exchange, such as the id. */
   readonly facts: Writable<Omit<Statement, keyof Exchange>>;
-  /** The id of its transaction's BEGIN, which has passed before its owner was known. */
+  /**
+   * On the first statement of a transaction, the id of its BEGIN. The BEGIN has passed before its
+   * owner was known, so a disturbance that aims at it acts on this statement instead.
+   */
   beginId?: string;
+  /** Whether the scheduler has released the statement to its receiver. */
   isDelivered?: boolean;
 }
 
-/** Data or the end of a stream, with the statements that it carries or responds to. */
+/** Data, or the end of a stream, that waits in the scheduler. */
 export interface HeldChunk {
+  /** The statements that the data carries or replies to. */
   readonly statements: readonly TrackedStatement[];
-  readonly pass: () => void;
+  /** Sends the data on to its destination. */
+  readonly release: () => void;
 }
 
+/** One connection between two roles, with a queue of held chunks for each direction. */
 export class ScheduledChannel {
   readonly tap: Tap;
   readonly requests: HeldChunk[] = [];
@@ -45,14 +62,15 @@ export class ScheduledChannel {
     this.#reset = reset;
   }
 
+  /** Resets the connection. No more data passes in either direction. */
   cut(): void {
     this.tap.isBroken = true;
     this.#reset();
   }
 }
 
-/** The end of a stream must not overtake its data. */
-export function releaseAfterHeld(queue: HeldChunk[] | undefined, pass: () => void): void {
-  if (queue?.length) queue.push({ statements: [], pass });
-  else pass();
+/** Calls `release` after the chunks in the queue, so that a stream's end cannot overtake them. */
+export function releaseAfterHeld(queue: HeldChunk[] | undefined, release: () => void): void {
+  if (queue?.length) queue.push({ statements: [], release });
+  else release();
 }

@@ -1,42 +1,42 @@
 import { expect, test } from 'vitest';
 import type { Disturbance } from '../../core/model/explore.ts';
+import { VirtualClock } from '../../run/interpreter/virtual-clock.fixture.ts';
 import { link, resp, tapWith } from '../wire/tap.fixture.ts';
 import { ScheduledChannel } from './channel.ts';
 import { RelayScheduler } from './relay-scheduler.ts';
 
-/** A gate with one connection to Redis. */
-function gated() {
-  const gate = new RelayScheduler();
-  const { tap, seen } = tapWith([gate.policy], { ended: (each) => gate.ended(channel, each) });
+/** A scheduler with one connection to Redis. */
+function scheduledRedis() {
+  const scheduler = new RelayScheduler(new VirtualClock());
+  const { tap, seen } = tapWith([scheduler.policy], {
+    ended: (each) => scheduler.statementEnded(channel, each),
+  });
   const channel: ScheduledChannel = new ScheduledChannel(tap, () => seen.resets++);
-  gate.channels.set(1, channel);
+  scheduler.addChannel(1, channel);
   /** Returns the reply as the sender gets it. */
   function ask(commands: string, replies = '+OK'): string | undefined {
-    const chunk = tap.fromSender(resp(commands));
     const bytes = Buffer.from(`${replies}\r\n`);
-    gate.execution!.forward(channel, chunk, () => tap.deliver(chunk));
-    const awaited = gate.execution!.trackedOf(tap.open);
+    scheduler.fromSender(channel, resp(commands), (chunk) => tap.deliver(chunk));
     let got: string | undefined;
-    if (tap.open.size > 0 && tap.fromReceiver(bytes))
-      gate.execution!.backward(channel, awaited, () => (got = String(tap.editedReply ?? bytes)));
+    if (tap.open.size > 0) scheduler.fromReceiver(channel, bytes, (reply) => (got = String(reply)));
     return got;
   }
   async function execute(work: () => unknown, disturbance: Disturbance | null = null) {
-    await gate.api.begin(0, disturbance);
-    await gate.api.announce([{ actor: 0, node: link.from, usualMs: 0 }]);
+    await scheduler.api.begin(0, disturbance);
+    await scheduler.api.announce([{ actor: 0, node: link.from, usualMs: 0 }]);
     await work();
-    return gate.api.end();
+    return scheduler.api.end();
   }
   async function learn(commands: string, replies: string): Promise<void> {
-    await gate.api.learn(true);
+    await scheduler.api.learn(true);
     await execute(() => ask(commands, replies));
-    await gate.api.learn(false);
+    await scheduler.api.learn(false);
   }
-  return { api: gate.api, seen, ask, execute, learn };
+  return { api: scheduler.api, seen, ask, execute, learn };
 }
 
 test('ids survive set-up commands, empty transactions and a script that must be loaded', async () => {
-  const { ask, execute } = gated();
+  const { ask, execute } = scheduledRedis();
   const cold = await execute(() => {
     for (const command of ['PING', 'MULTI', 'DISCARD']) ask(command);
     ask('EVALSHA ab 1 lock:1', '-NOSCRIPT No matching script');
@@ -51,7 +51,7 @@ test.each([
   ['lost-reply', '2', undefined],
   ['error', expect.stringMatching(/^LOADING/), expect.stringMatching(/^:1\r\n-LOADING.*\r\n:3/)],
 ] as const)('a failure of the kind %s fires once inside a batch', async (kind, result, reply) => {
-  const { ask, execute, seen } = gated();
+  const { ask, execute, seen } = scheduledRedis();
   const batch = () => ask('INCR n, INCR n, INCR n', ':1\r\n:2\r\n:3');
   const { id, possibleErrors } = (await execute(batch)).statements[1]!;
   const failure = { kind, statement: id, error: possibleErrors[0]! };
@@ -63,7 +63,7 @@ test.each([
 });
 
 test('a poll is recorded only if it finds work, and the work has no actor', async () => {
-  const { api, ask, execute, learn } = gated();
+  const { api, ask, execute, learn } = scheduledRedis();
   await learn('RPOP jobs', '$-1');
   const { statements } = await execute(async () => {
     ask('RPOP jobs', '$-1');
@@ -82,7 +82,7 @@ test('a poll is recorded only if it finds work, and the work has no actor', asyn
 });
 
 test('a request keeps a query that a health check sends for another key', async () => {
-  const { ask, execute, learn } = gated();
+  const { ask, execute, learn } = scheduledRedis();
   await learn('GET stock:0', ':5');
   await learn('SET alive 1', '+OK');
   const all = ['GET stock:0', 'GET stock:7', 'SET alive 1'];
@@ -91,27 +91,27 @@ test('a request keeps a query that a health check sends for another key', async 
 });
 
 /** The same with PostgreSQL. Each query leaves a transaction open, except for COMMIT. */
-function gatedSql() {
-  const gate = new RelayScheduler();
-  const { tap } = tapWith([], { ended: (each) => gate.ended(channel, each) });
+function scheduledSql() {
+  const scheduler = new RelayScheduler(new VirtualClock());
+  const { tap } = tapWith([], { ended: (each) => scheduler.statementEnded(channel, each) });
   const channel: ScheduledChannel = new ScheduledChannel(tap, () => {});
   const message = (type: string, body: string): string =>
     `${type}\0\0\0${String.fromCodePoint(body.length + 4)}${body}`;
-  gate.channels.set(1, channel);
+  scheduler.addChannel(1, channel);
   tap.deliver(tap.fromSender(Buffer.from(message('', '\0\x03\0\0\0'))));
   tap.fromReceiver(
     Buffer.from(message('R', '\0\0\0\0') + message('K', '12345678') + message('Z', 'I')),
   );
   function ask(...texts: string[]): void {
     for (const text of texts) {
-      const chunk = tap.fromSender(Buffer.from(message('Q', `${text}\0`)));
-      gate.execution!.forward(channel, chunk, () => tap.deliver(chunk));
+      const query = Buffer.from(message('Q', `${text}\0`));
+      scheduler.fromSender(channel, query, (chunk) => tap.deliver(chunk));
       tap.fromReceiver(
         Buffer.from(message('C', 'OK\0') + message('Z', text === 'COMMIT' ? 'I' : 'T')),
       );
     }
   }
-  return { api: gate.api, ask };
+  return { api: scheduler.api, ask };
 }
 
 const write = 'UPDATE a SET n = 1';
@@ -123,7 +123,7 @@ test.each([
   ['shares a query with a poller', [poll, 'COMMIT'], [], undefined],
   ["ends before a job's begins", ['COMMIT'], ['BEGIN', write], undefined],
 ])('judges a transaction that %s', async (_, afterResponse, afterWait, leaked) => {
-  const { api, ask } = gatedSql();
+  const { api, ask } = scheduledSql();
   await Promise.all([api.begin(0, null), api.learn(true)]);
   ask('BEGIN', poll, 'COMMIT');
   await Promise.all([api.begin(0, null), api.learn(false)]);

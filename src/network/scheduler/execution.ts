@@ -1,192 +1,232 @@
-/** The gate from `begin` to `end`: moves the data of all channels under one disturbance. */
-import type { Actor, Disturbance, Statement } from '../../core/model/explore.ts';
+/**
+ * The scheduler's state during one execution, from `begin` to `end`.
+ *
+ * Every chunk of data takes the same path. The recorder identifies its statements, an armed failure
+ * may drop it, and then it joins its channel's queue. It leaves the queue at once, unless a race is
+ * under way and the race scheduler holds it.
+ */
+import type { Actor, Disturbance, Race, Statement } from '../../core/model/explore.ts';
 import type { AnnouncedRequest, RecordedTraffic } from '../../core/seams/statement-scheduler.ts';
+import { type Clock, clockMs } from '../../core/time.ts';
 import { isBlockingPop } from '../wire/consumers.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { Chunk } from '../wire/tap.ts';
-import type { ScheduledChannel, HeldChunk, TrackedStatement } from './channel.ts';
-import { ArmedFailure, injectableErrors, outagesOf } from './failures.ts';
-import type { TrafficProfile } from './traffic-profile.ts';
+import type { ClientRequest, HeldChunk, ScheduledChannel, TrackedStatement } from './channel.ts';
+import { ArmedFailure, injectableErrors, outageErrorsOf } from './failures.ts';
+import { type PreemptionPoint, RaceScheduler } from './race-scheduler.ts';
 import { StatementRecorder } from './statement-recorder.ts';
-import { RaceScheduler } from './race-scheduler.ts';
+import type { TrafficProfile } from './traffic-profile.ts';
 
-/** A worker may repeat a failed statement after a pause, and so disturb the next trial. */
+/** A worker may retry a failed statement after a pause, which would disturb the next trial. */
 const workerRetryMs = 1000;
 
 export class ScheduledExecution {
-  readonly recording: StatementRecorder;
-  turns: RaceScheduler | undefined;
+  readonly recorder: StatementRecorder;
+  /** Present once two racing requests have been announced. */
+  race: RaceScheduler | undefined;
+  readonly #clock: Clock;
   readonly #channels: ReadonlyMap<number, ScheduledChannel>;
-  readonly #habits: TrafficProfile;
+  readonly #profile: TrafficProfile;
   readonly #disturbance: Disturbance | null;
   readonly #armed: ArmedFailure | undefined;
-  readonly #unread = new Set<string>();
-  #awaited: ReadonlySet<TrackedStatement> | undefined;
+  readonly #unreadLinks = new Set<string>();
+  /** The transactions that were open when the controller started to wait for them. */
+  #awaitedTransactions: ReadonlySet<TrackedStatement> | undefined;
 
   constructor(
+    clock: Clock,
     channels: ReadonlyMap<number, ScheduledChannel>,
-    habits: TrafficProfile,
+    profile: TrafficProfile,
     disturbance: Disturbance | null,
   ) {
+    this.#clock = clock;
     this.#channels = channels;
-    this.#habits = habits;
+    this.#profile = profile;
     this.#disturbance = disturbance;
-    this.recording = new StatementRecorder(habits);
+    this.recorder = new StatementRecorder(clock, profile);
     if (disturbance && disturbance.kind !== 'race') this.#armed = new ArmedFailure(disturbance);
   }
 
-  announce(requests: readonly AnnouncedRequest[]): Actor | null {
-    const { recording } = this;
-    const planned = this.#disturbance;
-    const race = planned?.kind === 'race' && requests.length === 2 && !this.turns && planned;
-    const owners = requests.map((request) => ({
-      ...request,
-      isSent: !race || request.actor === race.first,
-      isConcurrent: race && this.#habits.usual.get(request.actor)?.isConcurrent === true,
-      activeMs: performance.now(),
-    }));
-    recording.owners.push(...owners);
-    recording.turn = owners.find(({ isSent }) => isSent);
-    if (!race) return null;
-    const second = owners.find(({ isSent }) => !isSent)!;
-    const sharing = second.node === recording.turn!.node ? [...this.#habits.usual.values()] : [];
-    const switches = race.switches.map((before) => ({
-      before,
-      atReplyTo: sharing.map(({ predecessors }) => predecessors.get(before)).find(Boolean),
-    }));
-    this.turns = new RaceScheduler(recording, this.#channels, second, switches);
-    return race.first;
+  /** Registers client requests. If they start a race, returns the actor that goes first. */
+  announce(announced: readonly AnnouncedRequest[]): Actor | null {
+    const { recorder } = this;
+    const disturbance = this.#disturbance;
+    const startsRace = disturbance?.kind === 'race' && announced.length === 2 && !this.race;
+    const requests = announced.map((request): ClientRequest => {
+      const usual = this.#profile.requests.get(request.actor);
+      return {
+        ...request,
+        isSent: !startsRace || request.actor === disturbance.first,
+        isConcurrent: startsRace && usual?.isConcurrent === true,
+        activeMs: clockMs(this.#clock),
+      };
+    });
+    recorder.requests.push(...requests);
+    recorder.current = requests.find(({ isSent }) => isSent);
+    if (!startsRace) return null;
+    const second = requests.find(({ isSent }) => !isSent)!;
+    const points = this.#preemptionPointsOf(disturbance, second.node === recorder.current!.node);
+    this.race = new RaceScheduler(this.#clock, recorder, this.#channels, second, points);
+    return disturbance.first;
   }
 
-  /** Called while the statement is read, and only if an error could replace it. */
+  responded(actor: Actor): void {
+    const request = this.recorder.requests.findLast((each) => each.actor === actor);
+    if (request) request.respondedMs = clockMs(this.#clock);
+    this.recorder.markActive(request);
+  }
+
+  /**
+   * Records the errors that a statement could get, and returns the one to inject, if any. The tap
+   * calls this while it reads the statement, and only if an error could replace it.
+   */
   errorFor(
     channel: ScheduledChannel,
     request: OpenExchange,
     conflicts: () => readonly string[],
   ): ErrorDecision | undefined {
-    const tracked = this.recording.track(channel, request, this.#armed?.failure.statement);
-    if (tracked === undefined) return undefined;
-    tracked.facts.possibleErrors = [...conflicts(), ...outagesOf(request)];
-    return this.#armed?.errorFor(tracked);
+    const statement = this.recorder.track(channel, request, this.#armed?.failure.statement);
+    if (statement === undefined) return undefined;
+    statement.facts.possibleErrors = [...conflicts(), ...outageErrorsOf(request)];
+    return this.#armed?.errorFor(statement);
   }
 
-  forward(channel: ScheduledChannel, { requests, brief }: Chunk, pass: () => void): void {
-    const { recording } = this;
+  /** Queues a chunk that is on its way to a server. */
+  fromSender(channel: ScheduledChannel, { requests, brief }: Chunk, release: () => void): void {
+    const { recorder } = this;
     const { tap } = channel;
     if (tap.unreadReason)
-      this.#unread.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
-    for (const each of requests) recording.track(channel, each, this.#armed?.failure.statement);
-    // A request that opens a connection is not silent.
-    if (brief && requests.length === 0 && tap.link.from === recording.turn?.node)
-      recording.turn.activeMs = performance.now();
-    const statements = this.trackedOf(requests);
-    // The injector cannot roll back behind statements that have no result yet.
+      this.#unreadLinks.add(`${tap.link.from} → ${tap.link.to} (${tap.unreadReason})`);
+    for (const each of requests) recorder.track(channel, each, this.#armed?.failure.statement);
+    // A request that logs in on a new connection sends no statement, but is making progress.
+    if (brief && requests.length === 0 && tap.link.from === recorder.current?.node)
+      recorder.current.activeMs = clockMs(this.#clock);
+    const statements = recorder.trackedOf(requests);
+    // To fail a COMMIT, the injector rolls back. It cannot do that behind unfinished statements.
     for (const { request, facts } of statements)
       if (request.access.kind === 'commit' && (tap.open.size > 0 || request !== requests[0]))
         facts.possibleErrors = [];
-    if (this.#armed?.cuts(statements)) return this.closed(channel);
-    channel.requests.push({ statements, pass });
-    this.pump();
+    if (this.#armed?.tryCut(statements)) return this.closed(channel);
+    channel.requests.push({ statements, release });
+    this.releaseChunks();
   }
 
-  /** `awaited` had no result before this data was read. */
-  backward(
+  /** Queues a server's reply. `awaited` lists the statements that had no result before it. */
+  fromReceiver(
     channel: ScheduledChannel,
     awaited: readonly TrackedStatement[],
-    pass: () => void,
+    release: () => void,
   ): void {
-    if (this.#armed?.loses(channel, awaited)) return;
-    const answered = awaited.filter((each, i) => i === 0 || !this.recording.pending.has(each));
-    channel.replies.push({ statements: answered, pass });
-    this.pump();
+    if (this.#armed?.tryLoseReply(channel, awaited)) return;
+    // The data belongs to the oldest open statement, and to each later one that it has ended.
+    const statements = awaited.filter((each, i) => i === 0 || !this.recorder.pending.has(each));
+    channel.replies.push({ statements, release });
+    this.releaseChunks();
   }
 
-  trackedOf(requests: Iterable<OpenExchange>): TrackedStatement[] {
-    return [...requests].flatMap((request) => this.recording.tracked.get(request) ?? []);
+  statementEnded(channel: ScheduledChannel, request: OpenExchange): void {
+    this.recorder.statementEnded(channel, request);
+    const statement = this.recorder.tracked.get(request);
+    if (statement) this.race?.statementEnded(statement);
   }
 
-  ended(channel: ScheduledChannel, request: OpenExchange): void {
-    this.recording.ended(channel, request);
-    for (const tracked of this.trackedOf([request])) this.turns?.ended(tracked);
-  }
-
+  /** Stops waiting for the statements of a closed connection, and empties its queues. */
   closed(channel: ScheduledChannel): void {
-    const { pending } = this.recording;
+    const { pending } = this.recorder;
     for (const each of pending) if (each.channel === channel) pending.delete(each);
-    for (const parcel of [...channel.replies.splice(0), ...channel.requests.splice(0)])
-      parcel.pass();
+    for (const chunk of [...channel.replies.splice(0), ...channel.requests.splice(0)])
+      chunk.release();
   }
 
+  /** Whether no recorded statement is running, and none has run for `ms`. */
   isQuiet(ms: number): boolean {
-    const { pending, tracked, activeMs } = this.recording;
-    const silentMs = performance.now() - activeMs;
+    const { pending, tracked, activeMs } = this.recorder;
+    const silentMs = clockMs(this.#clock) - activeMs;
     if (pending.size > 0 || silentMs < ms) return false;
     const last = [...tracked.values()].findLast(
       ({ request }) => request.access.kind !== 'rollback',
     );
-    return !last?.facts.failure || last.owner !== undefined || silentMs >= workerRetryMs;
+    const mayWorkerRetry = last?.facts.failure !== undefined && last.owner === undefined;
+    return !mayWorkerRetry || silentMs >= workerRetryMs;
   }
 
-  /** Passes on all that may move. */
-  pump(): void {
+  /** Releases each queued chunk that the race, if there is one, allows to pass. */
+  releaseChunks(): void {
     for (const { requests, replies } of this.#channels.values()) {
       this.#drain(replies, true);
       this.#drain(requests, false);
     }
   }
 
-  /** A job may begin a transaction during the wait, which is then too young to be a leak. */
   haveTransactionsEnded(): boolean {
-    const { openTransactions } = this.recording;
-    this.#awaited ??= new Set(openTransactions);
+    const { openTransactions } = this.recorder;
+    this.#awaitedTransactions ??= new Set(openTransactions);
     return openTransactions.length === 0;
   }
 
   end(originNs: number): RecordedTraffic {
-    if (this.turns) this.turns.isOver = true;
-    this.pump();
-    const { tracked, owners, takenOver, openTransactions } = this.recording;
-    const open = openTransactions.filter(
-      (each) => each.channel.tap.isInTransaction && this.#awaited?.has(each) !== false,
-    );
-    for (const { channel } of open) channel.cut();
-    const [first] = owners;
-    const all = [...tracked.values()];
-    const leaked = takenOver ?? open[0];
+    if (this.race) this.race.isOver = true;
+    this.releaseChunks();
+    const { tracked, requests, inheritedTransaction } = this.recorder;
+    const stillOpen = this.#cutOpenTransactions();
+    const leaked = inheritedTransaction ?? stillOpen[0];
+    const statements = [...tracked.values()];
+    const [first] = requests;
     if (first && !this.#disturbance)
-      this.#habits.learnRequest(
+      this.#profile.learnRequest(
         first,
-        all.filter(({ owner }) => owner === first),
+        statements.filter(({ owner }) => owner === first),
       );
     return {
-      statements: all
-        .map((each) => statementOf(each, originNs))
+      statements: statements
+        .map((each) => toStatement(each, originNs))
         .toSorted((a, b) => a.arrivedNs - b.arrivedNs),
-      hasFired: this.#armed?.hasFired ?? (!this.#disturbance || this.turns?.hasFired === true),
-      unread: [...this.#unread],
+      hasFired: this.#armed?.hasFired ?? (!this.#disturbance || this.race?.hasFired === true),
+      unread: [...this.#unreadLinks],
       ...(leaked && { openTransaction: leaked.request.exchange.text }),
     };
   }
 
+  /** Only requests on the same instance can share a connection. */
+  #preemptionPointsOf({ switches }: Race, isSameNode: boolean): PreemptionPoint[] {
+    const profiles = isSameNode ? [...this.#profile.requests.values()] : [];
+    return switches.map((before) => ({
+      before,
+      atReplyTo: profiles.map(({ predecessors }) => predecessors.get(before)).find(Boolean),
+    }));
+  }
+
+  /**
+   * Resets the connections of leaked transactions, and returns the first statement of each. A
+   * transaction that a job began during the controller's wait is too young to count as a leak.
+   */
+  #cutOpenTransactions(): TrackedStatement[] {
+    const open = this.recorder.openTransactions.filter(
+      (each) => each.channel.tap.isInTransaction && this.#awaitedTransactions?.has(each) !== false,
+    );
+    for (const { channel } of open) channel.cut();
+    return open;
+  }
+
   #drain(queue: HeldChunk[], isReply: boolean): void {
-    while (queue.length > 0 && this.turns?.admits(queue[0]!, isReply) !== false) {
-      const { statements, pass } = queue.shift()!;
+    while (queue.length > 0 && (this.race?.admit(queue[0]!, isReply) ?? true)) {
+      const { statements, release } = queue.shift()!;
       for (const each of statements) {
         each.isDelivered = true;
-        this.recording.touch(each.owner);
+        this.recorder.markActive(each.owner);
       }
-      pass();
+      release();
     }
   }
 }
 
-function statementOf(
+function toStatement(
   { request: { exchange }, facts }: TrackedStatement,
   originNs: number,
 ): Statement {
   const statement = { ...exchange, ...facts, arrivedNs: exchange.arrivedNs - originNs };
   if (statement.endedNs !== undefined) statement.endedNs -= originNs;
-  // A blocking pop has arrived long before the job that it takes.
+  // A blocking pop arrives long before the job that it takes, so it is ordered by its end.
   if (isBlockingPop(exchange)) statement.arrivedNs = statement.endedNs ?? statement.arrivedNs;
   return { ...statement, possibleErrors: injectableErrors(statement) };
 }

@@ -1,21 +1,28 @@
-/** The failures of single statements: which are possible, and the one that a trial injects. */
+/**
+ * Failures of single statements: which errors a statement can get, and the injection of the one
+ * failure that a trial has planned.
+ */
 import type { Failure, Statement } from '../../core/model/explore.ts';
 import type { ErrorCode } from '../../core/protocols/protocol.ts';
 import { isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { ScheduledChannel, TrackedStatement } from './channel.ts';
 
-/** The errors that need no concurrent transaction. */
-export const outagesOf = (request: OpenExchange): string[] =>
+/**
+ * The errors that a statement can get without a concurrent transaction: an HTTP 5xx before or after
+ * the work, a Redis that is loading its data, or a cancelled query.
+ */
+export const outageErrorsOf = (request: OpenExchange): string[] =>
   protocolNamed(request.exchange.protocol!).errors?.outagesOf(request) ?? [];
 
-/** An error cannot replace a reply that is already one. */
+/** Narrows the possible errors once the result is known: no error can replace another error. */
 export function injectableErrors(statement: Statement): readonly string[] {
   const { protocol, result = '', isError, possibleErrors } = statement;
   if (!isServiceCall(protocol)) return isError || result === 'ROLLBACK' ? [] : possibleErrors;
   return possibleErrors.filter((error) => result.startsWith('2') || !error.endsWith('after'));
 }
 
+/** Waits for the statement that a failure names, and injects the failure once. */
 export class ArmedFailure {
   readonly failure: Failure;
   hasFired = false;
@@ -25,41 +32,49 @@ export class ArmedFailure {
     this.failure = failure;
   }
 
+  /** Returns the error to inject if this statement is the target of an `error` failure. */
   errorFor(statement: TrackedStatement): ErrorDecision | undefined {
-    if (this.failure.kind !== 'error' || !this.#aimsAt([statement])) return undefined;
+    if (this.failure.kind !== 'error' || !this.#acquireTarget([statement])) return undefined;
     const [code, moment] = this.failure.error!.split(' ') as [ErrorCode, string?];
-    return { by: 'explore', code, isAfter: moment === 'after', injected: () => this.#fire() };
+    return { by: 'explore', code, isAfter: moment === 'after', injected: () => this.#markFired() };
   }
 
-  /** Whether it has cut the connection before these statements. */
-  cuts(statements: readonly TrackedStatement[]): boolean {
-    if (!this.#aimsAt(statements) || this.failure.kind !== 'cut') return false;
+  /**
+   * Resets the connection and returns true if one of these statements is the target of a `cut`.
+   * Also notes the target of a `lost-reply`, for `tryLoseReply`.
+   */
+  tryCut(statements: readonly TrackedStatement[]): boolean {
+    if (!this.#acquireTarget(statements) || this.failure.kind !== 'cut') return false;
     this.#target!.request.exchange.injectedBy = 'explore';
     this.#target!.channel.cut();
-    this.#fire();
+    this.#markFired();
     return true;
   }
 
-  /** Whether the data just read is lost. The reset waits for the result, to be sure of it. */
-  loses(channel: ScheduledChannel, awaited: readonly TrackedStatement[]): boolean {
+  /**
+   * Returns true if the data just read from the server must be dropped. The connection is reset
+   * only when the target has its result, so that the statement has certainly run.
+   */
+  tryLoseReply(channel: ScheduledChannel, awaited: readonly TrackedStatement[]): boolean {
     if (this.failure.kind !== 'lost-reply' || this.#target?.channel !== channel) return false;
     const { endedNs, protocol } = this.#target.request.exchange;
-    // The head of an HTTP response would give the result away.
+    // An incomplete reply may pass, except in HTTP, where the head already shows the result.
     if (endedNs === undefined && !isServiceCall(protocol)) return false;
     for (const { request } of awaited) request.exchange.isReplyLost = true;
     if (endedNs !== undefined) channel.cut();
-    this.#fire();
+    this.#markFired();
     return true;
   }
 
-  #aimsAt(statements: readonly TrackedStatement[]): boolean {
+  /** Returns true the first time that the failure's statement is among these. */
+  #acquireTarget(statements: readonly TrackedStatement[]): boolean {
     if (this.#target !== undefined) return false;
     const id = this.failure.statement;
     this.#target = statements.find(({ facts, beginId }) => facts.id === id || beginId === id);
     return this.#target !== undefined;
   }
 
-  #fire(): void {
+  #markFired(): void {
     this.hasFired = true;
     this.#target!.facts.failure = this.failure.kind;
   }

@@ -1,104 +1,139 @@
 /**
- * Lets one of two racing requests move at a time. The turn changes at each planned switch, and
- * whenever its holder cannot go on.
+ * Interleaves two racing requests deterministically, by letting one of them run at a time.
+ *
+ * The current request has the turn: its statements and replies pass, while those of the other
+ * request are held. The turn passes to the other request when the current one
+ *
+ * - reaches the next preemption point, which the trial has planned;
+ * - waits for a database lock, or is queued behind the other request on a shared connection;
+ * - has responded, and has nothing more to send, which also ends the race; or
+ * - makes no progress for too long, as when it waits for a mutex inside the service.
+ *
+ * With a preemption point before A's UPDATE, the order is A's SELECT, all of B, and A's UPDATE.
  *
  * Replies are held too. If B waits for a row that A's COMMIT releases, B would otherwise run beside
  * the rest of A, and chance would decide the order.
  */
 import type { LockQuery } from '../../core/seams/statement-scheduler.ts';
-import type { ScheduledChannel, ClientRequest, HeldChunk, TrackedStatement } from './channel.ts';
+import { type Clock, clockMs } from '../../core/time.ts';
+import type { ClientRequest, HeldChunk, ScheduledChannel, TrackedStatement } from './channel.ts';
 import type { StatementRecorder } from './statement-recorder.ts';
 
 /** How long to wait for more statements from a request that has sent some in parallel, or late. */
-const concurrentMs = 25;
-/** Most statements end before it is worth asking about their locks. */
-const lockQueryMs = 2;
-/** Only requests on one instance can wait for each other without a statement. */
-const silenceMs = { sameNode: 250, otherNode: 1500 };
-/** Long enough for the short leases of locks to expire. */
+const parallelGraceMs = 25;
+/** Most statements end sooner than this, so it is not worth asking about their locks earlier. */
+const lockQueryDelayMs = 2;
+/**
+ * The silence after which a request counts as stuck. It is shorter on one instance, because only
+ * there can two requests wait for each other without a statement.
+ */
+const silenceMsMax = { sameNode: 250, otherNode: 1500 };
+/** The limit of one turn. It is long enough for the short leases of locks to expire. */
 const turnMsMax = 3000;
-/** With a pool of one, each statement would cost a timeout, until the request itself times out. */
+/** Each time limit is extended by this multiple of the request's undisturbed duration. */
+const slackFactor = 5;
+/**
+ * The race ends after this many turns have timed out. With a pool of one connection, each statement
+ * would otherwise cost a timeout, until the request itself times out.
+ */
 const timeoutsMax = 2;
 
-interface Switch {
+/** Where the current request must stop. `Race.switches` lists the ids for `before`. */
+export interface PreemptionPoint {
+  /** The id of the statement to hold. */
   readonly before: string;
   /**
-   * On a shared connection B's GET cannot overtake A's held SET, and the lost update would never
-   * show. So A stops earlier, at the reply to its own GET.
+   * The id of an earlier statement, whose reply is held instead. On a shared connection B's GET
+   * cannot overtake A's held SET, and the lost update would never show. So A stops earlier, at the
+   * reply to its own GET.
    */
   readonly atReplyTo: string | undefined;
 }
 
 export class RaceScheduler {
+  /** Once the race is over, all data passes. */
   isOver = false;
-  /** Those that are still to be made. */
-  readonly #switches: Switch[];
-  readonly #recording: StatementRecorder;
+  readonly #clock: Clock;
+  readonly #recorder: StatementRecorder;
   readonly #channels: ReadonlyMap<number, ScheduledChannel>;
+  readonly #remainingPoints: PreemptionPoint[];
+  /** The request that does not have the turn. */
   #other: ClientRequest;
-  #sinceMs = performance.now();
-  /** Where the turn has ended. It passes on once the parallel statements have arrived. */
-  #stop: HeldChunk | undefined;
-  #hasSwitched = false;
+  /** When the turn started, or reached its preemption point. */
+  #turnStartMs: number;
+  /** The chunk at which the current request was preempted, until the turn passes. */
+  #preemptedAt: HeldChunk | undefined;
+  #hasPreempted = false;
   #timeouts = 0;
-  /** Known to wait, since the last statement that could have released a lock. */
+  /** The statements that wait for a lock. Cleared whenever a lock may have been released. */
   readonly #blocked = new Set<TrackedStatement>();
+  /** The statements of the latest lock queries. */
   #queried: TrackedStatement[] = [];
   #queriedMs = 0;
 
   constructor(
-    recording: StatementRecorder,
+    clock: Clock,
+    recorder: StatementRecorder,
     channels: ReadonlyMap<number, ScheduledChannel>,
     second: ClientRequest,
-    switches: readonly Switch[],
+    points: readonly PreemptionPoint[],
   ) {
-    this.#recording = recording;
+    this.#clock = clock;
+    this.#recorder = recorder;
     this.#channels = channels;
     this.#other = second;
-    this.#switches = [...switches];
+    this.#remainingPoints = [...points];
+    this.#turnStartMs = clockMs(clock);
   }
 
-  /** Behind a lock, a request may reach a later switch only when the other one has finished. */
+  /**
+   * Whether the race ran as planned. A later preemption point also counts if its statement was
+   * merely sent: behind a lock, a request may reach it only after the other one has finished.
+   */
   get hasFired(): boolean {
-    const ids = new Set(this.#recording.tracked.values().map(({ facts }) => facts.id));
-    return this.#hasSwitched && this.#switches.every(({ before }) => ids.has(before));
+    const sent = new Set(this.#recorder.tracked.values().map(({ facts }) => facts.id));
+    return this.#hasPreempted && this.#remainingPoints.every(({ before }) => sent.has(before));
   }
 
-  get #turn(): ClientRequest {
-    return this.#recording.turn!;
+  get #current(): ClientRequest {
+    return this.#recorder.current!;
   }
 
-  /** A batch is held as a whole, since its sender does not wait between its statements. */
-  admits(parcel: HeldChunk, isReply: boolean): boolean {
-    const { statements } = parcel;
+  /**
+   * Returns whether the chunk may pass now, and preempts the current request if the chunk is at the
+   * next preemption point. A batch is held as a whole, since its sender does not wait within it.
+   */
+  admit(chunk: HeldChunk, isReply: boolean): boolean {
+    const { statements } = chunk;
     if (this.isOver || statements.every(({ owner }) => owner === undefined)) return true;
-    if (!statements.some(({ owner }) => owner === this.#turn)) return false;
-    if (this.#stop) return isReply && parcel !== this.#stop;
-    if (!isReply && this.#unsettled(this.#other).length > 0) return false;
-    const next = this.#switches[0]?.[isReply ? 'atReplyTo' : 'before'];
-    if (!next || !statements.some(({ facts, beginId }) => facts.id === next || beginId === next))
-      return true;
-    this.#switches.shift();
-    this.#hasSwitched = true;
-    this.#stop = parcel;
-    this.#sinceMs = performance.now();
-    return false;
+    if (!statements.some(({ owner }) => owner === this.#current)) return false;
+    // A preempted request sends nothing more, but gets the replies to its parallel statements.
+    if (this.#preemptedAt) return isReply && chunk !== this.#preemptedAt;
+    // A statement of the other request must end, or be known to wait, before the next one starts.
+    if (!isReply && this.#executingSql(this.#other).length > 0) return false;
+    const stopId = this.#remainingPoints[0]?.[isReply ? 'atReplyTo' : 'before'];
+    const isAtPoint =
+      stopId !== undefined &&
+      statements.some(({ facts, beginId }) => facts.id === stopId || beginId === stopId);
+    if (isAtPoint) this.#preempt(chunk);
+    return !isAtPoint;
   }
 
-  ended({ request: { access, exchange }, channel }: TrackedStatement): void {
-    const mayRelease = access.locks || exchange.isError || access.kind === 'other';
-    if (!mayRelease && channel.tap.isInTransaction) return;
+  /** Forgets which statements are blocked, if this one may have released a lock. */
+  statementEnded({ request: { access, exchange }, channel }: TrackedStatement): void {
+    const mayUnlock = access.locks || exchange.isError || access.kind === 'other';
+    if (!mayUnlock && channel.tap.isInTransaction) return;
     this.#blocked.clear();
     this.#queried = [];
   }
 
-  lockQueries(): LockQuery[] {
-    const nowMs = performance.now();
-    const { activeMs } = this.#recording;
-    const pauseMs = Math.max(lockQueryMs, (nowMs - activeMs) / 4);
-    const lastMs = Math.max(this.#queriedMs, this.#turn.activeMs);
-    if (!this.#other.isSent || nowMs - lastMs < pauseMs) return [];
-    this.#queried = [this.#turn, this.#other].flatMap((owner) => this.#unsettled(owner));
+  /** The statements to ask the databases about now. The longer they run, the rarer the queries. */
+  dueLockQueries(): LockQuery[] {
+    const nowMs = clockMs(this.#clock);
+    const intervalMs = Math.max(lockQueryDelayMs, (nowMs - this.#recorder.activeMs) / 4);
+    const lastMs = Math.max(this.#queriedMs, this.#current.activeMs);
+    if (!this.#other.isSent || nowMs - lastMs < intervalMs) return [];
+    this.#queried = [this.#current, this.#other].flatMap((each) => this.#executingSql(each));
     this.#queriedMs = nowMs;
     return this.#queried.map(({ facts, channel: { tap } }) => ({
       statement: facts.id,
@@ -107,87 +142,111 @@ export class RaceScheduler {
     }));
   }
 
-  noteBlocked(ids: readonly string[]): void {
+  /** Takes the result of the latest lock queries: the ids of the statements that wait. */
+  markBlocked(ids: readonly string[]): void {
     for (const each of this.#queried.filter(({ facts }) => ids.includes(facts.id))) {
       each.facts.wasBlocked = true;
       this.#blocked.add(each);
     }
   }
 
-  /** Passes the turn on, if that is due. */
+  /** Passes the turn, or ends the race, if that is due. The scheduler polls this method. */
   step(): void {
-    const turn = this.#turn;
+    const current = this.#current;
     const other = this.#other;
-    const nowMs = performance.now();
-    const isRunning = this.#isRunning(turn);
-    const isCalm = !isRunning && nowMs - turn.activeMs >= (turn.isConcurrent ? concurrentMs : 0);
-    const slackMs = 5 * turn.usualMs;
-    const patienceMs = silenceMs[turn.node === other.node ? 'sameNode' : 'otherNode'] + slackMs;
-    const turnMs = nowMs - this.#sinceMs;
-    if (this.#stop) {
-      if (isCalm || turnMs > patienceMs) this.#pass();
-    } else if (this.#isBlocked(turn) || (isCalm && this.#isQueuedBehindOther())) {
-      // In a deadlock both wait, until the server fails one of them.
-      if (!this.#isBlocked(other)) this.#pass();
-      else this.isOver = turnMs > turnMsMax + slackMs;
-    } else if (turn.respondedMs !== undefined) {
-      const isOverdue = Math.min(turnMs, nowMs - turn.respondedMs) > patienceMs;
-      this.isOver = isOverdue || (isCalm && !this.#hasMoreToSend(turn));
-      if (this.isOver) this.#pass();
+    const nowMs = clockMs(this.#clock);
+    const turnMs = nowMs - this.#turnStartMs;
+    const silentMs = nowMs - current.activeMs;
+    const slackMs = slackFactor * current.usualMs;
+    const turnLimitMs = turnMsMax + slackMs;
+    const silenceLimitMs =
+      silenceMsMax[current.node === other.node ? 'sameNode' : 'otherNode'] + slackMs;
+    const isRunning = this.#isRunning(current);
+    const isIdle = !isRunning && silentMs >= (current.isConcurrent ? parallelGraceMs : 0);
+
+    if (this.#preemptedAt) {
+      // The turn passes once the request's parallel statements have ended.
+      if (isIdle || turnMs > silenceLimitMs) this.#passTurn();
+    } else if (this.#isBlocked(current) || (isIdle && this.#isQueuedBehindOther())) {
+      // If both requests are blocked, they are in a deadlock, and the server must fail one.
+      if (!this.#isBlocked(other)) this.#passTurn();
+      else this.isOver = turnMs > turnLimitMs;
+    } else if (current.respondedMs !== undefined) {
+      // A request may continue to send statements after its response.
+      const isOverdue = Math.min(turnMs, nowMs - current.respondedMs) > silenceLimitMs;
+      this.isOver = isOverdue || (isIdle && !this.#mayHaveMoreToSend(current));
+      if (this.isOver) this.#passTurn();
     } else if (other.isSent) {
-      const isSilent = !isRunning && nowMs - turn.activeMs > patienceMs;
-      if (!isSilent && turnMs < turnMsMax + slackMs) return;
-      this.isOver = ++this.#timeouts >= timeoutsMax;
-      this.#pass();
+      // The request may be waiting for the other one in a way that no database shows.
+      const isStuck = !isRunning && silentMs > silenceLimitMs;
+      if (!isStuck && turnMs < turnLimitMs) return;
+      this.#timeouts += 1;
+      this.isOver = this.#timeouts >= timeoutsMax;
+      this.#passTurn();
     }
   }
 
-  #pass(): void {
-    const previous = this.#turn;
-    this.#recording.turn = this.#other;
-    this.#other = previous;
-    this.#turn.isSent = true;
-    this.#stop = undefined;
-    this.#sinceMs = this.#turn.activeMs = performance.now();
+  #preempt(chunk: HeldChunk): void {
+    this.#remainingPoints.shift();
+    this.#hasPreempted = true;
+    this.#preemptedAt = chunk;
+    this.#turnStartMs = clockMs(this.#clock);
   }
 
-  #hasMoreToSend(owner: ClientRequest): boolean {
-    const { openTransactions, pending } = this.#recording;
-    const isSwitchAhead = !this.#other.isSent && this.#switches.length > 0;
-    return isSwitchAhead || [...openTransactions, ...pending].some((each) => each.owner === owner);
+  /** Setting `isSent` makes the controller send the second request at its first turn. */
+  #passTurn(): void {
+    const next = this.#other;
+    this.#other = this.#current;
+    this.#recorder.current = next;
+    this.#preemptedAt = undefined;
+    this.#turnStartMs = clockMs(this.#clock);
+    next.isSent = true;
+    next.activeMs = this.#turnStartMs;
   }
 
-  /** A login or a PREPARE counts, and a call whose receiver is held does not. */
-  #isRunning(owner: ClientRequest): boolean {
-    const pending = this.#recording.pendingOf(owner);
-    const senders = new Set<string>(pending.map(({ channel }) => channel.tap.link.from));
+  #mayHaveMoreToSend(request: ClientRequest): boolean {
+    const { openTransactions, pending } = this.#recorder;
+    const isFirstPointAhead = !this.#other.isSent && this.#remainingPoints.length > 0;
+    const unfinished = [...openTransactions, ...pending];
+    return isFirstPointAhead || unfinished.some(({ owner }) => owner === request);
+  }
+
+  /**
+   * Whether a server is working for the request: on a statement, a login or a PREPARE. A call to
+   * another role does not count while that role waits for a statement of its own.
+   */
+  #isRunning(request: ClientRequest): boolean {
+    const pending = this.#recorder.pendingOf(request);
+    const waitingNodes = new Set<string>(pending.map(({ channel }) => channel.tap.link.from));
     return (
       pending.some(
-        ({ isDelivered, channel }) => isDelivered && !senders.has(channel.tap.link.to),
+        ({ isDelivered, channel }) => isDelivered && !waitingNodes.has(channel.tap.link.to),
       ) ||
-      this.#channels.values().some(({ tap }) => tap.link.from === owner.node && tap.isPreparing)
+      this.#channels.values().some(({ tap }) => tap.link.from === request.node && tap.isPreparing)
     );
   }
 
-  #isBlocked(owner: ClientRequest): boolean {
-    return this.#recording.pendingOf(owner).some((each) => this.#blocked.has(each));
+  #isBlocked(request: ClientRequest): boolean {
+    return this.#recorder.pendingOf(request).some((each) => this.#blocked.has(each));
   }
 
-  /** The SQL statements that a server is executing, and that are not known to wait. */
-  #unsettled(owner: ClientRequest): TrackedStatement[] {
-    return this.#recording.pendingOf(owner).filter((each) => {
+  /** The request's SQL statements that a server is executing, and that are not known to wait. */
+  #executingSql(request: ClientRequest): TrackedStatement[] {
+    return this.#recorder.pendingOf(request).filter((each) => {
       const { session, open } = each.channel.tap;
-      const isExecuting = session !== undefined && open.values().next().value === each.request;
-      return isExecuting && !this.#blocked.has(each);
+      const [oldest] = open;
+      return session !== undefined && oldest === each.request && !this.#blocked.has(each);
     });
   }
 
-  /** As on a Redis connection that the requests share. */
+  /** Whether the other request's held data blocks a shared connection, as one to Redis. */
   #isQueuedBehindOther(): boolean {
-    const isOwn = ({ statements }: HeldChunk) =>
-      statements.some(({ owner }) => owner === this.#turn);
+    const isOfCurrent = ({ statements }: HeldChunk) =>
+      statements.some(({ owner }) => owner === this.#current);
     return this.#channels
       .values()
-      .some(({ requests, replies }) => requests.findIndex(isOwn) > 0 || replies.some(isOwn));
+      .some(
+        ({ requests, replies }) => requests.findIndex(isOfCurrent) > 0 || replies.some(isOfCurrent),
+      );
   }
 }

@@ -1,87 +1,152 @@
-/** The gate in the relay. It decides locally, so a statement costs no call to the controller. */
-import { setImmediate, setTimeout } from 'node:timers/promises';
+/**
+ * The statement scheduler of `dsp explore`, as the relay sees it. `src/explore/README.md` has an
+ * overview.
+ *
+ * The relay passes the data of each connection between two roles through this class, and the
+ * controller drives it through `api`. Outside an execution, which lasts from `begin` to `end`, data
+ * passes at once. All decisions are local, so a statement costs no call to the controller.
+ */
 import { isServiceCall } from '../../core/protocols/registry.ts';
-import type { StatementScheduler, RaceStep } from '../../core/seams/statement-scheduler.ts';
+import type { RaceStep, StatementScheduler } from '../../core/seams/statement-scheduler.ts';
+import { type Clock, clockMs, nsPerMs, sleep } from '../../core/time.ts';
 import type { OpenExchange, Policy } from '../wire/policy.ts';
+import type { Chunk } from '../wire/tap.ts';
 import type { ScheduledChannel } from './channel.ts';
 import { ScheduledExecution } from './execution.ts';
 import { TrafficProfile } from './traffic-profile.ts';
 
-const stepMsMax = 200;
+/** The longest that one call of `advance` waits. */
+const advanceMsMax = 200;
+const pollMs = 1;
 
 export class RelayScheduler {
-  /** By connection. Those of clients and probes are not among them. */
-  readonly channels = new Map<number, ScheduledChannel>();
-  execution: ScheduledExecution | undefined;
-  readonly #habits = new TrafficProfile();
+  readonly #clock: Clock;
+  /** By the number of the connection. Connections of clients and probes are not scheduled. */
+  readonly #channels = new Map<number, ScheduledChannel>();
+  readonly #profile = new TrafficProfile();
+  #execution: ScheduledExecution | undefined;
   #isLearning = false;
   #originNs = 0;
 
+  /** Each connection's tap asks this policy whether to replace a statement with an error. */
   readonly policy: Policy = {
-    mayFail: (_, connection) => this.execution !== undefined && this.channels.has(connection),
+    mayFail: (_, connection) => this.isExecuting && this.#channels.has(connection),
     error: (_, request, conflicts) => {
-      const channel = this.channels.get(request.exchange.connection);
-      return channel && this.execution?.errorFor(channel, request, conflicts);
+      const channel = this.#channels.get(request.exchange.connection);
+      return channel && this.#execution?.errorFor(channel, request, conflicts);
     },
   };
 
   readonly api: StatementScheduler = {
     learn: async (isOn) => {
       this.#isLearning = isOn;
-      // A long poll may outlast the whole period.
-      for (const { tap } of isOn ? [] : this.channels.values())
-        for (const { exchange } of tap.open)
-          if (isServiceCall(exchange.protocol)) this.#habits.learnIdle(exchange);
+      if (!isOn) this.#learnLongPolls();
     },
     begin: async (originNs, disturbance) => {
-      this.execution?.end(originNs);
+      this.#execution?.end(originNs);
       this.#originNs = originNs;
-      this.execution = new ScheduledExecution(this.channels, this.#habits, disturbance);
+      this.#execution = new ScheduledExecution(
+        this.#clock,
+        this.#channels,
+        this.#profile,
+        disturbance,
+      );
     },
-    announce: async (requests) => this.execution?.announce(requests) ?? null,
-    responded: async (actor) => {
-      const owner = this.execution?.recording.owners.findLast((each) => each.actor === actor);
-      if (owner) owner.respondedMs = performance.now();
-      this.execution?.recording.touch(owner);
-    },
-    advance: async (blocked) => {
-      const { execution } = this;
-      let step: RaceStep = { isSecondDue: false, isOver: true, queries: [] };
-      if (execution?.turns === undefined) return step;
-      const { turns, recording } = execution;
-      const second = recording.owners.find(({ isSent }) => !isSent);
-      turns.noteBlocked(blocked);
-      await until(stepMsMax, () => {
-        if (!turns.isOver) turns.step();
-        execution.pump();
-        const { isOver } = turns;
-        step = { isSecondDue: second?.isSent === true, isOver, queries: turns.lockQueries() };
-        return step.isSecondDue || isOver || step.queries.length > 0;
-      });
-      return step;
-    },
-    awaitQuiet: (ms, msMax) => until(msMax, () => this.execution?.isQuiet(ms) ?? true),
+    announce: async (requests) => this.#execution?.announce(requests) ?? null,
+    responded: async (actor) => this.#execution?.responded(actor),
+    advance: (blocked) => this.#advance(blocked),
+    awaitQuiet: (ms, msMax) => this.#pollUntil(msMax, () => this.#execution?.isQuiet(ms) ?? true),
     awaitTransactions: (msMax) =>
-      until(msMax, () => this.execution?.haveTransactionsEnded() !== false),
+      this.#pollUntil(msMax, () => this.#execution?.haveTransactionsEnded() ?? true),
     end: async () => {
-      const traffic = this.execution?.end(this.#originNs);
-      this.execution = undefined;
+      const traffic = this.#execution?.end(this.#originNs);
+      this.#execution = undefined;
       return traffic ?? { statements: [], hasFired: false, unread: [] };
     },
   };
 
-  ended(channel: ScheduledChannel, request: OpenExchange): void {
-    if (this.#isLearning) this.#habits.learnIdle(request.exchange);
-    this.execution?.ended(channel, request);
+  constructor(clock: Clock) {
+    this.#clock = clock;
   }
-}
 
-async function until(msMax: number, isDone: () => boolean): Promise<boolean> {
-  for (const endMs = performance.now() + msMax; !isDone();) {
-    if (performance.now() >= endMs) return false;
-    await setTimeout(1);
-    // After a stall of this process, data that has not been read yet would look like silence.
-    await setImmediate();
+  get isExecuting(): boolean {
+    return this.#execution !== undefined;
   }
-  return true;
+
+  addChannel(connection: number, channel: ScheduledChannel): void {
+    this.#channels.set(connection, channel);
+  }
+
+  /** Forgets a connection that has closed, and releases the data that was held on it. */
+  removeChannel(connection: number): void {
+    const channel = this.#channels.get(connection)!;
+    this.#channels.delete(connection);
+    this.#execution?.closed(channel);
+  }
+
+  /** Reads data from the side that opened the connection, and calls `send` when it may pass. */
+  fromSender(channel: ScheduledChannel, bytes: Uint8Array, send: (chunk: Chunk) => void): void {
+    const chunk = channel.tap.fromSender(bytes);
+    if (this.#execution) this.#execution.fromSender(channel, chunk, () => send(chunk));
+    else send(chunk);
+  }
+
+  /** Reads data from the server, and calls `send` when it may pass, unless it is lost. */
+  fromReceiver(
+    channel: ScheduledChannel,
+    bytes: Uint8Array,
+    send: (reply: Uint8Array) => void,
+  ): void {
+    const { tap } = channel;
+    const execution = this.#execution;
+    // Reading the data ends statements, so the open ones must be listed first.
+    const awaited = execution?.recorder.trackedOf(tap.open) ?? [];
+    if (!tap.fromReceiver(bytes)) return;
+    const reply = tap.editedReply ?? bytes;
+    if (execution) execution.fromReceiver(channel, awaited, () => send(reply));
+    else send(reply);
+  }
+
+  /** Called by a channel's tap when a statement has its result, or can no longer get one. */
+  statementEnded(channel: ScheduledChannel, request: OpenExchange): void {
+    if (this.#isLearning) this.#profile.learnBackground(request.exchange);
+    this.#execution?.statementEnded(channel, request);
+  }
+
+  /** An HTTP long poll may outlast the whole learning period, and so never end within it. */
+  #learnLongPolls(): void {
+    for (const { tap } of this.#channels.values())
+      for (const { exchange } of tap.open)
+        if (isServiceCall(exchange.protocol)) this.#profile.learnBackground(exchange);
+  }
+
+  async #advance(blocked: readonly string[]): Promise<RaceStep> {
+    const execution = this.#execution;
+    let step: RaceStep = { isSecondDue: false, isOver: true, queries: [] };
+    if (execution?.race === undefined) return step;
+    const { race, recorder } = execution;
+    const unsent = recorder.requests.find(({ isSent }) => !isSent);
+    race.markBlocked(blocked);
+    await this.#pollUntil(advanceMsMax, () => {
+      if (!race.isOver) race.step();
+      execution.releaseChunks();
+      const { isOver } = race;
+      step = { isSecondDue: unsent?.isSent === true, isOver, queries: race.dueLockQueries() };
+      return step.isSecondDue || isOver || step.queries.length > 0;
+    });
+    return step;
+  }
+
+  /** Resolves to whether `isDone` returned true within `msMax`. */
+  async #pollUntil(msMax: number, isDone: () => boolean): Promise<boolean> {
+    const deadlineMs = clockMs(this.#clock) + msMax;
+    while (!isDone()) {
+      if (clockMs(this.#clock) >= deadlineMs) return false;
+      await sleep(this.#clock, pollMs * nsPerMs);
+      // Lets the event loop read its sockets. After a stall of this process, data that has not
+      // been read yet would look like silence.
+      await sleep(this.#clock, 0);
+    }
+    return true;
+  }
 }

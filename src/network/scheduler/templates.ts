@@ -1,4 +1,7 @@
-/** What stays the same in a statement from one trial to the next. */
+/**
+ * Recognises a statement across executions. Its values, such as ids and times, differ each time, so
+ * the scheduler identifies it by its template: the text without those values.
+ */
 import { hash } from 'node:crypto';
 import { dialectOf, isSql } from '../../core/protocols/registry.ts';
 import { accessOf } from '../../core/wire/access.ts';
@@ -8,15 +11,19 @@ import { memoizeSql, sqlTokens } from '../../core/wire/tokens.ts';
 
 type Request = Pick<Exchange, 'protocol' | 'text'>;
 
-/** A digest of the text without its values. Ids contain it, and are not redacted. */
+/** A part of a Redis key or URL path is a value if it has a digit, is long, or looks random. */
+const looksLikeValue = /\d|.{20}|([A-Z].*){3}/;
+
+/** Returns a digest and not the text, because statement ids contain it and are not redacted. */
 export function templateOf({ protocol, text }: Request): string {
   const dialect = dialectOf(protocol);
   if (dialect) return sqlTemplate(splitTags(text)[1], dialect);
   const { reads, writes } = accessOf(protocol, text);
   const names = [...writes, ...reads].map((name) =>
-    name.replaceAll(/[^:/.{}]+/g, (part) => (/\d|.{20}|([A-Z].*){3}/.test(part) ? '?' : part)),
+    name.replaceAll(/[^:/.{}]+/g, (part) => (looksLikeValue.test(part) ? '?' : part)),
   );
-  return digest([text.split(' ', 1)[0]!.replace('EVALSHA', 'EVAL'), ...new Set(names)].join(' '));
+  const command = text.split(' ', 1)[0]!.replace('EVALSHA', 'EVAL');
+  return digest([command, ...new Set(names)].join(' '));
 }
 
 const digest = (text: string): string => hash('sha1', text).slice(0, 10);
@@ -26,15 +33,21 @@ const sqlTemplate = memoizeSql((sql, dialect) =>
     sqlTokens(sql, dialect)
       .map(({ kind, key, text }) => key || (kind === 'name' ? text : '?'))
       .join(' ')
+      // Drivers generate the names of savepoints and cursors.
       .replaceAll(/\b(SAVEPOINT|DECLARE|(?:RELEASE|ROLLBACK TO)(?: SAVEPOINT)?) \S+/g, '$1')
+      // Negative numbers, constants, the digits in names, and casts of values.
       .replaceAll(/- \?|\b(?:NULL|TRUE|FALSE)\b|\d+/g, '?')
       .replaceAll(/\? : : \w+/g, '?')
+      // Lists of values and of rows count as one, whatever their length.
       .replaceAll(/\?(?: , \?)+/g, '?')
       .replaceAll(/(\( [^()]* \))(?: , \1)+/g, '$1'),
   ),
 );
 
-/** Whether it touches no data. Drivers send these on new and idle connections, so they vary. */
+/**
+ * Whether a statement touches no application data, like `SET`, `SELECT 1` or a catalog query.
+ * Drivers send these on new and idle connections, so they vary between executions.
+ */
 export function isHousekeeping({ protocol, text }: Request): boolean {
   const { kind, reads, locks } = accessOf(protocol, text);
   if (kind !== 'read' || locks || !isSql(protocol)) return kind === 'session';

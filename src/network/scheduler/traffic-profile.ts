@@ -1,4 +1,10 @@
-/** What the gate learns about a service across trials: its polls, its workers and its requests. */
+/**
+ * What the scheduler learns about a service's traffic, and keeps across executions.
+ *
+ * Nothing on the wire says why a statement was sent. The profile helps to tell three sources apart:
+ * background traffic, such as polls and health checks, which the idle service also sends; workers,
+ * which run a job after a poll has found one; and the client requests under test.
+ */
 import type { Actor } from '../../core/model/explore.ts';
 import { isKeyValue } from '../../core/protocols/registry.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
@@ -6,67 +12,79 @@ import { isBlockingPop, isClaim, isEmptyResult, withoutTimes } from '../wire/con
 import type { ClientRequest, TrackedStatement } from './channel.ts';
 import { templateOf } from './templates.ts';
 
-/** The latest undisturbed execution of a request. */
-interface Usual {
-  readonly ids: ReadonlySet<string>;
+/** What a client request did in its latest undisturbed execution. */
+interface RequestProfile {
+  readonly statementIds: ReadonlySet<string>;
   readonly isConcurrent: boolean;
-  /** By the id of a Redis command, the last one on its connection that had ended before it. */
+  /** By the id of a Redis command, the last command on its connection that had ended before it. */
   readonly predecessors: ReadonlyMap<string, string | undefined>;
 }
 
+/** A statement that the idle service sends. */
+interface BackgroundStatement {
+  /** It has returned an empty result, so a non-empty result means that it found work. */
+  isPoll: boolean;
+  /** Its text with its values. Undefined if they vary, so that any values match. */
+  values: string | undefined;
+}
+
+/** Whether a client request is at the sender of a statement: none, one in progress, or one done. */
+export type RequestState = 'none' | 'open' | 'ended';
+
 export class TrafficProfile {
-  readonly usual = new Map<Actor, Usual>();
-  /** What the idle service sends, with its values unless they vary. A poll has come back empty. */
-  readonly #idle = new Map<string, { isPoll: boolean; values: string | undefined }>();
+  readonly requests = new Map<Actor, RequestProfile>();
+  readonly #background = new Map<string, BackgroundStatement>();
+  /** Who sent each statement before. `late` is a request that had already responded. */
   readonly #sources = new Map<string, 'request' | 'late' | 'worker'>();
 
-  learnIdle(exchange: Exchange): void {
+  learnBackground(exchange: Exchange): void {
     const key = keyOf(exchange);
     const values = withoutTimes(exchange);
-    const known = this.#idle.get(key) ?? { isPoll: false, values };
-    known.isPoll ||= isEmpty(exchange);
+    const known = this.#background.get(key) ?? { isPoll: false, values };
+    known.isPoll ||= hasEmptyResult(exchange);
     if (known.values !== values || isClaim(exchange)) known.values = undefined;
-    this.#idle.set(key, known);
+    this.#background.set(key, known);
   }
 
-  learnRequest(
-    { actor, isConcurrent = false }: ClientRequest,
-    statements: readonly TrackedStatement[],
-  ): void {
-    const ids = new Set(statements.map(({ facts }) => facts.id));
-    const before = this.usual.get(actor);
-    const predecessors = new Map<string, string | undefined>();
-    for (const [at, { request, facts, channel }] of statements.entries()) {
-      const previous = statements[at - 1];
-      if (!isKeyValue(request.exchange.protocol) || previous?.channel !== channel) continue;
-      const isBatch = request.exchange.arrivedNs < (previous.request.exchange.endedNs ?? Infinity);
-      predecessors.set(facts.id, isBatch ? predecessors.get(previous.facts.id) : previous.facts.id);
-    }
-    // Parallel statements do not overlap in every execution.
-    const wasConcurrent = before?.isConcurrent === true && ids.isSupersetOf(before.ids);
-    this.usual.set(actor, { ids, predecessors, isConcurrent: isConcurrent || wasConcurrent });
+  learnRequest(request: ClientRequest, statements: readonly TrackedStatement[]): void {
+    const statementIds = new Set(statements.map(({ facts }) => facts.id));
+    const earlier = this.requests.get(request.actor);
+    // Parallel statements do not overlap in every execution, so an earlier overlap still counts.
+    const wasConcurrent =
+      earlier?.isConcurrent === true && statementIds.isSupersetOf(earlier.statementIds);
+    this.requests.set(request.actor, {
+      statementIds,
+      predecessors: predecessorsOf(statements),
+      isConcurrent: request.isConcurrent === true || wasConcurrent,
+    });
   }
 
-  /** A request may share its query with a health check, but for another row. */
+  /** `mayBeRequest` is false if no client request is in progress. */
   isBackground(exchange: Exchange, mayBeRequest: boolean): boolean {
     if (isBlockingPop(exchange)) return true;
-    const known = this.#idle.get(keyOf(exchange));
-    if (known?.values === undefined || known.values === withoutTimes(exchange))
-      return known !== undefined;
-    if (!mayBeRequest) known.values = undefined;
-    return !mayBeRequest;
+    const known = this.#background.get(keyOf(exchange));
+    if (known === undefined) return false;
+    if (known.values === undefined || known.values === withoutTimes(exchange)) return true;
+    // The values differ. A request may send the same query as a health check, for another row.
+    if (mayBeRequest) return false;
+    // No request can have sent it, so the values of this background statement vary.
+    known.values = undefined;
+    return true;
   }
 
+  /** Whether the exchange is a poll that returned a job. */
   hasFoundWork(exchange: Exchange): boolean {
-    const isPoll = isBlockingPop(exchange) || this.#idle.get(keyOf(exchange))?.isPoll === true;
-    return isPoll && !exchange.isError && !isEmpty(exchange);
+    const isPoll =
+      isBlockingPop(exchange) || this.#background.get(keyOf(exchange))?.isPoll === true;
+    return isPoll && !exchange.isError && !hasEmptyResult(exchange);
   }
 
   /**
-   * Whether a worker has sent it, given the state of the request at its node, and whether a poll of
-   * that node has found work. Clear cases are remembered, and decide the unclear ones.
+   * Decides whether a worker sent the statement. `hasWork` says whether a poll of the sender has
+   * found a job. If both a request and a job are at the sender, either may have sent it. So the
+   * profile remembers the source in the clear cases, and uses it in the unclear ones.
    */
-  isWorkers(exchange: Exchange, request: 'none' | 'open' | 'ended', hasWork: boolean): boolean {
+  isFromWorker(exchange: Exchange, request: RequestState, hasWork: boolean): boolean {
     const key = keyOf(exchange);
     const known = this.#sources.get(key);
     if (request === 'open') {
@@ -74,16 +92,29 @@ export class TrafficProfile {
       return hasWork && known === 'worker';
     }
     if (known === 'request') return request === 'none' || hasWork;
-    const source = request === 'none' ? 'worker' : (known ?? (hasWork ? 'worker' : 'late'));
+    const guess = hasWork ? 'worker' : 'late';
+    const source = request === 'none' ? 'worker' : (known ?? guess);
     this.#sources.set(key, source);
     return source === 'worker';
   }
 }
 
-/** The instances of a role share their habits. */
+/** The commands of a pipelined batch all have the predecessor of the batch's first command. */
+function predecessorsOf(statements: readonly TrackedStatement[]): RequestProfile['predecessors'] {
+  const predecessors = new Map<string, string | undefined>();
+  for (const [index, { request, facts, channel }] of statements.entries()) {
+    const previous = statements[index - 1];
+    if (!isKeyValue(request.exchange.protocol) || previous?.channel !== channel) continue;
+    const isBatch = request.exchange.arrivedNs < (previous.request.exchange.endedNs ?? Infinity);
+    predecessors.set(facts.id, isBatch ? predecessors.get(previous.facts.id) : previous.facts.id);
+  }
+  return predecessors;
+}
+
+/** The key has the role and not the node, because `api-1` and `api-2` behave alike. */
 const keyOf = (exchange: Exchange): string =>
   `${exchange.from.replace(/-?\d+$/, '')} ${templateOf(exchange)}`;
 
-/** The scripts of job queues return zeros. */
-const isEmpty = ({ result = '' }: Exchange): boolean =>
+/** The Lua scripts of job queues return zeros when there is no job. */
+const hasEmptyResult = ({ result = '' }: Exchange): boolean =>
   isEmptyResult(result) || /^[[\]0, ]*$/.test(result);

@@ -54,6 +54,7 @@ export async function runExploration(run: ActiveRun): Promise<void> {
     await noteStrayCrash();
     const context: ExploreContext = {
       settings: plan.explore!,
+      clock: cluster.clock,
       requests,
       state,
       scheduler: whileDecrypted(

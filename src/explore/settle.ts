@@ -1,0 +1,23 @@
+/** Waits until the service has finished a request, including the work that follows its response. */
+import { clockMs, nsPerMs, sleep } from '../core/time.ts';
+import type { ExploreContext } from './context.ts';
+import { orGiveUp } from './seams.ts';
+
+const pollMs = 10;
+
+/**
+ * Waits for `quietMs` without a statement, and for the workload's `explore.settled` if it has one.
+ * Resolves to false if `settled` does not return true in time.
+ */
+export async function awaitSettled(context: ExploreContext, quietMs: number): Promise<boolean> {
+  const { clock, scheduler, requests, boundMs, signal } = context;
+  await scheduler.awaitQuiet(quietMs, boundMs);
+  if (requests.isSettled === undefined) return true;
+  const deadlineMs = clockMs(clock) + boundMs;
+  while (!(await orGiveUp(requests.isSettled()))) {
+    if (clockMs(clock) > deadlineMs) return false;
+    await sleep(clock, pollMs * nsPerMs, signal);
+  }
+  await scheduler.awaitQuiet(quietMs, boundMs);
+  return true;
+}
