@@ -1,0 +1,104 @@
+/** Explores an in-memory service, and judges the marks with the real checker. */
+import { explore as checker } from '../../../checkers/explore/checker.ts';
+import { inputOf } from '../../../checkers/input.fixture.ts';
+import { describeVerdict } from '../../core/findings/verdict.ts';
+import { phaseProcess } from '../../core/history/entry.ts';
+import type { ExploreMarks, ExploreSettings } from '../../core/model/explore.ts';
+import { defaultBudget } from '../../core/seams/checker.ts';
+import type { ActionCall, PausedAction, Requests } from '../../core/seams/requests.ts';
+import type { ExploreContext } from '../context.ts';
+import { explore } from '../explore.ts';
+import { api1, MemoryCluster, type Query } from './cluster.fixture.ts';
+
+export interface MemoryService {
+  /** Each action is one request. `key` is the id of a wallet. */
+  readonly actions: Record<string, (query: Query, key: number) => Promise<number | void>>;
+  readonly idempotent?: readonly string[];
+  readonly onRestart?: () => void;
+}
+
+export async function exploreInMemory(
+  service: MemoryService,
+  settings: Partial<ExploreSettings> = {},
+  cluster = new MemoryCluster(),
+) {
+  const marks: { readonly f: keyof ExploreMarks; readonly value: unknown }[] = [];
+  const announced: string[] = [];
+  let restarts = 0;
+  const context: ExploreContext = {
+    settings: { preemptions: 1, ...settings },
+    clock: cluster.clock,
+    requests: requestsOf(service, cluster),
+    state: cluster.state,
+    scheduler: cluster.scheduler,
+    instances: [api1],
+    warmUp: [],
+    boundMs: 5000,
+    async restart() {
+      restarts += 1;
+      service.onRestart?.();
+    },
+    takeCrash: async () => undefined,
+    // The checker reads the marks from a file, so they take the same way through JSON here.
+    note: (f, value) => marks.push({ f, value: JSON.parse(JSON.stringify(value)) }),
+    onProgress() {},
+    onFinding: (_, summary) => announced.push(summary),
+    signal: cluster.interruption.signal,
+  };
+  await cluster.clock.until(explore(context));
+
+  const valuesOf = <Name extends keyof ExploreMarks>(name: Name) =>
+    marks.filter(({ f }) => f === name).map(({ value }) => value as ExploreMarks[Name]);
+  const entries = marks.map(({ f, value }) => ({
+    process: phaseProcess,
+    type: 'info' as const,
+    f,
+    value,
+  }));
+  const { verdict, summary, findings } = await checker.check(inputOf(entries), defaultBudget);
+  return {
+    verdict: describeVerdict(verdict),
+    summary,
+    types: findings.map(({ type }) => type),
+    /** The findings that the exploration reported while it ran. */
+    announced,
+    restarts,
+    trials: valuesOf('explore-trial'),
+    ended: valuesOf('explore-ended')[0]!,
+  };
+}
+
+function requestsOf({ actions, idempotent = [] }: MemoryService, cluster: MemoryCluster): Requests {
+  function begin({ action, node, key, id }: ActionCall): PausedAction {
+    let hasEnded = false;
+    const send = (timeoutMs: number, to = node) =>
+      cluster.serve(to, (query) => actions[action]!(query, Number(key)), timeoutMs);
+    const times = { index: id, callNs: 0, returnNs: 0 };
+    const ending = { outcome: 'ok', result: undefined, error: undefined } as const;
+    return {
+      get line() {
+        return hasEnded ? undefined : `POST /${action}`;
+      },
+      isRead: false,
+      send,
+      advance(timeoutMs) {
+        hasEnded = true;
+        return send(timeoutMs);
+      },
+      performed: () => ({ action, key, id, node, requests: [], ...times, ...ending }),
+    };
+  }
+  return {
+    actions: Object.keys(actions),
+    idempotent,
+    ignore: [],
+    key: (n) => n + 1,
+    ready: async () => {},
+    begin: async (call) => begin(call),
+    read: async (call, timeoutMs) => [await begin(call).send(timeoutMs)],
+    checkpoint: () => () => {},
+    logOut() {},
+    isSettled: undefined,
+    inspect: async () => ({}),
+  };
+}
