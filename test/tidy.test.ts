@@ -173,6 +173,11 @@ const banned: readonly {
     except: /\/env-bypass(\.test)?\.ts$|\/simulator\/nodejs\//,
   },
   {
+    what: "the host's clock or timers in an exploration: its tests run on a virtual clock",
+    pattern: /\bperformance\b|\b(hostClock|trueTimeNow)\b|\bset(Timeout|Interval|Immediate)\b/,
+    in: /^src\/(explore\/(?!state\/)|network\/scheduler\/)/,
+  },
+  {
     what: "a comparison of a runtime's name: use `traitsOf`",
     pattern: /\bruntime(\.name)? [!=]== '/,
     in: /^src\/(?!runtimes\/|core\/model\/runtime-traits)/,

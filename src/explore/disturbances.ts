@@ -31,7 +31,7 @@ export function commonStatements(runs: readonly Pick<Observation, 'statements'>[
   return runs.at(-1)!.statements.filter(({ id }) => idsByRun.every((ids) => ids.has(id)));
 }
 
-/** For each statement: its possible errors, a cut, and a lost reply where that differs from a cut. */
+/** For each statement: its possible errors, a cut, and a lost reply if it may commit. */
 export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
   return statements.flatMap((target): PlannedTrial[] => {
     const { kind } = statementAccess(target);
@@ -51,7 +51,7 @@ export function failuresOf(statements: readonly Statement[]): PlannedTrial[] {
   });
 }
 
-/** Otherwise, as for a plain read or inside a transaction, a lost reply ends like a cut. */
+/** If a statement commits nothing, losing its reply has the same effect as a cut. */
 function mayCommit(statement: Statement): boolean {
   const { kind, reads, transaction } = statementAccess(statement);
   const isFunctionCall = kind === 'read' && reads.length === 0 && statement.text.includes('(');

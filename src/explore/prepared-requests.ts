@@ -16,7 +16,7 @@ import { orGiveUp } from './seams.ts';
 import { awaitSettled } from './settle.ts';
 
 export interface Participants {
-  /** By actor: an action that is paused before its request. A duplicate is the same action twice. */
+  /** By actor: an action, paused before its request. A duplicate is the same action twice. */
   readonly actors: readonly { readonly action: PausedAction; readonly node: NodeId }[];
   /** The finished actions whose effects are in the databases. `once` and invariants need them. */
   readonly earlier: readonly PerformedAction[];

@@ -13,10 +13,10 @@ import { openScheduler } from '../scheduler/scheduler.ts';
 import type { Scheduler, State } from '../seams.ts';
 import { MemoryDatabase, parseReply, queryMessage, startupMessage } from './database.fixture.ts';
 
-/** Sends a statement, and resolves to the value that it selects. Rejects for an error or a reset. */
+/** Sends a statement, and resolves to the selected value. Rejects for an error or a reset. */
 export type Query = (sql: string) => Promise<number>;
 
-/** The service's code for one request. It gets a connection of its own, and returns a status. */
+/** The service's code for one request. It gets a new connection, and may return a status. */
 export type Handler = (query: Query) => Promise<number | void>;
 
 export const api1 = 'api-1' as NodeId;

@@ -133,7 +133,7 @@ export function createRelay(): RelayApi & Disposable {
   };
 }
 
-/** The listen backlog equals Toxiproxy's, so that the relay does not limit a burst of connections. */
+/** The listen backlog equals Toxiproxy's, so the relay does not limit bursts of connections. */
 const listening = { exclusive: true, backlog: 4096 };
 const socketOptions = { allowHalfOpen: true, noDelay: true };
 

@@ -2,8 +2,8 @@
  * Forwards one connection through the relay, between its sender (the side that connected) and its
  * receiver.
  *
- * Data passes the tap, which reads it and may inject an error or lose a reply, then the scheduler of
- * an exploration, and then its direction's lane, which may delay it. If the host at one end
+ * Data passes the tap, which reads it and may inject an error or lose a reply, then the scheduler
+ * of an exploration, and then its direction's lane, which may delay it. If the host at one end
  * vanishes, the connection becomes half open: data is dropped, and the other end sees no close.
  * dsp's probes of the link are exempt from the tap's faults, the scheduler and the delays.
  */
@@ -222,8 +222,8 @@ export class RelayedConnection {
   }
 
   /**
-   * Creates one direction of the connection. `pass` writes data, possibly after a delay. `next` runs
-   * an action in order with the data, so that nothing overtakes a delayed chunk, not even a close.
+   * Creates one direction of the connection. `pass` writes data, possibly after a delay. `next`
+   * runs an action in order with the data, so that not even a close overtakes a delayed chunk.
    */
   #lane(from: Socket, to: Socket, pair: HostPair) {
     let queued: (() => void)[] | undefined;

@@ -209,7 +209,8 @@ export class ScheduledExecution {
   }
 
   #drain(queue: HeldChunk[], isReply: boolean): void {
-    while (queue.length > 0 && (this.race?.admit(queue[0]!, isReply) ?? true)) {
+    while (queue.length > 0) {
+      if (this.race && !this.race.admit(queue[0]!, isReply)) return;
       const { statements, release } = queue.shift()!;
       for (const each of statements) {
         each.isDelivered = true;
