@@ -4,6 +4,7 @@
  * after a user, and unescaped passwords.
  */
 import type { OutsideAddress } from '../model/outside.ts';
+import { restorableProtocols } from '../protocols/registry.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -14,11 +15,14 @@ export interface DatabaseAddress {
   readonly usualPort: number;
 }
 
-/** The words for each product in URL schemes and variable names, by its default port. */
+/**
+ * The words for each product in URL schemes and variable names, by its default port. The protocol
+ * registry adds the schemes of the servers that dsp can restore.
+ */
 const products: Readonly<Record<number, string>> = {
-  5432: 'postgres postgresql postgis pgsql psql pg pgbouncer',
-  3306: 'mysql mysql2 mariadb trilogy',
-  6379: 'redis rediss valkey valkeys',
+  5432: 'postgis pgsql psql pg pgbouncer',
+  3306: 'mysql2 trilogy',
+  6379: 'rediss valkeys',
   27_017: 'mongo mongodb',
   5672: 'amqp amqps pyamqp rabbit rabbitmq',
   9092: 'kafka',
@@ -38,13 +42,18 @@ const products: Readonly<Record<number, string>> = {
   0: 'db database datasource sql broker ecto',
 };
 
-const portsByWord = new Map(
-  Object.entries(products).flatMap(([port, words]) =>
+const portsByWord = new Map([
+  ...restorableProtocols.flatMap(({ urlSchemes, state }) =>
+    urlSchemes.map((scheme) => [scheme, state.defaultPort] as const),
+  ),
+  ...Object.entries(products).flatMap(([port, words]) =>
     words.split(' ').map((word) => [word, Number(port)] as const),
   ),
-);
+]);
 
-export const isDatabasePort = (port: number): boolean => port !== 0 && port in products;
+const databasePorts = new Set(portsByWord.values());
+
+export const isDatabasePort = (port: number): boolean => port !== 0 && databasePorts.has(port);
 
 /** The default port of the product in a scheme or a variable's name; undefined if it names none. */
 export function productIn(name: string): number | undefined {
