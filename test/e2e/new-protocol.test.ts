@@ -10,16 +10,17 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ExploreMarks } from '../../src/core/model/explore.ts';
+import type { ExploreMarks, Observation } from '../../src/core/model/explore.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const sources = ['bin', 'src', 'nodes', 'checkers', 'workloads', 'nemeses', 'dist/report'];
+const sources = ['bin', 'src', 'nodes', 'checkers', 'workloads', 'nemeses'];
+const templates = ['dist/report', 'dist/overview'];
 const settings = ['package.json', 'tsconfig.json', 'tsconfig.build.json'];
 let copy: string;
 
 beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), 'dsp-new-protocol-'));
-  for (const path of [...sources, ...settings])
+  for (const path of [...sources, ...templates, ...settings])
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   cpSync(join(root, 'test/fixtures/new-protocol'), copy, { recursive: true });
@@ -45,18 +46,25 @@ const recordsOf = <T>(file: string): T[] =>
     .split('\n')
     .map((line) => JSON.parse(line) as T);
 
-type Trial = ExploreMarks['explore-trial'];
-
-const trials = (): Trial[] =>
-  recordsOf<{ f: string; value: Trial }>('history.jsonl')
-    .filter(({ f }) => f === 'explore-trial')
+const marksOf = <Name extends keyof ExploreMarks>(name: Name): ExploreMarks[Name][] =>
+  recordsOf<{ f: string; value: ExploreMarks[Name] }>('history.jsonl')
+    .filter(({ f }) => f === name)
     .map(({ value }) => value);
 
-/** The counter before and after a trial. */
-const counts = ({ observed }: Trial): string =>
-  observed.rows
-    .map(({ before, after }) => [before?.['value'], after?.['value']].join(' → '))
-    .join();
+/** The counter before and after an execution. */
+const countsOf = ({ rows }: Observation): [number, number] => [
+  Number(rows[0]!.before!['value']),
+  Number(rows[0]!.after!['value']),
+];
+
+/** Checks that all serial executions counted twice from one value, and returns that value. */
+function expectRestoredCount(): number {
+  const serial = marksOf('explore-subject').flatMap(({ references }) => references.serial.flat());
+  expect(serial.length).toBeGreaterThan(1);
+  const [start] = countsOf(serial[0]!);
+  for (const each of serial) expect(countsOf(each)).toEqual([start, start + 2]);
+  return start;
+}
 
 describe('a protocol that is a folder and a line of the registry', () => {
   test('compiles', async () => {
@@ -81,19 +89,21 @@ describe('a protocol that is a folder and a line of the registry', () => {
   test('lets explore find a lost update, with the counter restored for each trial', async () => {
     const { exitCode, all } = await dsp('explore', '--only', 'racy+racy');
     expect(exitCode, all).toBe(1);
-    const confirmed = trials().find(({ isRepetition }) => isRepetition)!;
-    expect(confirmed.observed.statements.map(({ text }) => text)).toEqual([
+    expect(all).toContain('one update of counters.value was lost');
+    const start = expectRestoredCount();
+    const { observed } = marksOf('explore-trial').find(({ isRepetition }) => isRepetition)!;
+    expect(observed.statements.map(({ text }) => text)).toEqual([
       'RECALL visits',
       'RECALL visits',
-      'RETAIN visits 1',
-      'RETAIN visits 1',
+      `RETAIN visits ${start + 1}`,
+      `RETAIN visits ${start + 1}`,
     ]);
-    expect(counts(confirmed)).toBe('0 → 1');
+    expect(countsOf(observed)).toEqual([start, start + 1]);
   });
 
   test('lets explore pass an atomic increment', async () => {
     const { exitCode, all } = await dsp('explore', '--only', 'atomic+atomic');
     expect(exitCode, all).toBe(0);
-    expect(new Set(trials().map(counts))).toEqual(new Set(['0 → 2']));
+    expectRestoredCount();
   });
 });

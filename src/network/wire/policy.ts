@@ -40,7 +40,8 @@ export type ReplyDecision = { readonly kind: 'lose' };
 
 export interface ErrorDecision {
   readonly by: ErrorFamily | 'explore';
-  readonly code: ErrorCode | 'reset';
+  /** The protocol's error, or `reset` to reset the connection. */
+  readonly code: ErrorCode;
   /** Whether the HTTP server processes the request before its response is replaced. */
   readonly isAfter: boolean;
   /** Called when the error is sent. A request may fail by itself first, or get no reply. */

@@ -32,7 +32,7 @@ export interface TapOptions {
   /** Unique in the run. */
   readonly connection: number;
   /** Detected if absent. With `none`, nothing is read. */
-  readonly protocol?: ProtocolName | 'none' | undefined;
+  readonly protocol?: ProtocolName | undefined;
   readonly policies: readonly Policy[];
   readonly nowNs: () => number;
   readonly reset: () => void;
