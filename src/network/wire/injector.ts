@@ -38,7 +38,7 @@ export class Injector implements ErrorInjector {
     );
   }
 
-  began(request: OpenExchange): void {
+  onRequest(request: OpenExchange): void {
     if (this.#request === undefined) {
       this.#errors = protocolNamed(request.exchange.protocol!).errors;
       this.#conflicts = this.#errors?.trackConflicts?.();

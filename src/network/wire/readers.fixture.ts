@@ -8,7 +8,7 @@ export type Turn = readonly [client: string, server: string];
 /** Adds each request as `text [parameters] → result (transaction)`, with `!` before an error. */
 export const readerInto = (lines: string[], offsets: number[] = []): Reader =>
   readerFor({
-    began({ text, parameters, action }, endOffset) {
+    onRequest({ text, parameters, action }, endOffset) {
       const values = parameters.length > 0 ? ` [${parameters.join(', ')}]` : '';
       const at = lines.push(`${action === undefined ? '' : `#${action} `}${text}${values}`) - 1;
       offsets.push(endOffset);

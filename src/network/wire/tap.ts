@@ -96,7 +96,7 @@ export class Tap {
     const listener: Listener = {
       injector: this.#injector,
       identifiesCalls: options.identifiesCalls,
-      began: (sent, endOffset, identity) => this.#began(sent, endOffset, identity),
+      onRequest: (sent, endOffset, identity) => this.#began(sent, endOffset, identity),
       identified: (session) => (this.session = session),
       login: () => (this.#preamble = () => 'login'),
       prepared: (sql) => {
@@ -260,7 +260,7 @@ export class Tap {
     request.identity = identity;
     this.#lastRequest = request;
     this.#chunkRequests.push(request);
-    this.#injector.began(request);
+    this.#injector.onRequest(request);
     return (parsed) => {
       const injected = exchange.injectedBy && exchange.result;
       const result = injected ? { ...parsed, text: injected, isError: true } : parsed;

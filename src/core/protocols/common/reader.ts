@@ -25,7 +25,7 @@ export interface Listener {
    * Reports a request that ends at `endOffset` in the client's bytes. The reader calls the returned
    * function with the result.
    */
-  began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void;
+  onRequest(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void;
   /** Reports that reading has stopped. No call follows, not even for pending results. */
   unreadable?(reason: UnreadReason): void;
   /** Reports the server's id for this connection. */

@@ -74,7 +74,7 @@ export class HttpReader implements ProtocolReader {
       ? Number(id)
       : actionOfTraceparent(headerOf(head, 'traceparent'));
     const sent = { text, parameters: body ? [body] : [], ...(action !== undefined && { action }) };
-    const finish = this.#listener.began(sent, offset, hasher?.finish());
+    const finish = this.#listener.onRequest(sent, offset, hasher?.finish());
     const pending: Pending = { method, finish };
     this.#pending.push(pending);
     const { injector } = this.#listener;

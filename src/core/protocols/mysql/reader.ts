@@ -201,7 +201,10 @@ export class MysqlReader implements ProtocolReader {
     isBinary: boolean,
     inject?: () => Injection | undefined,
   ): Reply {
-    const finish = this.#listener.began({ text: statement.sql, parameters }, this.#client.offset);
+    const finish = this.#listener.onRequest(
+      { text: statement.sql, parameters },
+      this.#client.offset,
+    );
     return this.#result(this.#session.result(statement, isBinary), finish, inject?.());
   }
 

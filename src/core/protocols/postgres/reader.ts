@@ -170,7 +170,7 @@ export class PostgresReader implements ProtocolReader {
 
   #run(portal: Portal, endsWithReady: boolean): void {
     const { sql: text, statement, parameters } = portal;
-    const finish = this.#listener.began({ text, parameters }, this.#client.offset);
+    const finish = this.#listener.onRequest({ text, parameters }, this.#client.offset);
     this.#running += 1;
     this.#pending.push({
       statement,

@@ -70,7 +70,7 @@ export class RedisReader implements ProtocolReader {
     const text = (words === undefined ? items : items.slice(0, words)).join(' ');
     if (name === 'CLIENT' && /^CLIENT REPLY (?:OFF|SKIP)/i.test(text))
       throw new Unreadable('requests without replies');
-    const finish = this.#listener.began({ text, parameters }, this.#client.offset);
+    const finish = this.#listener.onRequest({ text, parameters }, this.#client.offset);
     const { injector } = this.#listener;
     const injection = injector?.decide(start);
     if (injection) injector!.requests.replace(start, this.#commandEnd, redisSubstitute);
