@@ -54,7 +54,7 @@ export class Activity implements TapObserver {
     totals.durable = (totals.durable ?? 0) + requests.filter(isDurable).length;
   }
 
-  answered(tap: Tap, request: OpenExchange, result: Result): void {
+  replied(tap: Tap, request: OpenExchange, result: Result): void {
     const session = this.#sessionOf(tap);
     const { protocol, text } = request.exchange;
     if (!result.isError) updateSubscriptions(session.subscriptions, request.exchange);

@@ -44,7 +44,7 @@ export interface TapOptions {
 
 export interface TapObserver {
   delivered(tap: Tap, chunk: Chunk): void;
-  answered(tap: Tap, request: OpenExchange, result: Result): void;
+  replied(tap: Tap, request: OpenExchange, result: Result): void;
 }
 
 /** One piece of a sender's data, which is held or delivered as a whole. */
@@ -271,7 +271,7 @@ export class Tap {
       // Only the server knows of a transaction that began without `BEGIN`, as JDBC's do on MySQL.
       if (result.transaction !== undefined && request === this.#lastRequest)
         this.#updateTransaction(result.transaction);
-      this.observer?.answered(this, request, result);
+      this.observer?.replied(this, request, result);
       if (this.open.delete(request)) ended?.(request, result);
     };
   }
