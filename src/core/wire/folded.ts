@@ -98,7 +98,7 @@ function foldAliases(pieces: readonly Piece[], uses: readonly TableUse[]): void 
   const mainTable = main.length === 1 ? main[0] : undefined;
   const qualifiers = new Map<string, string>();
   for (const use of uses) {
-    const { name, alias = name, start, at, end } = use;
+    const { name, alias = name, start, nameIndex: at, end } = use;
     replace(pieces.slice(start, at));
     // A self-join needs its aliases, and a short alias is easier to read than the table's name.
     const isAmbiguous = byName.get(name)!.length > 1 || byAlias.get(alias)!.length > 1;

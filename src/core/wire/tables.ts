@@ -9,7 +9,7 @@ export interface TableUse {
   /** The token index of the schema, or of the name if there is no schema. */
   readonly start: number;
   /** The token index of the name. */
-  readonly at: number;
+  readonly nameIndex: number;
   /** The token index after the name and its alias. */
   readonly end: number;
 }
@@ -77,7 +77,7 @@ function tableAt(tokens: readonly Token[], from: number, clause: string): TableU
     alias,
     clause,
     start,
-    at: nameIndex,
+    nameIndex,
     end: (alias ? next : nameIndex) + 1,
   };
 }

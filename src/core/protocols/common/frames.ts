@@ -73,27 +73,27 @@ export class Frames {
 export class Fields {
   readonly bytes: Buffer;
   /** The position of the next field in `bytes`. */
-  at: number;
+  position: number;
   /** The end of the part of the message that was kept. */
   readonly end: number;
   readonly isCut: boolean;
 
   constructor(bytes: Buffer, start: number, size: number) {
     this.bytes = bytes;
-    this.at = start;
+    this.position = start;
     this.end = start + Math.min(size, keptBytesMax);
     this.isCut = size > keptBytesMax;
   }
 
   /** Whether the next `length` bytes reach into the part of a long message that was skipped. */
   lacks(length: number): boolean {
-    return this.isCut && this.at + length > this.end;
+    return this.isCut && this.position + length > this.end;
   }
 
   /** Moves past a field, and returns where it starts. */
   skip(length: number): number {
-    if (length < 0 || (this.at + length > this.end && !this.isCut)) throw new Unreadable();
-    return (this.at += length) - length;
+    if (length < 0 || (this.position + length > this.end && !this.isCut)) throw new Unreadable();
+    return (this.position += length) - length;
   }
 
   byte(): number {
@@ -102,7 +102,7 @@ export class Fields {
 
   /** Reads a string that ends with a zero byte. */
   string(): string {
-    const { bytes, at } = this;
+    const { bytes, position: at } = this;
     const end = bytes[at] === 0 ? at : bytes.indexOf(0, at);
     if (this.isCut && (end === -1 || end >= this.end)) return this.rest();
     if (end === -1) throw new Unreadable();
@@ -111,8 +111,8 @@ export class Fields {
   }
 
   rest(): string {
-    const text = this.bytes.toString('utf8', this.at, this.end);
-    this.at = this.end;
+    const text = this.bytes.toString('utf8', this.position, this.end);
+    this.position = this.end;
     return this.isCut ? startOf(text, text.length - 1) : text;
   }
 }

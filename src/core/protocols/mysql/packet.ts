@@ -49,7 +49,7 @@ export function packets(handle: (packet: Packet) => void): Frames {
 export class Packet extends Fields {
   readonly sequence = this.bytes[this.skip(4) + 3]!;
   /** The payload's first byte, which shows the packet's type. */
-  readonly mark = this.at < this.end ? this.bytes[this.at] : undefined;
+  readonly mark = this.position < this.end ? this.bytes[this.position] : undefined;
   readonly isError = this.mark === 0xff;
   /** A row that begins with a value of 16 MB starts with the same byte as EOF, but is truncated. */
   readonly endsRows = this.isError || (this.mark === 0xfe && !this.isCut);
@@ -83,7 +83,7 @@ export class Packet extends Fields {
     // Skip the catalogue, the schema, the table's alias and its name.
     for (let i = 0; i < 4; i++) this.skip(this.count());
     const { bytes, end } = this;
-    const name = columnName(bytes.toString('utf8', this.skip(this.count()), this.at));
+    const name = columnName(bytes.toString('utf8', this.skip(this.count()), this.position));
     return { name, code: bytes[end - 6]!, isUnsigned: (bytes[end - 5]! & 0x20) !== 0 };
   }
 
@@ -118,7 +118,7 @@ export class Packet extends Fields {
     if (code !== types.timestamp && (code < types.date || code > types.datetime))
       return this.textValue(code);
     // Trailing parts that are zero are not sent.
-    return `'${temporalText(code, Buffer.concat([bytes.subarray(this.skip(this.byte()), this.at)], 12))}'`;
+    return `'${temporalText(code, Buffer.concat([bytes.subarray(this.skip(this.byte()), this.position)], 12))}'`;
   }
 }
 

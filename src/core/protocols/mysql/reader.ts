@@ -102,8 +102,8 @@ export class MysqlReader implements ProtocolReader {
     // MariaDB reports the progress of a long statement in error packets.
     if (
       packet.isError &&
-      packet.end - packet.at > 2 &&
-      packet.bytes.readUInt16LE(packet.at + 1) === progressCode
+      packet.end - packet.position > 2 &&
+      packet.bytes.readUInt16LE(packet.position + 1) === progressCode
     )
       return;
     const reply = this.#replies.first;
@@ -113,7 +113,7 @@ export class MysqlReader implements ProtocolReader {
 
   /** Reads the command at once, so that the pending reply does not keep the packet in memory. */
   #command(packet: Packet): Reply | undefined {
-    const packetAt = packet.at - 4;
+    const packetAt = packet.position - 4;
     const command = packet.byte();
     switch (command) {
       case commands.query:
@@ -187,9 +187,9 @@ export class MysqlReader implements ProtocolReader {
   #values(owner: Pick<Prepared, 'types' | 'streamed'>, count: number, packet: Packet): string[] {
     if (count === 0) return [];
     const isNull = packet.nulls(count, 0);
-    const flagAt = packet.at;
+    const flagAt = packet.position;
     if (packet.byte() === 1) owner.types = packet.types(count, this.#session.has('attributes'));
-    this.#typesRange = [flagAt, packet.at];
+    this.#typesRange = [flagAt, packet.position];
     return owner.types.map((type, i) =>
       owner.streamed?.has(i) ? skipped : isNull(i) ? 'NULL' : packet.binaryValue(type),
     );

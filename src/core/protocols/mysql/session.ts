@@ -127,8 +127,8 @@ export class Session {
     const { columns } = statement;
     if (!this.has('noEof')) {
       const eof = yield;
-      if (!eof.endsRows || eof.end - eof.at < 5) throw new Unreadable();
-      if (eof.isError || eof.bytes[eof.at + 3]! & status.cursor) return eof;
+      if (!eof.endsRows || eof.end - eof.position < 5) throw new Unreadable();
+      if (eof.isError || eof.bytes[eof.position + 3]! & status.cursor) return eof;
     }
     for (;;) {
       const row = yield;

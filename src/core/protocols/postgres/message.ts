@@ -55,7 +55,8 @@ export class Message extends Fields {
     if (size < 0) return 'NULL';
     const isWhole = !this.lacks(size);
     const start = this.skip(size);
-    if (format === 1 && isWhole) return binaryLiteral(type, this.bytes.subarray(start, this.at));
+    if (format === 1 && isWhole)
+      return binaryLiteral(type, this.bytes.subarray(start, this.position));
     const literal = literalOf(this.bytes, start, size);
     const isBool = type === boolType && /^'(?:t|true|f|false)'$/i.test(literal);
     return isBool ? String(/t/i.test(literal)) : literal;
