@@ -56,7 +56,7 @@ export function attribute(
 }
 
 function assign(transaction: Transaction, span: Span, isGuess: boolean): void {
-  span.own.push(transaction);
+  span.transactions.push(transaction);
   const action = span.action?.id ?? span.request?.action;
   if (action === undefined) return;
   for (const each of transaction) Object.assign(each, { action }, isGuess && { isGuess });
@@ -85,14 +85,14 @@ function spansOf(all: readonly Statement[], performed: readonly PerformedAction[
       endedNs: toNs = (action?.returnNs ?? fromNs) + lingerNs,
     } = request;
     const values = [...valuesOf(request).sent, ...valuesOf(request).returned];
-    return { action, node, fromNs, toNs, request, values, own: [] };
+    return { action, node, fromNs, toNs, request, values, transactions: [] };
   });
   const ofHistory = performed
     .filter(({ id }) => !logged.has(id))
     .map((action): Span => {
       const { node, callNs: fromNs, returnNs: toNs, key } = action;
       const values = wordsIn([key, ...action.requests].join(' '));
-      return { action, node, fromNs, toNs, request: undefined, values, own: [] };
+      return { action, node, fromNs, toNs, request: undefined, values, transactions: [] };
     });
   return [...ofRequests, ...ofHistory].toSorted((a, b) => a.fromNs - b.fromNs);
 }

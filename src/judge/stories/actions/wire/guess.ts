@@ -22,7 +22,7 @@ export interface Span {
   /** The words of the request and of its response. */
   readonly values: readonly Cell[];
   /** The transactions that have been attributed to the request so far. */
-  readonly own: Transaction[];
+  readonly transactions: Transaction[];
 }
 
 export type Transaction = readonly Statement[];
@@ -118,7 +118,7 @@ function likeliest(
     : undefined;
   const scoreOf = (span: Span): number => {
     const { action, request, toNs, values } = span;
-    const earlier = span.own.slice(-recentMax);
+    const earlier = span.transactions.slice(-recentMax);
     const sharedValues = new Set(values.map(([, value]) => value)).intersection(sent).size;
     const copied = copiesOf(transaction, span).filter((each) => copies.has(each)).length;
     // Counts values that only this action has seen, such as a session id or an order's code.
