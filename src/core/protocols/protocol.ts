@@ -5,7 +5,7 @@
 import type { ProtocolName, Sent } from '../wire/exchange.ts';
 import type { Access } from '../wire/sql-access.ts';
 import type { Dialect } from '../wire/tokens.ts';
-import type { Listener, ProtocolReader } from './common/reader.ts';
+import type { ReaderListener, ProtocolReader } from './common/reader.ts';
 import type { Redactable, Redacted } from './common/redaction.ts';
 import type { StateDriver } from './common/store.ts';
 
@@ -31,7 +31,7 @@ export interface Protocol {
    */
   detect(opening: Buffer, isClient: boolean): boolean;
   /** Creates the reader for one connection. */
-  createReader(listener: Listener): ProtocolReader;
+  createReader(listener: ReaderListener): ProtocolReader;
   /** Whether `detect` also matches other protocols, so that only a session id confirms it. */
   readonly isConfirmedBySession?: boolean;
 
@@ -66,7 +66,7 @@ export interface Protocol {
 }
 
 /** The code of an error as the server reports it: `40001`, `READONLY` or `503`. */
-export type ErrorCode = string;
+export type ServerErrorCode = string;
 
 /** A request, with the facts that decide which errors a real server could return for it. */
 export interface ClassifiedRequest {
@@ -82,7 +82,7 @@ export interface ClassifiedRequest {
  */
 export interface ProtocolErrors {
   /** Builds the server's error reply. Drivers match some messages, so those do not mention dsp. */
-  encode(code: ErrorCode, request: string): ErrorReply;
+  encode(code: ServerErrorCode, request: string): ErrorReply;
   /** The errors that need no concurrent transaction. `500 after` lets the server do the work. */
   outagesOf(request: ClassifiedRequest): string[];
   /** Creates the tracker for one connection. */
@@ -90,7 +90,7 @@ export interface ProtocolErrors {
   /** Whether an error, given as its code or its text, rolls back the whole transaction. */
   rollsBack?(error: string): boolean;
   /** The error with which a replica would refuse the request, if any. */
-  readonly readOnlyErrorOf?: (request: ClassifiedRequest) => ErrorCode | undefined;
+  readonly readOnlyErrorOf?: (request: ClassifiedRequest) => ServerErrorCode | undefined;
   /** Whether a request asks if the server is a replica, as a pool's health check may. */
   readonly asksForRole?: (text: string) => boolean;
 }
@@ -106,7 +106,7 @@ export interface ConflictTracker {
   /** Must be called for every request, before `conflictsOf`. */
   follow(request: ClassifiedRequest): void;
   /** The errors that a concurrent transaction could cause for the request. */
-  conflictsOf(request: ClassifiedRequest): ErrorCode[];
+  conflictsOf(request: ClassifiedRequest): ServerErrorCode[];
 }
 
 export interface ProtocolState {

@@ -3,7 +3,7 @@
  * failure that a trial has planned.
  */
 import type { Failure, Statement } from '../../core/model/explore.ts';
-import type { ErrorCode } from '../../core/protocols/protocol.ts';
+import type { ServerErrorCode } from '../../core/protocols/protocol.ts';
 import { isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
 import type { ErrorDecision, OpenExchange } from '../wire/policy.ts';
 import type { ScheduledChannel, TrackedStatement } from './channel.ts';
@@ -35,7 +35,7 @@ export class ArmedFailure {
   /** Returns the error to inject if this statement is the target of an `error` failure. */
   errorFor(statement: TrackedStatement): ErrorDecision | undefined {
     if (this.failure.kind !== 'error' || !this.#acquireTarget([statement])) return undefined;
-    const [code, moment] = this.failure.error!.split(' ') as [ErrorCode, string?];
+    const [code, moment] = this.failure.error!.split(' ') as [ServerErrorCode, string?];
     return { by: 'explore', code, isAfter: moment === 'after', injected: () => this.#markFired() };
   }
 

@@ -17,7 +17,7 @@ import {
 } from './consumers.ts';
 import { isDurable } from './dropper.ts';
 import type { OpenExchange } from './policy.ts';
-import type { Result } from '../../core/protocols/common/reader.ts';
+import type { WireResult } from '../../core/protocols/common/reader.ts';
 import type { Chunk, Tap, TapObserver } from './tap.ts';
 
 interface LinkTotals extends Link {
@@ -54,7 +54,7 @@ export class Activity implements TapObserver {
     totals.durable = (totals.durable ?? 0) + requests.filter(isDurable).length;
   }
 
-  replied(tap: Tap, request: OpenExchange, result: Result): void {
+  replied(tap: Tap, request: OpenExchange, result: WireResult): void {
     const session = this.#sessionOf(tap);
     const { protocol, text } = request.exchange;
     if (!result.isError) updateSubscriptions(session.subscriptions, request.exchange);
@@ -127,7 +127,7 @@ const initialCounts = { replies: 0, emptyReplies: 0, isListening: false };
 function countPoll(
   { polls }: LinkTotals,
   { exchange, access }: OpenExchange,
-  result: Result,
+  result: WireResult,
 ): void {
   if (access.kind !== 'read' && access.kind !== 'write') return;
   const shape = shapeOf(exchange);

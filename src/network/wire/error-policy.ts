@@ -1,6 +1,6 @@
 /** The policy of `error-reply` and `failover`: decides which requests fail, and counts them. */
 import { type Link, linkName } from '../../core/model/ids.ts';
-import type { ErrorCode } from '../../core/protocols/protocol.ts';
+import type { ServerErrorCode } from '../../core/protocols/protocol.ts';
 import { isServiceCall, protocolNamed } from '../../core/protocols/registry.ts';
 import {
   type ErrorFamily,
@@ -49,7 +49,7 @@ export function errorPolicy(world: ErrorWorld): { policy: Policy; errors: Errors
         .map((moment) => decide('error-reply', `${status}`, moment === 'after')),
     );
 
-  function error(link: Link, request: OpenExchange, conflicts: () => readonly ErrorCode[]) {
+  function error(link: Link, request: OpenExchange, conflicts: () => readonly ServerErrorCode[]) {
     const { protocol, connection, text } = request.exchange;
     if (!isServiceCall(protocol) && isDemoted(link, connection)) {
       // Asked for its role, the real server would claim to be the primary. So that connection is

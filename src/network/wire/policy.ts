@@ -5,7 +5,7 @@
 import type { Writable } from '../../core/data/writable.ts';
 import type { Link } from '../../core/model/ids.ts';
 import type { CallIdentity } from '../../core/protocols/common/reader.ts';
-import type { ErrorCode } from '../../core/protocols/protocol.ts';
+import type { ServerErrorCode } from '../../core/protocols/protocol.ts';
 import type { ErrorFamily } from '../../core/seams/errors.ts';
 import type { Access } from '../../core/wire/access.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
@@ -41,7 +41,7 @@ export type ReplyDecision = { readonly kind: 'lose' };
 export interface ErrorDecision {
   readonly by: ErrorFamily | 'explore';
   /** The protocol's error, or `reset` to reset the connection. */
-  readonly code: ErrorCode;
+  readonly code: ServerErrorCode;
   /** Whether the HTTP server processes the request before its response is replaced. */
   readonly isAfter: boolean;
   /** Called when the error is sent. A request may fail by itself first, or get no reply. */
@@ -60,6 +60,6 @@ export interface Policy {
   error?(
     link: Link,
     request: OpenExchange,
-    conflicts: () => readonly ErrorCode[],
+    conflicts: () => readonly ServerErrorCode[],
   ): ErrorDecision | undefined;
 }

@@ -2,13 +2,13 @@
 import { protocolNamed, protocols } from '../../core/protocols/registry.ts';
 import type { ProtocolName } from '../../core/wire/exchange.ts';
 import {
-  type Listener,
+  type ReaderListener,
   type ProtocolReader,
   type Reader,
   Unreadable,
 } from '../../core/protocols/common/reader.ts';
 
-export const readerFor = (listener: Listener, protocol?: ProtocolName): Reader =>
+export const readerFor = (listener: ReaderListener, protocol?: ProtocolName): Reader =>
   new ConnectionReader(listener, protocol);
 
 /** The length of the shortest first message, `PING\r\n`. */
@@ -16,12 +16,12 @@ const openingBytes = 6;
 
 class ConnectionReader implements Reader {
   protocol: ProtocolName | undefined;
-  readonly #listener: Listener;
+  readonly #listener: ReaderListener;
   #reader: ProtocolReader | undefined;
   #opening = Buffer.alloc(0);
   #hasStopped = false;
 
-  constructor(listener: Listener, protocol: ProtocolName | undefined) {
+  constructor(listener: ReaderListener, protocol: ProtocolName | undefined) {
     this.#listener = listener;
     this.protocol = protocol;
   }

@@ -12,9 +12,9 @@
 import type { Link } from '../../core/model/ids.ts';
 import type {
   CallIdentity,
-  Listener,
+  ReaderListener,
   Reader,
-  Result,
+  WireResult,
   Sent,
 } from '../../core/protocols/common/reader.ts';
 import { isKeyValue, protocolNamed } from '../../core/protocols/registry.ts';
@@ -37,14 +37,14 @@ export interface TapOptions {
   readonly nowNs: () => number;
   readonly reset: () => void;
   /** Called once for each delivered request: with its result, or when none can come any more. */
-  readonly ended?: (request: OpenExchange, result?: Result) => void;
+  readonly ended?: (request: OpenExchange, result?: WireResult) => void;
   readonly unread?: (link: UnreadLink) => void;
   readonly identifiesCalls?: () => boolean;
 }
 
 export interface TapObserver {
   delivered(tap: Tap, chunk: Chunk): void;
-  replied(tap: Tap, request: OpenExchange, result: Result): void;
+  replied(tap: Tap, request: OpenExchange, result: WireResult): void;
 }
 
 /** One piece of a sender's data, which is held or delivered as a whole. */
@@ -93,7 +93,7 @@ export class Tap {
     this.#options = options;
     const { from, to } = options.link;
     this.#injector = new Injector(options.link, options.connection, options.policies);
-    const listener: Listener = {
+    const listener: ReaderListener = {
       injector: this.#injector,
       identifiesCalls: options.identifiesCalls,
       onRequest: (sent, endOffset, identity) => this.#began(sent, endOffset, identity),
@@ -243,7 +243,7 @@ export class Tap {
     this.#lastRequest = undefined;
   }
 
-  #began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void {
+  #began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: WireResult) => void {
     const { link, connection, ended } = this.#options;
     const protocol = this.#reader!.protocol!;
     const { from, to } = link;

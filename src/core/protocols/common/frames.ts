@@ -1,5 +1,5 @@
 /** Splits one direction of a connection into messages whose header gives their size. */
-import { startOf } from './literals.ts';
+import { truncateAtWord } from './literals.ts';
 import { Unreadable } from './reader.ts';
 
 /** The rest of a longer message is skipped, even if it has arrived in one chunk. */
@@ -70,7 +70,7 @@ export class Frames {
 }
 
 /** A cursor over one message. It makes no slices, which would cost more than all the reading. */
-export class Fields {
+export class FieldCursor {
   readonly bytes: Buffer;
   /** The position of the next field in `bytes`. */
   position: number;
@@ -113,6 +113,6 @@ export class Fields {
   rest(): string {
     const text = this.bytes.toString('utf8', this.position, this.end);
     this.position = this.end;
-    return this.isCut ? startOf(text, text.length - 1) : text;
+    return this.isCut ? truncateAtWord(text, text.length - 1) : text;
   }
 }

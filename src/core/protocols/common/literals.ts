@@ -12,11 +12,11 @@ export const valueBytesMax = 4 * valueCharsMax + 4;
 export function literalOf(bytes: Buffer, start = 0, size = bytes.length): string {
   const text = bytes.toString('utf8', start, start + Math.min(size, valueBytesMax));
   if (/^-?\d{1,40}(?:\.\d{1,40})?$/.test(text)) return text;
-  return isBinary(text, size > valueBytesMax) ? `(${size} bytes)` : quoted(text);
+  return isBinary(text, size > valueBytesMax) ? `(${size} bytes)` : stringLiteralOf(text);
 }
 
-export const quoted = (text: string): string =>
-  `'${startOf(text, valueCharsMax).replaceAll("'", "''")}'`;
+export const stringLiteralOf = (text: string): string =>
+  `'${truncateAtWord(text, valueCharsMax).replaceAll("'", "''")}'`;
 
 /** The last character of a truncated string is ignored, because the cut may have split it. */
 export const isBinary = (text: string, isCut: boolean): boolean =>
@@ -24,7 +24,7 @@ export const isBinary = (text: string, isCut: boolean): boolean =>
   /[\u0000-\u0008\u000e-\u001f\ufffd]/.test(isCut ? text.slice(0, -1) : text);
 
 /** Truncates between words, because redaction would not recognise part of a secret. */
-export function startOf(text: string, charsMax: number): string {
+export function truncateAtWord(text: string, charsMax: number): string {
   if (text.length <= charsMax) return text;
   let end = charsMax;
   while (end > 0 && /[\w+/%.-]/.test(text[end - 1]!)) end--;
@@ -32,7 +32,7 @@ export function startOf(text: string, charsMax: number): string {
 }
 
 /** Stands for a value in the part of a message that was skipped. */
-export const skipped = "'…'";
+export const skippedLiteral = "'…'";
 
 export const float32Text = (value: number): string => String(Number(value.toPrecision(7)));
 

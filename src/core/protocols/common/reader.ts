@@ -7,7 +7,7 @@ import type { ProtocolName, Sent } from '../../wire/exchange.ts';
 
 export type { Sent };
 
-export interface Result {
+export interface WireResult {
   readonly text: string;
   readonly isError?: boolean;
   /** After a deadlock, the session that the server names as the holder of the lock. */
@@ -17,7 +17,7 @@ export interface Result {
 }
 
 /** Receives what a reader finds. Values are not redacted yet, but credentials are never passed. */
-export interface Listener {
+export interface ReaderListener {
   readonly injector?: ErrorInjector;
   /** Whether to compute an `identity` for HTTP calls, which costs a hash of each body. */
   readonly identifiesCalls?: (() => boolean) | undefined;
@@ -25,7 +25,7 @@ export interface Listener {
    * Reports a request that ends at `endOffset` in the client's bytes. The reader calls the returned
    * function with the result.
    */
-  onRequest(sent: Sent, endOffset: number, identity?: CallIdentity): (result: Result) => void;
+  onRequest(sent: Sent, endOffset: number, identity?: CallIdentity): (result: WireResult) => void;
   /** Reports that reading has stopped. No call follows, not even for pending results. */
   unreadable?(reason: UnreadReason): void;
   /** Reports the server's id for this connection. */

@@ -10,7 +10,7 @@ const resultsMax = 20;
 export const columnName = (name: string): string => name.replaceAll(/[^\w?]/g, '_') || '_';
 
 /** Collects the results of one request, which may contain several statements. */
-export class Results {
+export class ResultSummary {
   /** The summary of the statements that have completed. */
   text = '';
   /** The number of rows of the current statement. */

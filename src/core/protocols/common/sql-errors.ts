@@ -5,9 +5,9 @@
 import { cachedSqlAccess } from '../../wire/sql-access.ts';
 import { splitTags } from '../../wire/tags.ts';
 import { type Dialect, keywords, sqlTokens } from '../../wire/tokens.ts';
-import type { ClassifiedRequest, ConflictTracker, ErrorCode } from '../protocol.ts';
+import type { ClassifiedRequest, ConflictTracker, ServerErrorCode } from '../protocol.ts';
 
-type ConflictRule = (request: ClassifiedRequest, session: SqlSession) => ErrorCode[];
+type ConflictRule = (request: ClassifiedRequest, session: SqlSession) => ServerErrorCode[];
 
 /** Tracks the isolation level that a connection sets. The server's default is not visible. */
 export class SqlSession implements ConflictTracker {
@@ -45,7 +45,7 @@ export class SqlSession implements ConflictTracker {
     }
   }
 
-  conflictsOf(request: ClassifiedRequest): ErrorCode[] {
+  conflictsOf(request: ClassifiedRequest): ServerErrorCode[] {
     return this.#isExempt ? [] : this.#rule(request, this);
   }
 }

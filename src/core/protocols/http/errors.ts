@@ -1,8 +1,8 @@
 /** The error responses that dsp injects into HTTP calls. */
 import { errorMarker } from '../common/error-marker.ts';
-import type { ErrorCode, ErrorReply, ProtocolErrors } from '../protocol.ts';
+import type { ServerErrorCode, ErrorReply, ProtocolErrors } from '../protocol.ts';
 
-const reasonPhrases: Readonly<Record<ErrorCode, string>> = {
+const reasonPhrases: Readonly<Record<ServerErrorCode, string>> = {
   '429': 'Too Many Requests',
   '500': 'Internal Server Error',
   '503': 'Service Unavailable',
@@ -10,7 +10,7 @@ const reasonPhrases: Readonly<Record<ErrorCode, string>> = {
 
 export const httpErrors: ProtocolErrors = { encode, outagesOf: () => ['503', '500 after'] };
 
-function encode(code: ErrorCode, request: string): ErrorReply {
+function encode(code: ServerErrorCode, request: string): ErrorReply {
   const message = reasonPhrases[code];
   const text = `${code} ${message}`;
   const body = JSON.stringify({ message, error: { message: errorMarker } });

@@ -3,13 +3,13 @@ import { HTTPParser, type OnHeadersCompleteParser } from 'http-parser-js';
 import { actionOfTraceparent } from '../../wire/tags.ts';
 import {
   type Injection,
-  type Listener,
+  type ReaderListener,
   type ProtocolReader,
-  type Result,
+  type WireResult,
   Unreadable,
 } from '../common/reader.ts';
 import { CallHasher } from './call-identity.ts';
-import { isBinary, startOf } from '../common/literals.ts';
+import { isBinary, truncateAtWord } from '../common/literals.ts';
 import { Queue } from '../common/queue.ts';
 
 type Head = Parameters<OnHeadersCompleteParser>[0];
@@ -19,12 +19,12 @@ const targetCharsMax = 1000;
 
 interface Pending {
   readonly method: string;
-  finish?: ((result: Result) => void) | undefined;
+  finish?: ((result: WireResult) => void) | undefined;
   injection?: Injection;
 }
 
 export class HttpReader implements ProtocolReader {
-  readonly #listener: Listener;
+  readonly #listener: ReaderListener;
   readonly #pending = new Queue<Pending>();
   readonly #client = new MessageParser('REQUEST', () => this.#request(true));
   readonly #server = new MessageParser(
@@ -37,7 +37,7 @@ export class HttpReader implements ProtocolReader {
     return HTTPParser.methods.some((method) => text.startsWith(`${method} `.slice(0, text.length)));
   }
 
-  constructor(listener: Listener) {
+  constructor(listener: ReaderListener) {
     this.#listener = listener;
     this.#client.isHashed = listener.identifiesCalls;
   }
@@ -68,7 +68,7 @@ export class HttpReader implements ProtocolReader {
     this.#client.head = this.#client.hasher = undefined;
     const method = HTTPParser.methods[head.method]!;
     // A request to a proxy names the whole URL, which may have a password.
-    const text = `${method} ${startOf(head.url.replace(/^\w+:\/\/[^/]*/, '') || '/', targetCharsMax)}`;
+    const text = `${method} ${truncateAtWord(head.url.replace(/^\w+:\/\/[^/]*/, '') || '/', targetCharsMax)}`;
     const id = headerOf(head, 'x-dsp-action');
     const action = /^\d{1,15}$/.test(id)
       ? Number(id)
@@ -183,7 +183,7 @@ class MessageParser {
     const text = this.#body.toString('utf8', 0, this.#bodyBytes);
     const isCut = this.#bodyBytes > bodyBytesMax;
     if (isBinary(text, isCut)) return `(${this.#bodyBytes} bytes)`;
-    return isCut ? startOf(text, text.length - 1) : text;
+    return isCut ? truncateAtWord(text, text.length - 1) : text;
   }
 
   add(bytes: Buffer): void {

@@ -7,21 +7,21 @@ import {
   rowAccessOf,
   SqlSession,
 } from '../common/sql-errors.ts';
-import type { ErrorCode, ErrorReply, ProtocolErrors } from '../protocol.ts';
+import type { ServerErrorCode, ErrorReply, ProtocolErrors } from '../protocol.ts';
 import { mysqlDialect } from './dialect.ts';
 
 const deadlock = '1213';
 const readOnly = '1290';
 const interrupted = '1317';
 
-const messages: Readonly<Record<ErrorCode, string>> = {
+const messages: Readonly<Record<ServerErrorCode, string>> = {
   [deadlock]: 'Deadlock found when trying to get lock; try restarting transaction',
   [readOnly]:
     'The MySQL server is running with the --read-only option so it cannot execute this statement',
   [interrupted]: 'Query execution was interrupted',
 };
 
-const sqlStates: Readonly<Record<ErrorCode, string>> = {
+const sqlStates: Readonly<Record<ServerErrorCode, string>> = {
   [deadlock]: '40001',
   [readOnly]: 'HY000',
   [interrupted]: '70100',
@@ -49,7 +49,7 @@ export function mysqlSubstitute(hasAttributes: boolean, rollsBack: boolean): Buf
 export const mysqlHeader = (length: number, sequence = 0): Buffer =>
   Buffer.from([length, length >> 8, length >> 16, sequence]);
 
-function encode(code: ErrorCode): ErrorReply {
+function encode(code: ServerErrorCode): ErrorReply {
   const bytes = packet(1, `\xFF\0\0#${sqlStates[code]}${messages[code]}`);
   bytes.writeUInt16LE(Number(code), 5);
   return { text: `${code}: ${messages[code]}`, bytes };

@@ -1,14 +1,14 @@
 /** Reads the fields of one MySQL packet, in their order. */
-import { Fields, Frames } from '../common/frames.ts';
+import { FieldCursor, Frames } from '../common/frames.ts';
 import {
   float32Text,
   literalOf,
   padded,
-  skipped,
+  skippedLiteral,
   timeText,
   valueBytesMax,
 } from '../common/literals.ts';
-import type { Result } from '../common/reader.ts';
+import type { WireResult } from '../common/reader.ts';
 import { columnName } from '../common/rows.ts';
 
 /** The size of a binary integer, by the code of its type. */
@@ -33,7 +33,7 @@ export interface ValueType {
   readonly isUnsigned: boolean;
 }
 
-export interface Column extends ValueType {
+export interface MysqlColumn extends ValueType {
   readonly name: string;
 }
 
@@ -46,7 +46,7 @@ export function packets(handle: (packet: Packet) => void): Frames {
   });
 }
 
-export class Packet extends Fields {
+export class Packet extends FieldCursor {
   readonly sequence = this.bytes[this.skip(4) + 3]!;
   /** The payload's first byte, which shows the packet's type. */
   readonly mark = this.position < this.end ? this.bytes[this.position] : undefined;
@@ -79,7 +79,7 @@ export class Packet extends Fields {
     });
   }
 
-  column(): Column {
+  column(): MysqlColumn {
     // Skip the catalogue, the schema, the table's alias and its name.
     for (let i = 0; i < 4; i++) this.skip(this.count());
     const { bytes, end } = this;
@@ -87,7 +87,7 @@ export class Packet extends Fields {
     return { name, code: bytes[end - 6]!, isUnsigned: (bytes[end - 5]! & 0x20) !== 0 };
   }
 
-  error(): Result {
+  error(): WireResult {
     this.skip(1);
     const code = this.integer(2);
     const text = `${code}: ${this.rest().replace(/^#\w{5}/, '')}`;
@@ -96,7 +96,7 @@ export class Packet extends Fields {
   }
 
   textValue(code?: number): string {
-    if (this.lacks(9 + valueBytesMax)) return skipped;
+    if (this.lacks(9 + valueBytesMax)) return skippedLiteral;
     const size = this.count();
     // Hibernate stores a boolean as BIT(1).
     if (code === types.bit && size === 1) return String(this.byte());
@@ -104,7 +104,7 @@ export class Packet extends Fields {
   }
 
   binaryValue(type: ValueType | undefined): string {
-    if (type === undefined || this.lacks(9 + valueBytesMax)) return skipped;
+    if (type === undefined || this.lacks(9 + valueBytesMax)) return skippedLiteral;
     const { code, isUnsigned } = type;
     const { bytes } = this;
     const size = integerBytes[code];

@@ -1,22 +1,22 @@
 /**
  * Reads statements and their results from the protocol of MySQL and MariaDB.
  *
- * The server replies in order. Each command adds a `Reply` generator to a queue, and the first one
+ * The server replies in order. Each command adds a `ReplyParser` generator to a queue, and the first one
  * consumes the server's packets until its reply is complete.
  */
 import { sqlTokens } from '../../wire/tokens.ts';
 import {
   type Injection,
-  type Listener,
+  type ReaderListener,
   type ProtocolReader,
-  type Result,
+  type WireResult,
   Unreadable,
 } from '../common/reader.ts';
 import { mysqlDialect } from './dialect.ts';
 import { mysqlHeader, mysqlSubstitute } from './errors.ts';
-import { skipped } from '../common/literals.ts';
+import { skippedLiteral } from '../common/literals.ts';
 import { type Packet, packets, type ValueType } from './packet.ts';
-import { type Reply, Session, type Statement } from './session.ts';
+import { type ReplyParser, MysqlSession, type MysqlStatement } from './session.ts';
 import { Queue } from '../common/queue.ts';
 import { parametersMax } from '../common/rows.ts';
 import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
@@ -38,7 +38,7 @@ const commands = {
 const lastPrepared = 0xff_ff_ff_ff;
 const progressCode = 0xff_ff;
 
-interface Prepared extends Statement {
+interface Prepared extends MysqlStatement {
   /** The number of parameters. */
   count?: number;
   /** The types of the parameters. A client sends them only when they change. */
@@ -50,18 +50,18 @@ interface Prepared extends Statement {
 }
 
 export class MysqlReader implements ProtocolReader {
-  readonly #listener: Listener;
+  readonly #listener: ReaderListener;
   readonly #client = packets((packet) => this.#request(packet));
   readonly #server = packets((packet) => this.#reply(packet));
-  readonly #session = new Session();
+  readonly #session = new MysqlSession();
   readonly #prepared = new StatementCache<number, Prepared>();
-  readonly #replies = new Queue<Reply>();
+  readonly #replies = new Queue<ReplyParser>();
   #hasGreeted = false;
   #hasAccepted = false;
   /** In the current packet, the position of the new-types flag and the end of the types. */
   #typesRange: readonly [number, number] | undefined;
 
-  constructor(listener: Listener) {
+  constructor(listener: ReaderListener) {
     this.#listener = listener;
   }
 
@@ -89,7 +89,7 @@ export class MysqlReader implements ProtocolReader {
     else this.#listener.login?.();
   }
 
-  #expect(reply: Reply | undefined): void {
+  #expect(reply: ReplyParser | undefined): void {
     if (reply?.next().done === false) this.#replies.push(reply);
   }
 
@@ -112,7 +112,7 @@ export class MysqlReader implements ProtocolReader {
   }
 
   /** Reads the command at once, so that the pending reply does not keep the packet in memory. */
-  #command(packet: Packet): Reply | undefined {
+  #command(packet: Packet): ReplyParser | undefined {
     const packetAt = packet.position - 4;
     const command = packet.byte();
     switch (command) {
@@ -163,7 +163,7 @@ export class MysqlReader implements ProtocolReader {
     }
   }
 
-  *#prepare(sql: string): Reply {
+  *#prepare(sql: string): ReplyParser {
     const prepared = this.#prepared.set(lastPrepared, { sql, columns: [], types: [] });
     this.#listener.prepared?.(sql);
     const reply = yield;
@@ -191,16 +191,16 @@ export class MysqlReader implements ProtocolReader {
     if (packet.byte() === 1) owner.types = packet.types(count, this.#session.has('attributes'));
     this.#typesRange = [flagAt, packet.position];
     return owner.types.map((type, i) =>
-      owner.streamed?.has(i) ? skipped : isNull(i) ? 'NULL' : packet.binaryValue(type),
+      owner.streamed?.has(i) ? skippedLiteral : isNull(i) ? 'NULL' : packet.binaryValue(type),
     );
   }
 
   #run(
-    statement: Statement,
+    statement: MysqlStatement,
     parameters: readonly string[],
     isBinary: boolean,
     inject?: () => Injection | undefined,
-  ): Reply {
+  ): ReplyParser {
     const finish = this.#listener.onRequest(
       { text: statement.sql, parameters },
       this.#client.offset,
@@ -208,7 +208,11 @@ export class MysqlReader implements ProtocolReader {
     return this.#result(this.#session.result(statement, isBinary), finish, inject?.());
   }
 
-  *#result(reply: Reply<Result>, finish: (result: Result) => void, injection?: Injection): Reply {
+  *#result(
+    reply: ReplyParser<WireResult>,
+    finish: (result: WireResult) => void,
+    injection?: Injection,
+  ): ReplyParser {
     const result = yield* reply;
     if (!result.isError) injection?.replaceReply(this.#server.start, this.#server.offset);
     finish(result);
@@ -249,7 +253,7 @@ const countParameters = (sql: string): number =>
   sqlTokens(sql, mysqlDialect).filter(({ text }) => text === '?').length;
 
 /** Consumes the reply to a command that is not recorded. */
-function* ignoredReply(hasRows: boolean): Reply {
+function* ignoredReply(hasRows: boolean): ReplyParser {
   for (let packet = yield; !packet.endsRows; packet = yield) if (!hasRows) return;
 }
 

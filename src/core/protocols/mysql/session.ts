@@ -4,19 +4,19 @@
  */
 import { cachedSqlAccess } from '../../wire/sql-access.ts';
 import { mysqlDialect } from './dialect.ts';
-import type { Column, Packet } from './packet.ts';
-import { type Result, Unreadable } from '../common/reader.ts';
-import { Results } from '../common/rows.ts';
+import type { MysqlColumn, Packet } from './packet.ts';
+import { type WireResult, Unreadable } from '../common/reader.ts';
+import { ResultSummary } from '../common/rows.ts';
 
 /**
  * A generator that receives the packets of one reply through `yield`, and returns after the last.
  */
-export type Reply<Value = void> = Generator<void, Value, Packet>;
+export type ReplyParser<Value = void> = Generator<void, Value, Packet>;
 
-export interface Statement {
+export interface MysqlStatement {
   readonly sql: string;
   /** MariaDB repeats the columns of a prepared statement only when they change. */
-  columns: readonly Column[];
+  columns: readonly MysqlColumn[];
 }
 
 const capabilities = {
@@ -46,7 +46,7 @@ export function tlsRequestIn(bytes: Buffer): boolean | undefined {
   return (bytes.readUInt32LE(4) & capabilities.tls) !== 0;
 }
 
-export class Session {
+export class MysqlSession {
   /** True during LOAD DATA LOCAL, whose packets may have the sequence number of a command. */
   isSendingFile = false;
   #capabilities = 0;
@@ -75,19 +75,19 @@ export class Session {
     this.#extended &= packet.integer(4);
   }
 
-  *login(): Reply {
+  *login(): ReplyParser {
     for (let packet = yield; packet.mark !== okMark && !packet.isError;) packet = yield;
   }
 
   /** Reads the parameter or column definitions in the reply to a PREPARE. */
-  *definitions(count: number): Reply<Column[]> {
+  *definitions(count: number): ReplyParser<MysqlColumn[]> {
     const columns = yield* this.#columns(count);
     if (count > 0 && !this.has('noEof')) yield;
     return columns;
   }
 
-  *result(statement: Statement, isBinary: boolean): Reply<Result> {
-    const results = new Results();
+  *result(statement: MysqlStatement, isBinary: boolean): ReplyParser<WireResult> {
+    const results = new ResultSummary();
     for (;;) {
       let last = yield;
       if (last.mark === fileMark) {
@@ -112,15 +112,20 @@ export class Session {
     }
   }
 
-  *#columns(count: number): Reply<Column[]> {
+  *#columns(count: number): ReplyParser<MysqlColumn[]> {
     if (count > tableColumnsMax) throw new Unreadable();
-    const columns: Column[] = [];
+    const columns: MysqlColumn[] = [];
     while (columns.length < count) columns.push((yield).column());
     return columns;
   }
 
   /** Returns the packet after the last row. */
-  *#rows(first: Packet, statement: Statement, results: Results, isBinary: boolean): Reply<Packet> {
+  *#rows(
+    first: Packet,
+    statement: MysqlStatement,
+    results: ResultSummary,
+    isBinary: boolean,
+  ): ReplyParser<Packet> {
     const count = first.count();
     const mayOmit = this.has('optionalColumns') || (this.#extended & cachedColumns) !== 0;
     if (!mayOmit || first.byte() === 1) statement.columns = yield* this.#columns(count);

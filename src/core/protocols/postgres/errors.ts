@@ -8,7 +8,12 @@ import {
   SqlSession,
   statementWords,
 } from '../common/sql-errors.ts';
-import type { ClassifiedRequest, ErrorCode, ErrorReply, ProtocolErrors } from '../protocol.ts';
+import type {
+  ClassifiedRequest,
+  ServerErrorCode,
+  ErrorReply,
+  ProtocolErrors,
+} from '../protocol.ts';
 import { postgresDialect } from './dialect.ts';
 
 const serializationFailure = '40001';
@@ -16,7 +21,7 @@ const deadlock = '40P01';
 const readOnly = '25006';
 const cancelled = '57014';
 
-const messages: Readonly<Record<ErrorCode, string>> = {
+const messages: Readonly<Record<ServerErrorCode, string>> = {
   [serializationFailure]: 'could not serialize access due to concurrent update',
   [deadlock]: 'deadlock detected',
   [readOnly]: 'cannot execute this statement in a read-only transaction',
@@ -42,7 +47,7 @@ export function postgresSubstitute(isSimple: boolean, rollsBack: boolean): Buffe
   return rollsBack ? Buffer.concat([frame('Q', 'ROLLBACK\0'), execute]) : execute;
 }
 
-function encode(code: ErrorCode, request: string): ErrorReply {
+function encode(code: ServerErrorCode, request: string): ErrorReply {
   const verb = /\b(INSERT|UPDATE|DELETE|MERGE)\b/i.exec(request)?.[0].toUpperCase();
   const template = messages[code]!;
   const message = code === readOnly && verb ? template.replace('this statement', verb) : template;
@@ -50,7 +55,10 @@ function encode(code: ErrorCode, request: string): ErrorReply {
   return { text: `${code}: ${message}`, bytes: frame('E', fields) };
 }
 
-function conflictsOf({ exchange, access }: ClassifiedRequest, session: SqlSession): ErrorCode[] {
+function conflictsOf(
+  { exchange, access }: ClassifiedRequest,
+  session: SqlSession,
+): ServerErrorCode[] {
   const [words = ''] = statementWords(exchange.text, postgresDialect);
   const isSerializable = session.isolation === 'SERIALIZABLE';
   if (/^(COMMIT|END)( WORK| TRANSACTION)?$/.test(words)) {

@@ -1,11 +1,11 @@
 /** Reads the fields of one PostgreSQL message, in their order. */
-import { Fields, type Framing } from '../common/frames.ts';
-import { literalOf, skipped, valueBytesMax } from '../common/literals.ts';
+import { FieldCursor, type Framing } from '../common/frames.ts';
+import { literalOf, skippedLiteral, valueBytesMax } from '../common/literals.ts';
 import { binaryLiteral, boolType } from './values.ts';
-import { type Result, Unreadable } from '../common/reader.ts';
+import { type WireResult, Unreadable } from '../common/reader.ts';
 import { columnName, columnsMax } from '../common/rows.ts';
 
-export interface Column {
+export interface PostgresColumn {
   readonly name: string;
   readonly type: number;
   readonly format: number;
@@ -25,7 +25,7 @@ export const framingOf = (types: string): Framing => ({
   },
 });
 
-export class Message extends Fields {
+export class PostgresMessage extends FieldCursor {
   /** Reads the header. */
   type(): string {
     const type = this.byte();
@@ -50,7 +50,7 @@ export class Message extends Fields {
   }
 
   value(type: number | undefined, format: number | undefined): string {
-    if (this.lacks(4 + valueBytesMax)) return skipped;
+    if (this.lacks(4 + valueBytesMax)) return skippedLiteral;
     const size = this.int32();
     if (size < 0) return 'NULL';
     const isWhole = !this.lacks(size);
@@ -62,8 +62,8 @@ export class Message extends Fields {
     return isBool ? String(/t/i.test(literal)) : literal;
   }
 
-  columns(): Column[] {
-    const columns: Column[] = [];
+  columns(): PostgresColumn[] {
+    const columns: PostgresColumn[] = [];
     for (let left = Math.min(this.int16(), columnsMax); left > 0; left--) {
       const name = columnName(this.string());
       const at = this.skip(18);
@@ -72,7 +72,7 @@ export class Message extends Fields {
     return columns;
   }
 
-  error(): { error: Result; isFatal: boolean } {
+  error(): { error: WireResult; isFatal: boolean } {
     const fields = new Map<string, string>();
     for (let field; !this.lacks(1) && (field = this.string()) !== '';)
       fields.set(field[0]!, field.slice(1));

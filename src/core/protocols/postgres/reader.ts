@@ -12,23 +12,23 @@
 import { errorMarker } from '../common/error-marker.ts';
 import {
   type Injection,
-  type Listener,
+  type ReaderListener,
   type ProtocolReader,
-  type Result,
+  type WireResult,
   Unreadable,
 } from '../common/reader.ts';
 import { postgresSubstitute } from './errors.ts';
 import { Frames } from '../common/frames.ts';
-import { type Column, framingOf, Message } from './message.ts';
+import { type PostgresColumn, framingOf, PostgresMessage } from './message.ts';
 import { Queue } from '../common/queue.ts';
-import { parametersMax, Results } from '../common/rows.ts';
+import { parametersMax, ResultSummary } from '../common/rows.ts';
 import { StatementCache, unknownStatement } from '../common/statement-cache.ts';
 
 interface Statement {
   readonly sql: string;
   /** The type OIDs of the parameters. */
   types: readonly number[];
-  columns: readonly Column[];
+  columns: readonly PostgresColumn[];
 }
 
 /** A statement with bound parameters. */
@@ -43,7 +43,7 @@ interface Portal {
 /** A message that the server will respond to: a Describe, a lone Sync, or one that runs SQL. */
 interface Pending {
   readonly statement?: Statement | undefined;
-  readonly run?: { portal: Portal; results: Results; finish: (result: Result) => void };
+  readonly run?: { portal: Portal; results: ResultSummary; finish: (result: WireResult) => void };
   endsWithReady: boolean;
   injection?: Injection | undefined;
 }
@@ -52,15 +52,15 @@ const clientFraming = framingOf('\0BCDEFHPQSXcdfp');
 const serverFraming = framingOf('123ACDEGHIKNRSTVWZcdnstv');
 /** The codes that stand in place of a version in SSLRequest and GSSENCRequest. */
 const encryptionRequests = new Set([80_877_103, 80_877_104]);
-const notRun: Result = { text: 'skipped after the error', isError: true };
+const notRun: WireResult = { text: 'skipped after the error', isError: true };
 
 export class PostgresReader implements ProtocolReader {
-  readonly #listener: Listener;
+  readonly #listener: ReaderListener;
   readonly #client = new Frames(clientFraming, (bytes, at, size) =>
-    this.#request(new Message(bytes, at, size)),
+    this.#request(new PostgresMessage(bytes, at, size)),
   );
   readonly #server = new Frames(serverFraming, (bytes, at, size) =>
-    this.#reply(new Message(bytes, at, size)),
+    this.#reply(new PostgresMessage(bytes, at, size)),
   );
   readonly #prepared = new StatementCache<string, Statement>();
   /** Keyed by SQL, since a driver may describe a statement once and parse it again for each use. */
@@ -69,7 +69,7 @@ export class PostgresReader implements ProtocolReader {
   readonly #pending = new Queue<Pending>();
   /** The server replies to a request for encryption with a single byte. */
   #awaitsOneByte = false;
-  #error: Result | undefined;
+  #error: WireResult | undefined;
   #isInTransaction = false;
   #isAborted = false;
   /** How many statements have no result yet. */
@@ -77,7 +77,7 @@ export class PostgresReader implements ProtocolReader {
   /** A write outside of a transaction has had its result, and the next Sync commits it. */
   #isCommitDue = false;
 
-  constructor(listener: Listener) {
+  constructor(listener: ReaderListener) {
     this.#listener = listener;
   }
 
@@ -102,7 +102,7 @@ export class PostgresReader implements ProtocolReader {
     if (this.#error !== undefined) this.#ready(undefined);
   }
 
-  #request(message: Message): void {
+  #request(message: PostgresMessage): void {
     const type = message.type();
     if (type === 'Q') this.#run(portalOf(message.string()), true);
     else if (type === 'B') this.#bind(message);
@@ -136,7 +136,7 @@ export class PostgresReader implements ProtocolReader {
     injector!.requests.replace(start, offset, postgresSubstitute(isSimple, injection.rollsBack));
   }
 
-  #parse(message: Message): void {
+  #parse(message: PostgresMessage): void {
     const name = message.string();
     const sql = message.string();
     const declaredTypes = message.integers(4);
@@ -151,7 +151,7 @@ export class PostgresReader implements ProtocolReader {
     this.#listener.prepared?.(sql);
   }
 
-  #bind(message: Message): void {
+  #bind(message: PostgresMessage): void {
     const name = message.string();
     const statement = this.#prepared.get(message.string());
     if (statement === undefined) return this.#portals.delete(name);
@@ -174,7 +174,7 @@ export class PostgresReader implements ProtocolReader {
     this.#running += 1;
     this.#pending.push({
       statement,
-      run: { portal, results: new Results(), finish },
+      run: { portal, results: new ResultSummary(), finish },
       endsWithReady,
     });
   }
@@ -188,7 +188,7 @@ export class PostgresReader implements ProtocolReader {
     } else this.#pending.push({ endsWithReady: true });
   }
 
-  #reply(message: Message): void {
+  #reply(message: PostgresMessage): void {
     const type = message.type();
     const { first } = this.#pending;
     const { start, offset } = this.#server;
@@ -215,7 +215,7 @@ export class PostgresReader implements ProtocolReader {
   }
 
   /** Handles a server message that belongs to the first pending statement. */
-  #progress(pending: Pending, type: string, message: Message): void {
+  #progress(pending: Pending, type: string, message: PostgresMessage): void {
     if (pending.run === undefined) return;
     const { portal, results, finish } = pending.run;
     const {
@@ -244,7 +244,7 @@ export class PostgresReader implements ProtocolReader {
   }
 
   /** Finishes the pending statements up to the next Sync. After an error the server skips them. */
-  #ready(transaction: Result['transaction']): void {
+  #ready(transaction: WireResult['transaction']): void {
     let error = this.#error;
     this.#error = undefined;
     this.#isInTransaction = transaction === 'open';

@@ -1,5 +1,5 @@
 /** Decodes PostgreSQL's binary values into the literals that their text format would give. */
-import { float32Text, literalOf, padded, quoted, timeText } from '../common/literals.ts';
+import { float32Text, literalOf, padded, stringLiteralOf, timeText } from '../common/literals.ts';
 
 export const boolType = 16;
 
@@ -36,7 +36,8 @@ export function binaryLiteral(type: number | undefined, bytes: Buffer): string {
   }
 }
 
-const numberLiteral = (text: string): string => (/^[-\d.]{1,80}$/.test(text) ? text : quoted(text));
+const numberLiteral = (text: string): string =>
+  /^[-\d.]{1,80}$/.test(text) ? text : stringLiteralOf(text);
 
 const usPerDay = 86_400_000_000n;
 
@@ -106,5 +107,5 @@ function arrayLiteral(bytes: Buffer): string | undefined {
       items.push(depth + 1 < dimensions ? list(depth + 1) : element());
     return `{${items.join(',')}}`;
   };
-  return quoted(list(0));
+  return stringLiteralOf(list(0));
 }

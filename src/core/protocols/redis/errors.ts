@@ -1,8 +1,8 @@
 /** The errors that dsp injects into Redis commands. */
 import { errorMarker } from '../common/error-marker.ts';
-import type { ErrorCode, ProtocolErrors } from '../protocol.ts';
+import type { ServerErrorCode, ProtocolErrors } from '../protocol.ts';
 
-const messages: Readonly<Record<ErrorCode, string>> = {
+const messages: Readonly<Record<ServerErrorCode, string>> = {
   LOADING: 'Redis is loading the dataset in memory',
   READONLY: "You can't write against a read only replica.",
 };

@@ -1,14 +1,14 @@
 /** Reads commands and their replies from the protocol of Redis, RESP2 and RESP3. */
 import {
   type Injection,
-  type Listener,
+  type ReaderListener,
   type ProtocolReader,
-  type Result,
+  type WireResult,
   Unreadable,
 } from '../common/reader.ts';
 import { redisSubstitute } from './errors.ts';
 import { Queue } from '../common/queue.ts';
-import { type Collection, textOf, Values } from './values.ts';
+import { type Collection, formatValue, RespParser } from './values.ts';
 
 /** For the commands whose arguments or replies may be passwords, how many words are recorded. */
 const publicWords = new Map(
@@ -18,7 +18,7 @@ const parameters: readonly string[] = [];
 
 interface Pending {
   readonly name: string;
-  readonly finish: (result: Result) => void;
+  readonly finish: (result: WireResult) => void;
   readonly isPrivate: boolean;
   readonly injection: Injection | undefined;
   /** SUBSCRIBE and its relatives get a confirmation for each argument. */
@@ -26,9 +26,9 @@ interface Pending {
 }
 
 export class RedisReader implements ProtocolReader {
-  readonly #listener: Listener;
-  readonly #client = new Values(true, (_, value) => this.#command(value));
-  readonly #server = new Values(false, (type, value) => this.#reply(type, value));
+  readonly #listener: ReaderListener;
+  readonly #client = new RespParser(true, (_, value) => this.#command(value));
+  readonly #server = new RespParser(false, (type, value) => this.#reply(type, value));
   readonly #pending = new Queue<Pending>();
   /** Subscription counts by the command's prefix: channels, patterns (p) and shard channels (s). */
   #subscriptions = { '': 0, p: 0, s: 0 };
@@ -41,7 +41,7 @@ export class RedisReader implements ProtocolReader {
   #commandEnd = 0;
   #replyEnd = 0;
 
-  constructor(listener: Listener) {
+  constructor(listener: ReaderListener) {
     this.#listener = listener;
   }
 
@@ -98,7 +98,7 @@ export class RedisReader implements ProtocolReader {
       this.#subscriptions = { '': 0, p: 0, s: 0 };
       this.#arraysAreMessages = false;
     }
-    const text = textOf(value);
+    const text = formatValue(value);
     // Even an error may quote the arguments, so only its code is kept.
     finish({ text: isPrivate ? (/^[A-Z]+/.exec(text)?.[0] ?? '…') : text, isError });
   }
@@ -119,7 +119,7 @@ export class RedisReader implements ProtocolReader {
     if (first?.name !== name.toUpperCase()) return true;
     // Without arguments, UNSUBSCRIBE is confirmed for each subscription that there was.
     const left = first.unconfirmed === 0 ? counts[kind] : --first.unconfirmed;
-    if (left === 0) this.#pending.shift()!.finish({ text: textOf(value) });
+    if (left === 0) this.#pending.shift()!.finish({ text: formatValue(value) });
     return true;
   }
 }

@@ -24,7 +24,7 @@ const innerCharsMax = 2000;
 const wordsMax = 41;
 const itemsMax = 8;
 
-export class Values {
+export class RespParser {
   /** Where the last complete value ends. */
   offset = 0;
   readonly #isClient: boolean;
@@ -125,7 +125,7 @@ export class Values {
     const open = this.#open;
     if (open === undefined) return this.#handle(type, value);
     if (!this.#isFull()) {
-      const text = textOf(value);
+      const text = formatValue(value);
       open.items.push(text.length > innerCharsMax ? '[…]' : text);
     }
     if (--open.left > 0) return;
@@ -135,7 +135,7 @@ export class Values {
   }
 }
 
-export const textOf = (value: string | Collection): string =>
+export const formatValue = (value: string | Collection): string =>
   typeof value === 'string' ? value : `[${value.items.join(', ')}]`;
 
 /** The number between a line's type and its CRLF; -1 for a null. */
