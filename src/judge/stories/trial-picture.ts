@@ -10,20 +10,20 @@ import { eachEntry } from '../../core/history/entry-columns.ts';
 import type { Failure, Statement as Recorded, Trial } from '../../core/model/explore.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { accessOf } from '../../core/wire/access.ts';
-import { inOrder, limited } from './actions/wire/interleaving.ts';
-import { leadingMisses, rankStatements, ranks } from './actions/wire/relevance.ts';
+import { sortRows, mostRelevantRows } from './actions/wire/interleaving.ts';
+import { leadingMisses, rankStatements, relevanceRanks } from './actions/wire/relevance.ts';
 import { statementRows } from './actions/wire/rows.ts';
 import {
   brief,
   endNs,
-  type Statement,
+  type LoggedStatement,
   statementsOf,
   tookEffect,
 } from './actions/wire/statement.ts';
-import { isOnTables, type Subject } from './actions/wire/subject.ts';
+import { isOnTables, type FindingSubject } from './actions/wire/subject.ts';
 
 /** A statement whose `action` is the index of its column. */
-type ColumnStatement = Statement & Recorded & { readonly action: number };
+type ColumnStatement = LoggedStatement & Recorded & { readonly action: number };
 
 /** Later findings keep fewer rows, so that the verdict stays small. */
 const rowsMaxAt = (position: number): number => (position < 5 ? 200 : 24);
@@ -66,10 +66,18 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
   const replies = trial.observed.replies.flatMap((reply, column): InterleavingRow[] => {
     const last = byColumn[column]?.findLast(({ isLate }) => !isLate) ?? statements.at(-1);
     if (reply === null || last === undefined) return [];
-    const row = { column, timeNs: endNs(last), text: reply.status, relevance: ranks.central };
+    const row = {
+      column,
+      timeNs: endNs(last),
+      text: reply.status,
+      relevance: relevanceRanks.central,
+    };
     return [{ ...row, kind: 'reply', ...(reply.assertion && { trouble: reply.assertion }) }];
   });
-  return { columns, rows: limited(inOrder([...statements.flatMap(rowsOf), ...replies]), rowsMax) };
+  return {
+    columns,
+    rows: mostRelevantRows(sortRows([...statements.flatMap(rowsOf), ...replies]), rowsMax),
+  };
 }
 
 /** Assigns the statements to columns. Those of no request go to `workerColumn`. */
@@ -100,7 +108,7 @@ function assignColumns(recorded: readonly Recorded[], workerColumn: number): Col
 function differingData(
   { comparison }: ExploreDetails,
   statements: readonly ColumnStatement[],
-): Subject {
+): FindingSubject {
   const labels = comparison.rows.map(({ label }) => label.replace(/ \(.*/s, '').toLowerCase());
   const words = new Set(labels.flatMap((label) => label.split(/[ .:]/)));
   const used = new Set(statements.flatMap(({ access }) => access.writes.concat(access.reads)));
@@ -115,8 +123,8 @@ function differingData(
 function rankTrial(
   { disturbance }: Trial,
   columns: readonly (readonly ColumnStatement[])[],
-  subject: Subject,
-): Map<Statement, number> {
+  subject: FindingSubject,
+): Map<LoggedStatement, number> {
   const statements = columns.flat();
   const isRace = disturbance.kind === 'race';
   const targeted = statements.filter(({ id, failure }) =>
@@ -166,7 +174,7 @@ function rankTrial(
       write?.transaction.at(-1),
       misses.length === 0 ? read : undefined,
     ])
-      if (each) ranked.set(each, Math.max(ranks.frame, ranked.get(each) ?? 0));
+      if (each) ranked.set(each, Math.max(relevanceRanks.frame, ranked.get(each) ?? 0));
   }
   return ranked;
 }

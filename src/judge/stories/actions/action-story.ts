@@ -31,10 +31,10 @@ import { arranged, stepOfStrike, stepsOfHistory, stepsOfStatements } from './ste
 import { type Strike, strikesIn } from './strikes.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
 import { type Culprits, culpritsOf, othersSentence, rivalOf, withRow } from './wire/culprits.ts';
-import { interleavingOf, nameIn } from './wire/interleaving.ts';
+import { interleavingOf, actionLabel } from './wire/interleaving.ts';
 import { leadingMisses } from './wire/relevance.ts';
-import { subjectsOf } from './wire/subject.ts';
-import { periodNs, type Traffic, trafficReader } from './wire/traffic.ts';
+import { findingSubjectsOf } from './wire/subject.ts';
+import { periodNs, type AttributedTraffic, trafficReader } from './wire/traffic.ts';
 import {
   doubtStory,
   raceSentences,
@@ -47,7 +47,7 @@ import { inStep, stepOf } from '../../finding-steps.ts';
 interface RunData {
   readonly input: StoryInput;
   readonly performed: readonly PerformedAction[];
-  readonly trafficAt: (atNs: number) => Traffic;
+  readonly trafficAt: (atNs: number) => AttributedTraffic;
 }
 
 /** The row limits of the table, for the first finding of each kind and for the others. */
@@ -57,7 +57,7 @@ const otherRowsMax = 24;
 /** Returns a function that explains a finding, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
   let run: RunData | undefined;
-  const faultsByTraffic = new WeakMap<Traffic, readonly Strike[]>();
+  const faultsByTraffic = new WeakMap<AttributedTraffic, readonly Strike[]>();
   const firstSummaryByKind = new Map<string, string>();
   return (original) => {
     if (!actionFindings.has(original.type)) return undefined;
@@ -102,7 +102,7 @@ function culpritsIn(
 ): Culprits | undefined {
   const { wire, history } = input;
   if (wire === undefined || performed.length === 0) return undefined;
-  const subjects = subjectsOf(finding, history);
+  const subjects = findingSubjectsOf(finding, history);
   const markIndex = Number(fields(finding.details)['markIndex']);
   const range = { from: stepOf(finding, input)?.from ?? 0, to: markIndex };
   const lastNs = Math.min(performed.at(-1)!.callNs, wire.fullAtNs ?? Infinity);
@@ -124,7 +124,7 @@ function culpritsIn(
 interface FindingContext extends RunData {
   readonly finding: Finding;
   readonly actions: readonly Action[];
-  readonly traffic: Traffic;
+  readonly traffic: AttributedTraffic;
   readonly strikes: readonly Strike[];
   /** Whether it is the first finding of its kind, which justifies a pass over the whole history. */
   readonly isFirst: boolean;
@@ -143,7 +143,7 @@ function explainFinding(context: FindingContext, culprits: Culprits | undefined)
     ids.map((each) => traffic.statementsOf(each)),
     subject,
   );
-  const race = raceSentences(misses, (each) => nameIn(traffic, each));
+  const race = raceSentences(misses, (each) => actionLabel(traffic, each));
   const singleStory = other === undefined ? singleActionStory(context) : undefined;
   const central = [
     ...misses.flatMap(({ read, write }) => [read, write]),

@@ -7,7 +7,7 @@ import type { Key } from '../../../core/history/entry.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 import { nsPerSecond } from '../../../core/time.ts';
 import type { Strike } from './strikes.ts';
-import type { Statement } from './wire/statement.ts';
+import type { LoggedStatement } from './wire/statement.ts';
 import { valuesOf } from './wire/values.ts';
 import { strikeAt } from './wire/wire-story.ts';
 
@@ -19,7 +19,7 @@ const backlogNs = 10 * nsPerSecond;
 export function withOwners(
   strikes: readonly Strike[],
   actions: readonly PerformedAction[],
-  statements: readonly Statement[],
+  statements: readonly LoggedStatement[],
 ): Strike[] {
   const lost = statements.filter(({ isReplyLost }) => isReplyLost);
   const statementByFault = new Map(lost.map((each) => [strikeAt(each, strikes), each]));

@@ -9,7 +9,7 @@ import { isServiceCall } from '../../../core/protocols/registry.ts';
 import { shortened } from '../../../core/text/visible-text.ts';
 import { type Action, type Copy, hasStatus, outcomeWords, requestsText } from './action.ts';
 import type { Strike } from './strikes.ts';
-import { brief, endNs, sentNs, type Statement } from './wire/statement.ts';
+import { brief, endNs, sentNs, type LoggedStatement } from './wire/statement.ts';
 import { fateOf, framesOf } from './wire/wire-story.ts';
 
 /** The number of steps that fit on the first screen of the report. */
@@ -66,8 +66,8 @@ export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike)
 /** A normal reply shares the row of its request, unless other calls of the action lie between. */
 export function stepsOfStatements(
   { name: action, client }: Action,
-  statements: readonly Statement[],
-  stressed: readonly Statement[],
+  statements: readonly LoggedStatement[],
+  stressed: readonly LoggedStatement[],
   strikes: readonly Strike[],
 ): SequenceStep[] {
   return statements.flatMap((each, i): SequenceStep[] => {

@@ -7,7 +7,14 @@ import { clientsHost, linkName } from '../../../core/model/ids.ts';
 import type { Leftover } from '../../../core/model/sweep.ts';
 import { isKeyValue } from '../../../core/protocols/registry.ts';
 import type { Consumer } from '../../../core/seams/activity.ts';
-import { type LinkView, quoted, sumBy, viewLinks, type WatchContext, watchUntil } from './view.ts';
+import {
+  type LinkView,
+  formatRequest,
+  sumBy,
+  viewLinks,
+  type WatchContext,
+  watchUntil,
+} from './view.ts';
 
 /** A consumer on one link. `key` is the same for all instances of a role, and `id` is not. */
 type LinkConsumer = Consumer & {
@@ -75,7 +82,7 @@ export async function watchConsumers(context: WatchContext): Promise<() => Promi
         type: 'consumer-stopped',
         from,
         to,
-        summary: `${subject} did not resume ${quoted(link, text)} on ${to} within ${context.boundSeconds} s`,
+        summary: `${subject} did not resume ${formatRequest(link, text)} on ${to} within ${context.boundSeconds} s`,
         isCertain: count === 0 && work(before) === work(after),
       };
     });

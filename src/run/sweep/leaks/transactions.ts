@@ -1,7 +1,7 @@
 /** Finds connections that stay idle in a transaction while no request is in flight. */
 import type { Leftover } from '../../../core/model/sweep.ts';
 import type { IdleTransaction } from '../../../core/seams/activity.ts';
-import { type LinkView, quoted, type WatchContext, watchUntil } from './view.ts';
+import { type LinkView, formatRequest, type WatchContext, watchUntil } from './view.ts';
 
 type IdleOnLink = IdleTransaction & { readonly link: LinkView };
 
@@ -26,7 +26,7 @@ export async function watchTransactions(context: WatchContext): Promise<() => Pr
       return {
         type: 'idle-in-transaction',
         ...link.roles,
-        summary: `${link.from} left a transaction on ${link.to} idle for ${context.boundSeconds} s after ${quoted(link, text)}${more}`,
+        summary: `${link.from} left a transaction on ${link.to} idle for ${context.boundSeconds} s after ${formatRequest(link, text)}${more}`,
         isCertain: hasLocks,
       };
     });

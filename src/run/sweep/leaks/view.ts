@@ -48,7 +48,7 @@ export async function watchUntil(
 }
 
 /** Formats a request for a message. It redacts first, since a shortened secret would be missed. */
-export function quoted({ protocol = 'redis' }: LinkView, text: string): string {
+export function formatRequest({ protocol = 'redis' }: LinkView, text: string): string {
   const redacted = redactExchange({ protocol, text, parameters: [] }).text;
   return `\`${/^[PS]?SUBSCRIBE /.test(text) ? redacted : briefOf(protocol, redacted)}\``;
 }

@@ -13,8 +13,8 @@ import { clientsHost } from '../../../../core/model/ids.ts';
 import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
 import { nsPerSecond } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
-import { type Choice, guesses, type Span, type Transaction } from './guess.ts';
-import { sentNs, type Statement } from './statement.ts';
+import { type Choice, guessRequests, type RequestSpan, type Transaction } from './guess.ts';
+import { sentNs, type LoggedStatement } from './statement.ts';
 import { hasValue, valuesOf, wordsIn } from './values.ts';
 
 /** How long a node may keep working on a request after its client has given up. */
@@ -24,7 +24,7 @@ const lingerNs = 2 * nsPerSecond;
  * Sets `action` and `isGuess` on the statements. `sendsId` names the actions that send their id.
  */
 export function attribute(
-  all: readonly Statement[],
+  all: readonly LoggedStatement[],
   performed: readonly PerformedAction[],
   sendsId: ReadonlySet<string>,
 ): void {
@@ -52,17 +52,17 @@ export function attribute(
       assign(transaction, named[0]!, false);
     else if (spans.length > 0) undecided.push([transaction, named.length > 0 ? named : spans]);
   }
-  for (const [transaction, span] of guesses(undecided)) assign(transaction, span, true);
+  for (const [transaction, span] of guessRequests(undecided)) assign(transaction, span, true);
 }
 
-function assign(transaction: Transaction, span: Span, isGuess: boolean): void {
+function assign(transaction: Transaction, span: RequestSpan, isGuess: boolean): void {
   span.transactions.push(transaction);
   const action = span.action?.id ?? span.request?.action;
   if (action === undefined) return;
   for (const each of transaction) Object.assign(each, { action }, isGuess && { isGuess });
 }
 
-const linkOf = ({ from, to }: Statement): string => `${from} ${to}`;
+const linkOf = ({ from, to }: LoggedStatement): string => `${from} ${to}`;
 
 /** Extends a tag to the whole transaction, since drivers send `BEGIN` and `COMMIT` without one. */
 function spreadTags(transaction: Transaction): void {
@@ -73,11 +73,14 @@ function spreadTags(transaction: Transaction): void {
 }
 
 /** Lists the periods in which nodes served requests. The history supplies those not in the log. */
-function spansOf(all: readonly Statement[], performed: readonly PerformedAction[]): Span[] {
+function spansOf(
+  all: readonly LoggedStatement[],
+  performed: readonly PerformedAction[],
+): RequestSpan[] {
   const byId = new Map(performed.map((action) => [action.id, action]));
   const requests = all.filter(({ protocol }) => isServiceCall(protocol));
   const logged = new Set(requests.map(({ action }) => action));
-  const ofRequests = requests.map((request): Span => {
+  const ofRequests = requests.map((request): RequestSpan => {
     const action = byId.get(request.action!);
     const {
       to: node,
@@ -89,7 +92,7 @@ function spansOf(all: readonly Statement[], performed: readonly PerformedAction[
   });
   const ofHistory = performed
     .filter(({ id }) => !logged.has(id))
-    .map((action): Span => {
+    .map((action): RequestSpan => {
       const { node, callNs: fromNs, returnNs: toNs, key } = action;
       const values = wordsIn([key, ...action.requests].join(' '));
       return { action, node, fromNs, toNs, request: undefined, values, transactions: [] };
@@ -100,16 +103,16 @@ function spansOf(all: readonly Statement[], performed: readonly PerformedAction[
 /** Yields each transaction with the requests that its node was serving when it began. */
 function* withSpans(
   transactions: readonly Transaction[],
-  spans: readonly Span[],
+  spans: readonly RequestSpan[],
 ): Generator<Choice> {
-  let open: Span[] = [];
+  let open: RequestSpan[] = [];
   let next = 0;
   for (const transaction of transactions.toSorted((a, b) => sentNs(a[0]!) - sentNs(b[0]!))) {
     const atNs = sentNs(transaction[0]!);
     const { from } = transaction[0]!;
     while (next < spans.length && spans[next]!.fromNs <= atNs) open.push(spans[next++]!);
     open = open.filter(({ toNs }) => toNs >= atNs);
-    const isSender = ({ node, request }: Span): boolean =>
+    const isSender = ({ node, request }: RequestSpan): boolean =>
       from === clientsHost ? request === undefined : node === from;
     yield [transaction, open.filter(isSender)];
   }
@@ -118,7 +121,7 @@ function* withSpans(
 /** Whether a Redis key is about other data, as `lock:cart:3` is for a request about cart 5. */
 function isOnOtherKey(
   [first]: Transaction,
-  { action, values }: Span,
+  { action, values }: RequestSpan,
   keys: ReadonlyMap<string, number>,
 ): boolean {
   if (!isKeyValue(first!.protocol) || !hasValue(values, action?.key)) return false;

@@ -4,13 +4,13 @@
  * no serial order explains them: a lost update, a write skew, or a check before an insert.
  */
 import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.ts';
-import { endNs, type Statement, tookEffect } from './statement.ts';
+import { endNs, type LoggedStatement, tookEffect } from './statement.ts';
 import { isColumn, valuesOf } from './values.ts';
 
 /** A read that did not see another action's write. */
-export interface Miss {
-  readonly read: Statement;
-  readonly write: Statement;
+export interface MissedWrite {
+  readonly read: LoggedStatement;
+  readonly write: LoggedStatement;
   /** The result of `overlapOf` for the two. */
   readonly overlap: number;
   /** False if the read and the write's commit overlapped in time, so their order is unknown. */
@@ -18,7 +18,7 @@ export interface Miss {
 }
 
 /** Returns 2 if both touch the same row or key, 0 if they do not, and 1 if that is not known. */
-export function overlapOf(statement: Statement, write: Statement): number {
+export function overlapOf(statement: LoggedStatement, write: LoggedStatement): number {
   const { reads, writes } = statement.access;
   const isShared = (name: string): boolean => reads.includes(name) || writes.includes(name);
   if (statement.to !== write.to || !write.access.writes.some(isShared)) return 0;
@@ -45,16 +45,19 @@ export function overlapOf(statement: Statement, write: Statement): number {
 /**
  * Returns the reads of `reader` that missed a write of `writer` and preceded its own last write.
  */
-export function missesOf(reader: readonly Statement[], writer: readonly Statement[]): Miss[] {
+export function missesOf(
+  reader: readonly LoggedStatement[],
+  writer: readonly LoggedStatement[],
+): MissedWrite[] {
   const lastNs = reader.findLast(tookEffect)?.arrivedNs ?? -Infinity;
   const reads = reader.filter(
     (each) => each.access.kind === 'read' && !each.isError && each.arrivedNs <= lastNs,
   );
   return writer.filter(tookEffect).flatMap((write) => {
     const commit = write.transaction.at(-1)!;
-    const isCertain = (read: Statement): boolean => endNs(read) < commit.arrivedNs;
+    const isCertain = (read: LoggedStatement): boolean => endNs(read) < commit.arrivedNs;
     // A read that waited for the writer's lock has seen its write.
-    const isPossible = (read: Statement): boolean =>
+    const isPossible = (read: LoggedStatement): boolean =>
       read.arrivedNs < endNs(commit) && !read.waitedFor && !read.access.locks;
     return reads
       .filter((read) => isCertain(read) || isPossible(read))
@@ -63,5 +66,7 @@ export function missesOf(reader: readonly Statement[], writer: readonly Statemen
   });
 }
 
-export const haveRaced = (one: readonly Statement[], other: readonly Statement[]): boolean =>
-  missesOf(one, other).length > 0 && missesOf(other, one).length > 0;
+export const haveRaced = (
+  one: readonly LoggedStatement[],
+  other: readonly LoggedStatement[],
+): boolean => missesOf(one, other).length > 0 && missesOf(other, one).length > 0;

@@ -8,15 +8,15 @@ import { shortened } from '../../../../core/text/visible-text.ts';
 import { overlaps, type Strike } from '../strikes.ts';
 import { haveRaced, missesOf, overlapOf } from './conflicts.ts';
 import { leadingMisses, weightOf } from './relevance.ts';
-import { isTroubled, type Statement, tookEffect } from './statement.ts';
-import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
-import type { Traffic } from './traffic.ts';
+import { wasHitByFault, type LoggedStatement, tookEffect } from './statement.ts';
+import { isOnTables, keyMatch, matchOf, type FindingSubject } from './subject.ts';
+import type { AttributedTraffic } from './traffic.ts';
 import { hasValue, valuesOf } from './values.ts';
 
 export interface Culprits {
   /** One action, or two that raced or wrote last. */
   readonly actions: readonly PerformedAction[];
-  readonly subject: Subject;
+  readonly subject: FindingSubject;
   /** Other successful actions that wrote the row while these ran. */
   readonly others: readonly PerformedAction[];
   /** The strength of the evidence; 0 if they only wrote to the invariant's tables. */
@@ -27,7 +27,7 @@ export interface Culprits {
 
 interface Writer {
   readonly action: PerformedAction;
-  readonly statements: readonly Statement[];
+  readonly statements: readonly LoggedStatement[];
   /** How well the action's writes fit the subject; see `matchOf`. */
   readonly match: number;
   /** Whether it is among the best matches. Other writers have the values in other columns. */
@@ -42,8 +42,8 @@ type IndexRange = Readonly<Record<'from' | 'to', number>>;
 
 /** Returns at most one result, from the actions that began in this range of the history. */
 export function culpritsOf(
-  subject: Subject,
-  traffic: Traffic,
+  subject: FindingSubject,
+  traffic: AttributedTraffic,
   range: IndexRange,
   strikes: readonly Strike[],
 ): Culprits[] {
@@ -66,7 +66,7 @@ export function culpritsOf(
     2 * Number(outcome === 'ok') +
     Number(!strikes.some((each) => overlaps(each, callNs, returnNs)));
   const interrupted =
-    writers.findLast(({ statements }) => statements.some(isTroubled)) ??
+    writers.findLast(({ statements }) => statements.some(wasHitByFault)) ??
     writers.findLast(({ action }) => action.outcome === 'info');
   const races = allWriters.flatMap((one, index) =>
     allWriters.slice(index + 1, index + 1 + partnersMax).flatMap((other) => {
@@ -117,7 +117,11 @@ export function othersSentence({ others, score, hasRaced }: Culprits): string {
 }
 
 /** Finds the actions that wrote to the subject's tables, and scores how well each fits it. */
-function writersOf(subject: Subject, traffic: Traffic, { from, to }: IndexRange): Writer[] {
+function writersOf(
+  subject: FindingSubject,
+  traffic: AttributedTraffic,
+  { from, to }: IndexRange,
+): Writer[] {
   // The query may read a view, which no write names.
   const hasTables = traffic.all.some((each) => tookEffect(each) && isOnTables(each, subject));
   const writers = [...traffic.actions.values()].flatMap((action) => {
@@ -147,7 +151,7 @@ function writersOf(subject: Subject, traffic: Traffic, { from, to }: IndexRange)
  */
 export function rivalOf(
   { id, callNs, returnNs }: PerformedAction,
-  traffic: Traffic,
+  traffic: AttributedTraffic,
   orWriter: boolean,
 ): number | undefined {
   const ownStatements = traffic.statementsOf(id);

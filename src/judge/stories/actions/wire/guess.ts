@@ -9,28 +9,28 @@
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { overlapOf } from './conflicts.ts';
-import { endNs, sentNs, type Statement, tookEffect } from './statement.ts';
+import { endNs, sentNs, type LoggedStatement, tookEffect } from './statement.ts';
 import { type Cell, valuesOf } from './values.ts';
 
 /** The period in which a node serves one request. A hook's request has no action. */
-export interface Span {
+export interface RequestSpan {
   readonly action: PerformedAction | undefined;
   readonly node: string | undefined;
   readonly fromNs: number;
   readonly toNs: number;
-  readonly request: Statement | undefined;
+  readonly request: LoggedStatement | undefined;
   /** The words of the request and of its response. */
   readonly values: readonly Cell[];
   /** The transactions that have been attributed to the request so far. */
   readonly transactions: Transaction[];
 }
 
-export type Transaction = readonly Statement[];
+export type Transaction = readonly LoggedStatement[];
 
-export type Choice = readonly [Transaction, candidates: readonly Span[]];
+export type Choice = readonly [Transaction, candidates: readonly RequestSpan[]];
 
 /** Yields each transaction with its likeliest request. The caller must add it to `span.own`. */
-export function* guesses(choices: readonly Choice[]): Generator<[Transaction, Span]> {
+export function* guessRequests(choices: readonly Choice[]): Generator<[Transaction, RequestSpan]> {
   const copies = usualCopies(choices);
   // For each value, the actions whose transactions contained it.
   const seenBy = new Map<string, Set<unknown>>();
@@ -73,7 +73,7 @@ function usualCopies(choices: readonly Choice[]): Set<string> {
  * Lists the request's words that the transaction wrote. `0 accounts.id ← 2` means that the first
  * write has the third word in the column `accounts.id`.
  */
-const copiesOf = (transaction: Transaction, { values }: Span): string[] =>
+const copiesOf = (transaction: Transaction, { values }: RequestSpan): string[] =>
   writtenCells(transaction).flatMap(([column, value]) =>
     values.flatMap(([, word], index) => (word === value ? `${column} ← ${index}` : [])),
   );
@@ -103,10 +103,10 @@ const allValues = (transaction: Transaction): Set<string> =>
  */
 function likeliest(
   transaction: Transaction,
-  spans: readonly Span[],
+  spans: readonly RequestSpan[],
   seenBy: ReadonlyMap<string, ReadonlySet<unknown>>,
   copies: ReadonlySet<string>,
-): Span {
+): RequestSpan {
   const first = transaction[0]!;
   const last = transaction.at(-1)!;
   const sent = new Set(transaction.flatMap((each) => valuesOf(each).sent.map((cell) => cell[1])));
@@ -116,7 +116,7 @@ function likeliest(
   const token = isKeyValue(first.protocol)
     ? / [\da-f-]{20,}\b/.exec(first.text.replace(/^EVALSHA \w+/, ''))?.[0]
     : undefined;
-  const scoreOf = (span: Span): number => {
+  const scoreOf = (span: RequestSpan): number => {
     const { action, request, toNs, values } = span;
     const earlier = span.transactions.slice(-recentMax);
     const sharedValues = new Set(values.map(([, value]) => value)).intersection(sent).size;
@@ -152,7 +152,7 @@ function likeliest(
   return scored.toSorted((a, b) => b.score - a.score || a.span.toNs - b.span.toNs)[0]!.span;
 }
 
-const shapeOf = ({ protocol, text }: Statement): string =>
+const shapeOf = ({ protocol, text }: LoggedStatement): string =>
   isKeyValue(protocol) ? text.split(' ', 2).join(' ') : text;
 
 const recentMax = 50;

@@ -6,19 +6,19 @@
 import { present } from '../../../../core/data/present.ts';
 import type { SequenceStep } from '../../../../core/findings/sequence.ts';
 import type { Interleaving, InterleavingRow } from '../../../../core/findings/statements.ts';
-import { rankStatements, ranks } from './relevance.ts';
+import { rankStatements, relevanceRanks } from './relevance.ts';
 import { requestRows, statementRows } from './rows.ts';
-import { endNs, type Statement } from './statement.ts';
-import type { Subject } from './subject.ts';
-import type { Traffic } from './traffic.ts';
+import { endNs, type LoggedStatement } from './statement.ts';
+import type { FindingSubject } from './subject.ts';
+import type { AttributedTraffic } from './traffic.ts';
 
 /** Selects what a picture shows. */
 export interface Focus {
   /** The ids of the actions. */
   readonly ids: readonly number[];
-  readonly subject: Subject;
+  readonly subject: FindingSubject;
   /** The statements that the story names. */
-  readonly central: readonly Statement[];
+  readonly central: readonly LoggedStatement[];
   readonly faults: readonly SequenceStep[];
   /** The row limit, not counting the rows that stand for omitted statements. */
   readonly rowsMax: number;
@@ -26,18 +26,18 @@ export interface Focus {
 
 interface Column {
   readonly name: string;
-  readonly statements: readonly Statement[];
-  readonly requests?: readonly Statement[];
+  readonly statements: readonly LoggedStatement[];
+  readonly requests?: readonly LoggedStatement[];
 }
 
 const columnsMax = 3;
 
 /** Returns an action's label, such as `deposit 17`. */
-export const nameIn = ({ actions }: Traffic, id: number): string =>
+export const actionLabel = ({ actions }: AttributedTraffic, id: number): string =>
   `${actions.get(id)?.action ?? 'action'} ${id}`;
 
 /** Returns undefined if the actions have no statements in a protocol that dsp reads. */
-export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | undefined {
+export function interleavingOf(focus: Focus, traffic: AttributedTraffic): Interleaving | undefined {
   const { subject, central, faults, rowsMax } = focus;
   const columns = columnsOf(focus, traffic);
   const statements = columns.map((column) => column.statements);
@@ -48,11 +48,11 @@ export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | u
   );
   const assigned = central.flatMap(({ access }) => access.assigns ?? []);
   const wanted = [...assigned, ...subject.columns].map((name) => name.toLowerCase());
-  const rowsOf = (statement: Statement): InterleavingRow[] => {
+  const rowsOf = (statement: LoggedStatement): InterleavingRow[] => {
     const column = columnOf.get(statement);
     if (column === undefined) return [];
     const { action, from = 'another client' } = holderOf(statement, traffic) ?? {};
-    const holder = action === undefined ? from : nameIn(traffic, action);
+    const holder = action === undefined ? from : actionLabel(traffic, action);
     return statementRows(statement, { column, relevance: ranked.get(statement)! }, holder, wanted);
   };
   const ofRequests = columns.flatMap(({ requests = [] }, column) =>
@@ -61,26 +61,34 @@ export function interleavingOf(focus: Focus, traffic: Traffic): Interleaving | u
       const best = statements[column]!.filter(
         (each) => arrivedNs <= each.arrivedNs && each.arrivedNs <= endedNs,
       ).reduce((most, each) => Math.max(most, ranked.get(each)!), 0);
-      const isFrame = requests.length === 1 || best === ranks.central || central.includes(request);
-      return requestRows(request, { column, relevance: isFrame ? ranks.frame : ranks.context });
+      const isFrame =
+        requests.length === 1 || best === relevanceRanks.central || central.includes(request);
+      return requestRows(request, {
+        column,
+        relevance: isFrame ? relevanceRanks.frame : relevanceRanks.context,
+      });
     }),
   );
-  const ofFaults = faults.map(({ timeNs, text }) => ({ timeNs, text, relevance: ranks.evidence }));
+  const ofFaults = faults.map(({ timeNs, text }) => ({
+    timeNs,
+    text,
+    relevance: relevanceRanks.evidence,
+  }));
   const rows = [...ofRequests, ...traffic.all.flatMap(rowsOf), ...ofFaults];
   const guesses = statements.map((ofColumn) =>
     ofColumn.some(({ isGuess }) => isGuess) ? 'matched by values, node and time' : '',
   );
   return {
     columns: columns.map(({ name }) => name),
-    rows: limited(inOrder(rows), rowsMax),
+    rows: mostRelevantRows(sortRows(rows), rowsMax),
     ...present({ guesses: guesses.some(Boolean) ? guesses : undefined }),
   };
 }
 
 /** The columns are the actions, then workers that wrote their ids, then holders of their locks. */
-function columnsOf({ ids }: Focus, traffic: Traffic): Column[] {
+function columnsOf({ ids }: Focus, traffic: AttributedTraffic): Column[] {
   const ofAction = (id: number): Column => ({
-    name: nameIn(traffic, id),
+    name: actionLabel(traffic, id),
     statements: traffic.statementsOf(id),
     requests: traffic.requestsOf(id),
   });
@@ -101,21 +109,27 @@ function columnsOf({ ids }: Focus, traffic: Traffic): Column[] {
 }
 
 /** Finds the last statement of the connection whose lock `waiter` waited for. */
-const holderOf = (waiter: Statement, { all }: Traffic): Statement | undefined =>
+const holderOf = (
+  waiter: LoggedStatement,
+  { all }: AttributedTraffic,
+): LoggedStatement | undefined =>
   waiter.waitedFor &&
   all.findLast(
     (each) => each.connection === waiter.waitedFor!.connection && each.arrivedNs <= endNs(waiter),
   );
 
 /** Sorts by time. On a tie, a waiter follows the statement or error that released its lock. */
-export function inOrder(rows: readonly InterleavingRow[]): InterleavingRow[] {
+export function sortRows(rows: readonly InterleavingRow[]): InterleavingRow[] {
   const rank = ({ kind, connection, trouble }: InterleavingRow): number =>
     kind === 'reply' ? 3 : connection === undefined ? (trouble ? 1 : 2) : 0;
   return rows.toSorted((a, b) => a.timeNs - b.timeNs || rank(a) - rank(b));
 }
 
 /** Keeps the most relevant rows, preferring those near the best. A count replaces each gap. */
-export function limited(rows: readonly InterleavingRow[], rowsMax: number): InterleavingRow[] {
+export function mostRelevantRows(
+  rows: readonly InterleavingRow[],
+  rowsMax: number,
+): InterleavingRow[] {
   const byRelevance = (a: number, b: number): number => rows[b]!.relevance! - rows[a]!.relevance!;
   const best = [...rows.keys()].toSorted(byRelevance).slice(0, 4);
   const distance = (index: number): number =>

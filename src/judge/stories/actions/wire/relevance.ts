@@ -5,12 +5,12 @@
  */
 import { isKeyValue } from '../../../../core/protocols/registry.ts';
 import { foldedText } from '../../../../core/wire/folded.ts';
-import { type Miss, missesOf, overlapOf } from './conflicts.ts';
-import { isTroubled, type Statement, tookEffect } from './statement.ts';
-import { isOnTables, keyMatch, matchOf, type Subject } from './subject.ts';
+import { type MissedWrite, missesOf, overlapOf } from './conflicts.ts';
+import { wasHitByFault, type LoggedStatement, tookEffect } from './statement.ts';
+import { isOnTables, keyMatch, matchOf, type FindingSubject } from './subject.ts';
 import { isColumn, valuesOf } from './values.ts';
 
-export const ranks = {
+export const relevanceRanks = {
   folded: 0,
   context: 1,
   /** Other conflicts, and the start of a transaction that is `central`. */
@@ -27,7 +27,11 @@ export const ranks = {
 const fewMax = 8;
 
 /** Scores how well a miss explains the subject. `all` has the misses of both actions. */
-export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): number {
+export function weightOf(
+  miss: MissedWrite,
+  all: readonly MissedWrite[],
+  subject: FindingSubject,
+): number {
   const { read, write, overlap, isCertain } = miss;
   const { writes, assigns = [] } = write.access;
   const mutual = all.filter(
@@ -57,15 +61,15 @@ export function weightOf(miss: Miss, all: readonly Miss[], subject: Subject): nu
 
 /** Returns each action's most telling miss. On a tie, the first of its latest transaction wins. */
 export function leadingMisses(
-  [one = [], other = []]: readonly (readonly Statement[])[],
-  subject: Subject,
-): Miss[] {
+  [one = [], other = []]: readonly (readonly LoggedStatement[])[],
+  subject: FindingSubject,
+): MissedWrite[] {
   const sides = [missesOf(one, other), missesOf(other, one)];
   const all = sides.flat();
   const leading = sides.flatMap((misses, side) => {
     const effectiveWrites = (side === 0 ? one : other).filter(tookEffect);
     // A read cannot have caused the action's write of that table if it came afterwards.
-    const precedesOwnWrite = ({ read, write }: Miss): boolean =>
+    const precedesOwnWrite = ({ read, write }: MissedWrite): boolean =>
       effectiveWrites.some((each) => each.arrivedNs >= read.arrivedNs && isAlike(each, write));
     return misses
       .map((miss) => ({
@@ -87,22 +91,22 @@ export function leadingMisses(
   return twin === undefined ? leading : [best, { ...best, read: twin }];
 }
 
-const isSameRead = (a: Statement, b: Statement): boolean =>
+const isSameRead = (a: LoggedStatement, b: LoggedStatement): boolean =>
   a.result === b.result && foldedText(a) === foldedText(b);
 
-const beganNs = ({ read }: Miss): number => read.transaction[0]!.arrivedNs;
+const beganNs = ({ read }: MissedWrite): number => read.transaction[0]!.arrivedNs;
 
-const isAlike = (a: Statement, b: Statement): boolean =>
+const isAlike = (a: LoggedStatement, b: LoggedStatement): boolean =>
   String([a.access.writes, a.access.assigns]) === String([b.access.writes, b.access.assigns]);
 
 /** Gives each statement one of the `ranks`. `central` has the statements that the story names. */
 export function rankStatements(
-  columns: readonly (readonly Statement[])[],
-  central: readonly Statement[],
-  subject: Subject,
-): Map<Statement, number> {
-  const ranked = new Map<Statement, number>();
-  const raise = (statement: Statement | undefined, rank: number): void => {
+  columns: readonly (readonly LoggedStatement[])[],
+  central: readonly LoggedStatement[],
+  subject: FindingSubject,
+): Map<LoggedStatement, number> {
+  const ranked = new Map<LoggedStatement, number>();
+  const raise = (statement: LoggedStatement | undefined, rank: number): void => {
     if (statement) ranked.set(statement, Math.max(rank, ranked.get(statement) ?? 0));
   };
   for (const column of columns) {
@@ -119,10 +123,10 @@ export function rankStatements(
         column.length <= fewMax ||
         (isWrite && (isNew || !isKeyValue(each.protocol))) ||
         (isNew && (conflicts || hasValue));
-      raise(each, isContext ? ranks.context : ranks.folded);
-      if (isNew && conflicts && column.length <= fewMax) raise(each, ranks.related);
-      if (each.waitedFor || each.isError || each.isReplyLost) raise(each, ranks.related);
-      if (isTroubled(each)) raise(each, ranks.evidence);
+      raise(each, isContext ? relevanceRanks.context : relevanceRanks.folded);
+      if (isNew && conflicts && column.length <= fewMax) raise(each, relevanceRanks.related);
+      if (each.waitedFor || each.isError || each.isReplyLost) raise(each, relevanceRanks.related);
+      if (wasHitByFault(each)) raise(each, relevanceRanks.evidence);
     }
     const writes = column.filter(
       (each) => tookEffect(each) && (subject.tables.length === 0 || isOnTables(each, subject)),
@@ -130,26 +134,32 @@ export function rankStatements(
     const matches = writes.map((each) => Math.min(keyMatch, matchOf([each], subject)));
     const best = Math.max(subject.tables.length > 0 ? 0 : Number.MIN_VALUE, ...matches);
     for (const each of writes.filter((_, index) => matches[index] === best).slice(0, 2))
-      raise(each, ranks.evidence);
+      raise(each, relevanceRanks.evidence);
   }
   for (const each of central) {
-    raise(each, ranks.central);
-    for (const earlier of leadingUpTo(each, columns)) raise(earlier, ranks.evidence);
-    const isOverwrite = (other: Statement): boolean =>
+    raise(each, relevanceRanks.central);
+    for (const earlier of leadingUpTo(each, columns)) raise(earlier, relevanceRanks.evidence);
+    const isOverwrite = (other: LoggedStatement): boolean =>
       tookEffect(other) &&
       other.arrivedNs > each.arrivedNs &&
       other.action !== each.action &&
       overlapOf(each, other) === 2;
-    if (each.access.assigns) raise(columns.flat().find(isOverwrite), ranks.evidence);
+    if (each.access.assigns) raise(columns.flat().find(isOverwrite), relevanceRanks.evidence);
     const [begin] = each.transaction;
-    raise(begin, /isolation/i.test(begin!.text) ? ranks.frame : ranks.related);
-    raise(each.transaction.at(-1), each.access.kind === 'read' ? ranks.related : ranks.frame);
+    raise(begin, /isolation/i.test(begin!.text) ? relevanceRanks.frame : relevanceRanks.related);
+    raise(
+      each.transaction.at(-1),
+      each.access.kind === 'read' ? relevanceRanks.related : relevanceRanks.frame,
+    );
   }
   return ranked;
 }
 
 /** Finds what may have let an action proceed: the same read with another result, or a lock. */
-function leadingUpTo(read: Statement, columns: readonly (readonly Statement[])[]): Statement[] {
+function leadingUpTo(
+  read: LoggedStatement,
+  columns: readonly (readonly LoggedStatement[])[],
+): LoggedStatement[] {
   const column = columns.find((statements) => statements.includes(read));
   if (read.access.kind !== 'read' || column === undefined) return [];
   const before = column.slice(0, column.indexOf(read));

@@ -5,8 +5,8 @@ import type { InterleavingRow } from '../../../../core/findings/statements.ts';
 import { durationText } from '../../../../core/text/duration.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
 import { foldedText } from '../../../../core/wire/folded.ts';
-import { ranks } from './relevance.ts';
-import { endNs, type Statement } from './statement.ts';
+import { relevanceRanks } from './relevance.ts';
+import { endNs, type LoggedStatement } from './statement.ts';
 import { type Cell, isColumn, resultCells } from './values.ts';
 import { framesOf } from './wire-story.ts';
 
@@ -17,7 +17,7 @@ const foldedLengthMax = 600;
 const resultLengthMax = 80;
 
 /** Returns a row for the request and one for its response. GraphQL is named by its first field. */
-export function requestRows(request: Statement, position: Position): InterleavingRow[] {
+export function requestRows(request: LoggedStatement, position: Position): InterleavingRow[] {
   const { from, to, arrivedNs, endedNs, result, isReplyLost } = request;
   const body = request.parameters.join(' ');
   const fullText = `${request.text} ${body}`.trim();
@@ -40,7 +40,7 @@ export function requestRows(request: Statement, position: Position): Interleavin
   const end = { kind: 'reply', timeNs: endedNs, text: reply } as const;
   const outcome = isReplyLost
     ? { trouble: 'the client never got this reply' }
-    : { relevance: Math.min(position.relevance, ranks.related) };
+    : { relevance: Math.min(position.relevance, relevanceRanks.related) };
   return [start, { ...position, ...end, ...outcome }];
 }
 
@@ -49,13 +49,13 @@ export function requestRows(request: Statement, position: Position): Interleavin
  * result and no connection. A long result is reduced to the `wanted` columns.
  */
 export function statementRows(
-  statement: Statement,
+  statement: LoggedStatement,
   position: Position,
   holder: string,
   wanted: readonly string[],
 ): InterleavingRow[] {
   const { from, to, arrivedNs, heldNs, waitedFor, isGuess, injectedBy, replacedStatus } = statement;
-  const lengthMax = position.relevance > ranks.context ? textLengthMax : foldedLengthMax;
+  const lengthMax = position.relevance > relevanceRanks.context ? textLengthMax : foldedLengthMax;
   const text = shortened(foldedText(statement), textLengthMax);
   const [place, ...callers] = framesOf(statement);
   const parameters = statement.parameters.map((value, i) => `$${i + 1} = ${value}`).join(', ');
@@ -85,13 +85,13 @@ export function statementRows(
   const note = `resumes after ${durationText(endNs(statement) - arrivedNs)}${until}`;
   const relevance = outcome.trouble
     ? position.relevance
-    : Math.min(position.relevance, ranks.related);
+    : Math.min(position.relevance, relevanceRanks.related);
   const resumed = { timeNs: endNs(statement), text: `${/\S*/.exec(text)![0]} …`, note };
   return [first, { ...position, ...resumed, ...outcome, relevance }];
 }
 
 function outcomeOf(
-  { from, text, access, result, isError, isReplyLost }: Statement,
+  { from, text, access, result, isError, isReplyLost }: LoggedStatement,
   wanted: readonly string[],
 ): Pick<InterleavingRow, 'result' | 'trouble'> {
   if (result === undefined) return { trouble: 'no reply' };

@@ -4,18 +4,18 @@ import { type Access, accessOf } from '../../../../core/wire/access.ts';
 import { briefOf } from '../../../../core/wire/brief.ts';
 import type { Exchange } from '../../../../core/wire/exchange.ts';
 
-export interface Statement extends Exchange {
+export interface LoggedStatement extends Exchange {
   readonly access: Access;
   /** The statements of its transaction in order, or only itself if it is outside of one. */
-  readonly transaction: readonly Statement[];
+  readonly transaction: readonly LoggedStatement[];
   action?: number;
   /** Set if `action` was guessed from the statement's values, node and time. */
   isGuess?: true;
 }
 
 /** Leaves out logins and other session commands, unless they are inside a transaction. */
-export function statementsOf(exchanges: readonly Exchange[]): Statement[] {
-  const open = new Map<number, Statement[]>();
+export function statementsOf(exchanges: readonly Exchange[]): LoggedStatement[] {
+  const open = new Map<number, LoggedStatement[]>();
   return exchanges.flatMap((exchange) => {
     const { text, connection, protocol } = exchange;
     const access = accessOf(protocol, text);
@@ -45,7 +45,7 @@ export const tookEffect = ({
   replacedStatus,
   result = '',
   transaction,
-}: Statement): boolean =>
+}: LoggedStatement): boolean =>
   access.kind === 'write' &&
   (replacedStatus !== undefined ||
     (!isError &&
@@ -54,11 +54,11 @@ export const tookEffect = ({
       !transaction.at(-1)!.isError));
 
 /** Whether the statement's sender had to deal with a fault. */
-export const isTroubled = (statement: Statement): boolean =>
+export const wasHitByFault = (statement: LoggedStatement): boolean =>
   isInDoubt(statement) || statement.injectedBy !== undefined;
 
 /** Whether the sender cannot know if the statement took effect. */
-const isInDoubt = ({ access, protocol, result, isReplyLost }: Statement): boolean =>
+const isInDoubt = ({ access, protocol, result, isReplyLost }: LoggedStatement): boolean =>
   ['write', 'commit', 'other'].includes(access.kind) &&
   (isReplyLost === true ||
     result === undefined ||

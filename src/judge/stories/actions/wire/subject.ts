@@ -8,11 +8,11 @@ import { marksIn } from '../../../../core/history/entry-columns.ts';
 import type { History } from '../../../../core/history/entry.ts';
 import { actionMarks, amountColumn } from '../../../../core/model/action-marks.ts';
 import { accessOf } from '../../../../core/wire/access.ts';
-import type { Statement } from './statement.ts';
+import type { LoggedStatement } from './statement.ts';
 import { type Cell, hasValue, valuesOf } from './values.ts';
 
 /** One rejected row, or the id of an action that was lost or repeated. */
-export interface Subject {
+export interface FindingSubject {
   /** Empty if they are not known. */
   readonly tables: readonly string[];
   readonly columns: readonly string[];
@@ -21,7 +21,7 @@ export interface Subject {
   readonly isFirst?: boolean;
 }
 
-export function subjectsOf({ details }: Finding, history: History): Subject[] {
+export function findingSubjectsOf({ details }: Finding, history: History): FindingSubject[] {
   const { markIndex } = fields(details);
   const mark = actionMarks(marksIn(history), 'invariant').find(({ index }) => index === markIndex);
   const { query, message, rows } = fields(mark?.failure);
@@ -53,7 +53,7 @@ function storedValues(row: readonly unknown[]): string[] {
   });
 }
 
-export const isOnTables = ({ access }: Statement, { tables }: Subject): boolean =>
+export const isOnTables = ({ access }: LoggedStatement, { tables }: FindingSubject): boolean =>
   tables.some((table) => access.reads.includes(table) || access.writes.includes(table));
 
 /** The score of a value that identifies a statement's row, in the column that the subject names. */
@@ -63,8 +63,11 @@ export const keyMatch = 3;
  * Scores how well statements fit the subject. For `product=2, stock=86`, `WHERE product_id = 2` is
  * strong evidence, whereas `SET stock = 86` may be about any product.
  */
-export function matchOf(statements: readonly Statement[], { columns, values }: Subject): number {
-  const scoreOf = (statement: Statement, value: string, index: number): number => {
+export function matchOf(
+  statements: readonly LoggedStatement[],
+  { columns, values }: FindingSubject,
+): number {
+  const scoreOf = (statement: LoggedStatement, value: string, index: number): number => {
     const { sent, rows, returned } = valuesOf(statement);
     const table = statement.access.writes[0] ?? statement.access.reads[0] ?? '';
     const isNamed = ([name]: Cell): boolean =>

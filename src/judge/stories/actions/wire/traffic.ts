@@ -10,19 +10,19 @@ import { isKeyValue, isServiceCall } from '../../../../core/protocols/registry.t
 import { nsPerSecond } from '../../../../core/time.ts';
 import type { StoryInput } from '../../story-input.ts';
 import { attribute } from './attribution.ts';
-import { type Statement, statementsOf } from './statement.ts';
+import { type LoggedStatement, statementsOf } from './statement.ts';
 import { hasValue, valuesOf } from './values.ts';
 
-export interface Traffic {
+export interface AttributedTraffic {
   /** All statements of the period, in the order of their arrival. */
-  readonly all: readonly Statement[];
+  readonly all: readonly LoggedStatement[];
   readonly actions: ReadonlyMap<number, PerformedAction>;
   /** The HTTP requests of an action's client. */
-  requestsOf(id: number): readonly Statement[];
+  requestsOf(id: number): readonly LoggedStatement[];
   /** The statements that nodes sent to serve an action. */
-  statementsOf(id: number): readonly Statement[];
+  statementsOf(id: number): readonly LoggedStatement[];
   /** The first few background transactions, such as a worker's, that write an action's id. */
-  mentionsOf(id: number): readonly Statement[];
+  mentionsOf(id: number): readonly LoggedStatement[];
 }
 
 export const periodNs = 60 * nsPerSecond;
@@ -35,10 +35,10 @@ const mentionsMax = 4;
 export function trafficReader(
   { wire, history }: StoryInput,
   performed: readonly PerformedAction[],
-): (atNs: number) => Traffic {
+): (atNs: number) => AttributedTraffic {
   const startNs = performed[0]?.callNs ?? 0;
   const withOnce = actionMarks(marksIn(history), 'once').map(({ action = '' }) => action);
-  let last: { period: number; traffic: Traffic } | undefined;
+  let last: { period: number; traffic: AttributedTraffic } | undefined;
   return (atNs) => {
     const period = Math.floor((atNs - startNs) / periodNs);
     if (last?.period === period) return last.traffic;
@@ -52,14 +52,14 @@ export function trafficReader(
 }
 
 /** Whether the statement is an HTTP request from a client, as opposed to one between nodes. */
-export const isRequest = ({ from, protocol }: Statement): boolean =>
+export const isRequest = ({ from, protocol }: LoggedStatement): boolean =>
   from === clientsHost && isServiceCall(protocol);
 
 function trafficOf(
-  all: readonly Statement[],
+  all: readonly LoggedStatement[],
   performed: readonly PerformedAction[],
   withOnce: readonly string[],
-): Traffic {
+): AttributedTraffic {
   const requests = Map.groupBy(all.filter(isRequest), ({ action }) => action);
   // An action that does not send its id could only match a serial number by chance.
   const sendsId = new Set(withOnce);
@@ -83,7 +83,7 @@ function trafficOf(
       const { action = '', callNs = 0, returnNs = 0 } = actions.get(id) ?? {};
       if (!sendsId.has(action)) return [];
       // A background job on a node that also serves requests may have been attributed to one.
-      const isLate = (each: Statement): boolean =>
+      const isLate = (each: LoggedStatement): boolean =>
         each.isGuess === true &&
         each.action !== id &&
         each.arrivedNs > returnNs &&

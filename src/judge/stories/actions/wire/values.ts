@@ -17,16 +17,16 @@ import {
 /** The column is in lower case, or empty if it is not known. */
 export type Cell = readonly [column: string, value: string];
 
-export interface Values {
+export interface StatementValues {
   readonly sent: readonly Cell[];
   /** The values that identify rows: the equalities after `WHERE`, or what an `INSERT` adds. */
   readonly rows: readonly Cell[];
   readonly returned: readonly Cell[];
 }
 
-const cache = new WeakMap<Exchange, Values>();
+const cache = new WeakMap<Exchange, StatementValues>();
 
-export function valuesOf(exchange: Exchange): Values {
+export function valuesOf(exchange: Exchange): StatementValues {
   if (!cache.has(exchange)) cache.set(exchange, parse(exchange));
   return cache.get(exchange)!;
 }
@@ -41,7 +41,7 @@ export const isColumn = (alias: string, column: string): boolean =>
 export const wordsIn = (text: string): Cell[] =>
   (text.match(/[\w@.-]+/g) ?? []).map((word) => ['', word]);
 
-function parse({ protocol, text, parameters, result = '' }: Exchange): Values {
+function parse({ protocol, text, parameters, result = '' }: Exchange): StatementValues {
   const dialect = dialectOf(protocol);
   if (dialect === undefined) {
     const sent = wordsIn([text, ...parameters].join(' ')).slice(1);

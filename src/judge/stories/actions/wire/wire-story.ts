@@ -8,29 +8,39 @@ import { shortened } from '../../../../core/text/visible-text.ts';
 import { nsPerMs } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
 import { isOn, overlaps, type Strike } from '../strikes.ts';
-import type { Miss } from './conflicts.ts';
-import { brief, endNs, isTroubled, sentNs, type Statement, tookEffect } from './statement.ts';
+import type { MissedWrite } from './conflicts.ts';
+import {
+  brief,
+  endNs,
+  wasHitByFault,
+  sentNs,
+  type LoggedStatement,
+  tookEffect,
+} from './statement.ts';
 import { hasValue, valuesOf } from './values.ts';
 
 export interface WireStory {
   readonly sentences: readonly string[];
   /** The statements that the sentences name. */
-  readonly named: readonly Statement[];
+  readonly named: readonly LoggedStatement[];
 }
 
-export const framesOf = ({ frames, text }: Statement): readonly string[] =>
+export const framesOf = ({ frames, text }: LoggedStatement): readonly string[] =>
   frames?.length ? frames : tagsOf(text).frames;
 
 /** Returns the code location in parentheses. A frame without a line is a controller or a route. */
-function locationSuffix(statement: Statement): string {
+function locationSuffix(statement: LoggedStatement): string {
   const [frame] = framesOf(statement);
   return frame === undefined ? '' : ` (${/:\d/.test(frame) ? '' : 'in '}${frame})`;
 }
 
-const shortBrief = (statement: Statement): string => shortened(brief(statement), 50);
+const shortBrief = (statement: LoggedStatement): string => shortened(brief(statement), 50);
 
 /** Describes a race. Returns nothing unless `misses` has one miss for each of two actions. */
-export function raceSentences(misses: readonly Miss[], nameOf: (id: number) => string): string[] {
+export function raceSentences(
+  misses: readonly MissedWrite[],
+  nameOf: (id: number) => string,
+): string[] {
   if (misses.length !== 2) return [];
   const isSure = misses.every(
     ({ read, write, isCertain }) => isCertain && !read.isGuess && !write.isGuess,
@@ -48,18 +58,18 @@ export function raceSentences(misses: readonly Miss[], nameOf: (id: number) => s
  * every statement that may have had an effect got a normal reply.
  */
 export function doubtStory(
-  statements: readonly Statement[],
+  statements: readonly LoggedStatement[],
   strikes: readonly Strike[],
 ): WireStory | undefined {
   // Prefer an unknown outcome, then an injected error without effect, then the client's 500.
-  const weight = (each: Statement): number =>
+  const weight = (each: LoggedStatement): number =>
     -16 * Number(each.injectedBy !== undefined && each.replacedStatus === undefined) -
     32 * Number(each.from === clientsHost && statements.some(({ injectedBy }) => injectedBy)) +
     8 * Number(each.transaction.at(-1) === each) +
     4 * Number(repetitionOf(each, statements) !== undefined) +
     2 * Number(each.access.kind === 'commit') +
     Number(each.from !== clientsHost);
-  const [lost] = statements.filter(isTroubled).toSorted((a, b) => weight(b) - weight(a));
+  const [lost] = statements.filter(wasHitByFault).toSorted((a, b) => weight(b) - weight(a));
   if (lost === undefined) return undefined;
   const sender = lost.from === clientsHost ? 'The client' : lost.from;
   const whose = lost.isGuess ? ', probably for this action' : '';
@@ -71,7 +81,10 @@ export function doubtStory(
 }
 
 /** Describes a write of the action's id that took effect twice, regardless of its replies. */
-export function repeatStory(statements: readonly Statement[], id: number): WireStory | undefined {
+export function repeatStory(
+  statements: readonly LoggedStatement[],
+  id: number,
+): WireStory | undefined {
   const writes = statements.filter(
     (each) => tookEffect(each) && each.from !== clientsHost && hasValue(valuesOf(each).sent, id),
   );
@@ -82,7 +95,7 @@ export function repeatStory(statements: readonly Statement[], id: number): WireS
   return { sentences: [sentence, retrySentence(first, retry)], named: [first, retry] };
 }
 
-function retrySentence(first: Statement, retry: Statement): string {
+function retrySentence(first: LoggedStatement, retry: LoggedStatement): string {
   const start = retry.transaction[0]!;
   const elsewhere = retry.to === first.to ? '' : `, to ${retry.to}`;
   const deed = start === retry ? `sent it again${elsewhere}` : 'ran the transaction again';
@@ -96,8 +109,11 @@ function retrySentence(first: Statement, retry: Statement): string {
  * Finds a later statement with the same brief. Values may differ, as a timestamp does. A commit
  * counts as repeated only if its transaction has the same first write.
  */
-function repetitionOf(first: Statement, all: readonly Statement[]): Statement | undefined {
-  const wordsOf = (each: Statement): string =>
+function repetitionOf(
+  first: LoggedStatement,
+  all: readonly LoggedStatement[],
+): LoggedStatement | undefined {
+  const wordsOf = (each: LoggedStatement): string =>
     brief(each) + brief(each.transaction.find(({ access }) => access.kind === 'write') ?? each);
   return all.find(
     (each) =>
@@ -109,7 +125,7 @@ function repetitionOf(first: Statement, all: readonly Statement[]): Statement | 
 }
 
 /** Says what happened to a statement: `the reply was lost (lost-reply api-1 → db)`. */
-export function fateOf(statement: Statement, strikes: readonly Strike[]): string {
+export function fateOf(statement: LoggedStatement, strikes: readonly Strike[]): string {
   const { from, to, result, isReplyLost, injectedBy, replacedStatus } = statement;
   if (injectedBy !== undefined && !isReplyLost) {
     const error = result?.split(/:? /, 1)[0];
@@ -129,7 +145,10 @@ export function fateOf(statement: Statement, strikes: readonly Strike[]): string
 const transitNs = 50 * nsPerMs;
 
 /** Finds the fault that hit the statement's connection, or else its link or one of its nodes. */
-export function strikeAt(statement: Statement, strikes: readonly Strike[]): Strike | undefined {
+export function strikeAt(
+  statement: LoggedStatement,
+  strikes: readonly Strike[],
+): Strike | undefined {
   const { from, to, result, isReplyLost } = statement;
   const atNs = endNs(statement);
   const concurrent = strikes.filter((strike) =>
