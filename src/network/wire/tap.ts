@@ -96,7 +96,7 @@ export class Tap {
     const listener: ReaderListener = {
       injector: this.#injector,
       identifiesCalls: options.identifiesCalls,
-      onRequest: (sent, endOffset, identity) => this.#began(sent, endOffset, identity),
+      onRequest: (sent, endOffset, identity) => this.#onRequest(sent, endOffset, identity),
       identified: (session) => (this.session = session),
       login: () => (this.#preamble = () => 'login'),
       prepared: (sql) => {
@@ -243,7 +243,7 @@ export class Tap {
     this.#lastRequest = undefined;
   }
 
-  #began(sent: Sent, endOffset: number, identity?: CallIdentity): (result: WireResult) => void {
+  #onRequest(sent: Sent, endOffset: number, identity?: CallIdentity): (result: WireResult) => void {
     const { link, connection, ended } = this.#options;
     const protocol = this.#reader!.protocol!;
     const { from, to } = link;

@@ -29,7 +29,7 @@ export type Transaction = readonly LoggedStatement[];
 
 export type Choice = readonly [Transaction, candidates: readonly RequestSpan[]];
 
-/** Yields each transaction with its likeliest request. The caller must add it to `span.own`. */
+/** Yields each transaction with its likeliest request. The caller adds it to `transactions`. */
 export function* guessRequests(choices: readonly Choice[]): Generator<[Transaction, RequestSpan]> {
   const copies = usualCopies(choices);
   // For each value, the actions whose transactions contained it.

@@ -99,7 +99,7 @@ const beganNs = ({ read }: MissedWrite): number => read.transaction[0]!.arrivedN
 const isAlike = (a: LoggedStatement, b: LoggedStatement): boolean =>
   String([a.access.writes, a.access.assigns]) === String([b.access.writes, b.access.assigns]);
 
-/** Gives each statement one of the `ranks`. `central` has the statements that the story names. */
+/** Gives each statement a rank. `central` has the statements that the story names. */
 export function rankStatements(
   columns: readonly (readonly LoggedStatement[])[],
   central: readonly LoggedStatement[],
