@@ -1,4 +1,4 @@
-/** What the tests of the servers share. */
+/** Helpers and test cases that the tests of PostgreSQL, MariaDB and Redis share. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
@@ -14,7 +14,7 @@ export interface Session {
 
 export interface Opened extends AsyncDisposable {
   readonly state: State;
-  /** It was connected before the state was opened. */
+  /** A session that was connected before the state was opened. */
   readonly sql: Session;
   readonly connect: () => Promise<Session>;
 }
@@ -22,7 +22,7 @@ export interface Opened extends AsyncDisposable {
 export const accounts = `CREATE TABLE accounts (id int PRIMARY KEY, n int);
   INSERT INTO accounts VALUES (1, 0), (2, 0)`;
 
-/** In `writes`, `#a` and `#b` stand for small numbers. Each may fail, but must succeed once. */
+/** In `writes`, `#a` and `#b` stand for small numbers. A write may fail, but must succeed once. */
 export async function expectRestores(
   { state, sql }: { state: State; sql: (text: string) => Promise<unknown> },
   writes: readonly string[],

@@ -1,7 +1,7 @@
 /**
  * Reads statements and their results from the protocol of MySQL and MariaDB.
  *
- * The server replies in order. Each command adds a `ReplyParser` generator to a queue, and the first one
+ * The server replies in order. Each command adds a `ReplyParser` to a queue, and the first one
  * consumes the server's packets until its reply is complete.
  */
 import { sqlTokens } from '../../wire/tokens.ts';
