@@ -13,14 +13,14 @@ const seedsMax = 5;
 /**
  * For a violation that only the end of a run shows, such as a lost write. Makes short runs with the
  * seeds 1, 2 and so on, and returns the first invalid verdict, or else the last verdict. Each miss
- * is printed.
+ * is printed. An error of the run ends the search too, so that it is not hidden.
  */
 export async function firstViolation(
   run: (seed: number) => Promise<VerdictFile>,
 ): Promise<VerdictFile> {
   for (let seed = 1; seed < seedsMax; seed++) {
     const verdict = await run(seed);
-    if (verdict.verdict === 'invalid') return verdict;
+    if (!['valid', 'unknown'].includes(verdict.verdict)) return verdict;
     process.stderr.write(`seed ${seed} did not show the bug: ${verdict.summary}\n`);
   }
   return run(seedsMax);
