@@ -60,6 +60,23 @@ const workerSource = `
 /** Starts the count of busy seconds again. */
 export const noteProgress = (): void => void (state[heartbeatIndex]! += 1);
 
+/** After this many samples the run ends even if its memory has stopped growing. */
+const leakSamplesMax = 10;
+
+/**
+ * An interrupt samples whatever code is running, and that may be a client while a node leaks. So
+ * the returned function accepts a culprit only when it is sampled again after the memory has grown.
+ * On a busy host several interrupts arrive at once, at the same line and with the same size.
+ */
+function leakConfirmer(): (culprit: string, bytes: number) => boolean {
+  const firstBytes = new Map<string, number>();
+  let samples = 0;
+  return (culprit, bytes) => {
+    if (!firstBytes.has(culprit)) firstBytes.set(culprit, bytes);
+    return bytes > firstBytes.get(culprit)! || ++samples >= leakSamplesMax;
+  };
+}
+
 /** Enforces the limits until the result is disposed of. */
 export function enforceLimits(limits: Limits): Disposable {
   watcher ??= new Worker(workerSource, { eval: true, workerData: state, execArgv: [] })
@@ -69,6 +86,7 @@ export function enforceLimits(limits: Limits): Disposable {
   const limit = limits.megabytes ?? defaultMegabytes();
   let restoreSignalListeners: (() => void) | undefined;
   let interrupts = 0;
+  const confirmsLeak = leakConfirmer();
   const beat = (): void => {
     noteProgress();
     restoreSignalListeners?.();
@@ -82,6 +100,7 @@ export function enforceLimits(limits: Limits): Disposable {
     if (busySeconds >= blockedSecondsMax) restoreSignalListeners ??= removeSignalListeners();
     if (!isOver || (location === '' && ++interrupts < interruptsMax)) return;
     const culprit = node ?? 'the code of the clients';
+    if (bytes > limit * megabyte && !confirmsLeak(culprit, bytes)) return;
     exitImmediately(
       bytes > limit * megabyte
         ? usageError(
