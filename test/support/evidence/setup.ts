@@ -32,7 +32,7 @@ beforeEach(({ onTestFailed, task }) => {
 // Vitest requires a destructuring pattern as the first parameter.
 // oxlint-disable-next-line no-empty-pattern
 afterAll(({}, file) => {
-  for (const suite of suitesWithErrors(file as RunnerTask)) keepEvidence(suite, commands);
+  for (const suite of suitesWithErrors(file)) keepEvidence(suite, commands);
   removeOrWarn(privateFolder.path);
 });
 
