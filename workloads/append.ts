@@ -19,10 +19,14 @@ import {
 export const append = {
   name: 'append',
   description: 'transactions that append to lists and read them, judged for an isolation level',
+  // The shared option `consistency`, client and final reads of transactional workloads.
   ...transactional,
+  // Clients keep no state between operations, so their sessions may be replaced at any time.
   poolsSessions: true,
+  // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
 
+  // `fromFunction` makes the n-th operation from n and a random stream of its own, `drawn`.
   generator: ({ random }) =>
     fromFunction(random, (drawn, n) =>
       transaction(
@@ -34,6 +38,7 @@ export const append = {
       ),
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     fromFunction(random, (_, n) =>
       transaction([

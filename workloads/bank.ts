@@ -31,14 +31,18 @@ function transfer(random: Random): OperationSpec {
 export const bank = {
   name: 'bank',
   description: 'money moved between accounts, whose total must stay the same at the promised level',
+  // The option `consistency`, for the promised isolation level, and the call `transact`.
   ...promising,
+  // Clients keep no state between operations, so their sessions may be replaced at any time.
   poolsSessions: true,
 
   generator: ({ random }) =>
     fromFunction(random, (drawn) => (drawn.chance(0.5) ? read : transfer(drawn))),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random }) => fromFunction(random, transfer),
 
+  // A short probe of whether the system works: each kind of operation once.
   trial: ({ random }) => inOrder([transfer(random), read]),
 
   finalReads: () => once(read),

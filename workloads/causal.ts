@@ -49,11 +49,13 @@ export const causal = {
   },
   calls,
 
+  // Uses a few keys at a time. `n` counts a key's operations, so its written values are unique.
   generator: ({ random }) =>
     operationsOnKeys(random, (drawn, n) =>
       drawn.chance(0.5) ? { f: 'read', value: null } : { f: 'write', value: n },
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
 
@@ -67,6 +69,7 @@ export const causal = {
     ],
   }),
 
+  // If reads may be stale, the checker judges only the timestamps.
   checks: (options) => [
     {
       checker: 'causal-times',

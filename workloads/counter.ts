@@ -47,7 +47,10 @@ const calls: CallTable<CounterCalls> = {
   },
 };
 
-/** Twelve adds for each counter, whose sum fits a 32-bit integer or float many times. */
+/**
+ * Gives each counter twelve adds (3^0 to 3^11). Even several times their sum is exact in a 32-bit
+ * integer or float.
+ */
 const amountMaxDefault = 3 ** 11;
 /** Keeps a count exact even if every add is applied several times. */
 const amountMaxLimit = 3 ** 30;
@@ -62,6 +65,7 @@ export const counter = {
   },
   calls,
 
+  // Builds the calls above from get and compare-and-set, for systems that lack them.
   substitute: {
     calls: swapCalls,
     build: (session: SwapCalls): CounterCalls => ({
@@ -74,9 +78,14 @@ export const counter = {
       'read-counter': async (key, signal) => Number(await session.get(key, signal)),
     }),
   },
+  // Clients keep no state between operations, so their sessions may be replaced at any time.
   poolsSessions: true,
+  // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
 
+  // `readersApart` gives the reads to one half of the clients and the adds to the other.
+  // `distinctAmounts` of the rules is off only for plans recorded by older versions of dsp, so that
+  // they replay unchanged.
   generator: (context) =>
     route(
       readersApart,
@@ -85,6 +94,7 @@ export const counter = {
         : smallAmounts(context.random),
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: (context, thread) =>
     rulesOf(context).distinctAmounts
       ? onFreshCounters(context.random, thread)
@@ -128,7 +138,7 @@ const onFreshCounters = (random: Random, thread: number): Generator =>
     key: `${recoveryKey}-${thread}-${Math.floor(n / 2)}`,
   }));
 
-/** The load of plans that were recorded under version 1 of the rules. */
+/** The load for older recorded plans: random amounts from 1 to 5. */
 const smallAmounts = (random: Random): Generator =>
   operationsOnKeys(random, (drawn) =>
     drawn.chance(0.5) ? { f: 'read', value: null } : { f: 'add', value: drawn.integer(1, 5) },

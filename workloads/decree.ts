@@ -35,7 +35,10 @@ const calls: CallTable<DecreeCalls> = {
   },
 };
 
-/** After the first proposals a slot has nothing to decide; it is read once more at the end. */
+/**
+ * A slot is replaced by a new one after this many operations. Few are enough, because only its
+ * first proposals compete. Every slot is read again at the end.
+ */
 const operationsPerSlot = 10;
 
 export const decree = {
@@ -47,7 +50,9 @@ export const decree = {
   },
   calls,
 
-  /** A register that is only ever changed from null. */
+  /**
+   * For systems without these calls: a slot is a register, which a proposal changes only from null.
+   */
   substitute: {
     calls: swapCalls,
     build: (session: SwapCalls): DecreeCalls => ({
@@ -59,6 +64,7 @@ export const decree = {
     }),
   },
 
+  // `readersApart` gives the reads to one half of the clients and the proposals to the other.
   generator: ({ random }) =>
     route(
       readersApart,
@@ -69,6 +75,7 @@ export const decree = {
       ),
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'propose', value })),
 

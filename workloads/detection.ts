@@ -28,7 +28,7 @@ const calls: CallTable<DetectionCalls> = {
   put: registerCalls.put,
 };
 
-const keys = 5;
+const keyCount = 5;
 const finalQueryCount = 50;
 /** How long a cluster has typically been settled when the final queries start. */
 const settledSeconds = 2;
@@ -51,9 +51,10 @@ export const detection = {
     fromFunction(random, (drawn, n) =>
       drawn.chance(0.5)
         ? { f: 'suspects', value: null }
-        : { f: 'write', key: drawn.integer(1, keys), value: n },
+        : { f: 'write', key: drawn.integer(1, keyCount), value: n },
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(
       random,
@@ -63,7 +64,10 @@ export const detection = {
       'suspects',
     ),
 
-  /** If the detection time is long, asks again once it has passed. */
+  /**
+   * Queries the nodes at the end. If the allowed detection time is longer than the cluster has been
+   * settled, it waits for that time and queries again.
+   */
   finalReads({ random, options: { 'suspect-within-ms': withinMs = '0' } }) {
     const queries = fromFunction(random, (_, n) =>
       n < finalQueryCount ? { f: 'suspects', value: null } : undefined,
@@ -83,6 +87,7 @@ export const detection = {
   }),
 
   checks(workloadOptions) {
+    // Maps the options that were given to the checker's names for them.
     const options = Object.entries({
       withinMs: workloadOptions['suspect-within-ms'],
       timeoutMs: workloadOptions['suspect-after-ms'],

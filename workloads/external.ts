@@ -57,6 +57,7 @@ export const external = {
   keysOf: transactional.keysOf,
   finalReads: transactional.finalReads,
 
+  // Of five transactions, two only read, one reads a key and writes it, and two write blindly.
   generator: ({ random }) =>
     fromFunction(random, (drawn, n) => {
       const keys = drawKeys(drawn, n, 'register');
@@ -67,6 +68,7 @@ export const external = {
       return transaction(choice === 3 ? readThenWrite(key, value) : [['w', key, value]]);
     }),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     fromFunction(random, (_, n) =>
       transaction(readThenWrite('register-recovery', uniqueValue(n * concurrency + thread, 0))),

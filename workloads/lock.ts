@@ -7,6 +7,8 @@
  * hold locks for longer: one that does not notice that it has lost its lock shares it with the
  * next. A lock whose holder is gone may stay taken, so clients move on to new ones. Does not detect
  * locks that no client can acquire.
+ *
+ * A turn is one client's cycle of acquire, write, hold and release.
  */
 import { usageError } from '../src/core/errors.ts';
 import { fail } from '../src/core/seams/client.ts';
@@ -92,7 +94,10 @@ export const lock = {
   },
   calls,
 
-  /** A register holds the newest fencing token, and whether its lock is still held. */
+  /**
+   * Builds locks from get and compare-and-set, for systems that have none. A register holds the
+   * newest fencing token and the lock's state, as in `7 held` or `7 free`.
+   */
   substitute: {
     calls: swapCalls,
     build(session: SwapCalls): LockCalls {
@@ -126,9 +131,11 @@ export const lock = {
     return eachThread(sequence((turn) => turnWithLock(random, turn, hold)));
   },
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random }, thread) =>
     fromFunction(random, (_, n) => ({ f: 'acquire', key: `recovery-${thread}-${n}`, value: null })),
 
+  // A short probe of whether the system works: each kind of operation once.
   trial: (_, unique) =>
     inOrder(
       ['acquire', 'write', 'release'].map((f) => ({ f, key: `recovery-${unique}`, value: null })),

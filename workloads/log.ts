@@ -49,6 +49,7 @@ export const log = {
   options: {},
   calls,
 
+  // For systems without logs: one register holds the whole list, changed by compare-and-set.
   substitute: {
     calls: swapCalls,
     build: (session: SwapCalls): LogCalls => ({
@@ -64,17 +65,20 @@ export const log = {
     }),
   },
 
+  // Uses a few keys at a time. `n` counts a key's operations, so its written values are unique.
   generator: ({ random }) =>
     operationsOnKeys(random, (drawn, n) =>
       drawn.chance(0.5) ? { f: 'send', value: n } : { f: 'poll', value: null },
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'send', value }), 'poll'),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys, 'poll', () => toEnd),
 
   client(session) {
+    // By log, the offset at which this client continues.
     const nextOffsets = new Map<string, number>();
     return {
       send: ({ key, value }, signal) =>
@@ -85,9 +89,12 @@ export const log = {
         let from = nextOffsets.get(name) ?? 0;
         for (let isMore = true; isMore;) {
           const records = await session['read-log'](name, from, signal);
+          // The offset after the last record, or `from` again if there was none.
           const next = (records.at(-1)?.[0] ?? from - 1) + 1;
-          // A system that ignores the offset returns the same records again and again.
+          // A poll to the end repeats only while the offset advances. Otherwise it would loop
+          // forever on a system that ignores the offset and returns the same records.
           isMore = value === toEnd && next > from;
+          // A later batch without progress is empty or a repetition, and is dropped.
           if (isMore || batches.length === 0) batches.push(records);
           from = next;
         }

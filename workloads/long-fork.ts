@@ -22,8 +22,10 @@ const transactionsPerWrite = 4;
 export const longFork = {
   name: 'long-fork',
   description: 'registers written once and read together, judged for an isolation level',
+  // Shares the client, recovery and checker of the transactional workloads on registers.
   ...writesFollowReads,
 
+  // The n-th transaction writes the next register, or reads the newest few in random order.
   generator: ({ random }) =>
     fromFunction(random, (drawn, n) => {
       const newest = Math.floor(n / transactionsPerWrite);

@@ -33,6 +33,7 @@ export const membership = {
   calls,
   generator: ({ random }) => fromFunction(random, () => readMembers),
   recovery: ({ random }) => fromFunction(random, () => readMembers),
+  // A single read; undefined ends the generator.
   finalReads: ({ random }) => fromFunction(random, (_, n) => (n < 1 ? readMembers : undefined)),
   client: (session) => ({
     read: async (_, signal) => (await session.members(signal)).toSorted(),

@@ -12,6 +12,7 @@ import { perKey } from '../src/core/generator/per-key.ts';
 export const recoveryKey = 'recovery';
 
 const keysAtATime = 5;
+/** By default, a key is replaced by a new one after this many operations. */
 const operationsPerKey = 120;
 /** How often each key is read at the end, so that more than one node serves it. */
 const finalRounds = 2;
@@ -55,7 +56,11 @@ export const readEveryKey = (
     return n < keys.length * finalRounds ? { f, key, value: argumentOf(key) } : undefined;
   });
 
-/** Alternates between a change, created from a unique number, and a read with `readArgument`. */
+/**
+ * The operations with which a client thread tests whether the system works again after the faults.
+ * It alternates between a change, made from a number that no other thread uses, and the function
+ * `read` with `readArgument`.
+ */
 export const recoveryAttempts = (
   random: Random,
   { concurrency }: { readonly concurrency: number },
@@ -69,6 +74,9 @@ export const recoveryAttempts = (
     key: recoveryKey,
   }));
 
-/** These operations in order, for a workload's trial. */
+/**
+ * Runs these operations in order on the recovery key. Workloads use it for their trial: a short
+ * probe of whether the system works.
+ */
 export const onRecoveryKey = (operations: readonly OperationSpec[]): Generator =>
   inOrder(operations.map((operation) => ({ ...operation, key: recoveryKey })));

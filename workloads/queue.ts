@@ -38,6 +38,7 @@ export const queue = {
   options: {},
   calls,
 
+  // For systems without queues: one register holds the whole list, changed by compare-and-set.
   substitute: {
     calls: swapCalls,
     build: (session: SwapCalls): QueueCalls => ({
@@ -55,11 +56,13 @@ export const queue = {
     }),
   },
 
+  // Uses a few keys at a time. `n` counts a key's operations, so its written values are unique.
   generator: ({ random }) =>
     operationsOnKeys(random, (drawn, n) =>
       drawn.chance(0.5) ? { f: 'enqueue', value: n } : dequeue,
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(
       random,
@@ -69,6 +72,7 @@ export const queue = {
       'dequeue',
     ),
 
+  // Drains each queue: dequeues until one succeeds and finds it empty.
   finalReads: (_, keys) =>
     sequence(
       keys.map((key) =>

@@ -5,6 +5,10 @@
  */
 import type { Route } from '../src/core/generator/route.ts';
 
+/**
+ * Whether client number `client`, of `clients` in all, may run the operation. A single client runs
+ * all.
+ */
 export const readersApart: Route = ({ f }, client, clients) => {
   const isReader = client >= clients / 2;
   return clients < 2 || (f === 'read') === isReader;

@@ -29,13 +29,16 @@ export const registerCalls: CallTable<RegisterCalls> = {
 /** The calls that suffice to change a value depending on its current one. */
 export type SwapCalls = Pick<RegisterCalls, 'get' | 'compare-and-set'>;
 
-/** Their table, for workloads that substitute their own calls with these. */
+/**
+ * Describes those two calls, for workloads that build their own calls from them on systems that
+ * offer nothing else.
+ */
 export const swapCalls: CallTable<SwapCalls> = {
   get: registerCalls.get,
   'compare-and-set': compareAndSet,
 };
 
-/** A session with one of our own stores of registers, which reports whether it is open. */
+/** A session with one of dsp's own demo stores of registers, which reports whether it is open. */
 export type RegisterSession = RegisterCalls & {
   isOpen(): boolean;
   close(): Promise<void>;

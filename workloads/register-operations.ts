@@ -31,8 +31,8 @@ export const registerOperations =
     });
 
 /**
- * Uses the first number of the operation's own random stream, so that it can be computed without
- * creating the operation.
+ * Draws the kind of an operation from the first number of its own random stream. So `lastWritten`
+ * can recompute the kinds of earlier operations without creating them.
  */
 function kindOf(drawn: Random): 'read' | 'write' | 'compare-and-set' {
   const choice = drawn.integer(1, 20);
@@ -40,6 +40,10 @@ function kindOf(drawn: Random): 'read' | 'write' | 'compare-and-set' {
   return choice <= share.read + share.write ? 'write' : 'compare-and-set';
 }
 
+/**
+ * The value of the last writing operation before the n-th, or null. It forks the same stream that
+ * `fromFunction` gave that operation.
+ */
 function lastWritten(random: Random, n: number): Value {
   for (let before = n - 1; before >= 0; before--)
     if (kindOf(random.fork(String(before))) !== 'read') return before;
@@ -47,8 +51,9 @@ function lastWritten(random: Random, n: number): Value {
 }
 
 /**
- * Writes, swaps and reads. If several clients do this at once, the last writer still finds its own
- * value, so at least one compare-and-set succeeds.
+ * A short probe of whether the system works: a write, a compare-and-set and a read. If several
+ * clients do this at once, the last writer still finds its own value, so at least one
+ * compare-and-set succeeds. `lacks` lists the calls that the system does not offer.
  */
 export const registerTrial = ({ lacks = [] }: WorkloadContext, unique: number): Generator => {
   const first = unique;
@@ -74,5 +79,8 @@ export const registerClient = (session: RegisterCalls): Readonly<Record<string, 
   },
 });
 
-/** Shared, because each new error captures a stack, and most comparisons fail. */
+/**
+ * The result of a refused compare-and-set. One error object is shared, because each new one
+ * captures a stack, and most comparisons fail.
+ */
 const otherValue = fail('other value');

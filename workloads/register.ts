@@ -26,15 +26,20 @@ export const register = {
       'how old reads may be (default 0, or what the system promises), or unlimited; above 0 session guarantees and causality are judged instead of linearizability',
   },
   calls: registerCalls,
+  // Clients keep no state between operations, so their sessions may be replaced at any time.
   poolsSessions: true,
+  // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
 
+  // `readersApart` gives the reads to one half of the clients and the writes to the other.
   generator: (context) =>
     route(readersApart, keysInTurn(context.random, registerOperations(context))),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
 
+  // A short probe of whether the system works: each kind of operation once.
   trial: registerTrial,
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),

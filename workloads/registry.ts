@@ -51,6 +51,7 @@ export const workloads = {
   siblings,
 } satisfies Record<string, Workload>;
 
+/** The names of all calls that the built-in workloads make, without duplicates. */
 export const callNames: readonly string[] = [
   ...new Set(Object.values<Workload>(workloads).flatMap(({ calls }) => Object.keys(calls))),
 ];
@@ -58,10 +59,12 @@ export const callNames: readonly string[] = [
 /** Every call that a built-in workload makes, by name, with its type. */
 export type KnownCalls = Intersection<CallsOf<(typeof workloads)[keyof typeof workloads]>>;
 
+/** The calls of a workload, inferred from the session that its `client` takes. */
 type CallsOf<Entry> = Entry extends { client(session: infer Calls, ...rest: never): unknown }
   ? Omit<Calls, keyof SessionFields>
   : never;
 
+/** Turns `A | B` into `A & B`: inferring one parameter for a union of functions intersects them. */
 type Intersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (
   all: infer All,
 ) => void

@@ -41,10 +41,14 @@ const calls: CallTable<ScanCalls> = {
 
 const rowsPerTable = 30;
 
-/** Without punctuation, which some databases ignore when they sort. */
+/**
+ * The name of a row, as in `table3row07`. The padding makes names sort by number. It has no
+ * punctuation, which some databases ignore when they sort.
+ */
 const rowOf = (table: Key, row: number): string =>
   `table${table}row${String(row).padStart(2, '0')}`;
 
+/** The range `[from, to)` of all rows of a table. */
 const wholeTable = (table: Key): readonly string[] => [rowOf(table, 0), rowOf(table, rowsPerTable)];
 
 export const scan = {
@@ -53,6 +57,7 @@ export const scan = {
   options: { consistency: 'the isolation level that scans are promised [serializable]' },
   calls,
 
+  // Each key of the generator is a table. Half of the operations write a row, half scan a range.
   generator: ({ random }) =>
     operationsOnKeys(random, (drawn, n, table) => {
       const first = drawn.integer(0, rowsPerTable - 1);
@@ -61,6 +66,7 @@ export const scan = {
       return { f: 'scan', value: [rowOf(table, first), rowOf(table, end)] };
     }),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(
       random,

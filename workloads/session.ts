@@ -21,13 +21,16 @@ export const session = {
       'the promised session guarantees, comma-separated (default all four and causality, or what the system promises)',
   },
   calls: registerCalls,
+  // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
 
   generator: (context) => keysInTurn(context.random, registerOperations(context)),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
 
+  // A short probe of whether the system works: each kind of operation once.
   trial: registerTrial,
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),

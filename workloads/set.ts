@@ -41,7 +41,10 @@ export const set = {
   },
   calls,
 
-  /** One register holds the whole set, so a lost write also removes older elements. */
+  /**
+   * For systems without sets: one register holds the whole set, and is changed by compare-and-set.
+   * A lost write then also removes older elements.
+   */
   substitute: {
     calls: swapCalls,
     build: (session: SwapCalls): SetCalls => ({
@@ -54,9 +57,12 @@ export const set = {
       'read-set': async (key, signal) => listIn(await session.get(key, signal)),
     }),
   },
+  // Clients keep no state between operations, so their sessions may be replaced at any time.
   poolsSessions: true,
+  // The checks stay valid if any of the writes are left out.
   mayOmitWrites: true,
 
+  // `readersApart` gives the reads to one half of the clients and the adds to the other.
   generator: ({ random }) =>
     route(
       readersApart,
@@ -65,6 +71,7 @@ export const set = {
       ),
     ),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'add', value })),
 

@@ -63,9 +63,11 @@ export const siblings = {
 
   generator: ({ random }) => eachThread(turns(random)),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'blind-write', value })),
 
+  // A short probe of whether the system works: each kind of operation once.
   trial: (_, unique) =>
     onRecoveryKey([
       { f: 'blind-write', value: unique },
@@ -77,6 +79,7 @@ export const siblings = {
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
 
   client(session) {
+    // By key, the context of this client's latest read.
     const contexts = new Map<string, unknown>();
     return {
       async read({ key }, signal) {
@@ -110,9 +113,13 @@ export const siblings = {
 /** The number of keys in use, and after how many turns a client moves on to others. */
 const keysAtATime = 5;
 const turnsPerKey = 8;
+/** Makes written values unique across threads: a value is `n * threadsMax + thread`. */
 const threadsMax = 10_000;
 
-/** For one thread: each turn usually reads a key, and then changes it. */
+/**
+ * The generator of one thread, from its n-th operation on. It waits while the thread is busy. A
+ * turn is two operations on one key: usually a read, and then a change.
+ */
 function turns(random: Random, n = 0): Generator {
   const self: Generator = {
     step: ({ free: [thread] }) =>
@@ -124,13 +131,17 @@ function turns(random: Random, n = 0): Generator {
   return self;
 }
 
-/** A turn without a read writes with the context of an earlier one, which may be out of date. */
+/**
+ * The n-th operation of a thread. One turn in five has no read, and so writes with the context of
+ * an earlier one, which may be out of date.
+ */
 function operationOf(random: Random, thread: number, n: number): OperationSpec {
   const turn = Math.floor(n / 2);
   const drawn = random.fork(`${thread}/${turn}`);
   const key = Math.floor(turn / turnsPerKey) * keysAtATime + drawn.integer(0, keysAtATime - 1);
   const isFirst = n % 2 === 0;
   if (isFirst && drawn.chance(0.8)) return { f: 'read', key, value: null };
+  // Of ten changes, two delete, two write without a context, and six write with one.
   const choice = drawn.fork(`change/${n}`).integer(1, 10);
   if (choice <= 2) return { f: 'delete', key, value: null };
   return { f: choice <= 4 ? 'blind-write' : 'write', key, value: n * threadsMax + thread };

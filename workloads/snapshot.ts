@@ -45,6 +45,7 @@ const calls: CallTable<SnapshotCalls> = {
   },
 };
 
+/** Each key of the workload stands for three registers, which are always written together. */
 const registersOf = (key: unknown): readonly string[] =>
   ['a', 'b', 'c'].map((part) => `register-${String(key)}-${part}`);
 
@@ -54,6 +55,8 @@ export const snapshot = {
   options: {},
   calls,
 
+  // A quarter of the operations write, a quarter read the current state, and half read an earlier
+  // snapshot again. A few of those ask for a time far in the future instead.
   generator: ({ random }) =>
     operationsOnKeys(random, (drawn, n) => {
       const choice = drawn.integer(1, 4);
@@ -62,12 +65,14 @@ export const snapshot = {
       return { f: 'read-again', value: drawn.chance(0.02) ? 'far ahead' : null };
     }),
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     recoveryAttempts(random, { concurrency }, thread, (value) => ({ f: 'write', value })),
 
   finalReads: ({ random }, keys) => readEveryKey(random, keys),
 
   client(session) {
+    // By key, the time of this client's first snapshot, which `read-again` repeats.
     const times = new Map<unknown, number>();
     const read = async (key: unknown, at: number | null, signal: AbortSignal) => {
       const { time, values } = await session['read-snapshot'](registersOf(key), at, signal);

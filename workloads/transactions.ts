@@ -24,7 +24,10 @@ export interface TransactionCalls {
   transact(steps: readonly Step[], signal: AbortSignal): Promise<readonly Step[]>;
 }
 
-/** The reason for an abort is in the error that the call throws: `throw fail('40001')`. */
+/**
+ * A client reports an aborted transaction by throwing an error with the reason, such as `throw
+ * fail('40001')`.
+ */
 const calls: CallTable<TransactionCalls> = {
   transact: {
     takes: 'steps',
@@ -36,7 +39,10 @@ const calls: CallTable<TransactionCalls> = {
   },
 };
 
-/** The shared part of all transactional workloads: the claimed level, and one call. */
+/**
+ * The part that all transactional workloads share: the option for the promised isolation level, and
+ * the call.
+ */
 export const promising = {
   options: { consistency: 'the isolation level that is promised [strict-serializable]' },
   calls,
@@ -59,12 +65,14 @@ export const claimed = ({
   consistency === undefined ? {} : { consistency };
 
 /**
- * Transactions that write registers, each after a read of its key. So the order of a register's
- * versions is known, and more anomalies are detected.
+ * The shared part of workloads whose transactions read a register before they write it. That
+ * reveals the order of the register's versions (`wfr`: writes follow reads), so more anomalies are
+ * detected.
  */
 export const writesFollowReads = {
   ...transactional,
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random, concurrency }, thread) =>
     fromFunction(random, (_, n) =>
       transaction(readThenWrite('register-recovery', uniqueValue(n * concurrency + thread, 0))),
@@ -99,7 +107,7 @@ export function drawKeys(random: Random, n: number, kind: 'list' | 'register'): 
   );
 }
 
-/** An element or a value that no other step of the run uses. */
+/** A value for that step of the n-th transaction, which no other step uses. */
 export const uniqueValue = (n: number, step: number): number => n * stepsMax + step + 1;
 
 export const transaction = (steps: readonly Step[]): OperationSpec => ({ f: 'txn', value: steps });

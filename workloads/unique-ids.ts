@@ -23,6 +23,7 @@ const calls: CallTable<SequenceCalls> = {
   },
 };
 
+/** The key of the register that holds the last id, where the call is substituted. */
 const sequence = 'ids';
 
 export const uniqueIds = {
@@ -31,6 +32,7 @@ export const uniqueIds = {
   options: {},
   calls,
 
+  // For systems without a sequence: increments a register by compare-and-set.
   substitute: {
     calls: swapCalls,
     build: (session: SwapCalls): SequenceCalls => ({

@@ -5,6 +5,10 @@
  * Detects events that a client missed, saw twice or saw out of order, and clients that saw
  * different events. Does not detect a missed event if no acknowledged write and no other client has
  * it.
+ *
+ * The generators here are immutable state machines. `step` returns the next operation for a free
+ * thread together with the following generator, or `pending` while no thread is free. `update`
+ * returns the generator after an entry of the history.
  */
 import { usageError } from '../src/core/errors.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
@@ -64,7 +68,7 @@ const calls: CallTable<WatchCalls> = {
   },
 };
 
-const keys = 5;
+const keyCount = 5;
 const firstRevision = 1;
 
 export const watch = {
@@ -85,9 +89,11 @@ export const watch = {
     );
   },
 
+  // Runs after the faults are healed, to find out when the system works again.
   recovery: ({ random }, thread) =>
     following((from, n) => writeOrWatch(random.fork('recovery'), from, n, thread, recoveryKey)),
 
+  // A short probe of whether the system works: each kind of operation once.
   trial: (_, unique) => writeAndWatch(unique),
 
   /**
@@ -132,7 +138,10 @@ const compacted: SessionErrorCode = 'revision-compacted';
 
 const watchFrom = (from: number): OperationSpec => ({ f: 'watch', value: { from } });
 
-/** No value of a key is written twice: the n-th write of each thread has a unique value. */
+/**
+ * A watch or a write, with equal chances. The value written depends on `n` and the thread, so none
+ * is written twice.
+ */
 function writeOrWatch(
   random: Random,
   from: number,
@@ -142,13 +151,16 @@ function writeOrWatch(
 ): OperationSpec {
   const drawn = random.fork(`${thread}/${n}`);
   if (drawn.chance(0.5)) return watchFrom(from);
-  const key = onlyKey ?? `k${drawn.fork('key').integer(1, keys)}`;
+  const key = onlyKey ?? `k${drawn.fork('key').integer(1, keyCount)}`;
   return { f: 'write', key, value: n * threadsMax + thread };
 }
 
 const threadsMax = 10_000;
 
-/** Watches from the write's revision, because earlier ones may have been compacted. */
+/**
+ * Writes once, and then watches once. The watch begins at the write's revision, because earlier
+ * ones may have been compacted.
+ */
 function writeAndWatch(value: number): Generator {
   const watching = (from: number): Generator => ({
     step: (context) => once(watchFrom(from)).step(context),
@@ -205,8 +217,8 @@ interface DeliveryProgress {
 }
 
 /**
- * For one thread: writes, and watches until that write's event arrives, `writes` times. The watch
- * may have missed the first event, but the next one arrives while it is open.
+ * For one thread: writes, and watches until that write's event arrives, `writes` times. One write
+ * is not enough: the watch may not have been open for its event, but it is for the next one.
  */
 function untilDelivered(progress: DeliveryProgress, n = 0): Generator {
   const { writes, due, from = due } = progress;
@@ -224,6 +236,7 @@ function untilDelivered(progress: DeliveryProgress, n = 0): Generator {
       if (f === 'write') return untilDelivered({ ...progress, due: Number(value) }, n);
       const newest = newestIn(value);
       if (due === undefined || newest === undefined || newest < from!) return self;
+      // Keep waiting if the events end before the due revision. Otherwise this write is delivered.
       const later = { writes, from: newest + 1 };
       return untilDelivered(newest < due ? { ...later, due } : { ...later, writes: writes - 1 }, n);
     },
@@ -231,4 +244,5 @@ function untilDelivered(progress: DeliveryProgress, n = 0): Generator {
   return self;
 }
 
+/** The key of the final writes. */
 const lastKey = 'last';

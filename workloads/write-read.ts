@@ -21,8 +21,10 @@ export const writeRead = {
   name: 'write-read',
   description:
     'transactions that read registers and write what they have read, judged for an isolation level',
+  // Shares the client, recovery and checker of the transactional workloads on registers.
   ...writesFollowReads,
 
+  // The n-th transaction draws a few keys. It reads each, and writes about half of them.
   generator: ({ random }) =>
     fromFunction(random, (drawn, n) =>
       transaction(

@@ -20,10 +20,12 @@ export const writeSkew = {
   name: 'write-skew',
   description:
     'transactions that read two registers and write one of them, judged for an isolation level',
+  // Shares the client, recovery and checker of the transactional workloads on registers.
   ...writesFollowReads,
 
   generator: ({ random }) =>
     fromFunction(random, (drawn, n) => {
+      // The keys in use begin at `firstKey(n)` and form fixed pairs. Draw one pair.
       const first = firstKey(n) + 2 * drawn.integer(0, keysAtATime / 2 - 1);
       const pair = [`register-${first}`, `register-${first + 1}`] as const;
       return transaction([

@@ -4,11 +4,19 @@
  *     G1a             T1: write x 1, failed           T2: read x → 1
  *     G1b             T1: write x 1, write x 2        T2: read x → 1
  *     thin-air-read   (no write of 7)                 T2: read x → 7
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. `meter` counts
+ * work and bytes of memory, and throws when the check's budget is spent.
  */
 import type { SimpleAnomalies, Words } from './findings.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, outcomes, type Reads, type Transactions } from './transactions.ts';
 
+/**
+ * Adds these anomalies to `anomalies`. `later` maps an item to the next one that the same
+ * transaction wrote to the same key, or -1. `words` formats names for the messages.
+ */
 export function findBadReads(
   txns: Transactions,
   reads: Reads,
@@ -29,12 +37,12 @@ function findBadItems(
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
-  const suspect = keysWithBadItems(txns);
-  if (!suspect.includes(1)) return;
+  const hasBadItem = keysWithBadItems(txns);
+  if (!hasBadItem.includes(1)) return;
   for (let read = 0; read < reads.count; read++) {
     const mop = reads.mop[read]!;
     const t = reads.transaction[read]!;
-    if (suspect[txns.mopKey[mop]!] === 0) continue;
+    if (hasBadItem[txns.mopKey[mop]!] === 0) continue;
     const end = txns.mopAt[mop]! + txns.mopLength[mop]!;
     meter.step(txns.mopLength[mop]);
     for (let i = txns.mopAt[mop]!; i < end; i++) {
@@ -61,18 +69,24 @@ function findBadItems(
   }
 }
 
+/** Whether the reader completed before the writer began, so that it cannot have seen the write. */
 const endedBefore = (
   { hasRealTime, outcome, complete, invoke }: Transactions,
   reader: number,
   writer: number,
 ): boolean => hasRealTime && outcome[reader] === outcomes.ok && complete[reader]! < invoke[writer]!;
 
-/** The anomaly keeps the name that Elle gives it, but that write cannot be the value's source. */
+/**
+ * Replaces the usual explanation of G1a or G1b if the read ended before the write began. The
+ * anomaly keeps the name that Elle (Jepsen's checker) gives it, although that write cannot be the
+ * value's source.
+ */
 const fromTheFuture = 'a read shows a value that was not written yet';
 
 const tooEarly = (read: string, writer: string, verb: string): string =>
   `${read}, and ended before the only ${verb} of that value (${writer}) began; the data may be left from an earlier run`;
 
+/** Returns 1 for each key that has a bad item, so that reads of other keys can be skipped. */
 function keysWithBadItems(txns: Transactions): Uint8Array {
   const keys = new Uint8Array(txns.keyNames.length);
   for (let item = 0; item < txns.itemCount; item++)
@@ -80,6 +94,7 @@ function keysWithBadItems(txns: Transactions): Uint8Array {
   return keys;
 }
 
+/** Whether the item was never written, or only by a transaction that failed. */
 const isBad = ({ writer, outcome }: Transactions, item: number): boolean =>
   writer[item]! < 0 || outcome[writer[item]!] === outcomes.fail;
 

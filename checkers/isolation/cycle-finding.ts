@@ -21,17 +21,19 @@ export interface Evidence {
 export type Explain = (from: number, to: number, kind: number) => Evidence;
 
 /**
- * Leaves out the moments, which are the helper nodes for real time (`cycles/order-edges.ts`). That
- * is sound because each transaction before a moment completed before all that follow it began.
+ * Describes each step from one transaction of the cycle to the next. `transactionCount` tells
+ * transactions from moments: the nodes from that number up, which stand for points in real time
+ * (`cycles/order-edges.ts`). Moments are left out. That is sound because each transaction before a
+ * moment completed before all that follow it began.
  */
 export function cycleOf(
   cycle: Cycle,
-  transactions: number,
+  transactionCount: number,
   words: Words,
   explain: Explain,
 ): IsolationCycle {
   const positions = [...cycle.nodes.keys()].filter(
-    (position) => cycle.nodes[position]! < transactions,
+    (position) => cycle.nodes[position]! < transactionCount,
   );
   const steps = positions.map((position, i): IsolationStep => {
     const from = cycle.nodes[position]!;
@@ -59,6 +61,7 @@ function evidenceOf(
   return explain(from, to, kind);
 }
 
+/** The name in the report for each kind of edge. An inferred edge is an order of commits. */
 const kindNames = new Map<number, DependencyName>([
   ...Object.entries(kinds).map(([name, bit]) => [bit, name as DependencyName] as const),
   [inferred, 'commit'],

@@ -4,6 +4,11 @@
  *
  * A micro-operation is a list, as Jepsen and Elle write it: `["append", 5, 1]`, `["r", 5, [1]]`.
  * Here a value is represented by its number in the history's columns (`src/core/history/lists.ts`).
+ *
+ * A micro-operation (mop) is one read or write. `request` is the number of an invoked value, and
+ * `result` that of the completed one. `invoked` and `completed` are positions of entries. A `data`
+ * error reports a malformed history to the user. `meter` counts work and bytes of memory, and
+ * throws when the check's budget is spent.
  */
 import { dataError, type DspError } from '../../src/core/errors.ts';
 import {
@@ -64,11 +69,14 @@ export function pairTransactions(entries: EntryColumns, meter: Meter): PairedTra
 /** Maps the number of a completion's type to an outcome. */
 const outcomeOf = entryTypes.map((type) => outcomes[type === 'invoke' ? 'info' : type]);
 
-/** A function of any name is a transaction if it is invoked with a list of lists. */
+/**
+ * Throws a `data` error if a client invokes anything but a transaction. An operation counts as one
+ * if its function is `txn`, or if it is invoked with a list of lists.
+ */
 function rejectNonTransactions(entries: EntryColumns): void {
   const { length, process, f, functions, type, value, lists } = entries;
   if (functions.every((name) => name === 'txn')) return;
-  const isOther = (request: number): boolean =>
+  const isNotListOfLists = (request: number): boolean =>
     !isList(request) || (sizeOfList(lists, request) > 0 && !isList(itemOfList(lists, request, 0)));
   const isOfClient = clientsIn(entries);
   for (let position = 0; position < length; position++)
@@ -76,7 +84,7 @@ function rejectNonTransactions(entries: EntryColumns): void {
       functions[f[position]!] !== 'txn' &&
       isOfClient[process[position]!] === 1 &&
       type[position] === typeNumbers.invoke &&
-      isOther(value[position]!)
+      isNotListOfLists(value[position]!)
     )
       throw wrong(entries, position, `f is ${functions[f[position]!]}, not txn`);
 }
@@ -117,6 +125,7 @@ const mismatchError = (entries: EntryColumns, completed: number, invoked: number
     `completes another transaction than entry ${indexAt(entries, invoked)} invokes`,
   );
 
+/** Throws a `data` error unless the micro-operation is a list of two or three parts. */
 export function refuseMalformed(entries: EntryColumns, mop: number, position: number): void {
   const { lists, values } = entries;
   const size = isList(mop) ? sizeOfList(lists, mop) : 0;
@@ -136,15 +145,16 @@ export function isRepeated(
   parts: number,
   result: number,
 ): boolean {
-  const a = ~request;
-  const b = ~result;
+  // The complement of a list's number is its offset in `items`: first its length, then its parts.
+  const requestOffset = ~request;
+  const resultOffset = ~result;
   return (
     isList(result) &&
-    items[a] === 3 &&
-    items[b] === 3 &&
-    items[a + 1] === items[b + 1] &&
-    items[a + 2] === items[b + 2] &&
-    (parts === 2 || items[a + 3] === items[b + 3])
+    items[requestOffset] === 3 &&
+    items[resultOffset] === 3 &&
+    items[requestOffset + 1] === items[resultOffset + 1] &&
+    items[requestOffset + 2] === items[resultOffset + 2] &&
+    (parts === 2 || items[requestOffset + 3] === items[resultOffset + 3])
   );
 }
 
@@ -166,5 +176,6 @@ export function refuseMismatch(
       throw mismatchError(entries, completed, invoked);
 }
 
+/** Compares two values by content, because equal values can have different numbers. */
 const isSame = ({ values, lists }: EntryColumns, a: number, b: number): boolean =>
   a === b || atom(valueOf(values, lists, a)) === atom(valueOf(values, lists, b));

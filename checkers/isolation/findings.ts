@@ -1,4 +1,9 @@
-/** Collects the anomalies that are not cycles, and formats transactions for messages. */
+/**
+ * Collects the isolation anomalies that are not cycles, and formats transactions for messages.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key.
+ */
 import { withSays } from '../../src/core/model/described.ts';
 import type { IsolationTransaction } from '../../src/core/findings/isolation.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
@@ -11,7 +16,7 @@ export interface SimpleAnomaly {
   readonly name: SimpleAnomalyName;
   readonly transactions: readonly number[];
   readonly description: string;
-  /** Replaces the usual meaning of the name. */
+  /** If set, the report shows this instead of the standard explanation of the anomaly's name. */
   readonly meaning: string | undefined;
 }
 
@@ -96,4 +101,5 @@ export function wordsOf(txns: Transactions, { isList, write }: Kind): Words {
   };
 }
 
+/** A longer list is shown as its first element, an ellipsis and its last elements. */
 const shownMax = 12;

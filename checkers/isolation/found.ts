@@ -1,5 +1,6 @@
 /**
- * Stores the results of all reads in one array of items (see `items.ts`), one after the other.
+ * Stores the results of all reads in one array of items, one after the other. An item is the number
+ * of one value of one key, which `table` assigns (`items.ts`).
  *
  * Most reads of a list repeat the longest earlier read of its key, a prefix of it, or extend it.
  * A prefix shares that read's position, and only new elements are looked up.
@@ -11,9 +12,11 @@ import { itemOf, type Items } from './items.ts';
 export interface ReadItems {
   readonly table: Items;
   items: Int32Array;
+  /** The used length of `items`. A position is an index into that array. */
   count: number;
-  /** By key: its longest read so far, or 0, and the position of that read's items. */
+  /** By key: the history's number for the longest list read so far, or 0 if there is none. */
   longest: Int32Array;
+  /** By key: the position of that list's first item. */
   positions: Int32Array;
 }
 
@@ -44,6 +47,7 @@ export function addList(found: ReadItems, key: number, list: number): number {
   const from = positions[key]!;
   const length = sizeOfList(lists, list);
   const shared = longestList === 0 ? 0 : commonPrefix(lists, longestList, list);
+  // A prefix of the longest read needs no storage of its own.
   if (shared === length) return from;
   const position = reserve(found, length);
   const { items } = found;
@@ -57,6 +61,7 @@ export function addList(found: ReadItems, key: number, list: number): number {
   return position;
 }
 
+/** Reserves `length` elements at the end of `items`, and returns the position of the first. */
 function reserve(found: ReadItems, length: number): number {
   const { items, count } = found;
   if (count + length > items.length) {

@@ -7,13 +7,18 @@
 import { larger } from '../../src/core/data/larger.ts';
 
 export interface IntegerMaps {
+  /** The number of maps. */
   count: number;
-  /** By map: where its slots begin, the logarithm of their number, and how many are taken. */
+  /** By map: its offset in `slots`, the base-2 logarithm of its slot count, and its entry count. */
   begins: Int32Array;
   bits: Int32Array;
   sizes: Int32Array;
-  /** Pairs: an integer, and its number plus one; 0 in a free slot. */
+  /**
+   * Each slot is two elements: the integer that is the key, and the stored number plus one, which
+   * is 0 in a free slot. A table of `2 ** bits` slots thus takes `2 << bits` elements.
+   */
   slots: Int32Array;
+  /** How many elements of `slots` have been handed out to tables. */
   used: number;
   /** The offsets of outgrown tables, for reuse, by the logarithm of their size. */
   readonly spare: readonly number[][];
@@ -56,17 +61,20 @@ export function getOrSet(maps: IntegerMaps, map: number, integer: number, next: 
 /** The slot that has the integer, or the free one where it belongs. */
 function slotOf(slots: Int32Array, begin: number, bits: number, integer: number): number {
   const mask = (1 << bits) - 1;
-  // The upper bits of a product depend on all bits of its factors.
+  // Fibonacci hashing. It takes the upper bits of the product, which depend on all bits of the
+  // integer.
   let index = (Math.imul(integer, 0x9e3779b1) >> (32 - bits)) & mask;
   while (slots[begin + 2 * index + 1] !== 0 && slots[begin + 2 * index] !== integer)
     index = (index + 1) & mask;
   return begin + 2 * index;
 }
 
+/** Moves a map to a larger table, and leaves the old one empty for reuse. */
 function grow(maps: IntegerMaps, map: number): void {
   const old = maps.begins[map]!;
   const oldBits = maps.bits[map]!;
-  // Moving entries costs more than the memory of small tables.
+  // The first growth is fourfold, because moving entries costs more than the memory of small
+  // tables.
   const bits = oldBits + (oldBits === initialBits ? 2 : 1);
   allocateTable(maps, map, bits);
   const { slots } = maps;

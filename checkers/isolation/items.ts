@@ -2,6 +2,9 @@
  * Numbers the keys and their values, so that looking up a version is an array access. An *item* is
  * one value of one key, `(k, v)`. This is plain data and functions rather than a class, because it
  * is called for each micro-operation (mop).
+ *
+ * An `Atom` is a value in a form that can be the key of a `Map`. `meter` counts work and bytes of
+ * memory, and throws when the check's budget is spent.
  */
 import type { EntryColumns } from '../../src/core/history/entry.ts';
 import { valueOf } from '../../src/core/history/lists.ts';
@@ -21,6 +24,7 @@ export interface Items {
   /** For each key, maps its values to items: one map for 32-bit integers, one for the others. */
   readonly ofIntegers: IntegerMaps;
   readonly ofOthers: Map<number, Map<Atom, number>>;
+  /** The number of items, which is also the number that the next new item gets. */
   count: number;
   /** By item: its value, its key, and the transaction and mop that wrote it, or -1. */
   values: Int32Array;
@@ -49,8 +53,9 @@ export const atomOf = ({ values, lists }: EntryColumns, value: number): Atom =>
 
 /** The number of the key; assigned on first use. */
 export function keyOf(items: Items, name: number): number {
-  const known = name < 0 ? 0 : items.keyNamed[name]!;
-  return known === 0 ? lookUpKey(items, name) : known - 1;
+  // A negative number is a list or a missing value, and is not cached.
+  const cachedPlusOne = name < 0 ? 0 : items.keyNamed[name]!;
+  return cachedPlusOne === 0 ? lookUpKey(items, name) : cachedPlusOne - 1;
 }
 
 function lookUpKey(items: Items, name: number): number {
@@ -70,6 +75,7 @@ export function itemOf(items: Items, key: number, value: number): number {
     ? getOrSet(items.ofIntegers, key, plain, items.count)
     : itemOfAtom(items, key, atomOf(items.entries, value));
   if (item < items.count) return item;
+  // The item is new. Memory is charged and reserved for a batch of items at a time.
   if (item % itemsAtOnce === 0) growItems(items);
   items.values[item] = value;
   items.keys[item] = key;

@@ -2,6 +2,12 @@
  * The pipeline that the isolation checkers share: parse the transactions, check single reads, build
  * the dependency graph, search it for cycles, and check whether unknown version orders leave the
  * verdict open. If the budget ends, the result has what was found so far.
+ *
+ * A version is one written value of a key. An edge A → B is ww if B overwrote A's write, wr if B
+ * read it, and rw (an anti-dependency) if B overwrote what A read. A variant is the order that a
+ * level respects besides data dependencies, as an index into `variants`: 0 for none, 1 for each
+ * client's order, 2 for real time too. `meter` counts work and bytes of memory, and throws when
+ * the check's budget is spent.
  */
 import type { History, HistoryHeader } from '../../src/core/history/entry.ts';
 import type { Budget } from '../../src/core/seams/checker.ts';
@@ -57,7 +63,7 @@ export interface Inspection {
   readonly isDecidedIfAcyclic?: boolean;
   /** Looks for a serial order that respects real time, which proves that there is no cycle. */
   proveAcyclic?(): { readonly dependencies: number } | undefined;
-  /** See `PartialOrders`. */
+  /** Whether a serial order of all transactions was found that respects the variant's order. */
   hasSerialOrder?(variant: number): boolean;
   /** Some cycles that the level forbids and that exist in every order of versions. */
   forcedCycles?(graph: Graph, variant: number): readonly Cycle[];
@@ -95,6 +101,9 @@ export function judge(question: Question, history: History, budget: Budget): Che
   }
 }
 
+/**
+ * Runs the pipeline on parsed transactions. The result is `unknown` if there is no read to check.
+ */
 function judgeTransactions(
   question: Question,
   txns: Transactions,
@@ -102,26 +111,37 @@ function judgeTransactions(
   meter: Meter,
 ): CheckResult {
   const { checker, kind } = question;
+  // The claimed level may not be decidable as it is, so a related one may be searched for.
   const level = searchedLevel(question.level, header.order);
   if (!somethingWasRead(txns) && !header.explanation?.length) return vacuous(checker, txns.count);
+  // The file may be an excerpt: the explanation of one cycle by Elle, Jepsen's checker.
   const isExplanation = header.explanation !== undefined;
   const words = wordsOf(txns, kind);
   const anomalies = simpleAnomalyList();
   const cycles: Cycle[] = [];
   const found = { checker, level: question.level, searched: level, txns, words, anomalies, cycles };
+  // The steps below fill these in, so that `result()` is usable wherever the budget ends.
   let explain: Explain = () => ({ description: '' });
-  let spent: BudgetEnded | undefined;
+  let budgetEnded: BudgetEnded | undefined;
   let dependencies = 0;
-  let open: readonly number[] = [];
+  let undecidedKeys: readonly number[] = [];
   const result = (): CheckResult => {
     const figures = { transactions: txns.count, dependencies, cycles: cycles.length };
-    return resultOf({ ...found, explain, spent, open, figures, isExplanation });
+    return resultOf({
+      ...found,
+      explain,
+      spent: budgetEnded,
+      open: undecidedKeys,
+      figures,
+      isExplanation,
+    });
   };
   try {
     meter.stage('looking at reads');
     const inspection = question.inspect({ level, txns, words, anomalies, meter });
     const stated = statedOrder(header.explanation ?? [], txns, words, inspection);
     explain = stated.explain;
+    // A shortcut: if no single read is wrong and a serial order exists, the graph is not needed.
     const proof =
       anomalies.counts.size === 0 && !isExplanation ? inspection.proveAcyclic?.() : undefined;
     dependencies = proof?.dependencies ?? 0;
@@ -135,6 +155,8 @@ function judgeTransactions(
     findCycles(graph, txns.count, meter, (cycle) => cycles.push(withShortcuts(cycle, txns)));
     const anomalyNames = [...anomalies.counts.keys(), ...cycles.map(({ name }) => name)];
     // The rest decides whether the level holds under some order of the unordered versions.
+    // `openKeys` does that with the next three functions. `tried` looks for cycles, assuming that
+    // versions follow this order of their writers.
     const tried = (order: Int32Array): Trial | undefined => {
       const data = edgeList(meter, dependencies);
       const earlierOf = inspection.addDataEdgesInOrder(data, order);
@@ -144,18 +166,21 @@ function judgeTransactions(
       const isForbidden = excludedBy(cyclesInOrder.map(({ name }) => name)).has(level);
       return { isForbidden, cycles: cyclesInOrder, earlierOf };
     };
+    // The graph with only the order of versions that the level itself implies.
     const implied = (): Graph => {
       const data = edgeList(meter, dependencies);
       return inspection.addDataEdgesInOrder(data) === undefined ? graph : graphOf(data);
     };
+    // Looks for cycles that exist in every order of versions, and adds them to the findings.
     const isRefuted = (): boolean => {
       const forced = inspection.forcedCycles?.(graph, variantOf(level)) ?? [];
       cycles.push(...forced);
       return excludedBy(forced.map(({ name }) => name)).has(level);
     };
     const isDecided = cycles.length === 0 && inspection.isDecidedIfAcyclic === true;
-    if (!isDecided && asksForOrder(level) && !excludedBy(anomalyNames).has(level))
-      open = openKeys(
+    const isViolated = (): boolean => excludedBy(anomalyNames).has(level);
+    if (!isDecided && asksForOrder(level) && !isViolated())
+      undecidedKeys = openKeys(
         graph,
         txns,
         variantOf(level),
@@ -164,7 +189,7 @@ function judgeTransactions(
       );
   } catch (thrown) {
     if (!(thrown instanceof BudgetEnded)) throw thrown;
-    spent = thrown;
+    budgetEnded = thrown;
   }
   return result();
 }

@@ -2,6 +2,9 @@
  * Bounds when each transaction can have committed. The latest moment is its completion, or that of
  * a transaction which read its writes. The earliest is its invocation, or that of a transaction
  * whose writes it read.
+ *
+ * Times are positions of entries in the history. `reads.saw` is the value that each read returned,
+ * or -1 for nothing, and `writer` maps a value to the transaction that wrote it.
  */
 import type { Reads, Transactions } from './transactions.ts';
 
@@ -19,10 +22,10 @@ export function latestCommitsOf(
   for (let pass = 0, changed = true; changed && pass < passesMax; pass++) {
     changed = false;
     for (let read = reads.count - 1; read >= 0; read--) {
-      const from = reads.saw[read]! < 0 ? -1 : writer[reads.saw[read]!]!;
-      const commit = latest[reads.transaction[read]!]!;
-      if (from < 0 || commit >= latest[from]!) continue;
-      latest[from] = commit;
+      const writtenBy = reads.saw[read]! < 0 ? -1 : writer[reads.saw[read]!]!;
+      const readerCommit = latest[reads.transaction[read]!]!;
+      if (writtenBy < 0 || readerCommit >= latest[writtenBy]!) continue;
+      latest[writtenBy] = readerCommit;
       changed = true;
     }
   }
@@ -38,16 +41,17 @@ export function earliestCommitsOf(
   for (let pass = 0, changed = true; changed && pass < passesMax; pass++) {
     changed = false;
     for (let read = 0; read < reads.count; read++) {
-      const from = reads.saw[read]! < 0 ? -1 : writer[reads.saw[read]!]!;
+      const writtenBy = reads.saw[read]! < 0 ? -1 : writer[reads.saw[read]!]!;
       const reader = reads.transaction[read]!;
-      if (from < 0 || earliest[from]! <= earliest[reader]!) continue;
-      earliest[reader] = earliest[from]!;
+      if (writtenBy < 0 || earliest[writtenBy]! <= earliest[reader]!) continue;
+      earliest[reader] = earliest[writtenBy]!;
       changed = true;
     }
   }
   return earliest;
 }
 
+/** Limits the propagation along chains of reads. Stopping early leaves the bounds looser. */
 const passesMax = 8;
 const never = 2 ** 31 - 1;
 
@@ -56,6 +60,8 @@ export function inCommitOrder(latest: Int32Array): Int32Array {
   let last = 0;
   for (let t = 0; t < latest.length; t++)
     if (latest[t] !== never && latest[t]! > last) last = latest[t]!;
+  // There is a bucket for each position up to `last`, and bucket `last + 1` for `never`. Counts are
+  // stored one index higher, so that the running sums give the start of each bucket.
   const offsets = new Int32Array(last + 3);
   for (let t = 0; t < latest.length; t++) offsets[Math.min(latest[t]!, last + 1) + 1]!++;
   for (let i = 1; i < offsets.length; i++) offsets[i]! += offsets[i - 1]!;

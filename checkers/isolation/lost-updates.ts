@@ -2,6 +2,11 @@
  * Finds lost updates (Adya 1999, §4.4.2; Berenson et al., SIGMOD 1995, P4): two transactions read
  * the same version of a key and then both wrote the key. In either order, the second overwrote a
  * version that it had not seen.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A version is the
+ * last item that a read returned. `known` is 1 for each transaction that is known to have
+ * happened.
  */
 import type { SimpleAnomalies, Words } from './findings.ts';
 import { lastItem, mopKinds, type Transactions } from './transactions.ts';

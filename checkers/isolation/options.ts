@@ -22,10 +22,14 @@ export function levelFrom(
       nearestHint(other, ['consistency', ...otherOptions]),
     );
   const level = typeof consistency === 'string' ? levelNamed(consistency) : '';
+  // For an unknown level, `levelOf` throws the error with the best hint.
   return Object.hasOwn(levels, level) ? level : levelOf(checker, consistency);
 }
 
-/** Elle also accepts these names, but defines no anomalies for them. */
+/**
+ * Consistency models that are not about transactions. Elle, Jepsen's checker, accepts these names
+ * but defines no anomalies for them. Here they get an error message of their own.
+ */
 const singleObjectModels = new Set([
   'linearizable',
   'sequential',

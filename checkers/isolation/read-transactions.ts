@@ -1,4 +1,11 @@
-/** Parses a history of transactions into the columns that `transactions.ts` describes. */
+/**
+ * Parses a history of transactions into the typed arrays that `transactions.ts` describes.
+ *
+ * A mop (micro-operation) is one read or write, `[f, key, value]`. An item is the number of one
+ * value of one key. Values from the history are numbers too: `plainAt` and `itemOfList` look them
+ * up (`src/core/history/lists.ts`). `meter` counts work and bytes of memory, and throws when the
+ * check's budget is spent.
+ */
 import { type HistoryEntries, indexAt, typeNumbers } from '../../src/core/history/entry-columns.ts';
 import type { EntryColumns, History } from '../../src/core/history/entry.ts';
 import {
@@ -47,6 +54,7 @@ export function readTransactions(
   const count = paired.invoke.length;
   const first = firstMops(entries, paired.invoke);
   const size = first[count]!;
+  // `first` takes 4 bytes for each transaction, and the four columns below 13 for each mop.
   meter.take(4 * count + 13 * size);
   const mops = {
     mopKind: new Uint8Array(size),
@@ -88,6 +96,7 @@ const valueReader =
   (item) =>
     atomOf(entries, values[item]!);
 
+/** The number of each transaction's first mop, with one more element for the total. */
 function firstMops(entries: EntryColumns, invoke: Int32Array): Int32Array {
   const first = new Int32Array(invoke.length + 1);
   for (let t = 0; t < invoke.length; t++)
@@ -128,9 +137,10 @@ function readMops(reader: Reader, t: number, firstMop: number): void {
     const name = plainAt(values, f);
     if (results !== noValue) {
       const result = itemOfList(lists, results, i);
-      const repeated = name === 'r' ? 2 : 3;
-      if (!isRepeated(lists, mopValue, repeated, result))
-        refuseMismatch(entries, mopValue, repeated, result, invoked, completed);
+      // The completion must repeat the function and the key, and for a write also the value.
+      const partsRepeated = name === 'r' ? 2 : 3;
+      if (!isRepeated(lists, mopValue, partsRepeated, result))
+        refuseMismatch(entries, mopValue, partsRepeated, result, invoked, completed);
       mopValue = result;
     }
     const mop = firstMop + i;
@@ -142,7 +152,8 @@ function readMops(reader: Reader, t: number, firstMop: number): void {
       const problem = `${shown} is not a known function: expected ${kind.write} or r`;
       throw wrong(entries, invoked, problem);
     }
-    // Null means that a read found nothing only in an `ok`. Otherwise no result arrived.
+    // A `silent` read is one whose result never arrived. A null result means "found nothing" only
+    // if the transaction completed with `ok`.
     else if (results === noValue || (!isOk && isNothing(entries, value)))
       mops.mopKind[mop] = mopKinds.silent;
     else setRead(reader, mop, value, completed);

@@ -1,6 +1,8 @@
 /**
- * Adds the order of versions that Elle's explanation of a cycle states. Elle inferred it from the
- * whole history, so the transactions in the file often do not show it.
+ * Supports histories that are imported from an explanation by Elle, Jepsen's isolation checker.
+ * Such a file has only the transactions of one cycle, and states the dependencies between them.
+ * Elle inferred those from the whole history, so the transactions in the file often do not show
+ * them. This module adds them to the graph.
  */
 import type { StatedDependency } from '../../src/core/history/entry.ts';
 import type { Explain } from './cycle-finding.ts';
@@ -9,19 +11,23 @@ import type { Words } from './findings.ts';
 import type { Transactions } from './transactions.ts';
 
 export interface StatedOrder {
-  /** A transaction with a stated dependency has happened, even if its outcome is `info`. */
+  /**
+   * 1 for a transaction that is known to have happened. One with a stated dependency has, even if
+   * its outcome is unknown (`info`).
+   */
   readonly known: Uint8Array;
   readonly explain: Explain;
   addEdges(edges: EdgeList): void;
 }
 
+/** Combines the stated `dependencies` with what the checker has `inferred` itself. */
 export function statedOrder(
   dependencies: readonly StatedDependency[],
   { count }: Transactions,
   { name }: Words,
   inferred: Pick<StatedOrder, 'known' | 'explain'>,
 ): StatedOrder {
-  // A malformed transaction is left out.
+  // A malformed transaction is missing from the history, so dependencies may point past its end.
   const stated = dependencies.filter(({ from, to }) => from < count && to < count);
   const known = stated.length === 0 ? inferred.known : inferred.known.slice();
   for (const { from, to } of stated) known[from] = known[to] = 1;

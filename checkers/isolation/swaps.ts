@@ -2,6 +2,10 @@
  * Repairs an assumed order of versions that led to cycles, by swapping pairs of writers (see
  * `whole-orders.ts`). Without this, one in six correct runs of the `write-read` workload stays
  * undecided.
+ *
+ * Where reads do not show in which order a key was written, the checker assumes an order and looks
+ * for cycles. A cycle that uses an assumed edge may vanish if the two writers are swapped. Nodes
+ * from `transactions` up are helpers for real time, and are never swapped.
  */
 import type { Graph } from './cycles/graph.ts';
 import type { Cycle } from './cycles/search.ts';
@@ -40,6 +44,7 @@ function hasEdge(graph: Graph, from: number, to: number, kind: number): boolean 
 }
 
 export interface Swapper {
+  /** The swaps that were made and not reverted. */
   readonly made: readonly Swap[];
   /**
    * For each cycle, makes the possible swap whose transactions are closest in `order`. If none is
@@ -60,6 +65,7 @@ export function swapper(meter: Meter): Swapper {
       const position = new Int32Array(order.length);
       for (let i = 0; i < order.length; i++) position[order[i]!] = i;
       const distance = ([a, b]: Swap) => position[a]! - position[b]!;
+      // A swap is impossible if it was reverted, or if the graph forces the opposite order.
       const isPossible = ([before, transaction]: Swap) =>
         !reverted.has(`${before} ${transaction}`) &&
         !hasPath(graph, position, transaction, before, meter);
@@ -69,11 +75,11 @@ export function swapper(meter: Meter): Swapper {
           .filter((swap) => distance(swap) > 0)
           .toSorted((a, b) => distance(a) - distance(b));
         const possible = sorted.find(isPossible);
-        const around = possible === undefined ? madeAround(made, sorted, position) : [];
+        const toRevert = possible === undefined ? madeAround(made, sorted, position) : [];
         if (possible !== undefined) made.push(possible);
-        for (const swap of around) reverted.add(swap.join(' '));
-        made = made.filter((swap) => !around.includes(swap));
-        changed ||= possible !== undefined || around.length > 0;
+        for (const swap of toRevert) reverted.add(swap.join(' '));
+        made = made.filter((swap) => !toRevert.includes(swap));
+        changed ||= possible !== undefined || toRevert.length > 0;
       }
       return changed;
     },

@@ -11,6 +11,10 @@
  *
  * A read without a result, as in a transaction with an unknown outcome, is `silent`. A read of a
  * register has one item, or none if it found nothing. A transaction takes a few hundred bytes.
+ *
+ * An item is the number of one value of one key. The outcome `info` means that it is unknown
+ * whether the transaction happened. `known` is 1 for each transaction that is known to have
+ * happened. `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { Atom } from '../linearizability/models/values.ts';
@@ -33,6 +37,7 @@ export interface Transactions {
   readonly index: Int32Array | undefined;
   /** The first mop of each transaction, with one more element for the end. */
   readonly first: Int32Array;
+  /** By mop: the four columns of the table above. A read's `mopAt` is an index into `found`. */
   readonly mopKind: Uint8Array;
   readonly mopKey: Int32Array;
   readonly mopAt: Int32Array;

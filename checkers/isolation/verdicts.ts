@@ -1,4 +1,7 @@
-/** Converts the detected anomalies to a verdict, findings and a summary. */
+/**
+ * Converts the isolation anomalies that were detected to a verdict, findings and a summary. An
+ * anomaly that the claimed level forbids is a `safety` finding, and any other is a `note`.
+ */
 import type { IsolationCycle } from '../../src/core/findings/isolation.ts';
 import { firstHeadline } from '../../src/core/text/sentences.ts';
 import { cycleWording, simpleWording, type Wording } from './wording.ts';
@@ -30,7 +33,10 @@ import { invocationOf, type Transactions } from './transactions.ts';
 export interface IsolationFindings {
   readonly checker: string;
   readonly level: string;
-  /** See `searchedLevel`. */
+  /**
+   * The level that was searched for. It differs from the claimed `level` if that cannot be decided
+   * directly: it is stronger, or lacks an order that the history does not record.
+   */
   readonly searched: string;
   readonly txns: Transactions;
   readonly words: Words;
@@ -41,16 +47,21 @@ export interface IsolationFindings {
   readonly spent: BudgetEnded | undefined;
   /** Keys whose unobserved order of versions leaves the verdict open. */
   readonly open: readonly number[];
-  /** The history is Elle's proof of an anomaly, so finding none means that a part is missing. */
+  /**
+   * The history is an excerpt in which Elle, Jepsen's checker, found an anomaly. Finding none then
+   * proves nothing.
+   */
   readonly isExplanation: boolean;
   readonly figures: Readonly<Record<string, number>>;
 }
 
+/** The order in which anomalies are reported, the most severe first. */
 export const anomalyOrder: readonly AnomalyName[] = [
   ...(Object.keys(simpleMeanings) as (keyof typeof simpleMeanings)[]),
   ...variants.flatMap((variant) => cycleNames.map((name) => `${name}${variant}` as const)),
 ];
 
+/** The result for a history without a read that could be checked. */
 export const vacuous = (checker: string, transactions: number): CheckResult => ({
   checker,
   verdict: unknown('vacuous'),
@@ -66,6 +77,8 @@ export function resultOf(found: IsolationFindings): CheckResult {
   const violates = (name: AnomalyName) => excludedBy([name]).has(found.level);
   const findings = findingsOf(found, violates);
   const violated = anomalyTypes.some(violates);
+  // Finding no violation proves the level only if the searched level implies it and holds itself,
+  // and if the history is not an excerpt whose anomaly was missed.
   const isProof =
     !(found.isExplanation && counts.size === 0) &&
     implies(found.searched, found.level) &&
@@ -150,6 +163,7 @@ function describeVariant(name: AnomalyName): string {
   return name.endsWith('-realtime') ? ', given real time' : '';
 }
 
+/** The result in one sentence. For an unknown verdict it gives the first reason that applies. */
 function summarySentence(
   { level, searched, txns, spent, open, words, isExplanation }: IsolationFindings,
   verdict: Verdict,

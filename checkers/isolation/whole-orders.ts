@@ -10,6 +10,11 @@
  * x is never read here. Whichever transaction appended to it first, the other one overwrote that
  * without having seen the first one's writes: that violates snapshot isolation, but the observed
  * edges have no cycle.
+ *
+ * A trial is one attempt with an assumed order. A variant is the order that a level respects
+ * besides data dependencies, as an index into `variants`: 0 for none, 1 for each client's order, 2
+ * for real time too. Moments are helper nodes that stand for points in real time. They are
+ * numbered after the transactions.
  */
 import { type Components, componentsOf } from './cycles/components.ts';
 import { type Graph, withEdges } from './cycles/graph.ts';
@@ -68,11 +73,13 @@ export function openKeys(
   meter.stage('looking for a possible order of versions');
   const unordered = orders.unordered(componentsOf(graph, orderMask(variant), meter));
   if (unordered.length === 0) return [];
+  // The cheapest proof is a serial order of all transactions. It can exist only if the graph is
+  // acyclic.
   const isAcyclic = (each: number) =>
     componentsOf(graph, orderMask(each), meter).count === graph.nodes;
   if (strictestFirst(variant).some((each) => isAcyclic(each) && orders.hasSerialOrder?.(each)))
     return [];
-  // Cheap compared with the trials, which prove nothing if all of them fail.
+  // Look for a refutation before the trials: it is cheaper, and failed trials prove nothing.
   if (orders.isRefuted()) return [];
   const implied = orders.implied();
   // Assume that versions follow a topological order of the transactions. If that gives a forbidden
@@ -95,7 +102,10 @@ export function openKeys(
   return unordered;
 }
 
-/** Most databases respect real time, and it leaves the fewest choices. */
+/**
+ * The variants to try: real time, then the level's own. Real time comes first because most
+ * databases respect it, and it leaves the fewest choices.
+ */
 const strictestFirst = (variant: number): readonly number[] => [
   ...new Set([variants.length - 1, variant]),
 ];

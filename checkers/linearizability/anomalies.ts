@@ -7,6 +7,11 @@
  *
  * A reported operation is not evidence against later ones. After `write 1; write 2; read → 1`, a
  * `read → 2` is not stale, although a completed read saw another value before it.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). In `events`, an operation's
+ * number stands for its call, and `~number` for its return. An operation's effect is the value
+ * that it `needs` to find, the one that it `forbids`, and the one that it `leaves`. Values are
+ * numbered, and -1 means none.
  */
 import { type Effects, nothing } from './effects.ts';
 import type { Problem } from './problem.ts';
@@ -28,21 +33,28 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
   // The extra value stands for calls without a declared effect, which may write anything.
   const written = (operation: number): number =>
     unsaid[operation] === 1 && readOnly[operation] === 0 ? values : leaves[operation]!;
+  // By value: how many writes of it are in progress, and the event at which the last one returned.
   const openWrites = new Int32Array(values + 1);
   const lastWriteReturn = new Int32Array(values + 1).fill(-1);
-  const calls = new Int32Array(size);
+  // By operation: the event of its call, and its witness. That is the operation which, among those
+  // that had returned by then with a different value, was called last.
+  const calledAt = new Int32Array(size);
   const witnesses = new Int32Array(size);
-  const observed = latestObservations(effects, calls);
+  const observed = latestObservations(effects, calledAt);
   const anomalies: Anomaly[] = [];
+  // Classifies an operation at its return; undefined if it is not certainly wrong.
   const titleOf = (operation: number): Anomaly['title'] | undefined => {
     const value = needs[operation]!;
     const witness = witnesses[operation]!;
     const isRead = readOnly[operation] === 1;
+    // Only reads and compare-and-sets are classified. A model has the latter if it has `refusal`.
     if (value === nothing || !(isRead || model.refusal !== undefined)) return undefined;
+    // A write in progress may have stored the value.
     if (openWrites[value]! + openWrites[values]! > 0) return undefined;
     const lastWrite = Math.max(lastWriteReturn[value]!, lastWriteReturn[values]!);
     if (lastWrite < 0 && value !== initial) return isRead ? 'impossible read' : 'impossible update';
-    if (witness === nothing || calls[witness]! < lastWrite) return undefined;
+    // The value is stale only if the witness was called after its last write had returned.
+    if (witness === nothing || calledAt[witness]! < lastWrite) return undefined;
     return isRead ? 'stale read' : 'lost update';
   };
   for (let event = 0; event < events.length; event++) {
@@ -50,14 +62,14 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
     const operation = isCall ? events[event]! : ~events[event]!;
     const value = written(operation);
     if (isCall) {
-      calls[operation] = event;
+      calledAt[operation] = event;
       witnesses[operation] = observed.otherThan(needs[operation]!);
       if (value !== nothing) openWrites[value]!++;
       continue;
     }
     const title = titleOf(operation);
     if (title !== undefined) {
-      // Its write stays open, like that of an operation with an unknown outcome.
+      // It is not recorded as returned: its write stays open, as if its outcome were unknown.
       const witness = title.startsWith('impossible') ? nothing : witnesses[operation]!;
       anomalies.push({ title, operation, event, witness });
       continue;
@@ -70,16 +82,18 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
   return anomalies;
 }
 
+/** The number of the initial value. */
 const initial = 0;
 
 /**
  * Tracks the returned operations. `otherThan(value)` gives the one that was called last among those
  * that left a different value.
  */
-function latestObservations({ needs, leaves }: Effects, calls: Int32Array) {
+function latestObservations({ needs, leaves }: Effects, calledAt: Int32Array) {
   const valueAfter = (operation: number): number =>
     leaves[operation] === nothing ? needs[operation]! : leaves[operation]!;
-  const isLater = (a: number, b: number): boolean => b === nothing || calls[a]! > calls[b]!;
+  const isLater = (a: number, b: number): boolean => b === nothing || calledAt[a]! > calledAt[b]!;
+  // The operation that was called last, and the last one with a value different from that one's.
   let latest = nothing;
   let other = nothing;
   return {
@@ -96,7 +110,11 @@ function latestObservations({ needs, leaves }: Effects, calls: Int32Array) {
   };
 }
 
-/** Keeps only the results that prove the anomaly, so that an earlier violation cannot mask it. */
+/**
+ * Weakens the problem to the results that prove the anomaly, so that an earlier violation cannot
+ * mask it. A retention says for each operation how much of it a weakened problem keeps
+ * (`relax.ts`): call and result (`kept`), only the call (`forgotten`), or nothing.
+ */
 export function proofOf(problem: Problem, { operation, event, witness }: Anomaly): Retention {
   const { needs, leaves, unsaid } = problem.effects!;
   const mayWrite = (each: number): boolean =>

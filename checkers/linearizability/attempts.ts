@@ -2,6 +2,10 @@
  * Runs searches of weakened problems (`relax.ts`) under one shared limit of work. Work is counted
  * in steps, not in time, so a history gets the same counterexample on a busy machine as on an idle
  * one.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). A retention says for each
+ * operation how much of it a weakened problem keeps (`relax.ts`): call and result (`kept`), only
+ * the call (`forgotten`), or nothing.
  */
 import type { Engine, Limits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
@@ -31,6 +35,9 @@ export function attemptsOf(engine: Engine, limits: Limits, stepsInAll: number): 
   };
 }
 
-/** The cost, in steps, of setting up a search and of weakening a problem. */
+/**
+ * A search is also charged for its setup: this many steps, plus one for every `operationsPerStep`
+ * operations of the problem that is weakened.
+ */
 const stepsToBegin = 50;
 const operationsPerStep = 16;

@@ -11,10 +11,15 @@ import { isMultiRegister, type MultiRegisterCall } from './models/multi-register
 import { isQueue, type QueueCall } from './models/queue.ts';
 import { type Atom, describeAtom, plainText } from './models/values.ts';
 
-/** `recorded` has all operations of the object, including failed ones. */
+/**
+ * Returns the finding with the causes appended to its summary, or with an explanation added to its
+ * story. It applies only to violations of the built-in models that store values. `recorded` has all
+ * operations of the object, including failed ones.
+ */
 export function withCause(finding: Finding, model: Model, recorded: readonly Operation[]): Finding {
-  if (finding.kind !== 'safety' || model.isOwn === true || !withValues.has(model.name))
+  if (finding.kind !== 'safety' || model.isOwn === true || !modelsWithValues.has(model.name))
     return finding;
+  // A finding's first entry is the blocked operation: the one whose result no order explains.
   const blocked = recorded.find(({ invokeIndex }) => invokeIndex === finding.entries[0]);
   if (blocked?.outcome !== 'ok') return finding;
   const started = recorded.filter(({ invokeIndex }) => invokeIndex < blocked.completeIndex!);
@@ -24,7 +29,7 @@ export function withCause(finding: Finding, model: Model, recorded: readonly Ope
     const causes = causesOf(model, read, byRegister.get(read.register)!);
     if (causes.length > 0) return { ...finding, summary: [finding.summary, ...causes].join('; ') };
   }
-  const story = registers.has(model.name) ? unfinishedWrite(finding, blocked, accesses) : [];
+  const story = registerModels.has(model.name) ? unfinishedWrite(finding, blocked, accesses) : [];
   return story.length === 0 ? finding : { ...finding, story: [...story, ...(finding.story ?? [])] };
 }
 
@@ -40,6 +45,7 @@ function unfinishedWrite(
   const ofRegister = accesses.filter(({ register }) => register === later.register);
   const hasReturned = ({ operation }: Access) =>
     operation.outcome === 'ok' && operation.completeIndex! < blocked.invokeIndex;
+  // A read of the counterexample that saw another value, and returned before the blocked one began.
   const earlier = ofRegister.findLast(
     (each) =>
       each.kind === 'read' &&
@@ -51,6 +57,7 @@ function unfinishedWrite(
     ({ kind, value, operation }) =>
       kind === 'write' && value === earlier?.value && operation.outcome !== 'fail',
   );
+  // That value must have exactly one possible write, which had not returned by then.
   if (earlier === undefined || writes.length !== 1 || hasReturned(writes[0]!)) return [];
   const state =
     writes[0]!.operation.outcome === 'ok' ? 'was still in progress' : 'was never acknowledged';
@@ -59,9 +66,10 @@ function unfinishedWrite(
   ];
 }
 
-const registers = new Set(['register', 'cas-register', 'multi-register']);
-const withValues = new Set([...registers, 'kv', 'queue']);
+const registerModels = new Set(['register', 'cas-register', 'multi-register']);
+const modelsWithValues = new Set([...registerModels, 'kv', 'queue']);
 
+/** One read or write that an operation makes. `register` is set only for `multi-register`. */
 interface Access {
   readonly operation: Operation;
   readonly kind: 'read' | 'write';
@@ -69,6 +77,10 @@ interface Access {
   readonly value: Atom;
 }
 
+/**
+ * If no write can explain the value that was read, lists the likely reasons: its write is recorded
+ * as failed, it was written with another type, or registers begin at 0.
+ */
 function causesOf(model: Model, read: Access, accesses: readonly Access[]): string[] {
   const writes = accesses.filter(({ kind }) => kind === 'write');
   const possible = writes.filter(({ operation }) => operation.outcome !== 'fail');
@@ -98,11 +110,12 @@ function causesOf(model: Model, read: Access, accesses: readonly Access[]): stri
 }
 
 /**
- * False if the user chose an initial value, or if the register had another value before the read.
+ * Whether a read of 0 may just be the register's initial value. False if the user chose an initial
+ * value, or if an operation on the register had succeeded before the read.
  */
 const mayBeginAtZero = (model: Model, read: Access, accesses: readonly Access[]): boolean =>
   read.value === 0 &&
-  registers.has(model.name) &&
+  registerModels.has(model.name) &&
   isInitial(model, { ...read, value: null }) &&
   !accesses.some(
     ({ operation }) =>
@@ -135,7 +148,10 @@ function accessesOf(model: Model, operation: Operation): Access[] {
   return accesses;
 }
 
-/** The check ignores failed operations, so they may be malformed. */
+/**
+ * The model's call for the operation; undefined if the model rejects it. That can happen because
+ * the check ignores failed operations, so they may be malformed.
+ */
 function callOf(model: Model, operation: Operation): unknown {
   try {
     return model.call(operation);

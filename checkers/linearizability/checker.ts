@@ -75,6 +75,10 @@ function registeredModel(model: ModelName, options: ModelOptions): Model {
   return models[model](options);
 }
 
+/**
+ * Decides the history, and then explains its violations. Explaining can be slow, so `found` first
+ * gets a preliminary result.
+ */
 function judge(
   model: Model,
   history: HistoryEntries,
@@ -98,12 +102,17 @@ function judge(
 /** Returns the preliminary result, before counterexamples are computed. */
 function unexplained(decided: Decided): CheckResult {
   const { parts, violations } = decided;
+  // The earliest violation. Its `partIndex` is the index of its object in `parts`.
   const { place } = violations.reduce((a, b) => (entryOf(b) < entryOf(a) ? b : a));
   const summary = `${onKey(parts[place]!.key)}no order of the operations explains all results`;
   const finding = { type: 'not-linearizable', kind: 'safety', summary, entries: [] } as const;
   return violated(decided, violations.length, [finding]);
 }
 
+/**
+ * Builds the final result. A violation counts only if its finding is of the kind `safety`; one that
+ * could not be confirmed is a note, and leaves the verdict unknown.
+ */
 function explain(
   engine: EngineName,
   decided: Decided,
@@ -114,8 +123,10 @@ function explain(
   const findings = findingsOf(engine, parts, violations, limits, counterexamples);
   const proven = findings.filter(({ kind }) => kind === 'safety');
   if (proven.length > 0) {
-    const first = violated(decided, violations.length - (findings.length - proven.length), proven);
+    const unconfirmedCount = findings.length - proven.length;
+    const first = violated(decided, violations.length - unconfirmedCount, proven);
     if (!counterexamples) return first;
+    // Also look for other kinds of violation, which the first ones would hide.
     const others = findingsOfOtherTitles(decided, proven, {
       engine: engines[engine],
       limits,
@@ -129,6 +140,8 @@ function explain(
       findings: [...proven, ...others, ...(isCutShort ? [unfinishedNote()] : [])],
     };
   }
+  // No violation is proven. `refuted` has the objects for which an engine returned an invalid
+  // order.
   const notes = [...findings, ...refuted.map((part) => refutation(engine, part))];
   const disputes = notes.filter(({ type }) => type === 'engines-disagree');
   if (disputes.length > 0) return disputed(decided, disputes);

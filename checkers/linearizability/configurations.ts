@@ -5,6 +5,10 @@
  * Every continuation of a configuration is also possible with fewer optional operations spent. So
  * one that spends a superset of a visited one is not new (dominance). Rows are hashed by required
  * set and state; each has its own list of spent sets, which keeps probe chains short.
+ *
+ * Required operations must take effect. Optional ones have an unknown outcome, and are "spent"
+ * once the search lets them take effect. An `OperationSet` is a bit set in which only the words
+ * from `low` to `high` vary.
  */
 import { noWords, type OperationSet, scramble } from './operation-set.ts';
 
@@ -23,12 +27,18 @@ export interface Configurations {
  * on. A spent set is `[next spent set, length, ...words]`.
  */
 const rowHeader = 5;
+/** The offsets of a row's fields; the hash is at 0. */
+const stateField = 1;
+const lowField = 2;
+const lengthField = 3;
+const firstSpentField = 4;
 const spentHeader = 2;
 const none = -1;
 
 export function configurations(): Configurations {
   const rows = arena();
   const spentSets = arena();
+  // A hash table with linear probing. Each slot has the offset of a row, or `none`.
   let slots = noWords;
   let count = 0;
 
@@ -59,10 +69,10 @@ export function configurations(): Configurations {
     const row = rows.reserve(rowHeader + length);
     const { words } = rows;
     words[row] = hash;
-    words[row + 1] = state;
-    words[row + 2] = required.low;
-    words[row + 3] = length;
-    words[row + 4] = none;
+    words[row + stateField] = state;
+    words[row + lowField] = required.low;
+    words[row + lengthField] = length;
+    words[row + firstSpentField] = none;
     for (let i = 0; i < length; i++) words[row + rowHeader + i] = required.words[required.low + i]!;
     if (++count * 2 > slots.length) growSlots();
     return row;
@@ -71,10 +81,10 @@ export function configurations(): Configurations {
   function addSpent(row: number, spent: OperationSet): void {
     const offset = spentSets.reserve(spentHeader + spent.high);
     const { words } = spentSets;
-    words[offset] = rows.words[row + 4]!;
+    words[offset] = rows.words[row + firstSpentField]!;
     words[offset + 1] = spent.high;
     for (let i = 0; i < spent.high; i++) words[offset + spentHeader + i] = spent.words[i]!;
-    rows.words[row + 4] = offset;
+    rows.words[row + firstSpentField] = offset;
   }
 
   return {
@@ -84,18 +94,22 @@ export function configurations(): Configurations {
       const slot = slotOf(hash, required, state);
       const known = slots[slot]!;
       if (known === none) {
+        // The new row will begin there. The slot is set first, because `addRow` may rehash the
+        // table.
         slots[slot] = rows.used();
         addSpent(addRow(hash, required, state), spent);
         return true;
       }
-      if (isDominated(spentSets.words, rows.words[known + 4]!, spent)) return false;
+      if (isDominated(spentSets.words, rows.words[known + firstSpentField]!, spent)) return false;
       addSpent(known, spent);
       return true;
     },
     knows(required, spent, state) {
       if (count === 0) return false;
       const known = slots[slotOf(hashOf(required, state), required, state)]!;
-      return known !== none && isDominated(spentSets.words, rows.words[known + 4]!, spent);
+      return (
+        known !== none && isDominated(spentSets.words, rows.words[known + firstSpentField]!, spent)
+      );
     },
     bytes() {
       const held = slots.length + rows.words.length + spentSets.words.length;
@@ -118,9 +132,9 @@ function sameRow(
   required: OperationSet,
   state: number,
 ): boolean {
-  if (words[row] !== hash || words[row + 1] !== state) return false;
+  if (words[row] !== hash || words[row + stateField] !== state) return false;
   const length = required.high - required.low;
-  if (words[row + 2] !== required.low || words[row + 3] !== length) return false;
+  if (words[row + lowField] !== required.low || words[row + lengthField] !== length) return false;
   for (let i = 0; i < length; i++)
     if (words[row + rowHeader + i] !== required.words[required.low + i]) return false;
   return true;
@@ -138,7 +152,10 @@ function isDominated(words: Int32Array, first: number, spent: OperationSet): boo
   return false;
 }
 
-/** Large arrays grow by a quarter only, because reserved memory counts. */
+/**
+ * Arrays double, but large ones grow by a quarter only, because unused capacity counts against the
+ * memory budget too.
+ */
 const grownLength = (length: number): number =>
   length < 2 ** 22 ? 2 * length : Math.ceil(1.25 * length);
 

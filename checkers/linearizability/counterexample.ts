@@ -1,4 +1,13 @@
-/** Turns the evidence of a violation into a finding with a counterexample. */
+/**
+ * Turns the evidence of a linearizability violation into a finding with a counterexample.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). In `events`, an operation's
+ * number stands for its call, and `~number` for its return. The blocked operation is the one whose
+ * return (`furthestEvent`) no order gets past. The evidence consists of the needed operations,
+ * whose results contradict each other, and supporting ones, such as the writes that they read.
+ * `wgl` is the reference engine. A retention says for each operation how much of it a weakened
+ * problem keeps (`relax.ts`): call and result (`kept`), only the call (`forgotten`), or nothing.
+ */
 import type {
   CounterexampleOperation,
   LinearizabilityCounterexample,
@@ -106,6 +115,10 @@ export function withoutCounterexample(
   };
 }
 
+/**
+ * Whether the model is a user's own and has hints that prune the search. A wrong hint could cause a
+ * false violation, so the reference engine, which ignores them, must confirm it.
+ */
 const needsProof = (model: Model): boolean =>
   model.isOwn === true && (model.canReach !== undefined || model.nameCall !== undefined);
 

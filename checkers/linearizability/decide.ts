@@ -1,4 +1,8 @@
-/** Decides which objects are linearizable, without computing counterexamples. */
+/**
+ * Decides which objects (keys) of a history are linearizable, without computing counterexamples. A
+ * `Part` is one such object. With the default engine, a quick pass settles the easy ones, and only
+ * the others are searched.
+ */
 import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { columnsOf } from '../../src/core/history/paired-entries.ts';
 import type { Budget } from '../../src/core/seams/checker.ts';
@@ -13,6 +17,7 @@ import type { Judged } from './results.ts';
 import { searchAll, type Violation } from './search.ts';
 
 export interface Decided extends Judged {
+  /** No operation succeeded, so there is nothing to check. */
   readonly isVacuous: boolean;
   readonly operations: number;
   readonly violations: readonly Violation[];
@@ -22,6 +27,7 @@ export interface Decided extends Judged {
 
 export interface Reading {
   readonly engine: EngineName;
+  /** Whether a refused compare-and-set proves that the value was different. */
   readonly failedIsEvidence: boolean;
 }
 
@@ -43,6 +49,7 @@ export function decide(
     toSearch.map((index) => () => parts.list[index]!.problem()),
     { ...limits, stepsFirst: stepsFirst[engine] },
   );
+  // The search numbers its results by their index in `toSearch`. Map them to indexes of parts.
   return {
     isVacuous: parts.okCount === 0,
     operations: parts.operations,
@@ -60,6 +67,10 @@ export function decide(
   };
 }
 
+/**
+ * Uses the special algorithms for queues and etcd, which return undefined where they do not apply,
+ * and otherwise the general search.
+ */
 const directOrSearch: Engine = (problem, limits) =>
   decideQueue(problem) ?? searchByRevisions(problem, limits) ?? engines.dsp(problem, limits);
 

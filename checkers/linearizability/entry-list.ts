@@ -10,6 +10,7 @@ export interface EntryList {
   readonly previous: Int32Array;
   /** The operation that is called at a node; the complement (`~`) of its number at its return. */
   readonly at: Int32Array;
+  /** By operation, the node of its call. */
   readonly callOf: Int32Array;
   /** The node of an operation's return; 0 for one that never returns. */
   readonly returnOf: Int32Array;
@@ -17,7 +18,9 @@ export interface EntryList {
 
 export const headNode = 0;
 
-/** Node i+1 is event i. */
+/**
+ * Node i+1 is event i. An event is an operation's number for its call, or `~number` for its return.
+ */
 export function entryList(events: Int32Array, operations: number): EntryList {
   const nodes = events.length + 1;
   const list: EntryList = {
@@ -35,6 +38,7 @@ export function entryList(events: Int32Array, operations: number): EntryList {
   return list;
 }
 
+/** Unlinks the operation's call and return. They keep their own links, which `unlift` uses. */
 export function lift(list: EntryList, operation: number): void {
   const { next, previous } = list;
   const call = list.callOf[operation]!;

@@ -1,4 +1,12 @@
-/** Turns the first few violations into findings, each with its smallest counterexample. */
+/**
+ * Turns the first few linearizability violations into findings, each with its smallest
+ * counterexample.
+ *
+ * A part is one object (key) of the history, and a violation's `partIndex` is an index into
+ * `parts`. A problem is the numbered operations of one object (`problem.ts`). The blocked operation
+ * is the one whose return no order gets past. `dsp` is the default engine, and `wgl` the reference
+ * engine, which users know as `porcupine`.
+ */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
@@ -50,10 +58,12 @@ export function explainer(
   counterexamples: boolean,
   sharers = findingsMax,
 ): (violation: Violation) => Finding {
+  // The general case: shrinks the problem by repeated searches.
   const bySearch = ({ place, problem, furthestEvent: reached }: Violation): Finding => {
     const stepsMax = shrinkStepsMax + shrinkStepsPerOperation * problem.size;
     const shrinking = { ...limits, stepsMax };
     const stepsInAll = stepsForAllFindings / sharers;
+    // The default engine backtracks early, so the event that it reached is only a starting point.
     const furthest =
       engine === 'dsp'
         ? furthestEventOf(attemptsOf(engines.dsp, shrinking, stepsInAll), problem, reached)
@@ -67,12 +77,16 @@ export function explainer(
       orders: { ...limits, stepsMax: Math.min(stepsMax, ordersStepsMax) },
       proof: { ...limits, stepsMax: Number.POSITIVE_INFINITY },
     };
+    // `findingOf` gives undefined if the reference engine finds an order for the counterexample.
+    // That engine then tries the whole problem. If it finds no violation, the engines disagree.
     return (
       findingOf(engines[engine], key, problem, furthest, findingLimits) ??
       byReference(key, problem, findingLimits) ??
       disagreement(engine, key, operationOf(problem, reached).invokeIndex)
     );
   };
+  // For a queue with unique values: first reduces the problem to its core, the few elements that
+  // the violation needs. Undefined for other problems.
   const byQueueCore = ({ place, problem: whole }: Violation): Finding | undefined => {
     const problem = engine === 'dsp' ? queueCoreOf(whole, limits.deadlineMs) : undefined;
     if (problem === undefined) return undefined;
@@ -84,6 +98,7 @@ export function explainer(
       return disagreement(engine, key, problem.operations[0]!.invokeIndex);
     return bySearch({ place, problem, furthestEvent: outcome.furthestEvent });
   };
+  // For etcd. Undefined for other models.
   const byRevisions = ({ problem }: Violation): Finding | undefined =>
     engine === 'dsp' ? etcdFinding(problem, limits) : undefined;
   return (violation) =>
@@ -123,12 +138,16 @@ export const refutation = (engine: EngineName, part: Part): Finding => ({
 });
 
 const findingsMax = 3;
-/** A search of a longer queue would only use up its steps, and each of them copies the queue. */
+/**
+ * A queue's core with more operations is shown whole instead of being searched. The search would
+ * only use up its steps, and each of them copies the queue.
+ */
 const searchedCoreSizeMax = 100;
 /** Shrinking only helps the reader, so all findings share a small separate budget for it. */
 const stepsForAllFindings = 1_500_000;
 /** Finding orders copies one at every dead end, so its limit does not grow with the history. */
 const ordersStepsMax = 200_000;
+/** Each search while shrinking may take this many steps, plus some for each operation. */
 const shrinkStepsMax = 50_000;
 const shrinkStepsPerOperation = 50;
 

@@ -4,6 +4,10 @@
  * A value is called stale only if the counterexample proves it: all others had returned before the
  * last operation began, none of them could have written the value again, and one of them wrote or
  * saw another value after it.
+ *
+ * The blocked operation is the one whose result no order explains. An operation's effect is the
+ * value that it `needs` to find and the one that it `leaves`. A `supporting` operation is in the
+ * counterexample only as context: its result is not part of the contradiction.
  */
 import { firstHeadline, isHeadline } from '../../src/core/text/sentences.ts';
 import type { CounterexampleOperation } from '../../src/core/findings/counterexample.ts';
@@ -29,8 +33,8 @@ export function headlineOf(
     ...Explained[],
   ];
   const { effect, isRead, process } = blocked;
-  // Only a compare-and-set requires a value and replaces it; acquiring a mutex cannot be a lost
-  // update.
+  // Only a read or a compare-and-set gets a title of its own; acquiring a mutex is not a lost
+  // update. The models with compare-and-set are those that define `refusal`.
   const isOfRegister = isRead || model.refusal !== undefined;
   if (effect === undefined || !('needs' in effect) || !isOfRegister)
     return contradiction(key, blocked, others);
@@ -79,13 +83,16 @@ function newerValue(
     effect === undefined || ('leaves' in effect && effect.leaves === found);
   if (!needed.every(hasReturned) || others.some((each) => each.supporting && mayWriteFound(each)))
     return undefined;
+  // The latest return of a write of the found value. The replacement must be called after it.
   const writtenNs = Math.max(-1, ...needed.filter(mayWriteFound).map(({ returnNs }) => returnNs!));
   return needed
     .filter((each) => each.callNs > writtenNs && ![undefined, found].includes(stateAfter(each)))
     .toSorted((a, b) => a.returnNs! - b.returnNs!)[0];
 }
 
-/** Undefined if it is unknown, for example after a refused compare-and-set. */
+/**
+ * The value after the operation; undefined if it is unknown, as after a refused compare-and-set.
+ */
 const stateAfter = ({ effect }: Explained): unknown =>
   effect && 'leaves' in effect ? effect.leaves : effect?.needs;
 

@@ -4,6 +4,10 @@
  *
  * One pass finds the kinds that have a name (anomalies.ts). Then the results of those operations
  * are ignored, which is sound (relax.ts), and a search finds what is left.
+ *
+ * A title is the kind of violation that a finding's headline names, such as "stale read";
+ * `unclassified` stands for all others. A problem is the numbered operations of one object
+ * (`problem.ts`). `partIndex` is the index of that object in `parts`.
  */
 import type { LinearizabilityCounterexample } from '../../src/core/findings/counterexample.ts';
 import { titleOf, unclassified } from '../../src/core/findings/finding-title.ts';
@@ -27,15 +31,18 @@ export function findingsOfOtherTitles(
   found: readonly Finding[],
   { engine, limits, explain }: TitleSearch,
 ): Finding[] {
-  // Without effects every violation has the same title.
+  // Titles come from the effects that a model declares. Without them, all violations have the same.
   if (violations[0]?.problem.model.effect === undefined) return [];
   const titles = new Set(found.map(titleOf));
   const others: Finding[] = [];
-  const tried = new Map<string, number>();
-  /** Undefined if too many attempts for this title have only led to known ones. */
+  const attemptsByTitle = new Map<string, number>();
+  /**
+   * Explains the violation, and keeps the finding if its title is new. Returns undefined if the
+   * attempts for the `wanted` title are used up.
+   */
   const attempt = (wanted: string, violation: Violation): Finding | undefined => {
-    tried.set(wanted, (tried.get(wanted) ?? 0) + 1);
-    if (tried.get(wanted)! > attemptsMax) return undefined;
+    attemptsByTitle.set(wanted, (attemptsByTitle.get(wanted) ?? 0) + 1);
+    if (attemptsByTitle.get(wanted)! > attemptsMax) return undefined;
     const finding = explain(violation);
     if (hasCertainTitle(finding) && !titles.has(titleOf(finding))) {
       titles.add(titleOf(finding));
@@ -47,15 +54,17 @@ export function findingsOfOtherTitles(
   const objects = [...violations, ...undecided.map((each) => ({ ...each, problem: undefined }))];
   for (const { place, problem = parts[place]!.problem() } of objects) {
     if (performance.now() > limits.deadlineMs) break;
+    // Step 1: the first anomaly of each new title.
     const anomalies = anomaliesIn(problem);
     for (const [title, [first]] of Map.groupBy(anomalies, (anomaly) => anomaly.title)) {
       if (titles.has(title)) continue;
       const proof = relax(problem, proofOf(problem, first!)).problem;
       attempt(title, { place, problem: proof, furthestEvent: proof.events.length - 1 });
     }
+    // Step 2: search without those results. Each violation found is ignored in the next round.
     stepsLeft += stepsPerOperation * problem.size;
     const ignored = new Set(anomalies.map(({ operation }) => operation));
-    while (stepsLeft > 0 && (tried.get(unclassified) ?? 0) < attemptsMax) {
+    while (stepsLeft > 0 && (attemptsByTitle.get(unclassified) ?? 0) < attemptsMax) {
       const weakened = ignoringResults(problem, ignored);
       const outcome = engine(weakened, { ...limits, stepsMax: stepsLeft });
       stepsLeft -= outcome.steps;
@@ -69,10 +78,14 @@ export function findingsOfOtherTitles(
 }
 
 const attemptsMax = 10;
+/** All searches share this many steps, plus some for each operation examined. */
 const stepsInAll = 200_000;
 const stepsPerOperation = 10;
 
-/** An unclassified counterexample that was not fully minimised may really be a stale read. */
+/**
+ * Whether the finding is a violation with a reliable title. An unclassified one must be fully
+ * minimised, because it may otherwise really be a stale read.
+ */
 const hasCertainTitle = (finding: Finding): boolean =>
   finding.kind === 'safety' &&
   (titleOf(finding) !== unclassified ||

@@ -77,4 +77,5 @@ function applyEffect(state: unknown, effect: Effect<unknown>): unknown {
   return 'leaves' in effect ? effect.leaves : state;
 }
 
+/** SameValueZero, as a `Map` compares its keys: like `===`, but NaN equals itself. */
 const isSame = (a: unknown, b: unknown): boolean => a === b || (a !== a && b !== b);

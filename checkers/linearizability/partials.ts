@@ -5,6 +5,11 @@
  *
  * The reference engine finds them, regardless of which engine found the violation, because it tries
  * all orders. None of them may be complete.
+ *
+ * A complete order would disprove the violation. In `events`, an operation's number stands for its
+ * call, and `~number` for its return. The evidence has the `needed` operations, whose results are
+ * `kept`, and `supporting` ones, whose results are ignored (`forgotten`). The blocked operation is
+ * the one whose return no order gets past.
  */
 import type {
   PartialLinearization,
@@ -51,6 +56,7 @@ interface DeadEnd {
   readonly length: number;
 }
 
+/** How many orders are shown: those that reach the blocked return, and the others. */
 const furthestMax = 5;
 const othersMax = 10;
 
@@ -58,8 +64,10 @@ const othersMax = 10;
  * Collects the longest orders up to the blocked return, and one containing each other operation.
  */
 function deadEnds({ size, events, required }: Problem, isBlocked: (operation: number) => boolean) {
+  // The longest orders that end at the blocked return, keyed by their content to drop duplicates.
   let furthest = new Map<string, DeadEnd>();
   let lengthMax = -1;
+  // By operation, the longest order that contains it.
   const longestWith: (DeadEnd | undefined)[] = Array.from({ length: size });
 
   function keepFurthest(end: DeadEnd): void {
@@ -88,6 +96,7 @@ function deadEnds({ size, events, required }: Problem, isBlocked: (operation: nu
   };
 }
 
+/** Replays a dead end for the report: its states, and why each pending operation cannot follow. */
 function partialOf(small: Problem, { event, order }: DeadEnd): PartialLinearization {
   const { model, calls, events, operations } = small;
   const states: unknown[] = [model.initial];

@@ -4,6 +4,11 @@
  *
  * P-compositionality: a history is linearizable if and only if that of each object is (Herlihy &
  * Wing 1990, theorem 1).
+ *
+ * There are two ways. `wholeParts` builds a problem, the input of a search, for every object.
+ * `quickParts` packs the history into a table of integers and first tries one pass without
+ * backtracking. With `failedIsEvidence`, a refused compare-and-set proves that the value was
+ * different. `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import type { Key, EntryColumns } from '../../src/core/history/entry.ts';
 import { type Operation, operationAt } from '../../src/core/history/operation.ts';
@@ -53,6 +58,7 @@ export function wholeParts(
   const list = objects.flatMap((object): Part[] => {
     const tick = () => meter.step();
     const candidates = candidatesOf(model, object.operations, failedIsEvidence, tick);
+    // The registers of a multi-register may split further into independent groups.
     const pieces = registerGroupsOf({ key: object.key, model, candidates });
     const ignored = object.operations.length - candidates.length;
     return pieces.map((piece, i) => {
@@ -70,7 +76,7 @@ export function wholeParts(
   return { list, operations: operations.length, okCount, undecided: [...list.keys()] };
 }
 
-/** For operations, candidates and problems. */
+/** The estimated memory for each entry of the history, once operations and problems are built. */
 const bytesPerEntry = 200;
 
 /**
@@ -86,9 +92,12 @@ export function quickParts(
   const table = tableOf(entries, model, failedIsEvidence, meter);
   if (table === undefined) return undefined;
   const { rows } = table;
+  // In a table, an operation's number is the offset of its row, and `at…` are the columns.
   const operationOf = (number: number): Operation =>
     operationAt(entries, rows[number + atInvoked]!, completionOf(table, number));
   const callOf = (operation: Operation) => meaningOf(model, operation, failedIsEvidence);
+  // An order from the quick pass is verified by the declared effects. A user's own model may
+  // declare wrong ones, so its `step` must accept the order too.
   const byEffects = ordersIn(table);
   const isOrder: IsOrder = model.isOwn
     ? (object, order) =>
@@ -102,10 +111,11 @@ export function quickParts(
       number < table.begins[object + 1]!;
       number += rowLength
     )
+      // A `silent` operation constrains nothing.
       if (rows[number + atEnd] !== silent) operations.push(operationOf(number));
     return problemOf(model, candidatesOf(model, operations, failedIsEvidence));
   };
-  // The table does not keep the completions of failed operations.
+  // Reads the entries again, because the table does not keep the completions of failed operations.
   const recordedAt = (object: number): Operation[] => {
     const { invoked, completed } = pairEntries(entries);
     const operations: Operation[] = [];

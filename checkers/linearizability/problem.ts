@@ -18,6 +18,7 @@ export interface Problem {
   readonly model: Model;
   readonly size: number;
   /** By number. Computed on first use; most problems do not need them. */
+  /** By number, the model's form of each operation. Also computed on first use. */
   readonly operations: readonly Operation[];
   readonly calls: readonly unknown[];
   /** How many must take effect: those with numbers below this. */
@@ -154,6 +155,8 @@ function eventsOf(operations: readonly Operation[], required: number): Int32Arra
   const size = operations.length;
   const length = size + required;
   const keys = new Float64Array(length);
+  // A key is `entry * length + event`. An event is the operation's number for a call, and `size +
+  // number` for a return.
   for (let number = 0; number < size; number++) {
     const { invokeIndex, completeIndex } = operations[number]!;
     keys[number] = invokeIndex * length + number;

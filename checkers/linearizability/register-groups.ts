@@ -1,6 +1,7 @@
 /**
- * Splits the registers of `multi-register` into groups that no operation joins. Each group is an
- * independent object. A failed operation joins nothing, and neither does a read without a result.
+ * Splits the registers of the `multi-register` model into groups, such that every transaction uses
+ * the registers of only one group. Each group is an independent object, and is checked separately.
+ * Failed operations and reads without a result constrain nothing, so they do not connect registers.
  */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Model } from './model.ts';
@@ -13,6 +14,7 @@ import { type Atom, plainText } from './models/values.ts';
 import type { Candidate } from './problem.ts';
 import { nameOf } from './split.ts';
 
+/** An independent object. `candidates` are its operations that constrain the order. */
 export interface Piece {
   readonly key: Key | undefined;
   readonly model: Model;
@@ -23,8 +25,10 @@ export interface Piece {
 export function registerGroupsOf(whole: Piece): Piece[] {
   const { key, model, candidates } = whole;
   if (!isMultiRegister(model) || candidates.length === 0) return [whole];
+  // By register, its group. All registers of a group share one array, which identifies the group.
   const groupOf = new Map<string | undefined, string[]>();
   for (const candidate of candidates) join(groupOf, registersOf(candidate));
+  // An operation without any register goes to the first group.
   const [first = []] = groupOf.values();
   const members = Map.groupBy(candidates, (each) => groupOf.get(registersOf(each)[0]) ?? first);
   return Array.from(members, ([registers, groupCandidates]) => ({
@@ -37,7 +41,10 @@ export function registerGroupsOf(whole: Piece): Piece[] {
 const registersOf = ({ call }: Candidate): string[] =>
   (call as MultiRegisterCall).steps.map(({ register }) => register);
 
-/** Moves the smaller group into the larger, so a register moves at most log n times. */
+/**
+ * Merges the groups of these registers. The smaller group moves into the larger, so a register
+ * moves at most log n times.
+ */
 function join(groupOf: Map<string | undefined, string[]>, registers: readonly string[]): void {
   for (const register of registers) {
     if (!groupOf.has(register)) groupOf.set(register, [register]);

@@ -7,6 +7,10 @@
  * operation returned, as if its response had been lost: a write may then take effect later or
  * never, and a read constrains nothing. Omitting a write altogether is not sound: `write 1; read →
  * 1` is linearizable and `read → 1` alone is not, but that proves nothing.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). In `events`, an operation's
+ * number stands for its call, and `~number` for its return. Required operations must take effect,
+ * and have the lowest numbers. Optional ones have no return, and may take effect or not.
  */
 import { effectsAt } from './effects.ts';
 import { type Problem, problemWith } from './problem.ts';
@@ -45,6 +49,10 @@ export function upTo(problem: Problem, lastEvent: number): Retention {
 export const forget = (problem: Problem, operation: number): number =>
   problem.readOnly[operation] === 1 ? gone : forgotten;
 
+/**
+ * Builds the weaker problem. Its operations are renumbered, and optional ones that cannot help any
+ * order are dropped.
+ */
 export function relax(problem: Problem, retention: Retention): Relaxed {
   const { model, readOnly } = problem;
   const { numbers, required } = remaining(problem, retention);

@@ -10,6 +10,10 @@ import {
 import type { Part } from './parts.ts';
 import type { Undecided } from './search.ts';
 
+/**
+ * What the search examined. A part is one independent object (key), and the `partIndex` of an
+ * undecided one is its index in `parts`.
+ */
 export interface Judged {
   readonly parts: readonly Part[];
   readonly undecided: readonly Undecided[];
@@ -71,7 +75,10 @@ export function disputed(judged: Judged, notes: readonly Finding[]): CheckResult
   };
 }
 
-/** With the model's hints there is no order, but the budget ended before that was proven. */
+/**
+ * The pruning hints of a user's model allow no order, but the budget ended before a search without
+ * them confirmed that. The verdict is unknown.
+ */
 export function unproven(judged: Judged, notes: readonly Finding[]): CheckResult {
   return { ...disputed(judged, notes), verdict: unknown('budget') };
 }
@@ -79,6 +86,7 @@ export function unproven(judged: Judged, notes: readonly Finding[]): CheckResult
 /** Some object was not decided, and none is known to be invalid. */
 export function undecided(judged: Judged): CheckResult {
   const { parts } = judged;
+  // The summary names the object on which the search got least far.
   const shareOf = ({ place, outcome }: Undecided) => outcome.linearized / parts[place]!.required;
   const { place, outcome } = judged.undecided.reduce((a, b) => (shareOf(b) < shareOf(a) ? b : a));
   const limit = outcome.by === 'memory' ? 'memory' : 'time';

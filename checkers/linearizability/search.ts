@@ -3,6 +3,9 @@
  * ones. All get a few steps, those that need more get eight times as many in the next round, and so
  * on until all are decided or the budget is spent. A violation counts even if other problems stay
  * undecided.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). In the results, `partIndex` is
+ * the index of a problem in the list that was passed in.
  */
 import type { Engine, Limits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
@@ -52,6 +55,7 @@ export function searchAll(
     outcome: notStarted,
   }));
   for (let stepsMax = budget.stepsFirst; pending.length > 0; stepsMax *= roundGrowth) {
+    // The last remaining problem can starve no other, so it gets no limit of steps.
     const limits = {
       ...budget,
       stepsMax: pending.length === 1 ? Number.POSITIVE_INFINITY : stepsMax,
@@ -68,6 +72,7 @@ export function searchAll(
       if (outcome.kind === 'not-linearizable')
         violations.push({ place, problem, furthestEvent: outcome.furthestEvent });
       else if (outcome.kind === 'linearizable') {
+        // The engine's order is verified independently.
         if (!isWitness(problem, outcome.order)) refuted.push(place);
       } else if (outcome.by === 'steps') {
         unfinished.push({ place, make: () => problem, outcome });

@@ -10,6 +10,10 @@
  * Ignoring more results never makes a linearizable problem non-linearizable, so one attempt per
  * operation is enough. If an attempt reaches its limit, the operation is kept. The evidence is then
  * sound, but possibly not the smallest.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). A retention says for each
+ * operation how much of it a weakened problem keeps (`relax.ts`): call and result (`kept`), only
+ * the call (`forgotten`), or nothing. `attempts` runs searches under a shared limit of work.
  */
 import type { Attempts } from './attempts.ts';
 import type { Problem } from './problem.ts';
@@ -29,10 +33,13 @@ export interface Evidence {
   readonly smallest: boolean;
 }
 
+/** `furthestEvent` is the position of the return that no order gets past. */
 export function shrink(attempts: Attempts, whole: Problem, furthestEvent: number): Evidence {
   const past = upTo(whole, furthestEvent);
+  // Start from the smallest violation that is cheap to find: a direct contradiction among unique
+  // writes, else one among the latest operations, else the whole prefix.
   const initial = clashingOnly(whole, past) ?? recentOnly(attempts, whole, past) ?? past;
-  // Usually small; only this part is examined from here on.
+  // The weakened problem is usually small, and only it is examined from here on.
   const { problem, origin } = relax(whole, initial);
   const retention = Uint8Array.from(origin, (_, number) =>
     number < problem.required ? kept : forgotten,
@@ -116,7 +123,7 @@ function supporting(
    * Returns the supporting operations of an order that ignores the result of `spared`, or undefined
    * if there is no such order.
    */
-  const used = (spared: number, support: Iterable<number>): number[] | undefined => {
+  const supportUsed = (spared: number, support: Iterable<number>): number[] | undefined => {
     const weaker = new Uint8Array(retention.length).fill(gone);
     for (const number of needed) weaker[number] = kept;
     weaker[spared] = forget(problem, spared);
@@ -126,17 +133,19 @@ function supporting(
     return [...outcome.order].filter((number) => weaker[number] === forgotten && number !== spared);
   };
   let complete = true;
+  // Step 1: add supporting operations until ignoring any one needed result leaves an order.
   for (const spared of needed) {
     if (attempts.areOver()) return { operations: [...chosen], complete: false };
-    if (used(spared, chosen) !== undefined) continue;
-    const more = used(spared, all);
+    if (supportUsed(spared, chosen) !== undefined) continue;
+    const more = supportUsed(spared, all);
     if (more === undefined) complete = false;
     for (const number of more ?? []) chosen.add(number);
   }
+  // Step 2: drop those that turn out to be unnecessary.
   for (const number of chosen) {
     if (attempts.areOver()) break;
     const fewer = [...chosen].filter((other) => other !== number);
-    if (needed.every((spared) => used(spared, fewer) !== undefined)) chosen.delete(number);
+    if (needed.every((spared) => supportUsed(spared, fewer) !== undefined)) chosen.delete(number);
   }
   return { operations: [...chosen], complete };
 }

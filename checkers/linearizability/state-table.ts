@@ -62,5 +62,8 @@ function finder(
   };
 }
 
+/**
+ * A rough estimate: 64 bytes of overhead, 2 for each character of a string, or 512 for an object.
+ */
 const bytesOf = (state: unknown): number =>
   typeof state === 'string' ? 64 + 2 * state.length : typeof state === 'object' ? 512 : 64;

@@ -20,6 +20,7 @@ export function usefulOnes(
 ): Int32Array {
   if (effects === undefined || required === numbers.length) return numbers;
   const { needs, forbids, leaves, unsaid } = effects;
+  // By value, how many of the remaining operations need it. -1 in an effect means no value.
   const needed = new Int32Array(effects.values);
   for (let i = 0; i < numbers.length; i++) {
     const number = numbers[i]!;
@@ -27,6 +28,7 @@ export function usefulOnes(
     if (needs[number]! >= 0) needed[needs[number]!]!++;
   }
   let useful = numbers;
+  // Repeat until nothing more is removed, because a removed operation no longer needs its value.
   for (let before = -1; useful.length !== before;) {
     before = useful.length;
     useful = useful.filter((number, i) => {

@@ -26,6 +26,9 @@
  *   Dominance (configurations.ts). What failed with some optional operations spent also fails with
  *   more of them spent.
  *
+ * Required operations returned `ok` and must take effect. Optional ones have an unknown outcome,
+ * and are "spent" once they do.
+ *
  * Together the rules miss nothing. Take an order of all required operations that spends the fewest
  * optional ones, and the first of any twins. No rule skips any of its configurations, because that
  * would imply an order that spends fewer.

@@ -1,4 +1,10 @@
-/** Checks an order by the definition and the model's steps, independently of the engine. */
+/**
+ * Verifies an order that an engine found, by the definition of linearizability and the model's
+ * steps.
+ *
+ * Operations numbered below `required` must take effect. In `events`, an operation's number stands
+ * for its call, and `~number` for its return.
+ */
 import { illegal, type Model } from './model.ts';
 import { isQueue, queueReplay } from './models/queue.ts';
 import type { Problem } from './problem.ts';
@@ -27,9 +33,13 @@ export function isWitness(
   return missing === 0;
 }
 
+/** Returns a function that applies each next call to the model, and tells whether it was legal. */
 function replayOf(model: Model): (call: unknown) => boolean {
   let state: unknown = model.initial;
-  return (call) => (state = model.step(state, call)) !== illegal;
+  return (call) => {
+    state = model.step(state, call);
+    return state !== illegal;
+  };
 }
 
 /** Returns the event position of each call and return. An operation without a return ends last. */

@@ -8,6 +8,10 @@
  *
  * The first contradiction is completed by the return of one operation, such as a stale read. It
  * involves only a few others, however long the history is.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). In `events`, an operation's
+ * number stands for its call, and `~number` for its return. An operation `needs` the value that it
+ * reads and `leaves` the one that it writes. Values are numbered, and `nothing` means none.
  */
 import { type Effects, nothing } from './effects.ts';
 import type { Problem } from './problem.ts';
@@ -21,11 +25,13 @@ export interface Clash {
 
 /** Undefined if there is no contradiction, or if the problem is not of this kind. */
 export function firstClash(problem: Problem): Clash | undefined {
-  const values = writersOf(problem);
-  if (values === undefined) return undefined;
+  const writers = writersOf(problem);
+  if (writers === undefined) return undefined;
   const { events } = problem;
-  let clashing = clashWithin(problem, values, events.length - 1);
+  let clashing = clashWithin(problem, writers, events.length - 1);
   if (clashing === undefined) return undefined;
+  // Event positions: the prefix up to `possible` has an order, and that up to `impossible` has
+  // none.
   let possible = -1;
   let impossible = events.length - 1;
   // Bisect for the first contradiction. It is usually the one just found, which two probes confirm.
@@ -34,7 +40,7 @@ export function firstClash(problem: Problem): Clash | undefined {
   while (impossible - possible > 1) {
     const middle = guesses.shift() ?? (possible + impossible) >> 1;
     if (middle <= possible || middle >= impossible) continue;
-    const operations = clashWithin(problem, values, middle);
+    const operations = clashWithin(problem, writers, middle);
     if (operations === undefined) possible = middle;
     else {
       impossible = middle;
@@ -73,6 +79,7 @@ function clashWithin(
   /** By value, the operation that returned first, and the one that was called last. */
   const first = new Int32Array(writers.length).fill(nothing);
   const latest = new Int32Array(writers.length).fill(nothing);
+  // By value, the position of its first return. `order` lists the values by that position.
   const returns = new Int32Array(writers.length).fill(-1);
   const order: number[] = [initial];
   for (let position = 0; position <= last; position++) {
@@ -85,6 +92,7 @@ function clashWithin(
     const value = valueOf(effects!, operation);
     if (value === nothing) continue;
     const writer = writers[value]!;
+    // A read of a value whose write has not even been called is wrong by itself.
     if (value !== initial && (writer === nothing || calls[writer] === -1)) return [operation];
     if (first[value] === nothing && value !== initial) {
       first[value] = operation;
@@ -101,6 +109,7 @@ function clashWithin(
 const valueOf = ({ needs, leaves }: Effects, operation: number): number =>
   needs[operation] === nothing ? leaves[operation]! : needs[operation]!;
 
+/** The arrays of `clashWithin`. `calls` is by operation, and the others are by value. */
 interface Zones {
   readonly calls: Int32Array;
   readonly first: Int32Array;
@@ -110,8 +119,10 @@ interface Zones {
 }
 
 /**
- * `order` has the values by their first return. It is enough to compare each with the one before it
- * whose last call is the latest: of two others, one would contradict that one.
+ * Looks for two values that contradict each other. `order` has the values by their first return.
+ * Each is compared only with `longest`: of the values before it, the one whose last call is the
+ * latest. That is enough, because if it contradicted another earlier value but not `longest`, those
+ * two would contradict each other.
  */
 function clashAmong(order: readonly number[], zones: Zones): readonly number[] | undefined {
   const { calls, first, latest, returns, writers } = zones;

@@ -1,7 +1,7 @@
 /**
  * Maelstrom's `broadcast`, `g-set`, `g-counter` and `pn-counter` workloads: what is added must be
- * in every node's final read. Their recovery trials only read, because a write after healing could
- * repair what a fault has lost.
+ * in every node's final read. Their trials, the short probes of whether a node works, only read:
+ * a write after healing could repair what a fault has lost.
  */
 import { fromFunction, once } from '../../src/core/generator/operations.ts';
 import {
@@ -20,6 +20,7 @@ interface SetMessages {
   readonly all: string;
 }
 
+/** Defines a set workload. `broadcast` and `g-set` differ only in the names in their messages. */
 const set = (
   name: string,
   description: string,
@@ -28,6 +29,7 @@ const set = (
   maelstromWorkload(name, {
     description,
     isSet: true,
+    // Every node must serve clients.
     everyNode: true,
     generator: ({ random }) =>
       fromFunction(random, (drawn, n) => (drawn.chance(0.5) ? read : { f: 'add', value: n })),

@@ -20,6 +20,7 @@ interface Assignment {
 
 const poll: OperationSpec = { f: 'poll', value: null };
 const assign = (value: Assignment): OperationSpec => ({ f: 'assign', value });
+/** The value of a poll that repeats until the logs have no more records, and commits nothing. */
 const toEnd = 'to-end';
 
 export const kafka = maelstromWorkload('kafka', {
@@ -27,6 +28,7 @@ export const kafka = maelstromWorkload('kafka', {
   options: poolOptions,
   generator: ({ random, options }) =>
     drawnFromPool(random, options, (pool, drawn) => {
+      // Of eight operations, one assigns keys, three poll, and four send.
       const kind = drawn.integer(1, 8);
       if (kind === 1) {
         const keys = Array.from({ length: drawn.integer(1, 4) }, () => String(pool.key()));
@@ -36,6 +38,7 @@ export const kafka = maelstromWorkload('kafka', {
       const [key, value] = pool.write();
       return { f: 'send', key: String(key), value };
     }),
+  // A short probe of whether the system works: each kind of operation once.
   trial: (unique) =>
     inOrder([
       { f: 'send', key: String(unique), value: 1 },
@@ -51,7 +54,7 @@ export const kafka = maelstromWorkload('kafka', {
   },
 });
 
-/** Few enough for one operation, which may need several requests for each. */
+/** How many keys one final poll covers. It is few, because each may take several requests. */
 const keysAtOnce = 20;
 
 function readAll(all: readonly Key[]): Generator {
@@ -63,6 +66,7 @@ function readAll(all: readonly Key[]): Generator {
   return inOrder(operations);
 }
 
+// Validators for the fields of responses.
 const isRecord = (record: unknown): boolean =>
   Array.isArray(record) && record.length === 2 && Number.isSafeInteger(record[0]);
 const msgs = mapOf(
@@ -112,6 +116,8 @@ function consumerAndProducer(session: MessageCalls): Performs {
     async poll({ value }, signal) {
       const polled = new Map(Array.from(positions.keys(), (key) => [key, [] as LogRecord[]]));
       const next = new Map(positions);
+      // `pending` has the keys to request in the next round: for a poll to the end, those whose
+      // offset advanced.
       for (let pending = positions; pending.size > 0;) {
         const requested = pending;
         pending = new Map();
@@ -123,13 +129,14 @@ function consumerAndProducer(session: MessageCalls): Performs {
           if (value === toEnd) pending.set(key, after);
         }
       }
-      const reached = [...next].flatMap(([key, offset]) =>
+      // For each key that advanced, commit the offset of the last record received.
+      const toCommit = [...next].flatMap(([key, offset]) =>
         offset > positions.get(key)! ? [[key, offset - 1]] : [],
       );
-      if (value !== toEnd && reached.length > 0)
+      if (value !== toEnd && toCommit.length > 0)
         await call(
           session,
-          { type: 'commit_offsets', offsets: Object.fromEntries(reached) },
+          { type: 'commit_offsets', offsets: Object.fromEntries(toCommit) },
           {},
           signal,
         );

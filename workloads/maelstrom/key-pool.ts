@@ -24,7 +24,10 @@ export const poolSizeOf = (options: Options): [keys: number, writesMax: number] 
   countOf(options, 'max-writes-per-key', 16),
 ];
 
-/** Operations are drawn once and in order, so the n-th is the same whenever it is asked for. */
+/**
+ * A generator whose operations `draw` makes from a shared pool. Drawing changes the pool, so
+ * operations are drawn in order and cached: the n-th is the same whenever it is asked for.
+ */
 export function drawnFromPool(
   random: Random,
   options: Options,
@@ -34,6 +37,7 @@ export function drawnFromPool(
   const stream = random.fork('pool');
   const slots = Array.from({ length: count }, (_, key) => ({ key, writes: 0 }));
   let nextKey = count;
+  // Squaring a fraction between 0 and 1 favours the first slots.
   const anySlot = () => slots[Math.floor(count * stream.fraction() ** 2)]!;
   const pool: KeyPool = {
     key: () => anySlot().key,

@@ -12,6 +12,7 @@ export function numberOf(
   max: number,
 ): number {
   const text = options[name];
+  // `Number` would turn a blank text into 0, so that becomes NaN and is refused.
   const value = text === undefined ? fallback : text.trim() === '' ? Number.NaN : Number(text);
   if (value >= min && value <= max) return value;
   throw usageError(`${name} is "${text}": expected a number from ${min} to ${max}`);
@@ -23,7 +24,7 @@ export function countOf(options: Options, name: string, fallback: number): numbe
   throw usageError(`${name} is "${options[name]}": expected a whole number`);
 }
 
-/** The first word is the default. */
+/** Reads an option that must be one of `words`. The first word is the default. */
 export function wordOf<Word extends string>(
   options: Options,
   name: string,

@@ -1,4 +1,7 @@
-/** What Maelstrom's workloads share: their one call, the meaning of errors, and their checks. */
+/**
+ * What the workloads for nodes that speak Maelstrom's JSON protocol share: their one call, the
+ * meaning of error codes, and their common checks.
+ */
 import type { Key } from '../../src/core/history/entry.ts';
 import type { CallTable, ReturnType } from '../../src/core/seams/calls.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
@@ -30,16 +33,20 @@ interface Definition extends Pick<
   'description' | 'generator' | 'client' | 'keysOf'
 > {
   readonly options?: Options;
-  /** The operations that show that a node works; no other call gets the same `unique`. */
+  /** A short probe of whether a node works. No other probe gets the same `unique`. */
   trial(unique: number): Generator;
   readonly finalReads?: (keys: readonly Key[]) => Generator;
   checks(options: Options): readonly CheckerSpec[];
-  /** Its operations are those of a set, so that the time until each is stable can be shown. */
+  /**
+   * Its operations are those of a set, so the report can show how long each element took to become
+   * stable.
+   */
   readonly isSet?: true;
   /** Each node must serve clients. In other workloads, followers may refuse every request. */
   readonly everyNode?: boolean;
 }
 
+/** Completes a definition to a workload, with the option `availability` and the common checks. */
 export const maelstromWorkload = (
   name: string,
   { isSet, everyNode = false, ...definition }: Definition,
@@ -64,7 +71,8 @@ export const maelstromWorkload = (
         checker: 'messages',
         options: { okShareMin, stable: isSet === true, everyKind: true, everyNode },
       },
-      // Maelstrom does not judge logs, and nodes log whatever they like. A crash still fails.
+      // The pattern matches nothing, so no log line fails the run: Maelstrom does not judge logs,
+      // and nodes log whatever they like. A crash still fails.
       { checker: 'log-patterns', options: { patterns: ['^(?!)'] } },
     ];
   },
@@ -81,6 +89,7 @@ export const atTheEnd = (generator: Generator): Generator =>
 
 export const read: OperationSpec = { f: 'read', value: null };
 
+/** At the end each client reads, with up to three attempts. */
 export const finalRead = (): Generator => atTheEnd(untilOk(limit(3, constant(read))));
 
 /** Maelstrom's error codes. After a definite error the request certainly had no effect. */
@@ -109,6 +118,10 @@ export function succeeded(response: Body): Body {
   throw isDefinite ? fail(name) : info(name);
 }
 
+/**
+ * Sends a request and returns its response, or throws for an error. `fields` validates the
+ * response.
+ */
 export const call = async (
   session: MessageCalls,
   body: Body,

@@ -1,4 +1,9 @@
-/** Maelstrom's `echo`, `unique-ids` and `lin-kv` workloads, in which each request stands alone. */
+/**
+ * Maelstrom's `echo`, `unique-ids` and `lin-kv` workloads, in which each request stands alone.
+ *
+ * A trial is a short probe of whether the system works. `everyNode` demands that each node serves
+ * clients. The last argument of `call` before the signal validates the fields of the response.
+ */
 import { keysInTurn } from '../objects.ts';
 import { registerOperations } from '../register-operations.ts';
 import { fail } from '../../src/core/seams/client.ts';
@@ -37,8 +42,10 @@ export const uniqueIds = maelstromWorkload('unique-ids', {
   checks: () => [{ checker: 'unique-ids' }],
 });
 
+/** Two of Maelstrom's error codes. */
 const keyDoesNotExist = 20;
 const preconditionFailed = 22;
+/** The key for trials, far above those that the load uses. */
 const trialKey = 1_000_000;
 const otherValue = fail('other value');
 
@@ -68,7 +75,8 @@ export const linKv = maelstromWorkload('lin-kv', {
     },
     async 'compare-and-set'({ key, value }, signal) {
       const [from, to] = value as [number | null, number];
-      // The protocol cannot expect an absent key, and nodes in typed languages need a number.
+      // A compare-and-set from null is recorded as failed without being sent. The protocol cannot
+      // express "the key is absent", and nodes in typed languages need a number.
       if (from === null) return otherValue;
       const response = await session.request({ type: 'cas', key, from, to }, {}, signal);
       if (
@@ -76,6 +84,7 @@ export const linKv = maelstromWorkload('lin-kv', {
         [keyDoesNotExist, preconditionFailed].includes(response['code'] as number)
       )
         return otherValue;
+      // Throws for any other error.
       succeeded(response);
       return value;
     },

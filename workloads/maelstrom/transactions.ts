@@ -9,6 +9,7 @@ import { call, type MaelstromWorkload, maelstromWorkload } from './requests.ts';
 
 type Step = readonly [f: string, key: number, value: unknown];
 
+/** Defines one of the two workloads. `write` is the function of its writing steps. */
 const transactions = (
   name: string,
   description: string,
@@ -31,6 +32,7 @@ const transactions = (
         ),
       }));
     },
+    // A short probe of whether the system works: each kind of operation once.
     trial: (unique) =>
       once({
         f: 'txn',
@@ -53,6 +55,8 @@ const transactions = (
       const levels = new Set((options['consistency-models'] ?? 'strict-serializable').split(','));
       return Array.from(levels, (level) => ({
         checker,
+        // For registers, `wfr` (writes follow reads) lets the checker order a write after the
+        // version that its transaction read.
         options: { consistency: level.trim(), ...(write === 'w' && { keys: 'wfr' }) },
       }));
     },
@@ -68,6 +72,8 @@ const completionOf = (requested: readonly Step[], write: string): ReturnType => 
       const step: unknown = steps[i];
       if (!Array.isArray(step) || step.length !== 3 || step[0] !== f || step[1] !== key)
         return false;
+      // A register read may return anything, and a list read a list or null. A write repeats its
+      // value.
       return f === 'r'
         ? write === 'w' || step[2] === null || Array.isArray(step[2])
         : step[2] === value;

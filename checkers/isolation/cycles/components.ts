@@ -5,6 +5,10 @@
  * Two nodes are on a common cycle of such edges exactly if they are in one component. Components
  * are numbered as they are finished, which is a reverse topological order: an edge between two
  * leads from the higher number to the lower.
+ *
+ * The edges of a node run from `offsets[node]` to `offsets[node + 1]`. Kinds of edge are bits, and
+ * a mask is a set of them. `meter` counts work and bytes of memory, and throws when the check's
+ * budget is spent.
  */
 import type { Meter } from '../../meter.ts';
 import type { Graph } from './graph.ts';
@@ -18,13 +22,16 @@ export interface Components {
 /** The components of the graph restricted to edges of the kinds in `mask`. */
 export function componentsOf(graph: Graph, mask: number, meter: Meter): Components {
   const { nodes } = graph;
+  // This function and its helpers need about six 4-byte numbers for each node.
   meter.room(nodes * 4 * 6);
   const of = new Int32Array(nodes).fill(-1);
   const acyclic = beforeAllCycles(graph, mask, meter);
   const count = acyclic.length === nodes ? 0 : numberRemaining(graph, mask, acyclic, of, meter);
-  const all = count + acyclic.length;
-  for (let i = 0; i < acyclic.length; i++) of[acyclic[i]!] = all - 1 - i;
-  return { count: all, of };
+  // No cycle leads to the acyclic nodes, so each is a component of its own. They come first in
+  // topological order, and therefore get the highest numbers.
+  const total = count + acyclic.length;
+  for (let i = 0; i < acyclic.length; i++) of[acyclic[i]!] = total - 1 - i;
+  return { count: total, of };
 }
 
 /**
@@ -33,16 +40,16 @@ export function componentsOf(graph: Graph, mask: number, meter: Meter): Componen
  */
 function beforeAllCycles(graph: Graph, mask: number, meter: Meter): Int32Array {
   const { nodes, offsets, targets, kinds } = graph;
-  const pending = incomingEdges(graph, mask);
+  const unvisitedInEdges = incomingEdges(graph, mask);
   meter.step(2 * (nodes + offsets[nodes]!));
   const queue = new Int32Array(nodes);
   let size = 0;
-  for (let node = 0; node < nodes; node++) if (pending[node] === 0) queue[size++] = node;
+  for (let node = 0; node < nodes; node++) if (unvisitedInEdges[node] === 0) queue[size++] = node;
   for (let head = 0; head < size; head++) {
     const node = queue[head]!;
     for (let edge = offsets[node]!; edge < offsets[node + 1]!; edge++) {
       if ((kinds[edge]! & mask) === 0) continue;
-      if (--pending[targets[edge]!]! === 0) queue[size++] = targets[edge]!;
+      if (--unvisitedInEdges[targets[edge]!]! === 0) queue[size++] = targets[edge]!;
     }
   }
   return queue.subarray(0, size);
@@ -56,7 +63,8 @@ function incomingEdges({ nodes, offsets, targets, kinds }: Graph, mask: number):
 }
 
 /**
- * Runs Tarjan's algorithm on the nodes that are not `done`, and returns the number of components.
+ * Runs Tarjan's algorithm on the nodes that are not listed in `done`. Writes their components into
+ * `of`, which is -1 until then, and returns the number of these components.
  */
 function numberRemaining(
   { nodes, offsets, targets, kinds }: Graph,
@@ -69,12 +77,15 @@ function numberRemaining(
   // low-link: the lowest discovery number that the node can reach on the stack.
   const reached = new Int32Array(nodes);
   const low = new Int32Array(nodes);
+  // `stack` holds the visited nodes that have no component yet. `path` replaces the call stack of
+  // the depth-first search, and `next` is the edge at which each node on it resumes.
   const stack = new Int32Array(nodes);
   const path = new Int32Array(nodes);
   const next = offsets.slice(0, nodes);
   let clock = 0;
   let count = 0;
   let stackSize = 0;
+  // These count as visited. No edge leads to them from the remaining nodes.
   for (const node of done) reached[node] = 1;
   for (let root = 0; root < nodes; root++) {
     if (reached[root] !== 0) continue;
@@ -86,6 +97,7 @@ function numberRemaining(
       const node = path[depth]!;
       const end = offsets[node + 1]!;
       let edge = next[node]!;
+      // Advance to the next unvisited target. Targets that are still on the stack lower `low`.
       let child = -1;
       for (; edge < end && child < 0; edge++) {
         if ((kinds[edge]! & mask) === 0) continue;
@@ -101,6 +113,7 @@ function numberRemaining(
         continue;
       }
       meter.step(end - offsets[node]! + 1);
+      // All edges of the node are done. If it is the root of a component, pop that component.
       if (low[node] === reached[node]) {
         let member: number;
         do {

@@ -1,20 +1,28 @@
 /**
  * Dependency graphs as typed arrays: edges are collected, then sorted by their source (CSR), so
  * that the edges of a node are contiguous. Two nodes may have several edges, one of each kind.
+ *
+ * `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import { larger } from '../../../src/core/data/larger.ts';
 import type { Meter } from '../../meter.ts';
 
-/** The kinds of edge are bits, so that a set of kinds is one number. */
+/**
+ * The kinds of edge are bits, so that a set of kinds is one number. An edge A → B is ww if B
+ * overwrote A's write, wr if B read it, and rw (an anti-dependency) if B overwrote what A read. It
+ * is `process` if one client ran A before B, and `realtime` if A completed before B began.
+ */
 export const kinds = { ww: 1, wr: 2, rw: 4, process: 8, realtime: 16 } as const;
 
 /** The kind of an edge that was inferred from a third transaction's read. */
 export const inferred = 32;
 
 export interface Graph {
+  /** The number of nodes. */
   readonly nodes: number;
   /** The index of each node's first edge, with one more element for the end. */
   readonly offsets: Int32Array;
+  /** By edge: the node that it leads to, and its kind. */
   readonly targets: Int32Array;
   readonly kinds: Uint8Array;
 }
@@ -61,11 +69,16 @@ function grow(list: GrowingEdges): void {
 }
 
 function toGraph(this: GrowingEdges, nodes: number): Graph {
-  this.meter.take(this.size * 5 + nodes * 8);
+  this.meter.take(this.size * graphBytesPerEdge + nodes * graphBytesPerNode);
   return sorted(this, nodes);
 }
 
+/** In an edge list: source, target and kind, of 4 bytes each. */
 const bytesPerEdge = 12;
+/** In a graph: a target of 4 bytes and a kind of 1. */
+const graphBytesPerEdge = 5;
+/** An offset, and one more number while the graph is built. */
+const graphBytesPerNode = 8;
 
 interface Edges {
   readonly from: Int32Array;
@@ -142,6 +155,7 @@ export function partOf(
   meter: Meter,
 ): Part {
   for (let i = 0; i < nodes.length; i++) localIndex[nodes[i]!] = i;
+  // The first pass counts the edges that stay inside the subgraph, and the second copies them.
   const offsets = new Int32Array(nodes.length + 1);
   let size = 0;
   for (let i = 0; i < nodes.length; i++) {
@@ -149,7 +163,7 @@ export function partOf(
       if (localIndex[graph.targets[e]!]! >= 0) size++;
     offsets[i + 1] = size;
   }
-  meter.room(size * 5 + nodes.length * 8);
+  meter.room(size * graphBytesPerEdge + nodes.length * graphBytesPerNode);
   meter.step(size + nodes.length);
   const targets = new Int32Array(size);
   const partKinds = new Uint8Array(size);

@@ -11,12 +11,18 @@
  * Cycles of the doubled graph are closed walks of the wanted kind. A walk that visits both copies
  * of a node can be cut into two cycles, and adjacent rw edges can arise in only one of them. So the
  * shortest walk is a simple cycle.
+ *
+ * In the code, node n becomes `2n` (other) and `2n + 1` (rw), so `>> 1` gives n back. An edge A →
+ * B is ww if B overwrote A's write, wr if B read it, and rw (an anti-dependency) if B overwrote
+ * what A read. `meter` counts work and bytes of memory, and throws when the check's budget is
+ * spent.
  */
 import type { Meter } from '../../meter.ts';
 import { componentsOf, cyclicOnes } from './components.ts';
 import { edgeList, type Graph, kinds, type Part, partOf } from './graph.ts';
 import { shortestWalk, type Walk } from './walks.ts';
 
+/** A mask of edge kinds with all bits set. */
 const anyKind = 255;
 
 /** Returns a short cycle over rw edges and the kinds in `others`, or undefined if there is none. */
@@ -49,6 +55,7 @@ function doubledOf(graph: Graph, others: number, meter: Meter): Graph {
   return doubled.toGraph(2 * graph.nodes);
 }
 
+/** Some rw edges of the component, from which the search for a short cycle starts. */
 function rwStarts(part: Part) {
   const starts = [];
   for (let from = 0; from < part.nodes && starts.length < startsMax; from++)
@@ -65,6 +72,8 @@ function toSimpleCycle({ nodes, kinds: edgeKinds }: Walk): Walk {
   for (const [second, node] of nodes.entries()) {
     const first = nodes.indexOf(node);
     if (first === second) continue;
+    // The walk splits into the loop between the two visits and the remainder. Keep the loop, unless
+    // closing it would make two rw edges adjacent.
     const wouldJoinRwEdges = edgeKinds[first] === kinds.rw && edgeKinds[second - 1] === kinds.rw;
     const inside = (i: number) => i >= first && i < second;
     const kept = (_: unknown, i: number) => inside(i) !== wouldJoinRwEdges;

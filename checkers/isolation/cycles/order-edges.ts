@@ -13,6 +13,10 @@
  * A transaction reaches another through moments exactly if it completed before the other began,
  * regardless of concurrency. A transaction without a known end never completed, but began after
  * others.
+ *
+ * Transactions are numbered in the order of their invocations. `invoke` and `complete` are the
+ * positions of their entries in the history. `known` is 1 for each transaction that is known to
+ * have happened.
  */
 import type { Meter } from '../../meter.ts';
 import { outcomes, type Transactions } from '../transactions.ts';
@@ -20,6 +24,7 @@ import { type EdgeList, kinds } from './graph.ts';
 
 /** Adds an edge between a client's consecutive transactions that are `known` to have happened. */
 export function addProcessEdges(txns: Transactions, known: Uint8Array, edges: EdgeList): void {
+  // By client, its latest transaction that completed with `ok`.
   const last = new Int32Array(txns.processNames.length).fill(-1);
   for (let t = 0; t < txns.count; t++) {
     if (known[t] === 0) continue;
@@ -36,15 +41,18 @@ export function addRealtimeEdges(
   edges: EdgeList,
   meter: Meter,
 ): number {
-  const completes = completionsAt(txns, known, meter);
+  const completedAtPlusOne = completionsAt(txns, known, meter);
+  // The latest moment. Moments are numbered from `txns.count`, so there is none yet.
   let moment = txns.count - 1;
   let entry = 0;
   // A transaction that begins before any other has completed has no moment before it.
   for (let t = 0; t < txns.count; t++) {
     if (known[t] === 0) continue;
+    // All completions since the previous invocation lead to one new moment, which is chained to the
+    // moment before it.
     let needsMoment = true;
     for (; entry < txns.invoke[t]!; entry++) {
-      const completed = completes[entry]! - 1;
+      const completed = completedAtPlusOne[entry]! - 1;
       if (completed < 0) continue;
       if (needsMoment) moment++;
       if (needsMoment && moment > txns.count) edges.add(moment - 1, moment, kinds.realtime);
@@ -57,7 +65,10 @@ export function addRealtimeEdges(
   return moment + 1;
 }
 
-/** For each entry up to the last invocation, the known transaction that it completes, plus one. */
+/**
+ * For each entry up to the last invocation, the known transaction that it completes, plus one; 0 if
+ * it completes none.
+ */
 function completionsAt(
   { count, invoke, complete, outcome }: Transactions,
   known: Uint8Array,

@@ -24,6 +24,12 @@
  *
  * Elle (VLDB 2020, §5) enumerates paths and gives up after a while; here every search except one
  * takes linear time.
+ *
+ * An edge A → B is ww if B overwrote A's write, wr if B read it, and rw (an anti-dependency) if B
+ * overwrote what A read. A process edge follows the order of one client. A variant is the order
+ * that a level respects besides data dependencies, as an index into `variants`: 0 for none, 1 for
+ * each client's order, 2 for real time too. `meter` counts work and bytes of memory, and throws
+ * when the check's budget is spent.
  */
 import { type CycleName, cycleNames, variants } from '../levels/anomalies.ts';
 import type { Meter } from '../../meter.ts';
@@ -40,7 +46,10 @@ export interface Cycle extends Walk {
   readonly readers?: readonly number[];
 }
 
-/** Nodes below `transactions` are transactions, all others are moments. */
+/**
+ * Calls `onCycle` for each cycle found. Nodes below `transactions` are transactions. All others are
+ * moments: helper nodes that stand for points in real time.
+ */
 export function findCycles(
   graph: Graph,
   transactions: number,
@@ -58,7 +67,7 @@ interface Search {
   readonly onCycle: (cycle: Cycle) => void;
 }
 
-const data = kinds.ww | kinds.wr | kinds.rw;
+const dataKinds = kinds.ww | kinds.wr | kinds.rw;
 /** The non-data edges of each variant, indexed like `variants`. */
 const orderKinds = [0, kinds.process, kinds.process | kinds.realtime] as const;
 
@@ -74,8 +83,9 @@ function inComponents(graph: Graph, variant: number, search: Search): number {
   for (const nodes of components) {
     const part = partOf(graph, nodes, localIndex, search.meter);
     const partSearch = inSubgraph(part, search);
-    const inside = variant === 0 ? cycleNames.length : inComponents(part, variant - 1, partSearch);
-    best = Math.min(best, inside, inPart(part, variant, inside, partSearch));
+    const severityInside =
+      variant === 0 ? cycleNames.length : inComponents(part, variant - 1, partSearch);
+    best = Math.min(best, severityInside, inPart(part, variant, severityInside, partSearch));
   }
   return best;
 }
@@ -87,27 +97,33 @@ const inSubgraph = ({ names }: Part, search: Search): Search => ({
     search.onCycle({ ...cycle, nodes: nodes.map((node) => names[node]!) }),
 });
 
-/** Searches one component for cycles more severe than `known`, and returns the severity found. */
-function inPart(part: Part, variant: number, known: number, search: Search): number {
-  for (let severity = 0; severity < known; severity++) {
+/**
+ * Searches one component for a cycle more severe than `severityToBeat`, and returns the best
+ * severity so far. A severity is an index into `cycleNames`, so lower is more severe.
+ */
+function inPart(part: Part, variant: number, severityToBeat: number, search: Search): number {
+  for (let severity = 0; severity < severityToBeat; severity++) {
     const walk = finders[severity]!(part, orderKinds[variant]!, search);
     if (walk === undefined) continue;
     search.onCycle({ ...walk, name: `${cycleNames[severity]!}${variants[variant]!}` });
     return severity;
   }
-  return known;
+  return severityToBeat;
 }
 
 /** All kinds of edges that order transactions in a variant. */
-export const orderMask = (variant: number): number => data | orderKinds[variant]!;
+export const orderMask = (variant: number): number => dataKinds | orderKinds[variant]!;
 
 type CycleFinder = (part: Part, orderEdges: number, search: Search) => Walk | undefined;
 
 /** Indexed like `cycleNames`. */
 const finders: readonly CycleFinder[] = [
+  // G0
   (part, orderEdges, { meter }) => cycleThrough(part, kinds.ww, kinds.ww | orderEdges, meter),
+  // G1c
   (part, orderEdges, { meter }) =>
     cycleThrough(part, kinds.wr, kinds.ww | kinds.wr | orderEdges, meter),
+  // G-single-item: an rw edge with a path back over the other kinds.
   (part, orderEdges, { meter, transactions }) => {
     const mask = kinds.ww | kinds.wr | orderEdges;
     const order = componentsOf(part, mask, meter);
@@ -117,8 +133,10 @@ const finders: readonly CycleFinder[] = [
         : singlesInRealtime(part, mask, order, transactions, meter);
     return shortestWalk(part, found, mask, meter);
   },
+  // G-nonadjacent-item
   (part, orderEdges, { meter }) => nonadjacentWalk(part, kinds.ww | kinds.wr | orderEdges, meter),
-  (part, orderEdges, { meter }) => cycleThrough(part, kinds.rw, data | orderEdges, meter),
+  // G2-item
+  (part, orderEdges, { meter }) => cycleThrough(part, kinds.rw, dataKinds | orderEdges, meter),
 ];
 
 /** The shortest cycle over edges of `mask` that includes an edge of `kind`, if there is any. */
@@ -135,4 +153,5 @@ function cycleThrough(part: Part, kind: number, mask: number, meter: Meter): Wal
   return shortestWalk(part, starts, mask, meter);
 }
 
+/** Limits the edges from which the search for the shortest cycle starts. */
 const startsMax = 256;

@@ -10,6 +10,10 @@ import { outcomes, type Transactions } from '../transactions.ts';
 import { kinds } from './graph.ts';
 import type { Cycle } from './search.ts';
 
+/**
+ * Replaces runs of steps by single edges of the order that the cycle's name ends with: real time,
+ * or one client's order (`process`). A cycle that uses neither is returned as it is.
+ */
 export function withShortcuts(cycle: Cycle, txns: Transactions): Cycle {
   const order = (['realtime', 'process'] as const).find((each) => cycle.name.endsWith(each));
   if (order === undefined) return cycle;
@@ -18,6 +22,7 @@ export function withShortcuts(cycle: Cycle, txns: Transactions): Cycle {
     (order === 'realtime'
       ? txns.complete[from]! < txns.invoke[to]!
       : txns.process[from] === txns.process[to] && from < to);
+  // The positions of the transactions in the cycle. Higher nodes are helpers for real time.
   const positions = [...cycle.nodes.keys()].filter(
     (position) => cycle.nodes[position]! < txns.count,
   );
@@ -27,11 +32,12 @@ export function withShortcuts(cycle: Cycle, txns: Transactions): Cycle {
   let work = 0;
   for (let step = 0; step < positions.length;) {
     let next = step + 1;
-    // The first edge is the one that the search began with, and gives the name.
-    const end = step === 0 || work > workMax ? 0 : positions.length;
+    // Jump to the furthest transaction that this one precedes, without passing an anti-dependency
+    // (rw). The first edge is never replaced: the search began with it, and it gives the name.
+    const mayShorten = step > 0 && work <= workMax;
     for (
       let candidate = step;
-      candidate < end && kindAt(candidate) !== kinds.rw;
+      mayShorten && candidate < positions.length && kindAt(candidate) !== kinds.rw;
       candidate++, work++
     )
       if (precedes(nodeAt(step), nodeAt(candidate + 1))) next = candidate + 1;

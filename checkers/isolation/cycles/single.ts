@@ -9,6 +9,12 @@
  * Real time allows a shortcut, because moments form a chain: b reaches a through a moment exactly
  * if the earliest moment reachable from b is no later than the latest one that reaches a. Two
  * sweeps decide this for all edges.
+ *
+ * Moments are helper nodes that stand for points in real time. They are numbered after the
+ * transactions. `part` is a subgraph, and `part.names` maps its nodes to their numbers in the
+ * whole graph. The edges of a node run from `offsets[node]` to `offsets[node + 1]`. Kinds of edge
+ * are bits, and a mask is a set of them. `meter` counts work and bytes of memory, and throws when
+ * the check's budget is spent.
  */
 import type { Meter } from '../../meter.ts';
 import type { Components } from './components.ts';
@@ -20,13 +26,15 @@ import type { Start } from './walks.ts';
  * components over the `mask` edges.
  */
 export function singles(part: Part, mask: number, order: Components, meter: Meter): Start[] {
+  // Components are numbered in reverse topological order.
   // A path back leads forward in that order, so the edge itself must lead backward.
   const leadsBack = ({ from, to }: Start) => order.of[to]! > order.of[from]!;
   const edges = rwEdges(part, meter).filter(leadsBack);
   const sweep = sweepOrder(order);
+  // Bit i of `reach[node]` is set if the target of the batch's edge i has a path to the node.
   const reach = new Int32Array(part.nodes);
-  for (let from = 0; from < edges.length; from += 32) {
-    const batch = edges.slice(from, from + 32);
+  for (let batchStart = 0; batchStart < edges.length; batchStart += 32) {
+    const batch = edges.slice(batchStart, batchStart + 32);
     reach.fill(0);
     for (const [bit, { to }] of batch.entries()) reach[to]! |= 1 << bit;
     for (const node of sweep) {
@@ -36,6 +44,7 @@ export function singles(part: Part, mask: number, order: Components, meter: Mete
         if ((part.kinds[edge]! & mask) !== 0) reach[part.targets[edge]!]! |= bits;
     }
     meter.step(part.nodes + part.targets.length);
+    // An edge is on a cycle if its target reaches its source.
     const found = batch.filter(({ from }, bit) => (reach[from]! & (1 << bit)) !== 0);
     if (found.length > 0) return found;
   }
@@ -50,6 +59,7 @@ export function singlesInRealtime(
   transactions: number,
   meter: Meter,
 ): Start[] {
+  // By node: the earliest moment that it reaches, and the latest moment that reaches it.
   const earliest = new Int32Array(part.nodes).fill(never);
   const latest = new Int32Array(part.nodes).fill(-1);
   const sweep = sweepOrder(order);
@@ -73,6 +83,7 @@ export function singlesInRealtime(
   return rwEdges(part, meter).filter(({ from, to }) => earliest[to]! <= latest[from]!);
 }
 
+/** Later than every moment. */
 const never = 2 ** 31 - 1;
 
 /** The nodes in topological order: components are numbered in reverse, and each has one node. */

@@ -2,14 +2,20 @@
  * Sorts nodes so that edges between components lead forward (Kahn, *Topological sorting of large
  * networks*, CACM 5(11), 1962). Among the available components the one with the lowest priority
  * comes first, and so do the nodes within a component.
+ *
+ * The components are the strongly connected ones, and `of` maps a node to its component. The edges
+ * of a node run from `offsets[node]` to `offsets[node + 1]`. Kinds of edge are bits, and a mask is
+ * a set of them. `meter` counts work and bytes of memory, and throws when the check's budget is
+ * spent.
  */
 import type { Meter } from '../../meter.ts';
 import type { Components } from './components.ts';
 import type { Graph } from './graph.ts';
 
 /**
- * Returns the nodes in topological order. `priority` has a unique number for each node. Only edges
- * of the kinds in `mask` count, and the components must be those over the same edges.
+ * Returns the nodes in topological order. `priority` has a unique number below `nodes` for each
+ * node. Only edges of the kinds in `mask` count, and the components must be those over the same
+ * edges.
  */
 export function inOrder(
   graph: Graph,
@@ -31,14 +37,17 @@ export function inOrder(
   const members = new Int32Array(nodes);
   for (const node of byPriority) members[next[of[node]!]!++] = node;
   const inDegree = new Int32Array(count);
-  const forward = (node: number, onForward: (component: number) => void) => {
+  // Visits the other components that the node has edges to, once for each edge.
+  const forEachSuccessor = (node: number, onForward: (component: number) => void) => {
     for (let edge = offsets[node]!; edge < offsets[node + 1]!; edge++) {
       const component = of[targets[edge]!]!;
       if ((kinds[edge]! & mask) !== 0 && component !== of[node]) onForward(component);
     }
   };
   for (let node = 0; node < nodes; node++)
-    forward(node, (component) => void inDegree[component]!++);
+    forEachSuccessor(node, (component) => void inDegree[component]!++);
+  // The heap holds the components without remaining predecessors, each as the priority of its first
+  // node.
   const ready = heap(count);
   const priorityOf = (component: number) => priority[members[first[component]!]!]!;
   for (let component = 0; component < count; component++)
@@ -49,7 +58,7 @@ export function inOrder(
     const component = of[byPriority[ready.pop()]!]!;
     for (let i = first[component]!; i < first[component + 1]!; i++) {
       order[size++] = members[i]!;
-      forward(members[i]!, (later) => {
+      forEachSuccessor(members[i]!, (later) => {
         if (--inDegree[later]! === 0) ready.push(priorityOf(later));
       });
     }
@@ -58,7 +67,7 @@ export function inOrder(
   return order;
 }
 
-/** A heap that returns the smallest number first. */
+/** A binary heap that returns the smallest number first. Its root is at index 1. */
 function heap(capacity: number) {
   const items = new Int32Array(capacity + 1);
   let size = 0;

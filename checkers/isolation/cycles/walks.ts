@@ -4,6 +4,10 @@
  *
  * All starts are tried as long as that is cheap. So the walk is the shortest of all in components
  * of a readable size, and a short one in larger ones.
+ *
+ * A start is a candidate for the walk's first edge. The edges of a node run from `offsets[node]`
+ * to `offsets[node + 1]`. Kinds of edge are bits, and a mask is a set of them. `meter` counts work
+ * and bytes of memory, and throws when the check's budget is spent.
  */
 import type { Meter } from '../../meter.ts';
 import type { Graph } from './graph.ts';
@@ -60,18 +64,25 @@ interface Search {
   readonly meter: Meter;
   /** The stamp of the last search that reached each node, so the array is never cleared. */
   readonly seen: Int32Array;
+  /** By node: the edge over which the search reached it, and that edge's source. */
   readonly edgeTo: Int32Array;
   readonly cameFrom: Int32Array;
   readonly queue: Int32Array;
   stamp: number;
 }
 
+/**
+ * Searches for a path from the start's target back to its source. Gives up as soon as the closed
+ * walk would have `shorterThan` edges.
+ */
 function walkFrom(search: Search, start: Start, shorterThan: number): Walk | undefined {
   const { graph, mask, seen, edgeTo, cameFrom, queue, meter } = search;
   const stamp = ++search.stamp;
   queue[0] = start.to;
   seen[start.to] = stamp;
   edgeTo[start.to] = -1;
+  // The queue ends at `end`, and the nodes of the current depth end at `depthEnd`. A walk that
+  // closes at this depth has `length` edges.
   let end = 1;
   let depthEnd = 1;
   let length = 1;
@@ -96,6 +107,7 @@ function walkFrom(search: Search, start: Start, shorterThan: number): Walk | und
   return undefined;
 }
 
+/** Rebuilds the walk by following `cameFrom` backwards. */
 function walkBack({ graph, edgeTo, cameFrom }: Search, start: Start): Walk {
   const nodes: number[] = [];
   const kinds: number[] = [];

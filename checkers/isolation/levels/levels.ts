@@ -5,6 +5,8 @@
  * An anomaly excludes the levels that forbid it or anything that it implies, and every level that
  * implies one of those. A level is *decided* if every anomaly that it forbids can be detected. Any
  * other level can be refuted, but is proved only by a stronger one.
+ *
+ * Anomalies have Adya's names (G0, G1, G2 and so on), which `anomalies.ts` explains.
  */
 import { closureOf, variants } from './anomalies.ts';
 import type { IsolationSummary } from '../../../src/core/findings/isolation.ts';
@@ -165,9 +167,13 @@ export function excludedBy(anomalies: Iterable<string>): ReadonlySet<string> {
 export const asksForOrder = (name: string): boolean =>
   [name, ...weakerThan(name)].some((each) => levels[each]!.forbids.some(hasAntiDependency));
 
+/** The cycles with an anti-dependency are G2 and those named `G-…`, such as G-single. */
 const hasAntiDependency = (anomaly: string) => /^G2|^G-/.test(anomaly);
 
-/** The non-data order that a level respects, as an index into the `variants` of anomalies. */
+/**
+ * The order that a level respects besides data dependencies, as an index into `variants`: 0 for
+ * none, 1 for each client's order, 2 for real time. The suffixes of its anomalies tell which.
+ */
 export const variantOf = (name: string): number =>
   Math.max(
     ...levels[name]!.forbids.map((anomaly) =>
@@ -187,6 +193,7 @@ export function summaryOf(anomalyTypes: readonly string[]): IsolationSummary {
   };
 }
 
+/** All levels that this one implies, directly or not. The list may have duplicates. */
 const weakerThan = (name: string): string[] => {
   const { implies } = levels[name]!;
   return [...implies, ...implies.flatMap(weakerThan)];

@@ -37,8 +37,13 @@ export function listAppendFrom(options: Readonly<Record<string, unknown>>): Name
   };
 }
 
+/**
+ * The list-specific step of the shared pipeline (`judge`). It reports the anomalies that single
+ * reads prove, and returns functions that add the dependency edges.
+ */
 function inspect({ txns, words, anomalies, meter }: Tools): Inspection {
   const orders = versionOrders(txns, meter);
+  // For each micro-operation, the previous one of the same transaction and key.
   const earlierMop = earlierMops(txns, meter);
   findListAnomalies(txns, orders, earlierMop, words, anomalies, meter);
   findInternal(txns, orders.known, earlierMop, words, anomalies, meter);
@@ -52,10 +57,11 @@ function inspect({ txns, words, anomalies, meter }: Tools): Inspection {
       const unread = addDataEdges(txns, orders, edges, meter);
       return (components) => unorderedKeys(unread, components);
     },
-    // The order of read versions is already known and is not recomputed.
+    // Reads fix the order of the appends that they show, so only unread appends follow `order`.
     addDataEdgesInOrder(edges, order) {
       const unread = addDataEdges(txns, orders, edges, meter);
       if (order !== undefined) addUnreadInOrder(unread, order, edges);
+      // The source of an assumed edge is itself the writer of the earlier version.
       return (from) => from;
     },
   };

@@ -10,6 +10,12 @@
  * Versions of transactions that did not happen are skipped. The next version is the next one of
  * *another* writer, so that no transaction depends on itself: one that read in the middle of T1's
  * appends to x comes before the transaction that overwrote T1.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A transaction
+ * "happened" if `orders.known` is 1 for it. A key is `broken` if its reads contradict each other;
+ * otherwise its `longest` read gives its order. `meter` counts work and bytes of memory, and
+ * throws when the check's budget is spent.
  */
 import { type EdgeList, kinds } from '../cycles/graph.ts';
 import type { Meter } from '../../meter.ts';
@@ -42,6 +48,7 @@ export function addDataEdges(
       if (other !== reader) edges.add(reader, other, kinds.rw);
       continue;
     }
+    // No read shows a later version, so the reader precedes every unread append to the key.
     for (let i = unread.offsets[key]!; i < unread.offsets[key + 1]!; i++) {
       const other = unread.writers[i]!;
       meter.step();
@@ -62,6 +69,7 @@ interface Successors {
 const noNext = -1;
 const notInOrder = -2;
 
+/** The items that appear in no key's order. */
 function unorderedItems(next: Int32Array): number[] {
   const items: number[] = [];
   for (let item = next.indexOf(notInOrder); item >= 0; item = next.indexOf(notInOrder, item + 1))
@@ -114,6 +122,7 @@ function addEdgesToUnread(
   for (let key = 0; key < longest.length; key++) {
     const mop = longest[key]!;
     if (mop < 0 || broken[key] === 1) continue;
+    // Find the last element of the longest read whose writer happened.
     let position = txns.mopAt[mop]! + txns.mopLength[mop]! - 1;
     const happened = (writer: number) => writer >= 0 && known[writer] === 1;
     while (position >= txns.mopAt[mop]! && !happened(txns.writer[txns.found[position]!]!))

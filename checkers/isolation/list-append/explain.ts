@@ -1,4 +1,12 @@
-/** Explains why one transaction precedes another by their appends and reads of lists. */
+/**
+ * Explains an edge of a dependency cycle in a sentence, by the appends and reads that cause it. An
+ * edge A → B is ww if B overwrote A's write, wr if B read it, and rw (an anti-dependency) if B
+ * overwrote what A read.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. For an append,
+ * `mopAt` is the appended item.
+ */
 import type { Evidence } from '../cycle-finding.ts';
 import { kinds } from '../cycles/graph.ts';
 import type { Words } from '../findings.ts';
@@ -93,6 +101,7 @@ function missed(
     for (const b of mopsOf(txns, to, mopKinds.write)) {
       if (txns.mopKey[read] !== txns.mopKey[b]) continue;
       const later = txns.mopAt[b]!;
+      // A read of length n shows positions below n, so it lacks the append if this is not negative.
       const distance = positionOf(later) - txns.mopLength[read]!;
       if (distance >= 0 && (best === undefined || distance < best.distance))
         best = { read, later, distance };

@@ -8,6 +8,11 @@
  *     append x 2, read x → [2, 7]                   internal
  *     read x → [1], read x → [1, 7]                 internal
  *     read x → [2], append x 2                      future-read
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A read's items are
+ * `mopLength` elements of `txns.found`, from `mopAt`. For an append, `mopAt` is the appended item.
+ * `known` is 1 for each transaction that is known to have happened.
  */
 import type { SimpleAnomalies, Words } from '../findings.ts';
 import type { Meter } from '../../meter.ts';
@@ -43,6 +48,7 @@ export function findInternal(
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
       const before = earlierMop[mop]!;
       if (before < 0) continue;
+      // At an append, check whether a read since the previous append already showed a later one.
       if (mopKind[mop] === mopKinds.write)
         for (let read = before; read >= 0; read = earlierMop[read]!) {
           if (mopKind[read] === mopKinds.write) break;
@@ -78,8 +84,12 @@ function matchesOwnOperations(
   for (let mop = earlierMop[read]!; mop >= 0; mop = earlierMop[mop]!) {
     meter.step();
     if (mopKind[mop] === mopKinds.write) {
-      if (end === begin || found[--end] !== mopAt[mop]) return false;
+      // Each own append must be the last element that is not matched yet.
+      if (end === begin) return false;
+      end--;
+      if (found[end] !== mopAt[mop]) return false;
     } else if (mopKind[mop] === mopKinds.read) {
+      // What remains must equal the previous read.
       if (end - begin !== mopLength[mop]) return false;
       for (let i = 0; i < end - begin; i++)
         if (found[begin + i] !== found[mopAt[mop]! + i]) return false;

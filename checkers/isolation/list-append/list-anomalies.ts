@@ -6,6 +6,12 @@
  *     incompatible-order    T1: read x → [1, 2]             T2: read x → [2]
  *                           T1: append x 1, append x 2      T2: read x → [2], without 1
  *     dirty-update          T1: append x 1, failed          T2: append x 2      T3: read x → [1, 2]
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A read's items are
+ * `mopLength` elements of `txns.found`, from `mopAt`. `longest` is each key's longest read, and a
+ * key is `broken` if its reads contradict each other. `known` is 1 for each transaction that is
+ * known to have happened.
  */
 import type { Meter } from '../../meter.ts';
 import type { SimpleAnomalies, Words } from '../findings.ts';
@@ -24,6 +30,7 @@ export function findListAnomalies(
   anomalies: SimpleAnomalies,
   meter: Meter,
 ): void {
+  // By item, the next and the previous append of the same transaction to the same key.
   const { later, earlier } = writesInTurn(txns, earlierMop);
   const { name, key, found } = words;
   const read = (mop: number) => `read ${found(mop)} of key ${key(txns.mopKey[mop]!)}`;
@@ -56,18 +63,18 @@ function describeFork(
   const itemOf = (mop: number, index: number) => txns.found[txns.mopAt[mop]! + index]!;
   let index = 0;
   while (index < txns.mopLength[one]! - 1 && itemOf(one, index) === itemOf(other, index)) index++;
-  const a = txns.writer[itemOf(one, index)]!;
-  const b = txns.writer[itemOf(other, index)]!;
+  const oneWriter = txns.writer[itemOf(one, index)]!;
+  const otherWriter = txns.writer[itemOf(other, index)]!;
   const branch = (mop: number, writer: number) =>
     `${name(transactionOf(txns, mop))} read ${value(itemOf(mop, index))}${writer < 0 ? '' : ` (appended by ${name(writer)})`}`;
-  const overlap =
-    a >= 0 &&
-    b >= 0 &&
-    a !== b &&
-    txns.invoke[a]! < txns.complete[b]! &&
-    txns.invoke[b]! < txns.complete[a]!;
+  const wereConcurrent =
+    oneWriter >= 0 &&
+    otherWriter >= 0 &&
+    oneWriter !== otherWriter &&
+    txns.invoke[oneWriter]! < txns.complete[otherWriter]! &&
+    txns.invoke[otherWriter]! < txns.complete[oneWriter]!;
   const where = index === 0 ? 'at its first element' : `after ${value(itemOf(one, index - 1))}`;
-  return `key ${key(txns.mopKey[one]!)} forks ${where}, where ${branch(one, a)} and ${branch(other, b)}${overlap ? '; the two appends were concurrent' : ''}`;
+  return `key ${key(txns.mopKey[one]!)} forks ${where}, where ${branch(one, oneWriter)} and ${branch(other, otherWriter)}${wereConcurrent ? '; the two appends were concurrent' : ''}`;
 }
 
 /** Reports reads that show an element without, or before, an earlier append of the same writer. */
@@ -104,6 +111,7 @@ function findReorderedAppends(
   }
 }
 
+/** Reports a committed append that follows a failed one in its list, and so builds on it. */
 function findDirtyUpdates(
   txns: Transactions,
   { longest, broken, known }: VersionOrders,
@@ -114,6 +122,7 @@ function findDirtyUpdates(
   for (let k = 0; k < longest.length; k++) {
     const mop = longest[k]!;
     if (mop < 0 || broken[k] === 1) continue;
+    // The latest item of a failed transaction that is not reported yet, or -1.
     let dirty = -1;
     for (let i = txns.mopAt[mop]!; i < txns.mopAt[mop]! + txns.mopLength[mop]!; i++) {
       const item = txns.found[i]!;

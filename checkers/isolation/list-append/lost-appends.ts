@@ -1,9 +1,11 @@
 /**
- * Reports a cycle as a lost append if its one anti-dependency is a read that misses an append that
- * had been acknowledged before, and that no read ever shows. If some read does, it is only missed.
+ * Rewords the findings of list-append that amount to a lost append. Such a finding is a cycle with
+ * one anti-dependency (G-single): a read that misses an append which was acknowledged before the
+ * read began. The append is "lost" if no read ever shows it, and only "missed" if some read does.
  *
- * The finding keeps its type and its cycle, which may prove more: one without real time also
- * violates weaker levels. The two transactions alone are a proof only for a level with real time.
+ * The finding keeps its type and its cycle, which may prove more: a cycle without real time also
+ * violates weaker levels. The reader and the writer alone are a proof only for a level that
+ * respects real time.
  */
 import { durationText } from '../../../src/core/text/duration.ts';
 import { eachEntry } from '../../../src/core/history/entry-columns.ts';
@@ -15,21 +17,27 @@ import { excludedBy } from '../levels/levels.ts';
 /** A cycle of at most this many steps is easy to follow, and is not shortened. */
 const readableStepsMax = 3;
 
+/**
+ * Rewords the findings, and the summary if the first finding changed. A history without real time
+ * (`header.order` is set) is left alone.
+ */
 export function withLostAppends(result: CheckResult, history: History, level: string): CheckResult {
   if (result.verdict.verdict !== 'invalid' || history.header.order !== undefined) return result;
-  const hasRealTime = excludedBy(['G-single-item-realtime']).has(level);
-  const findings = result.findings.map((finding) => asLostAppend(finding, history, hasRealTime));
-  const before = result.findings[0]!;
-  const after = findings[0]!;
-  if (before === after) return { ...result, findings };
+  const levelHasRealTime = excludedBy(['G-single-item-realtime']).has(level);
+  const findings = result.findings.map((finding) =>
+    asLostAppend(finding, history, levelHasRealTime),
+  );
+  const original = result.findings[0]!;
+  const reworded = findings[0]!;
+  if (original === reworded) return { ...result, findings };
   return {
     ...result,
     findings,
-    summary: `${after.summary}; ${result.summary.replace(`: ${before.summary}`, '')}`,
+    summary: `${reworded.summary}; ${result.summary.replace(`: ${original.summary}`, '')}`,
   };
 }
 
-function asLostAppend(finding: Finding, history: History, hasRealTime: boolean): Finding {
+function asLostAppend(finding: Finding, history: History, levelHasRealTime: boolean): Finding {
   if (finding.kind !== 'safety' || !finding.type.startsWith('G-single')) return finding;
   const { steps } = finding.details as IsolationCycle;
   const missed = steps.find(({ because }) => because === 'rw');
@@ -44,8 +52,9 @@ function asLostAppend(finding: Finding, history: History, hasRealTime: boolean):
     because: 'realtime',
     description: `${writer} had completed before ${reader} began`,
   };
-  const isShortened = hasRealTime && steps.length > readableStepsMax;
+  const isShortened = levelHasRealTime && steps.length > readableStepsMax;
   if (!neverRead && !isShortened) return finding;
+  // Evidence that the writer took effect in part: a step of the cycle reads another of its appends.
   const visiblePart = steps.find(
     ({ from, because }) => from.invokeIndex === write.invokeIndex && because === 'wr',
   );
@@ -63,7 +72,10 @@ function asLostAppend(finding: Finding, history: History, hasRealTime: boolean):
   };
 }
 
-/** `31 s `; empty for a history without times, whose entries are a nanosecond apart at most. */
+/**
+ * The time between two entries with a trailing space, such as `31 s `. It is empty for a history
+ * without real times, which is recognised by entries that are at most a nanosecond apart.
+ */
 function timeBetween(history: History, from: number, to: number): string {
   const [first, last] = [from, to].map((index) => eachEntry(history, index).next().value);
   if (first?.index !== from || last?.index !== to) return '';

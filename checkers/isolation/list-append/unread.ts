@@ -1,6 +1,9 @@
 /**
  * Appends that happened but were never read. They follow all read versions of their key, in an
  * unknown order; if an order must be assumed, it is that of their transactions.
+ *
+ * An item is the number of one value of one key. `known` is 1 for each transaction that is known
+ * to have happened. A key is `broken` if its reads contradict each other.
  */
 import type { Components } from '../cycles/components.ts';
 import { type EdgeList, kinds } from '../cycles/graph.ts';
@@ -15,7 +18,10 @@ export interface UnreadAppends {
   readonly writers: Int32Array;
 }
 
-/** `unordered`: the items that are in no key's order of versions. */
+/**
+ * Groups the writers of unread appends by key. `unordered` lists the items that are in no key's
+ * order of versions.
+ */
 export function unreadAppends(
   { itemCount, itemKeys, writer, keyNames }: Transactions,
   { known, broken }: VersionOrders,
@@ -41,11 +47,15 @@ export function unreadAppends(
   return { offsets, writers: Int32Array.from(writers) };
 }
 
-/** Returns the keys that have unread appends by two transactions of the same component. */
+/**
+ * Returns the keys that have unread appends by two transactions of the same strongly connected
+ * component of the dependency graph. Only there can their unknown order matter.
+ */
 export function unorderedKeys(
   { offsets, writers }: UnreadAppends,
   { count, of }: Components,
 ): number[] {
+  // By component, the last key for which it had a writer.
   const lastKey = new Int32Array(count).fill(-1);
   const unordered: number[] = [];
   for (let key = 0; key + 1 < offsets.length; key++)

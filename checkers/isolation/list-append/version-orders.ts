@@ -10,6 +10,12 @@
  *
  * Reads count only if their transaction happened: it was `ok`, or a read that counts shows one of
  * its writes.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A read's items are
+ * `mopLength` elements of `txns.found`, from `mopAt`. The outcome `info` means that it is unknown
+ * whether the transaction happened. `meter` counts work and bytes of memory, and throws when the
+ * check's budget is spent.
  */
 import { mopKinds, outcomes, type Reads, readsOf, type Transactions } from '../transactions.ts';
 import type { Meter } from '../../meter.ts';

@@ -6,6 +6,10 @@
  * claimed per key (`version-order.ts`). Without a claim many anomalies stay undetected; a wrong
  * claim is itself reported as an anomaly. For a workload that reads before it writes, `wfr` detects
  * most.
+ *
+ * The claims are `wfr` (a transaction's write follows the version that it read), `sequential` and
+ * `linearizable`. A variant is the order that a level respects besides data dependencies, as an
+ * index into `variants`: 0 for none, 1 for each client's order, 2 for real time too.
  */
 import { dataError, usageError } from '../../../src/core/errors.ts';
 import { nearestHint } from '../../../src/core/text/nearest.ts';
@@ -62,7 +66,10 @@ export function rwRegisterFrom(options: Readonly<Record<string, unknown>>): Name
   };
 }
 
-/** The claims about the order of a key's versions that such a level implies. */
+/**
+ * The claims about the order of a key's versions that a level implies. `claims` is ordered like the
+ * variants: wfr always, sequential with client order, linearizable with real time.
+ */
 const impliedBy = (level: string): readonly Claim[] => claims.slice(0, variantOf(level) + 1);
 
 /** Whether every serial order of the variant also orders the versions as claimed. */
@@ -72,6 +79,10 @@ const claimsFollowFromSerialOrder = (
 ): boolean =>
   transactionOrder === undefined && keys.every((claim) => claims.indexOf(claim) <= variant);
 
+/**
+ * The register-specific step of the shared pipeline (`judge`). It reports the anomalies that single
+ * reads prove, and returns functions that add the dependency edges.
+ */
 const inspectBy =
   (claimed: Claims) =>
   ({ level, txns, words, anomalies, meter }: Tools): Inspection => {
@@ -83,13 +94,15 @@ const inspectBy =
     findInternal(txns, reads, earlierMop, words, anomalies);
     findLostUpdates(txns, known, earlierMop, words, anomalies);
     const isVersion = versionsAmong(txns, known, later);
+    // The pipeline calls `addDataEdges` first, which sets `touches` (each transaction's accesses to
+    // each key) and `versions` (their order). `forcedCycles` sets `forced`.
     let touches: Touches | undefined;
     let versions: Graph | undefined;
     let forced: ForcedCycles | undefined;
     const dependency = dependencyEvidence(txns, () => versions!, words);
-    const searched: (boolean | undefined)[] = [];
+    const isSerialByVariant: (boolean | undefined)[] = [];
     const isSerial = (variant: number): boolean =>
-      (searched[variant] ??=
+      (isSerialByVariant[variant] ??=
         claimsFollowFromSerialOrder(claimed, variant) &&
         hasSerialOrder({ txns, known, reads, isVersion }, variant, meter));
     return {
@@ -105,7 +118,8 @@ const inspectBy =
         addDataEdges(txns, known, reads, versions, edges, meter);
         return () => unorderedKeys(txns, touches!, versions!, meter);
       },
-      // Without claims the search is nearly always needed, and it makes the graph unnecessary.
+      // Without claims, little is known about the order of versions, so the search for a serial
+      // order is nearly always needed. Running it first saves building the graph if it succeeds.
       proveAcyclic: () =>
         claimed.keys.length === 0 && variantOf(level) === realtime && isSerial(realtime)
           ? { dependencies: dependenciesWithoutClaims(txns, known, reads, isVersion) }

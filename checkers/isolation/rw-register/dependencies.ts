@@ -5,6 +5,13 @@
  *
  *     1 (by T1) before 2 (by T2)     ww: T1 → T2
  *     a transaction read 1           wr: T1 → reader, rw: reader → T2
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A version has the
+ * number of its item, and the initial version of key k has the number `itemCount + k`. Claims are
+ * what the user asserts about the order of versions, and touches summarise each transaction's
+ * accesses to a key. `known` is 1 for each transaction that is known to have happened. `meter`
+ * counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import { componentsOf, cyclicOnes } from '../cycles/components.ts';
 import { edgeList, type EdgeList, type Graph, kinds } from '../cycles/graph.ts';
@@ -30,6 +37,7 @@ export function versionGraph(
   const hasEarlier = new Uint8Array(nodes);
   forEdges(graph, (_, to) => (hasEarlier[to] = 1));
   forEdges(graph, (from, to, reason) => allEdges.add(from, to, reason));
+  // A version that no claim puts after another one follows the initial version of its key.
   for (let item = 0; item < txns.itemCount; item++)
     if (touches.isVersion[item] === 1 && hasEarlier[item] === 0)
       allEdges.add(txns.itemCount + txns.itemKeys[item]!, item, reasons.initial);
@@ -85,6 +93,9 @@ export function unorderedKeys(
   versions: Graph,
   meter: Meter,
 ): number[] {
+  // Visit the versions in topological order. A key is totally ordered exactly if an edge leads from
+  // each of its versions to the next. The graph is acyclic, so each node is a component, and
+  // components are numbered in reverse. 0 in `sorted` stands for an initial version.
   const { count, of } = componentsOf(versions, anyReason, meter);
   const sorted = new Int32Array(count);
   for (let version = 0; version < itemCount; version++)
@@ -144,24 +155,26 @@ export function dependenciesWithoutClaims(
   { count, mop: mopOf, transaction, saw }: Reads,
   isVersion: Uint8Array,
 ): number {
-  const versions = new Int32Array(keyNames.length);
+  const versionCounts = new Int32Array(keyNames.length);
   for (let item = 0; item < isVersion.length; item++)
-    versions[itemKeys[item]!]! += isVersion[item]!;
+    versionCounts[itemKeys[item]!]! += isVersion[item]!;
+  // For a read that found nothing, the reader's own write of the key must not be counted. So the
+  // keys that the reader writes are marked, once for each reader.
   const lastWriter = new Int32Array(keyNames.length).fill(-1);
   let dependencies = 0;
-  for (let read = 0, marked = -1; read < count; read++) {
+  for (let read = 0, markedReader = -1; read < count; read++) {
     const reader = transaction[read]!;
     if (saw[read]! >= 0) {
       const from = writer[saw[read]!]!;
       if (from >= 0 && from !== reader) dependencies += known[from]!;
       continue;
     }
-    if (marked !== reader)
+    if (markedReader !== reader)
       for (let mop = first[reader]!; mop < first[reader + 1]!; mop++)
         if (mopKind[mop] === mopKinds.write) lastWriter[mopKey[mop]!] = reader;
-    marked = reader;
+    markedReader = reader;
     const key = mopKey[mopOf[read]!]!;
-    dependencies += versions[key]! - (lastWriter[key] === reader ? 1 : 0);
+    dependencies += versionCounts[key]! - (lastWriter[key] === reader ? 1 : 0);
   }
   return dependencies;
 }

@@ -1,4 +1,14 @@
-/** Explains why one transaction precedes another by their reads and writes of registers. */
+/**
+ * Explains an edge of a dependency cycle in a sentence, by the reads and writes of registers that
+ * cause it. An edge A → B is ww if B overwrote A's write, wr if B read it, and rw (an
+ * anti-dependency) if B overwrote what A read.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. `versions` is the
+ * graph from each version to its successors, and the kind of an edge is the reason for that order.
+ * A version has the number of its item, and the initial version of key k has the number `itemCount
+ * + k`.
+ */
 import type { Evidence } from '../cycle-finding.ts';
 import { type Graph, kinds } from '../cycles/graph.ts';
 import type { Words } from '../findings.ts';

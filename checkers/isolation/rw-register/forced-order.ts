@@ -7,6 +7,11 @@
  * These orders follow from reads and sessions alone (Biswas & Enea, OOPSLA 2019), so they are cheap
  * to find. A cycle that needs one of them proves that there is either read skew or this cycle. So
  * it gets the name of the less severe of the two.
+ *
+ * A session is the sequence of one client's transactions. A variant is the order that a level
+ * respects besides data dependencies, as an index into `variants`: 0 for none, 1 for each client's
+ * order, 2 for real time too. `known` is 1 for each transaction that is known to have happened.
+ * `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import { edgeList, type Graph, inferred, kinds } from '../cycles/graph.ts';
 import { type Cycle, findCycles } from '../cycles/search.ts';
@@ -35,19 +40,23 @@ export function forcedCycles(
 ): ForcedCycles {
   meter.stage('looking for an order of versions that reads demand');
   const sessions = sessionsFor(variant, sessionsOf(txns, known, meter));
-  // The causal axiom needs a number for each pair of transaction and session.
+  // The causal axiom infers more orders, but needs a vector clock entry for each pair of
+  // transaction and session. If that is too much memory, the weaker read-atomic axiom is used.
   const axiom = sessions.count * sessions.sessions.length <= clocksMax ? 'causal' : 'read-atomic';
   const infer = (onInference: Infer) =>
     inferBy(axiom, sessions, txns.keyNames.length, onInference, meter);
+  // Copy the graph, and add the inferred orders as ww edges (one write overwrites another).
   const edges = edgeList(meter, 2 * graph.targets.length);
   for (let from = 0; from < graph.nodes; from++)
     for (let edge = graph.offsets[from]!; edge < graph.offsets[from + 1]!; edge++)
       edges.add(from, graph.targets[edge]!, graph.kinds[edge]!);
   infer((earlier, later) => {
+    // Number `txns.count` is the virtual initial transaction, which is not a node of this graph.
     if (later < txns.count) edges.add(earlier, later, kinds.ww);
   });
   const cycles: Cycle[] = [];
   findCycles(edges.toGraph(graph.nodes), txns.count, meter, (cycle) => {
+    // Keep only the cycles that use an inferred edge: a ww edge that the original graph lacks.
     const marked = cycle.kinds.map((kind, step) =>
       kind === kinds.ww && !overwrites(graph, ...edgeOf(cycle, step)) ? inferred : kind,
     );
@@ -75,7 +84,11 @@ function overwrites({ offsets, targets, kinds: kindOf }: Graph, from: number, to
   return false;
 }
 
-/** The less severe of this cycle and read skew, which is the alternative. */
+/**
+ * Returns the name of the less severe of this cycle and read skew, which is the alternative. Both
+ * lists of names are sorted by falling severity. If the inference used sessions, the name gets at
+ * least the suffix `-process`.
+ */
 function weakened(name: CycleName, variant: number): CycleName {
   const base = cycleNames.findLastIndex((each) => name.startsWith(each));
   const suffix = variants.findLastIndex((each) => name.endsWith(each));

@@ -5,6 +5,10 @@
  *     write x 1, read x → 2                internal
  *     read x → 1, read x → 2               internal
  *     read x → 1, write x 1                future-read
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. -1 stands for a
+ * read that found nothing, and a `silent` mop is a read whose result never arrived.
  */
 import type { SimpleAnomalies, Words } from '../findings.ts';
 import type { SimpleAnomalyName } from '../levels/anomalies.ts';

@@ -4,6 +4,10 @@
  */
 import { mopKinds, outcomes, type Transactions } from '../transactions.ts';
 
+/**
+ * Returns 1 for each such transaction. `info` is the unknown outcome, and a mop is a
+ * micro-operation: one read or write.
+ */
 export function knownOf({
   count,
   outcome,
@@ -19,6 +23,7 @@ export function knownOf({
   const markWritersReadBy = (t: number) => {
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
       if (mopKind[mop] !== mopKinds.read || mopLength[mop] === 0) continue;
+      // The writer of the value that this read returned, or -1.
       const other = writer[found[mopAt[mop]!]!]!;
       if (other < 0 || known[other] === 1 || outcome[other] !== outcomes.info) continue;
       known[other] = 1;

@@ -11,10 +11,16 @@
  * those of their items, and the version before all writes of key k has the number `itemCount + k`.
  * A touch is left out if it shows a write that did not happen, or one that the same transaction
  * overwrote, because such a write is in no order of versions.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A `silent` mop is
+ * a read whose result never arrived. `known` is 1 for each transaction that is known to have
+ * happened.
  */
 import type { Meter } from '../../meter.ts';
 import { lastItem, mopKinds, type Transactions } from '../transactions.ts';
 
+/** Parallel arrays with one element for each touch, except for `isVersion`. */
 export interface Touches {
   /** 1 for an item that is a version. */
   readonly isVersion: Uint8Array;
@@ -24,7 +30,10 @@ export interface Touches {
   readonly left: Int32Array;
 }
 
-/** Returns 1 for each item that is a version. `later` comes from `WritesInTurn`. */
+/**
+ * Returns 1 for each item that is a version. `later` maps an item to the next one that the same
+ * transaction wrote to the same key, or -1.
+ */
 export function versionsAmong(
   { itemCount, writer }: Transactions,
   known: Uint8Array,
@@ -51,6 +60,7 @@ export function touchesOf(
   const met = new Int32Array(capacity);
   const left = new Int32Array(capacity);
   let size = 0;
+  // By key, the index of its latest touch. An index below `begin` is of an earlier transaction.
   const touched = new Int32Array(keyNames.length).fill(-1);
   const stateOf = (mop: number) => {
     const item = mopKind[mop] === mopKinds.write ? mopAt[mop]! : lastItem(txns, mop);
@@ -86,4 +96,5 @@ export function touchesOf(
   };
 }
 
+/** Marks `met` of a touch that begins with a write, until the transaction's last write is known. */
 const unknownYet = -1;

@@ -14,6 +14,10 @@
  * *Completed before* is stored as few pairs: those with no transaction in between. A completed
  * transaction is dropped once another one that began after it has completed too, so a key that c
  * clients touch at a time has at most c of them.
+ *
+ * A touch summarises one transaction's accesses to one key: the version that it `met` first and
+ * the one that it `left` (`touches.ts`). Versions from `itemCount` up are the initial ones of the
+ * keys. `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import { dataError } from '../../../src/core/errors.ts';
 import { indexAt } from '../../../src/core/history/entry-columns.ts';
@@ -49,6 +53,7 @@ export function addVersionEdges(
     for (let i = 0; i < touches.key.length; i++)
       add(touches.met[i]!, touches.left[i]!, reasons.wfr);
   if (keys.includes('sequential')) {
+    // By client and key, the latest touch of a transaction that completed with `ok`.
     const last = new Map<number, number>();
     for (let i = 0; i < touches.key.length; i++) {
       const t = touches.transaction[i]!;
@@ -80,16 +85,19 @@ function versionAdder({ itemCount }: Transactions, { isVersion }: Touches, edges
  */
 function addFrontiers(txns: Transactions, touches: Touches, add: Add, meter: Meter): void {
   const { invoke, complete, outcome, keyNames } = txns;
-  const open: number[][] = Array.from(keyNames, () => []);
+  // By key, the touches of `ok` transactions that had not completed at the latest invocation.
+  const running: number[][] = Array.from(keyNames, () => []);
   const frontier: number[][] = Array.from(keyNames, () => []);
   const completeOf = (touch: number) => complete[touches.transaction[touch]!]!;
   for (let i = 0; i < touches.key.length; i++) {
     const key = touches.key[i]!;
     const t = touches.transaction[i]!;
     const began = invoke[t]!;
-    const done = open[key]!.filter((each) => completeOf(each) < began);
+    // Move those that completed before `t` began to the frontier. Each supersedes the touches that
+    // had completed before it began.
+    const done = running[key]!.filter((each) => completeOf(each) < began);
     if (done.length > 0) {
-      open[key] = open[key]!.filter((each) => completeOf(each) >= began);
+      running[key] = running[key]!.filter((each) => completeOf(each) >= began);
       for (const each of done.toSorted((a, b) => completeOf(a) - completeOf(b))) {
         const since = invoke[touches.transaction[each]!]!;
         frontier[key] = frontier[key]!.filter((earlier) => completeOf(earlier) >= since);
@@ -98,11 +106,12 @@ function addFrontiers(txns: Transactions, touches: Touches, add: Add, meter: Met
     }
     for (const earlier of frontier[key]!)
       add(touches.left[earlier]!, touches.met[i]!, reasons.linearizable);
-    meter.step(1 + open[key]!.length + frontier[key]!.length);
-    if (outcome[t] === outcomes.ok) open[key]!.push(i);
+    meter.step(1 + running[key]!.length + frontier[key]!.length);
+    if (outcome[t] === outcomes.ok) running[key]!.push(i);
   }
 }
 
+/** Adds the edges of `order`: chains the touches of each key in the given order of commits. */
 function addTransactionOrder(
   txns: Transactions,
   touches: Touches,
@@ -125,6 +134,7 @@ function addTransactionOrder(
   }
 }
 
+/** Chains the versions of each key in the assumed order of their writers. */
 function addWritersInOrder(
   { first, mopKind, mopKey, mopAt, keyNames }: Transactions,
   { isVersion }: Touches,

@@ -7,6 +7,8 @@
  * committed before t1, if t2 precedes the reader in a way that the level respects. If these edges,
  * together with sessions and reads, have no cycle, they can be extended to an order of commits, and
  * the level holds. So the result is exact.
+ *
+ * A session is the sequence of one client's transactions.
  */
 import { usageError } from '../../../src/core/errors.ts';
 import type { History } from '../../../src/core/history/entry.ts';
@@ -53,6 +55,8 @@ export function weakIsolationFrom(options: Readonly<Record<string, unknown>>): N
     spec: { checker, options: { consistency: level } },
     check({ history }, budget) {
       const result = judge(level, history, budget);
+      // An explanation is an excerpt in which Elle, Jepsen's checker, found a cycle. This checker
+      // ignores the dependencies that it states, so finding nothing proves nothing.
       if (history.header.explanation !== undefined && result.verdict.verdict === 'valid')
         return { ...result, verdict: unknown('undecided'), summary: ignoresProof };
       return history.header.order === 'none' ? withoutSessions(level, result) : result;
@@ -73,6 +77,10 @@ function withoutSessions(level: WeakLevel, result: CheckResult): CheckResult {
   };
 }
 
+/**
+ * Checks single reads, and then the levels from the weakest up until one has a cycle. If the budget
+ * ends after parsing, the result has what was found so far.
+ */
 function judge(level: WeakLevel, history: History, budget: Budget): CheckResult {
   const meter = meterOf(budget);
   const anomalies = simpleAnomalyList();

@@ -2,6 +2,10 @@
  * Builds the commit order that a weak level requires, from sessions, reads and the edges that its
  * axiom infers. The level holds exactly if this order has no cycle (Biswas & Enea, OOPSLA 2019;
  * AWDIT, PLDI 2025, §3).
+ *
+ * A session is the sequence of one client's transactions. Node `all.count` is a virtual
+ * transaction that wrote the initial values, and `keys` is the number of keys. `meter` counts work
+ * and bytes of memory, and throws when the check's budget is spent.
  */
 import { componentsOf, cyclicOnes } from '../cycles/components.ts';
 import { edgeList, type EdgeList, type Graph, inferred, kinds, partOf } from '../cycles/graph.ts';
@@ -40,6 +44,7 @@ export function circlesOf(
   const walks = shortCycles(edges.toGraph(all.count + 1), meter);
   if (walks.length === 0) return [];
   // Repeats the inference to record the reasons of these few cycles only, which saves memory.
+  // `inferredSteps` maps the source of an inferred edge to its cycles and its position in each.
   const inferredSteps = new Map<number, { walk: number; at: number }[]>();
   const because = walks.map(({ nodes }): (Inference | undefined)[] => nodes.map(() => undefined));
   for (const [walk, { nodes, kinds }] of walks.entries())
@@ -70,6 +75,8 @@ export function inferBy(
     const known = edgeList(meter, 4 * all.count);
     addKnown(all, known);
     const before = componentsOf(known.toGraph(all.count + 1), anyKind, meter);
+    // The causal inference needs a topological order. It has one if each node is a component of its
+    // own; otherwise sessions and reads already form a cycle.
     if (before.count === all.count + 1) inferCausal(all, keys, before, infer, meter);
   }
 }
@@ -90,6 +97,7 @@ function addKnown({ count, sessions, readFirst, readFrom }: Sessions, edges: Edg
       if (readFrom[read] !== count) edges.add(readFrom[read]!, t, kinds.wr);
 }
 
+/** Returns a short cycle from each of the first few strongly connected components. */
 function shortCycles(graph: Graph, meter: Meter): Walk[] {
   const localIndex = new Int32Array(graph.nodes).fill(-1);
   return cyclicOnes(componentsOf(graph, anyKind, meter))

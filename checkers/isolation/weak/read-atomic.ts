@@ -9,12 +9,17 @@
  *
  * In a session only the last writer of x before t3 matters. A transaction that reads one key from
  * two others has already been reported.
+ *
+ * A session is the sequence of one client's transactions. Transaction number `count` is a virtual
+ * one that wrote the initial values. `readFirst` and `writeFirst` give where each transaction's
+ * reads and written keys begin. `infer(t2, t1, t3, key)` reports one inferred order.
  */
 import type { Meter } from '../../meter.ts';
 import { type Infer, type Sessions, writes } from './sessions.ts';
 
 export function inferReadAtomic(all: Sessions, keys: number, infer: Infer, meter: Meter): void {
   const { readFirst, readKey, readFrom, writeFirst, writeKey, count, sessions } = all;
+  // By key: its last writer in this session, its last reader, and the writer that this reader saw.
   const lastWriter = new Int32Array(keys).fill(-1);
   const readBy = new Int32Array(keys).fill(-1);
   const source = new Int32Array(keys);
@@ -22,6 +27,7 @@ export function inferReadAtomic(all: Sessions, keys: number, infer: Infer, meter
     for (const t3 of session) {
       const begin = readFirst[t3]!;
       const end = readFirst[t3 + 1]!;
+      // Case 1: t2 came before t3 in its session.
       for (let read = begin; read < end; read++) {
         const key = readKey[read]!;
         const t1 = readFrom[read]!;
@@ -30,6 +36,8 @@ export function inferReadAtomic(all: Sessions, keys: number, infer: Infer, meter
         const t2 = lastWriter[key]!;
         if (t2 >= 0 && t2 !== t1) infer(t2, t1, t3, key);
       }
+      // Case 2: t3 read from t2. Find the keys that t2 writes and t3 reads, by iterating over the
+      // smaller of the two sets.
       for (let read = begin; read < end; read++) {
         const t2 = readFrom[read]!;
         if (t2 === count) continue;
@@ -46,6 +54,7 @@ export function inferReadAtomic(all: Sessions, keys: number, infer: Infer, meter
       }
       for (let i = writeFirst[t3]!; i < writeFirst[t3 + 1]!; i++) lastWriter[writeKey[i]!] = t3;
     }
+    // Reset for the next session.
     for (const t of session)
       for (let i = writeFirst[t]!; i < writeFirst[t + 1]!; i++) lastWriter[writeKey[i]!] = -1;
   }

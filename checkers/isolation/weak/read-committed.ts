@@ -9,6 +9,10 @@
  * because by the same axiom its writer precedes the writers of the others; if it is from t2 itself,
  * the next one from another writer is used. Of the two sets of keys, those that t2 writes and those
  * read later, the smaller one is iterated: that bounds the time by O(n^1.5).
+ *
+ * Transaction number `count` is a virtual one that wrote the initial values. `readFirst` and
+ * `writeFirst` give where each transaction's reads and written keys begin. `infer(t2, t1, t3,
+ * key)` reports one inferred order.
  */
 import type { Meter } from '../../meter.ts';
 import { type Infer, type Sessions, writes } from './sessions.ts';
@@ -19,12 +23,14 @@ export function inferReadCommitted(all: Sessions, keys: number, infer: Infer, me
   // writer.
   const nearest = new Int32Array(keys).fill(-1);
   const second = new Int32Array(keys).fill(-1);
+  // By writer, t3's first read from it. Only that one is checked, since it has the most later
+  // reads.
   const firstRead = new Int32Array(count + 1);
   for (let t3 = 0; t3 < count; t3++) {
     const begin = readFirst[t3]!;
     const end = readFirst[t3 + 1]!;
     for (let read = end - 1; read >= begin; read--) firstRead[readFrom[read]!] = read;
-    const seen: number[] = [];
+    const keysReadLater: number[] = [];
     for (let read = end - 1; read >= begin; read--) {
       const t2 = readFrom[read]!;
       const inferForKey = (key: number) => {
@@ -33,17 +39,18 @@ export function inferReadCommitted(all: Sessions, keys: number, infer: Infer, me
       };
       if (firstRead[t2] === read && t2 !== count) {
         const written = writeFirst[t2 + 1]! - writeFirst[t2]!;
-        meter.step(Math.min(written, seen.length) + 1);
-        if (written <= seen.length)
+        meter.step(Math.min(written, keysReadLater.length) + 1);
+        if (written <= keysReadLater.length)
           for (let i = writeFirst[t2]!; i < writeFirst[t2 + 1]!; i++) inferForKey(writeKey[i]!);
-        else for (const key of seen) if (writes(all, t2, key)) inferForKey(key);
+        else for (const key of keysReadLater) if (writes(all, t2, key)) inferForKey(key);
       }
+      // Record this read for the earlier ones.
       const key = readKey[read]!;
-      if (nearest[key]! < 0) seen.push(key);
+      if (nearest[key]! < 0) keysReadLater.push(key);
       if (nearest[key] === t2) continue;
       second[key] = nearest[key]!;
       nearest[key] = t2;
     }
-    for (const key of seen) nearest[key] = second[key] = -1;
+    for (const key of keysReadLater) nearest[key] = second[key] = -1;
   }
 }

@@ -1,5 +1,10 @@
 /**
  * Builds the result of the `weak-isolation` checker: findings, and the levels that they exclude.
+ *
+ * `weakLevels` is sorted from weakest to strongest, and `excludes` maps an anomaly to the weakest
+ * level that it rules out. A `Circle` is a cycle in the required order of commits. Its node
+ * `txns.count` is a virtual transaction that wrote the initial values. A mop (micro-operation) is
+ * one read or write.
  */
 import { cycleWording, simpleWording } from '../wording.ts';
 import { withSays } from '../../../src/core/model/described.ts';
@@ -28,6 +33,7 @@ export interface WeakFound {
   readonly anomalies: SimpleAnomalies;
   /** The cycles of the weakest level that has any. */
   readonly circles: ReadonlyMap<WeakLevel, readonly Circle[]>;
+  /** Set if the budget ended the search. */
   readonly spent: BudgetEnded | undefined;
 }
 

@@ -12,6 +12,7 @@ import type { Meter } from '../../meter.ts';
 import { lastItem, mopKinds, outcomes, type Transactions } from '../transactions.ts';
 
 export interface Sessions {
+  /** The number of transactions, including those that did not happen. */
   readonly count: number;
   /** The transactions of each session, in order. */
   readonly sessions: readonly (readonly number[])[];
@@ -27,6 +28,10 @@ export interface Sessions {
   readonly writeKey: Int32Array;
 }
 
+/**
+ * `known` is 1 for each transaction that is known to have happened. A mop (micro-operation) is one
+ * read or write, and an item is the number of a written value.
+ */
 export function sessionsOf(txns: Transactions, known: Uint8Array, meter: Meter): Sessions {
   const { count, first, mopKind, mopKey, writer } = txns;
   meter.take(mopKind.length * 12 + count * 16);
@@ -40,7 +45,8 @@ export function sessionsOf(txns: Transactions, known: Uint8Array, meter: Meter):
   let writes = 0;
   for (let t = 0; t < count; t++) {
     const begin = writes;
-    for (let mop = first[t]!; known[t] === 1 && mop < first[t + 1]!; mop++) {
+    const end = known[t] === 1 ? first[t + 1]! : first[t]!; // Empty if it did not happen.
+    for (let mop = first[t]!; mop < end; mop++) {
       const key = mopKey[mop]!;
       if (mopKind[mop] === mopKinds.write) {
         if (lastWriter[key] !== t) writeKey[writes++] = key;
@@ -48,6 +54,7 @@ export function sessionsOf(txns: Transactions, known: Uint8Array, meter: Meter):
       } else if (mopKind[mop] === mopKinds.read) {
         const item = lastItem(txns, mop);
         const from = item < 0 ? count : writer[item]!;
+        // Skip reads of own writes, of values never written, and from writers that did not happen.
         if (from === t || from < 0 || (from < count && known[from] === 0)) continue;
         readKey[reads] = key;
         readFrom[reads++] = from;
@@ -66,12 +73,13 @@ function groupIntoSessions(txns: Transactions, known: Uint8Array): number[][] {
   const byProcess: number[][] = txns.processNames.map(() => []);
   for (let t = 0; t < txns.count; t++) if (known[t] === 1) byProcess[txns.process[t]!]!.push(t);
   return byProcess.flatMap((session) => {
-    const isEarly = (t: number) => txns.outcome[t] !== outcomes.ok && t !== session.at(-1);
-    const early = session.filter(isEarly);
-    return [session.filter((t) => !isEarly(t))].concat(early.map((t) => [t]));
+    const isSeparate = (t: number) => txns.outcome[t] !== outcomes.ok && t !== session.at(-1);
+    const separate = session.filter(isSeparate);
+    return [session.filter((t) => !isSeparate(t))].concat(separate.map((t) => [t]));
   });
 }
 
+/** Whether `t` writes the key, by binary search. The initial transaction writes every key. */
 export function writes({ writeFirst, writeKey, count }: Sessions, t: number, key: number): boolean {
   if (t === count) return true;
   const end = writeFirst[t + 1]!;

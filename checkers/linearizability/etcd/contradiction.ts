@@ -2,6 +2,10 @@
  * Finds pairs of etcd responses that contradict each other, whatever the failed requests did. Most
  * violations are of this kind, and a search would try every choice of failed requests before it
  * gave up.
+ *
+ * Each change of etcd's keys takes the next revision. A row is a key with its value and the
+ * revision that last `modified` it. Requests are numbered, and those below `required` have a
+ * response. In `events`, an operation's number stands for its call, and `~number` for its return.
  */
 import { addTo } from '../../claims/groups.ts';
 import { type EtcdCall, noValue, type Row } from '../models/etcd-calls.ts';
@@ -9,6 +13,7 @@ import { isInRange, stepsTaken } from '../models/etcd.ts';
 import type { Problem } from '../problem.ts';
 import { certainlyWrites } from './sightings.ts';
 
+/** `blocked` is the request whose response cannot be explained, given that of `other`. */
 export type Contradiction = {
   readonly blocked: number;
   /** The return of `blocked`. */
@@ -24,6 +29,7 @@ export type Contradiction = {
 export const contradictionIn = (problem: Problem): Contradiction | undefined =>
   revisionContradiction(problem) ?? rowContradiction(problem);
 
+/** Checks that revisions never go back in real time, and that no two writes make the same one. */
 function revisionContradiction({
   events,
   required,
@@ -46,6 +52,7 @@ function revisionContradiction({
     const isWrite = certainlyWrites(calls[blocked]!);
     if (isWrite && writerOf.has(revision))
       return { kind: 'twice', blocked, other: writerOf.get(revision)!, event };
+    // A write makes a new revision, so the store was at the one before when it took effect.
     if (revision - Number(isWrite) < revisionOf(newestBefore[blocked]!))
       return { kind: 'went-back', blocked, other: newestBefore[blocked]!, event };
     if (isWrite) writerOf.set(revision, blocked);
@@ -75,6 +82,8 @@ function rowContradiction({ events, required, calls: all }: Problem): Contradict
   let uncertain = 0;
   for (const [revision, numbers] of [...byRevision].toSorted(([a], [b]) => a - b)) {
     const writer = numbers.find((number) => certainlyWrites(calls[number]!));
+    // If no response shows the write that made this revision, or the previous one, any key may have
+    // changed there unobserved.
     if (writer === undefined) uncertain = revision;
     else {
       if (!writerOf.has(revision - 1)) uncertain = revision - 1;
@@ -104,7 +113,7 @@ interface KnownChanges {
   readonly uncertain: number;
 }
 
-/** Finds a row that a range read has wrongly, or lacks although it must exist. */
+/** Finds a row that a range read must not contain, or one that it lacks although it must exist. */
 function wrongRow(call: EtcdCall, { changes, writerOf, uncertain }: KnownChanges) {
   const [range] = call.onSuccess;
   const rows = call.results?.[0]?.rows;
@@ -112,6 +121,9 @@ function wrongRow(call: EtcdCall, { changes, writerOf, uncertain }: KnownChanges
   for (const read of rows) {
     const { key, value, modified } = read;
     const last = changes.get(key);
+    // The row is newer than the key's last known change. That is wrong if the writer of the row's
+    // revision is known, because that writer did not change this key. Otherwise the row must be
+    // exactly the last change: not older, not deleted, and with its value.
     if (last === undefined || last.revision < modified) {
       if (writerOf.has(modified)) return { other: writerOf.get(modified)!, key, read };
     } else if (
@@ -121,6 +133,8 @@ function wrongRow(call: EtcdCall, { changes, writerOf, uncertain }: KnownChanges
     )
       return { other: last.number, key, read };
   }
+  // Now the missing rows. A read with a limit may leave some out, and a key that last changed at or
+  // before `uncertain` may have been deleted unobserved.
   if (range.limit > 0) return undefined;
   const keys = new Set(rows.map(({ key }) => key));
   for (const key of range.end === '' ? [range.key] : changes.keys()) {

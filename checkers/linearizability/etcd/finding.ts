@@ -1,4 +1,12 @@
-/** Explains why an etcd history is not linearizable, in terms of its revisions. */
+/**
+ * Explains why an etcd history is not linearizable, in terms of its revisions. It reports two
+ * responses that contradict each other if there are any, and otherwise the furthest dead end of the
+ * search.
+ *
+ * Each change of etcd's keys takes the next revision. A row is a key with its value and the
+ * revision that last `modified` it. The blocked request is the one whose response cannot be
+ * explained.
+ */
 import type { Finding } from '../../../src/core/findings/verdict.ts';
 import { findingOfSome } from '../counterexample.ts';
 import type { Limits } from '../engine.ts';
@@ -31,6 +39,7 @@ export function etcdFinding(
       summary: summaryOf(problem, contradiction),
     };
   }
+  // Holds only the latest dead end that the search reports, which is the furthest.
   const deadEnds: DeadEnd[] = [];
   searchByRevisions(
     problem,
@@ -56,6 +65,11 @@ function summaryOf(problem: Problem, contradiction: Contradiction): string {
     : `the revision went back: ${blocked} began after ${other} had returned`;
 }
 
+/**
+ * Explains a dead end by the `open` request (called, but not yet ordered) with the lowest revision.
+ * Either its rows differ from the store, or it needs a revision that nothing made, or it does not
+ * fit for another reason.
+ */
 function findingAt(problem: Problem, { position, order }: DeadEnd): Finding {
   const { store, open } = position;
   const calls = problem.calls as readonly EtcdCall[];
@@ -73,15 +87,18 @@ function findingAt(problem: Problem, { position, order }: DeadEnd): Finding {
     const summary = `${describeRequest(problem, blocked)} has ${describeRow(read)} for ${key}, where the requests before it leave ${describeRow(due)}`;
     return finding(summary, due?.modified ?? read!.modified);
   }
-  const needs = revisionOf(blocked) - Number(certainlyWrites(calls[blocked]!));
+  const revisionNeeded = revisionOf(blocked) - Number(certainlyWrites(calls[blocked]!));
   const summary =
-    needs > store.revision
+    revisionNeeded > store.revision
       ? `no request that had started explains revision ${store.revision + 1}, which ${describeRequest(problem, blocked)} needs`
       : `${describeRequest(problem, blocked)} does not fit the keys and leases of revision ${store.revision}`;
   return finding(summary, store.revision);
 }
 
-/** Returns the first key of a range read that differs from the store. */
+/**
+ * Returns the first key of a range read that differs from the store, with the row that was `read`
+ * and the one that the store has (`due`).
+ */
 function differenceOf(call: EtcdCall, store: Store) {
   for (const [i, step] of stepsTaken(call).entries()) {
     if (step.kind !== 'range') return undefined;
@@ -95,6 +112,7 @@ function differenceOf(call: EtcdCall, store: Store) {
   return undefined;
 }
 
+/** Replays the order to find the request that made the revision. */
 function writerOf(
   revision: number,
   calls: readonly EtcdCall[],

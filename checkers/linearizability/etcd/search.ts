@@ -6,6 +6,10 @@
  *     put a at revision 2;  put b and put c fail;  range → {a @2, c @3} at revision 3
  *
  * Only put c can have made revision 3. Put b is never tried, because no revision is left for it.
+ *
+ * The search is depth-first. Requests are numbered: those below `required` have a response, and
+ * the others "failed", which means that their outcome is unknown. To "place" a request is to
+ * append it to the order (`walk.ts`).
  */
 import { addTo } from '../../claims/groups.ts';
 import { type Limits, type SearchOutcome, stepCounter } from '../engine.ts';
@@ -22,6 +26,7 @@ export interface DeadEnd {
   readonly order: readonly number[];
 }
 
+/** A request that can come next, and the store after it. */
 interface Move {
   readonly number: number;
   readonly store: Store;
@@ -39,6 +44,7 @@ export function searchByRevisions(
     return { kind: 'not-linearizable', furthestEvent: contradiction.event, steps: 0 };
   const walk = revisionWalk(problem);
   const movesFrom = movesOf(problem, walk);
+  // The stack for backtracking: the positions that still have untried moves.
   const choices: { readonly from: Position; readonly moves: Move[] }[] = [];
   const visited = new Set<string>();
   let placedMax = -1;
@@ -52,6 +58,7 @@ export function searchByRevisions(
     const exhausted = budget.spend();
     if (exhausted !== undefined) return exhausted;
     let moves = movesFrom(position);
+    // Only positions with a real choice are memoised. One that was visited before has failed.
     if (moves.length > 1) {
       const name = walk.nameOf(position);
       bytes += 2 * name.length;
@@ -75,7 +82,7 @@ export function searchByRevisions(
   return { kind: 'linearizable', order: Int32Array.from(walk.order), steps: budget.spent() };
 }
 
-/** The possible moves, the likeliest last. */
+/** Returns a function that lists the possible moves at a position, the likeliest last. */
 function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => Move[] {
   const { required, size } = problem;
   const calls = problem.calls as readonly EtcdCall[];
@@ -86,6 +93,8 @@ function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => 
     (number) => calls[number]!.onSuccess[0]!.key,
   );
   const candidatesFor = candidatesByRevision(calls, failed);
+  // The failed requests that may make the next revision. Those numbered below `begun` have been
+  // called, so `size` stands for none.
   const failedWrites = ({ store, begun }: Position): Move[] => {
     const next = store.revision + 1;
     if (sightings.isTaken(next)) return [];
@@ -101,7 +110,9 @@ function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => 
   };
   return (position) => {
     const { store, open, begun, leftAtRevision } = position;
+    // The revision may advance only after all responses at the current one are placed.
     const moves = leftAtRevision === 0 ? failedWrites(position) : [];
+    // A failed grant may have created a lease that does not exist yet.
     const grants = [...failedGrants]
       .filter(([lease]) => !store.leases.includes(lease))
       .map(([, numbers]) => numbers.find((number) => !walk.isPlaced(number)) ?? size)
@@ -125,6 +136,8 @@ function candidatesByRevision(
     JSON.stringify({ ...calls[number], watched: undefined });
   const groups = [...Map.groupBy(failed, nameOf).values()];
   const callOf = (group: readonly number[]): EtcdCall => calls[group[0]!]!;
+  // Watches report the changes of the revisions that they cover. Such a revision can be made only
+  // by a request that fits the report, or by one that the watches cannot judge.
   const fitting = new Map<number, number[][]>();
   for (const group of groups)
     for (const revision of new Set(callOf(group).watched?.fitting)) addTo(fitting, revision, group);

@@ -1,6 +1,10 @@
 /**
  * Collects what etcd's responses show about the revisions that no successful request created. The
  * search (`search.ts`) uses it to rule out failed requests as their source.
+ *
+ * Each change of etcd's keys takes the next revision. A row is a key with its value and the
+ * revision that last `modified` it. A failed request is one without a response, which may still
+ * have taken effect.
  */
 import { addTo } from '../../claims/groups.ts';
 import { type EtcdCall, noLease, noValue, type Row } from '../models/etcd-calls.ts';
@@ -25,7 +29,8 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
     const { revision, results = [] } = call;
     if (revision === undefined) continue;
     if (certainlyWrites(call)) taken.add(revision);
-    // A transaction may read a key before it changes it.
+    // The revision at which its rows were current. A transaction that writes may read a key before
+    // it changes it, so its rows count only for the revision before.
     const readAt = stepsTaken(call).every(({ kind }) => kind === 'range') ? revision : revision - 1;
     for (const row of [...results.flatMap(({ rows }) => rows), ...comparedRows(call)]) {
       const name = versionOf(row);
@@ -36,6 +41,7 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
   }
   const writers = writersIn(calls);
   const absentUntil = absenceIn(calls, required);
+  // Whether only one request puts this value, and a read shows it at a later revision.
   const wasWrittenLater = (row: Row): boolean =>
     writers.get(contentOf(row)) === 1 && (writtenAt.get(contentOf(row)) ?? 0) > row.modified;
   return {
@@ -43,6 +49,9 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
     allow(before, { revision, rows }) {
       const kept = new Set(rows);
       const written = rows.filter(({ modified }) => modified === revision);
+      // The change is allowed if no row that it replaces was still seen afterwards, no row that it
+      // writes is known to appear only later, and it writes every row that was seen with this
+      // revision.
       return (
         before.rows.every(
           (row) => kept.has(row) || (unchangedUntil.get(versionOf(row)) ?? 0) < revision,
@@ -54,13 +63,17 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
   };
 }
 
+/** Whether the response proves that the request changed a key, and so made its revision. */
 export const certainlyWrites = (call: EtcdCall): boolean =>
   call.revision !== undefined &&
   stepsTaken(call).some(
     ({ kind }, i) => kind === 'put' || (kind === 'delete' && (call.results?.[i]?.count ?? 0) > 0),
   );
 
-/** A condition that held shows the revision of a key. */
+/**
+ * The rows that a successful transaction proves by its conditions on a key's revision. Their values
+ * are unknown.
+ */
 const comparedRows = ({ succeeded, conditions }: EtcdCall): Row[] =>
   conditions
     .filter(({ modified, version }) => succeeded === true && modified > 0 && version === 0)
@@ -69,6 +82,7 @@ const comparedRows = ({ succeeded, conditions }: EtcdCall): Row[] =>
 /** For a key that nothing can remove: the last revision at which a read shows it absent, or 0. */
 function absenceIn(calls: readonly EtcdCall[], required: number): (key: string) => number {
   const absentUntil = new Map<string, number>();
+  // A key that can be deleted, or can expire with a lease, may be absent at any time.
   for (const { onSuccess, onFailure } of calls)
     for (const step of [...onSuccess, ...onFailure])
       if (step.kind === 'delete' || (step.kind === 'put' && step.lease !== noLease))
@@ -84,8 +98,10 @@ function absenceIn(calls: readonly EtcdCall[], required: number): (key: string) 
   };
 }
 
+/** Whether the range read proves that the key was absent. */
 function lacks({ onSuccess: [range], results }: EtcdCall, key: string): boolean {
   const { rows, count } = results![0]!;
+  // A limit may have cut the result short. It then covers only the keys up to its last row.
   const isCovered = rows.length === count || key < (rows.at(-1)?.key ?? '');
   return (
     range?.kind === 'range' &&

@@ -1,6 +1,10 @@
 /**
  * The state of the etcd search (`search.ts`): a partial order of requests. It places (appends)
  * requests for as long as there is no choice, and removes them again to backtrack.
+ *
+ * Requests are numbered: those below `required` have a response, and the others "failed", which
+ * means that their outcome is unknown. In `events`, an operation's number stands for its call, and
+ * `~number` for its return. Each change of etcd's keys takes the next revision.
  */
 import type { EtcdCall } from '../models/etcd-calls.ts';
 import { emptyStore, type Store, storeAfter } from '../models/etcd.ts';
@@ -36,15 +40,16 @@ export function revisionWalk(problem: Problem): RevisionWalk {
   const { events, required, size } = problem;
   const calls = problem.calls as readonly EtcdCall[];
   const isHarmless = harmlessRequests(problem);
-  const countAt = new Map<number | undefined, number>();
+  const responsesByRevision = new Map<number | undefined, number>();
   for (const { revision } of calls.slice(0, required))
-    countAt.set(revision, (countAt.get(revision) ?? 0) + 1);
+    responsesByRevision.set(revision, (responsesByRevision.get(revision) ?? 0) + 1);
+  // 1 for a placed request. It is a Buffer so that `nameOf` can turn it into a string.
   const placed = Buffer.alloc(size);
   const order: number[] = [];
   const append = (from: Position, number: number, store: Store): Position => {
     placed[number] = 1;
     const isNew = store.revision > from.store.revision;
-    const atRevision = isNew ? (countAt.get(store.revision) ?? 0) : from.leftAtRevision;
+    const atRevision = isNew ? (responsesByRevision.get(store.revision) ?? 0) : from.leftAtRevision;
     return enterCalls({
       ...from,
       store,
@@ -54,6 +59,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
       orderLength: order.push(number),
     });
   };
+  // Advances to the first return of an unplaced request, and registers the calls on the way.
   const enterCalls = (position: Position): Position => {
     let { event, begun } = position;
     const open = [...position.open];
@@ -62,6 +68,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
       else if (events[event]! >= 0) open.push(events[event]!);
     return { ...position, event, begun, open };
   };
+  // Places every open request that fits the current revision and changes no key.
   const placeForced = (from: Position): Position => {
     let position = from;
     for (let i = 0; i < position.open.length; i++) {
@@ -72,6 +79,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
       const after = storeAfter(store, calls[number]!);
       if (after === undefined) continue;
       position = append(position, number, after);
+      // The request has left `open`, so the next one is at the same index.
       i--;
     }
     return position;
@@ -87,7 +95,9 @@ export function revisionWalk(problem: Problem): RevisionWalk {
   return {
     order,
     start: () =>
-      placeForced(enterCalls({ ...first, leftAtRevision: countAt.get(emptyStore.revision) ?? 0 })),
+      placeForced(
+        enterCalls({ ...first, leftAtRevision: responsesByRevision.get(emptyStore.revision) ?? 0 }),
+      ),
     take(from, number, store) {
       for (const later of order.splice(from.orderLength)) placed[later] = 0;
       return placeForced(append(from, number, store));

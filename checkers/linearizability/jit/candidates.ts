@@ -18,6 +18,11 @@
  * hang on a history that it would decide immediately by first trying the operations that unblock
  * the stuck one. No order is best for all histories; the search changes it when it restarts
  * (search.ts).
+ *
+ * Operations with the same effect have the same class (`rules.classOf`). Pending operations are in
+ * three circular lists, or rings, linked by `next`: `changers` and `readers` for the required ones
+ * that write and only read, and `optionals`. `rules.step` gives the state after an operation, or
+ * -1 if it is illegal.
  */
 import type { Effects } from '../effects.ts';
 import type { Problem } from '../problem.ts';
@@ -29,8 +34,8 @@ export const orders = ['helpers first', 'unknown first', 'unknown before others'
 export type Order = (typeof orders)[number];
 
 /**
- * Ranks of: a helper of the blocked operation, an unknown helper, another operation, an unknown
- * one.
+ * For each order, the ranks of four kinds of candidate, lowest first: a required helper, an
+ * optional helper, any other required operation, and any other optional one.
  */
 const ranks: Readonly<Record<Order, readonly [number, number, number, number]>> = {
   'helpers first': [0, 1, 2, 3],
@@ -81,13 +86,16 @@ export function candidatesOf(
       let end = first;
       if (isStuckLegal) end = insert(list, first, end, stuck, blockedRank);
       findFirsts();
+      // Required candidates: one for each class. Non-helpers are ranked by their returns.
       for (let each = next[changers]!; each !== changers; each = next[each]!) {
         if (each === stuck || firstOfClass.get(rules.classOf[each]!) !== each) continue;
+        // Stepping a model without effects is deferred if no helper is needed.
         const after = isStuckLegal && !rules.effects ? state : rules.step(state, each);
         if (after < 0) continue;
         const rank = isHelp(after) ? rankAt(helper) : rankAt(other) + returnOf[each]!;
         end = insert(list, first, end, each, rank);
       }
+      // Optional candidates, pruned by the three rules above.
       if (next[optionals] !== optionals) enables.scanPending();
       for (let each = next[optionals]!; each !== optionals; each = next[each]!) {
         if (firstOfClass.get(rules.classOf[each]!) >= 0) continue;
@@ -104,6 +112,7 @@ export function candidatesOf(
     return kind * events.length;
   }
 
+  /** Inserts a candidate into the sorted range from `first` to `end`, and returns the new end. */
   function insert(list: number[], first: number, end: number, each: number, rank: number): number {
     rankOf[each] = rank;
     let slot = end;
@@ -139,6 +148,10 @@ interface Enables {
   by(operation: number, after: number): boolean;
 }
 
+/**
+ * For models with effects: the operation must write a value that a pending one needs, or a pending
+ * one must forbid the current value.
+ */
 function enablesValue({ needs, forbids, leaves, values }: Effects, walk: Walk): Enables {
   const { pending } = walk;
   const needed = clearableMap(values);
@@ -163,6 +176,7 @@ function enablesValue({ needs, forbids, leaves, values }: Effects, walk: Walk): 
       scanRing(pending.optionals);
     },
     by(operation, after) {
+      // The rule Picky: an unconditional write is saved if a compare-and-set leads to its value.
       if (needs[operation]! < 0 && reached.get(after) >= 0) return false;
       return anyForbidden || needed.get(after) >= 0;
     },

@@ -23,6 +23,10 @@
  * the only candidate that makes it legal is write 1, so it is tried first. The read closes. Then
  * write 1 returns, and is passed; then write 2, where the walk is stuck, and takes write 2 itself.
  * No configuration was recorded, and no order tried twice.
+ *
+ * Required operations must take effect, and have the numbers below `required`. Optional ones have
+ * an unknown outcome, and may take effect or not. In `events`, an operation's number stands for
+ * its call, and `~number` for its return.
  */
 import { configurations } from '../configurations.ts';
 import { type Engine, type SearchOutcome, stepCounter } from '../engine.ts';
@@ -39,6 +43,7 @@ import { walkOf } from './walk.ts';
  * furthest.ts).
  */
 export const jit: Engine = (problem, limits) => {
+  // For registers with unique writes, a contradiction can be found without a search.
   const clash = firstClash(problem);
   if (clash !== undefined)
     return { kind: 'not-linearizable', furthestEvent: clash.event, steps: 0 };
@@ -68,6 +73,7 @@ function searchOf(problem: Problem) {
   const walk = walkOf(problem, rules);
   const returnOf = returnsOf(problem);
   const candidates = candidatesOf(problem, rules, walk, returnOf);
+  // Look-ahead for dead ends in models without effects. Those with effects use `walk.values`.
   const reach =
     rules.effects === undefined && problem.model.canReach !== undefined
       ? reachOf(problem, rules, walk, returnOf)
@@ -81,6 +87,7 @@ function searchOf(problem: Problem) {
   const candidateList: number[] = [];
   let depth = 0;
   let orderIndex = 0;
+  // Progress: the furthest event reached, and the fewest required operations that were left.
   let furthest = -1;
   let leftMin = problem.required;
   let framesMax = framesMaxFirst;
@@ -118,7 +125,10 @@ function searchOf(problem: Problem) {
   const readersAhead = (): number =>
     Math.min(1 + Math.floor(framesWithoutProgress / framesPerReader), readersAheadMax);
 
-  /** Whether some operation should have taken effect earlier. If so, it is tried next. */
+  /**
+   * Whether the last choice is wrong because some pending operation should have come before it. If
+   * so, that operation becomes the frame's next candidate.
+   */
   function isTooLate(top: number): boolean {
     const belated = reach!.belated();
     if (belated < 0) return false;
@@ -160,6 +170,7 @@ function searchOf(problem: Problem) {
       const top = depth - 1;
       walk.undoTo(trailMarks[top]!);
       if (nextCandidate[top] === candidatesEnd[top]) {
+        // All candidates have failed: record the configuration.
         failed.meet(walk.required, walk.spent, walk.state());
         depth--;
         return false;
@@ -184,6 +195,7 @@ function returnsOf({ events, size }: Problem): Int32Array {
   return returns;
 }
 
+/** The look-ahead grows by one read for this many frames without progress. */
 const framesPerReader = 16;
 const readersAheadMax = 64;
 

@@ -6,6 +6,10 @@
  * As in a list of dancing links (Knuth 2000), a removed operation keeps its links, so it can be
  * restored in constant time, in the reverse order of removal. Of optional operations with the same
  * effect, only the first unspent one is in its ring.
+ *
+ * A ring is a circular doubly linked list. Required operations returned `ok`. Optional ones have
+ * an unknown outcome, and are "spent" once they take effect. The heads of the rings are the three
+ * numbers after the operations.
  */
 export interface Pending {
   readonly next: Int32Array;

@@ -12,6 +12,12 @@
  * being appended, and the next get returns "xy": the append must come before the put of "x".
  * Detecting that only at the append's return would double the search for every operation in
  * between.
+ *
+ * The walk (`walk.ts`) is the state of the search, and the blocked operation is the one at whose
+ * return it is stuck. An operation "resets" the state for a target if it can make the target's
+ * result reachable again, as a put does after wrong appends. An operation is "lost" if it can
+ * never return. In `events`, an operation's number stands for its call, and `~number` for its
+ * return.
  */
 import { has } from '../operation-set.ts';
 import type { Problem } from '../problem.ts';
@@ -36,15 +42,18 @@ export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: In
   /** By operation: the operation that last reset the state for it; a cache. */
   const resetBy = new Int32Array(problem.size).fill(-1);
 
+  // Whether the operation has taken effect. Optional ones are numbered from `required` up.
   const isSpent = (operation: number): boolean =>
     operation < required ? has(walk.required, operation) : has(walk.spent, operation - required);
 
+  /** An operation in this list of pending ones that resets the state for `target`, or -1. */
   function resetsIn(ring: number, target: number): number {
     for (let each = pending.next[ring]!; each !== ring; each = pending.next[each]!)
       if (rules.resets(walk.state(), each, target)) return each;
     return -1;
   }
 
+  /** The same among the operations that are yet to be called before the event `end`. */
   function resetsBefore(end: number, target: number): number {
     for (let position = walk.at(); position < end; position++)
       if (events[position]! >= 0 && rules.resets(walk.state(), events[position]!, target))
@@ -52,7 +61,7 @@ export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: In
     return -1;
   }
 
-  function isReset(target: number): boolean {
+  function canBeReset(target: number): boolean {
     const known = resetBy[target]!;
     if (known >= 0 && !isSpent(known) && rules.resets(walk.state(), known, target)) return true;
     let resetter = resetsIn(pending.changers, target);
@@ -63,7 +72,7 @@ export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: In
   }
 
   const isLost = (operation: number): boolean =>
-    !rules.canReach(walk.state(), operation) && !isReset(operation);
+    !rules.canReach(walk.state(), operation) && !canBeReset(operation);
 
   return {
     isAnyWaitingLost() {
@@ -88,7 +97,7 @@ export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: In
       const { next, changers } = pending;
       for (let each = next[changers]!; each !== changers; each = next[each]!) {
         const reader = readerAfter[each]!;
-        if (reader >= 0 && !rules.leadsTo(walk.state(), each, reader) && !isReset(reader))
+        if (reader >= 0 && !rules.leadsTo(walk.state(), each, reader) && !canBeReset(reader))
           return each;
       }
       return -1;

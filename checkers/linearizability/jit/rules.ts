@@ -48,6 +48,8 @@ function effectRules(effects: Effects): Rules {
   const numbers = new Map<number, number>();
   const classOf = new Int32Array(needs.length);
   for (let number = 0; number < needs.length; number++) {
+    // Operations with equal effects share a class. The three values are packed into one key, as
+    // digits of base `values + 1`, because each may also be -1.
     const radix = values + 1;
     const packed = ((forbids[number]! + 1) * radix + needs[number]! + 1) * radix + leaves[number]!;
     // If the key is too large to be exact, the operation gets its own class, which is always
@@ -74,6 +76,7 @@ function effectRules(effects: Effects): Rules {
   };
 }
 
+/** Rules that call the model's `step`, and cache each result by state and class. */
 function steppedRules({ model, calls, readOnly }: Problem): Rules {
   const { classOf, classes } = classesOf(model, calls, readOnly);
   const states = stateTable(model);
@@ -106,9 +109,9 @@ function steppedRules({ model, calls, readOnly }: Problem): Rules {
 }
 
 /**
- * Calls with the same name in the model are one class; a call without a name has its own. So has a
- * read-only call, because it is never chosen, and its name may be as long as everything that was
- * read.
+ * Groups the calls into classes: those with the same name (`model.nameCall`) are one class, and a
+ * call without a name is a class of its own. So is a read-only call. The search never chooses among
+ * those, and its name could be as long as everything that it read.
  */
 function classesOf(model: Model, calls: readonly unknown[], readOnly: Uint8Array) {
   const numbers = new Map<unknown, number>();

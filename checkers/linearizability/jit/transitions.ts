@@ -2,6 +2,9 @@
  * A cache of steps: from a state and a class of calls to a state or none. It is a hash table,
  * because a matrix of states and classes would need too much memory for histories with many
  * different calls.
+ *
+ * States and classes are numbers. A class, called `group` here, is a set of calls that have the
+ * same effect in every state.
  */
 import { scramble } from '../operation-set.ts';
 
@@ -24,6 +27,7 @@ export function transitions(): Transitions {
   let slots = new Int32Array(width * 64).fill(vacant);
   let count = 0;
 
+  /** The offset of the entry, or of the vacant one where it belongs, by linear probing. */
   function offsetOf(state: number, group: number): number {
     const mask = slots.length / width - 1;
     let slot = (scramble(state) + Math.imul(group, 0x9e3779b1)) & mask;
@@ -58,7 +62,7 @@ export function transitions(): Transitions {
       write(state, group, after);
       if (++count * 2 > slots.length / width) grow();
     },
-    // While it grows, both the old and the new copy exist.
+    // 4 bytes an element, three times over: while it grows, a copy of twice the size exists too.
     bytes: () => 12 * slots.length,
   };
 }

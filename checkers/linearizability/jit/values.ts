@@ -14,6 +14,11 @@
  *     If write 2 is placed directly before write 3, "write 2, write 3, refused" is still possible.
  *     But if the second write is of 1 again, only "write 2, refused, write 1" explains the history,
  *     and "write 2, write 1" has no room for the refusal.
+ *
+ * Required operations must take effect, and have the numbers below `required`. Optional ones have
+ * an unknown outcome, and may take effect or not. An operation's effect is the value that it
+ * `needs` to find, the one that it `forbids`, and the one that it `leaves`. Values are numbered,
+ * and -1 means none.
  */
 import type { Effects } from '../effects.ts';
 import type { Problem } from '../problem.ts';
@@ -34,6 +39,7 @@ export interface Values extends Effects {
 /** The counts before any operation has taken effect. */
 export function valuesOf({ required, size }: Problem, effects: Effects): Values {
   const { needs, forbids, leaves, values } = effects;
+  // By value: how many operations that have not taken effect need it, and how many write it.
   const neededByRequired = new Int32Array(values);
   const neededByOptional = new Int32Array(values);
   const producers = new Int32Array(values);

@@ -8,6 +8,11 @@
  * legal, because that changes nothing.
  *
  * All steps are on one trail, so that they can be undone in reverse order: the number of an
+ *
+ * Required operations must take effect, and have the numbers below `required`. Optional ones have
+ * an unknown outcome, and may take effect or not. In `events`, an operation's number stands for
+ * its call, and `~number` for its return. `pending` keeps the operations that were called and have
+ * not taken effect, in three circular lists.
  * operation that took effect, or the complement (`~`) of the position of a passed return.
  */
 import { add, has, operationSet, type OperationSet, remove } from '../operation-set.ts';
@@ -18,6 +23,7 @@ import { type Values, valuesOf } from './values.ts';
 
 export interface Walk {
   readonly pending: Pending;
+  /** Counts of who still needs and writes each value; only for models with declared effects. */
   readonly values: Values | undefined;
   /** The required operations (those that returned `ok`) that have taken effect. */
   readonly required: OperationSet;
@@ -49,6 +55,8 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
   const values = rules.effects && valuesOf(problem, rules.effects);
   const required = operationSet(requiredCount);
   const spent = operationSet(size - requiredCount);
+  // Twins are optional operations with the same effect. Only the first unspent one is pending.
+  // Without optional operations `twin` is all -1, and serves as its own inverse.
   const nextTwin = requiredCount === size ? twin : nextTwins(twin);
   const called = new Uint8Array(size);
   const trail = new Int32Array(size + requiredCount);
@@ -56,7 +64,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
   const before = new Int32Array(size + requiredCount);
   let depth = 0;
   let state = 0;
-  let left = requiredCount;
+  let requiredLeft = requiredCount;
   let position = 0;
 
   function take(operation: number, after: number): void {
@@ -67,7 +75,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
     values?.taken(operation);
     if (operation < requiredCount) {
       add(required, operation);
-      left--;
+      requiredLeft--;
       return;
     }
     add(spent, operation - requiredCount);
@@ -80,7 +88,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
     values?.putBack(operation);
     if (operation < requiredCount) {
       remove(required, operation);
-      left++;
+      requiredLeft++;
     } else {
       remove(spent, operation - requiredCount);
       const other = nextTwin[operation]!;
@@ -114,6 +122,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
     return anyReader;
   }
 
+  /** Moves back to a return that was passed, and undoes the calls after it. */
   function unpass(passed: number): void {
     while (position > passed + 1) {
       const operation = events[--position]!;
@@ -130,8 +139,12 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
   }
 
   /** Nothing is passed once the order is complete. */
-  const isPassable = (): boolean => left > 0 && has(required, ~events[position]!);
+  const isPassable = (): boolean => requiredLeft > 0 && has(required, ~events[position]!);
 
+  /**
+   * Before an unconditional write, applies the pending writes whose values nothing needs. That
+   * write hides them at once, so this saves a choice later.
+   */
   function absorbIdleWrites(operation: number): void {
     const { next, changers } = pending;
     for (let other = next[changers]!; other !== changers; other = next[other]!)
@@ -146,7 +159,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
     spent,
     state: () => state,
     at: () => position,
-    left: () => left,
+    left: () => requiredLeft,
     mark: () => depth,
     undoTo(mark) {
       while (depth > mark) {
@@ -166,6 +179,7 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
       const after = rules.step(state, operation);
       if (after < 0) return false;
       if (values !== undefined) {
+        // A dead end: it would overwrite a value that is still needed and never written again.
         if (after !== state && values.strands(state, operation)) return false;
         if (values.needs[operation]! < 0) absorbIdleWrites(operation);
       }

@@ -6,6 +6,7 @@ import { dataError } from '../../../src/core/errors.ts';
 import { type Watched, watchedField } from '../../../src/core/history/etcd-watched.ts';
 import type { Operation } from '../../../src/core/history/operation.ts';
 
+/** A key as a read returns it. `modified` is the revision of its last change. */
 export interface Row {
   readonly key: string;
   readonly value: string;
@@ -40,7 +41,10 @@ export interface EtcdCall {
   readonly revision?: number;
   readonly succeeded?: boolean;
   readonly results?: readonly StepResult[];
-  /** Only for a failed request, in a report with watches. */
+  /**
+   * What the watches saw: the ranges of `revisions` that they cover, and the `fitting` ones, whose
+   * changes match this request. Only for a failed request, in a report with watches.
+   */
   readonly watched?: Watched;
 }
 
@@ -51,6 +55,7 @@ export const isWatched = ({ revisions }: Watched, revision: number): boolean =>
 export const mayMake = ({ watched }: EtcdCall, revision: number): boolean =>
   watched === undefined || !isWatched(watched, revision) || watched.fitting.includes(revision);
 
+/** Normalises a request and its response. Throws a `data` error for a malformed record. */
 export function etcdCall({ f, input, output, outcome }: Operation): EtcdCall {
   refuseUnknownFields(input, 'Input');
   const isOk = outcome === 'ok';
@@ -71,6 +76,7 @@ export function etcdCall({ f, input, output, outcome }: Operation): EtcdCall {
     };
   if (f === 'range') {
     const range = requiredField(input, 'Range');
+    // A read without a response, or of a past revision, is not checked.
     if (!isOk || numberField(range, 'Revision') !== 0) return call;
     return {
       ...call,
@@ -139,7 +145,10 @@ function refuseUnknownFields(record: unknown, name: string): void {
   }
 }
 
-/** Go writes every field, also those that a request does not use. */
+/**
+ * Whether a field has anything but zero values. Its presence alone means nothing, because Go writes
+ * every field, also those that a request does not use.
+ */
 const isSet = (value: unknown): boolean =>
   typeof value === 'object' && value !== null ? Object.values(value).some(isSet) : Boolean(value);
 
@@ -192,7 +201,7 @@ const resultOf = (result: unknown): StepResult => ({
 /** The value of a row in the response to a request for keys only. */
 export const noValue = '""';
 
-/** Long values are recorded by their hash. */
+/** The value as JSON, or as `#hash` for a long one, which etcd's tests record only by its hash. */
 function valueOf(record: unknown): string {
   const value = field(record, 'Value');
   const hash = numberField(value, 'Hash');
@@ -210,7 +219,10 @@ function requiredField(record: unknown, name: string): unknown {
   return value;
 }
 
-/** Go may leave out zero values. */
+/**
+ * A field of the same type as `zero`, which is also the default, because Go may leave out zero
+ * values.
+ */
 function typedField<T>(record: unknown, name: string, zero: T): T {
   const value = field(record, name) ?? zero;
   if (typeof value === typeof zero && Array.isArray(value) === Array.isArray(zero))

@@ -67,6 +67,7 @@ export const stepsTaken = ({ succeeded, onSuccess, onFailure }: EtcdCall): reado
 
 /** Applies the call. Returns undefined if it cannot have had its response in this store. */
 export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
+  // A condition compares the key's version if it names one, else the revision of its last change.
   const succeeded = call.conditions.every(({ key, modified, version }) => {
     const row = before.rows.find((each) => each.key === key);
     return version > 0 ? row?.version === version : (row?.modified ?? 0) === modified;
@@ -84,6 +85,7 @@ export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
       return undefined;
     store = after;
   }
+  // If it made a revision, that must agree with what the watches saw of this revision.
   if (store.revision === next && !mayMake(call, next)) return undefined;
   return (call.revision ?? store.revision) === store.revision ? store : undefined;
 }
@@ -104,6 +106,7 @@ function applyStep(store: Store, step: EtcdStep, next: number): Store | undefine
     const row = { key, value, modified: next, version: (old?.version ?? 0) + 1, lease };
     return { revision: next, rows: rows.toSpliced(index, old === undefined ? 0 : 1, row), leases };
   }
+  // A delete removes one key. A revoke removes the lease, which `key` names here, and all its keys.
   if (step.kind === 'revoke' && key === noLease) return store;
   const remaining = rows.filter((row) => (step.kind === 'delete' ? row.key : row.lease) !== key);
   return {
@@ -125,6 +128,7 @@ export function rangeIn({ rows }: Store, step: EtcdStep & { kind: 'range' }): St
   return { rows: keysOnly ? returned.map(withoutValue) : returned, count: found.length };
 }
 
+/** As in etcd, an empty `end` means the one key, and `\0` means all keys from `start` on. */
 export const isInRange = (
   key: string,
   { key: start, end }: EtcdStep & { kind: 'range' },

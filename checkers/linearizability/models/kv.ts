@@ -11,6 +11,10 @@ import { illegal, type Model } from '../model.ts';
 import { compareAndSet, isCompareAndSet, isRefusal, unknownFunction } from './register.ts';
 import { atom, type Atom, describeAtom, outcomeSuffix, plainText } from './values.ts';
 
+/**
+ * `is-not` is a refused compare-and-set: the key did not have `value`. `to` is the new value of a
+ * compare-and-set. An `Atom` is a value of the history in a form that compares with `===`.
+ */
 export interface KvCall {
   readonly kind: 'get' | 'put' | 'append' | 'compare-and-set' | 'is-not';
   readonly value: Atom;
@@ -81,6 +85,8 @@ export const kv = (): Model<Atom, KvCall> => ({
     kind === 'compare-and-set' || kind === 'is-not'
       ? JSON.stringify([kind, value, to])
       : `${kind} ${typeof value} ${value}`,
+  // The next three are hints that prune the search (see `Model`). Appends only extend a value, so a
+  // get is reachable only from a prefix of its result, unless a put or compare-and-set writes one.
   canReach: (state, call) =>
     call.kind !== 'get' || plainText(call.value).startsWith(plainText(state)),
   resets({ kind, value, to }, _state, target) {

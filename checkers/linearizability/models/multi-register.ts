@@ -73,7 +73,10 @@ export const multiRegister = (options: RegisterOptions = {}): MultiRegister => (
 export const isMultiRegister = (model: Model): model is MultiRegister =>
   model.name === 'multi-register' && model.isOwn !== true;
 
-/** The model for operations that all use one register: they have effects, which prune a search. */
+/**
+ * Specialises the model for operations that all use one register. It then declares effects (the
+ * state that a call needs and leaves), which prune the search.
+ */
 export function singleRegister(model: MultiRegister, register: string): MultiRegister {
   const stateWith = (step: MicroCall): string =>
     model.step(model.initial, { steps: [{ ...step, kind: 'write' }] }) as string;
@@ -85,6 +88,7 @@ export function singleRegister(model: MultiRegister, register: string): MultiReg
       ),
     effect(call) {
       const { steps } = call;
+      // Only a leading read constrains the state before the transaction.
       const needs = steps[0]?.kind === 'read' ? stateWith(steps[0]) : undefined;
       const leaves = model.step(needs ?? model.initial, call);
       if (leaves === illegal || steps.length === 0) return undefined;
@@ -96,6 +100,7 @@ export function singleRegister(model: MultiRegister, register: string): MultiReg
 
 const registersOf = (state: string) => JSON.parse(state) as [string, Atom][];
 
+/** Pairs the requested steps with their results. Throws a `data` error if they do not match. */
 function stepsOf({ input, output, outcome }: Operation): MicroCall[] {
   const requested = listOf(input, 'has');
   const results = outcome === 'ok' ? listOf(output, 'is ok but has') : requested;
@@ -114,10 +119,10 @@ function stepsOf({ input, output, outcome }: Operation): MicroCall[] {
   });
 }
 
-function listOf(value: unknown, has: string): readonly (readonly unknown[])[] {
+function listOf(value: unknown, verbPhrase: string): readonly (readonly unknown[])[] {
   const isStep = (step: unknown) => Array.isArray(step) && step.length >= 2 && step.length <= 3;
   if (Array.isArray(value) && value.every(isStep)) return value as readonly unknown[][];
-  throw dataError(`a txn ${has} no value that is a list of [f, key, value]`);
+  throw dataError(`a txn ${verbPhrase} no value that is a list of [f, key, value]`);
 }
 
 const describeStep = ({ kind, register, value }: MicroCall): string =>

@@ -20,7 +20,8 @@ export const mutex = (): Model<boolean, MutexCall> => ({
     return f as MutexCall;
   },
   step(isHeld, call) {
-    return isHeld === (call === 'release') ? !isHeld : illegal;
+    const mustBeHeld = call === 'release';
+    return isHeld === mustBeHeld ? !isHeld : illegal;
   },
   effect: (call) => ({ needs: call === 'release', leaves: call === 'acquire' }),
   describeCall: (call, outcome) => `${call}${outcomeSuffix(outcome)}`,

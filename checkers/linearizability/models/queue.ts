@@ -36,7 +36,8 @@ export const queue = (): Model<string, QueueCall> => ({
     if (kind === 'dequeue' && oldest(state) !== element) return illegal;
     return JSON.stringify(elements.slice(1));
   },
-  // Only the oldest element can be dequeued, regardless of later ones.
+  // Two hints that prune the search (see `Model`). Enqueues never change the oldest element, so a
+  // dequeue of another one stays impossible until some dequeue removes the oldest.
   canReach: (state, { kind, element }) =>
     kind !== 'dequeue' || state === '[]' || oldest(state) === element,
   resets: ({ kind, element }, state) =>

@@ -33,7 +33,8 @@ export const set = (): Model<string, SetCall> => ({
     return JSON.stringify([...held].toSorted());
   },
   readOnly: ({ kind }) => kind === 'read',
-  // Elements are never lost from a set that only grows.
+  // Two hints that prune the search (see `Model`). Adds never remove an element, so a read that
+  // lacks one of the state's elements stays impossible until a remove.
   canReach(state, { kind, elements }) {
     if (kind !== 'read') return true;
     const read = new Set(elements);

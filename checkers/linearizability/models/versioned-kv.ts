@@ -35,6 +35,7 @@ export const versionedKv: Model<string, VersionedCall> = {
   call({ f, input, output, outcome }) {
     if (!functions.includes(f)) throw unknownFunction(versionedKv, f);
     const kind = f === 'versioned-get' ? 'get' : 'put';
+    // A get without a result has no pair, and gets a placeholder.
     const pair = kind === 'put' ? input : outcome === 'ok' ? output : ['', null];
     const [value, version] = Array.isArray(pair) ? (pair as unknown[]) : [];
     if (!Number.isSafeInteger(version) && !(kind === 'get' && version === null))
@@ -45,6 +46,8 @@ export const versionedKv: Model<string, VersionedCall> = {
     const [, current] = JSON.parse(state) as Versioned;
     if (kind === 'get')
       return JSON.stringify([value, version ?? current]) === state ? state : illegal;
+    // A put with the current version takes effect, so it cannot have been refused. One with another
+    // version changes nothing: it cannot be `OK`, and `ErrNoKey` needs an absent key.
     if (version === current)
       return isRefusal(response) ? illegal : JSON.stringify([value, current + 1]);
     return response === 'OK' || (response === 'ErrNoKey' && current > 0) ? illegal : state;

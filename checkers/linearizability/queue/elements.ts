@@ -1,4 +1,10 @@
-/** Groups the operations of a queue by element, if no value is enqueued twice. */
+/**
+ * Groups the operations of a queue by element, if no value is enqueued twice.
+ *
+ * A problem is the numbered operations of one object (`problem.ts`). In `events`, an operation's
+ * number stands for its call, and `~number` for its return. Operations numbered from `required` up
+ * have an unknown outcome.
+ */
 import { isQueue, type QueueCall } from '../models/queue.ts';
 import type { Atom } from '../models/values.ts';
 import type { Problem } from '../problem.ts';
@@ -25,7 +31,10 @@ export interface QueueHistory {
   readonly unanswered: readonly Span[];
 }
 
-/** Undefined for another model or a repeated value. The problem must not be a relaxed one. */
+/**
+ * Undefined for another model or a repeated value. The problem must be an original one, not one
+ * that `relax.ts` has weakened.
+ */
 export function queueHistoryOf(problem: Problem): QueueHistory | undefined {
   if (!isQueue(problem.model)) return undefined;
   const { returnedAt } = momentsOf(problem.events, problem.size);
@@ -53,6 +62,9 @@ export function queueHistoryOf(problem: Problem): QueueHistory | undefined {
   return { groups: groups.filter(isCertain), unanswered };
 }
 
-/** An unknown enqueue that no one saw helps no order, so it is assumed not to have happened. */
+/**
+ * False for an enqueue of unknown outcome whose element was never dequeued. It helps no order, so
+ * it is assumed not to have happened.
+ */
 const isCertain = ({ enqueue, dequeues }: Group): boolean =>
   dequeues.length > 0 || enqueue!.end !== Infinity;

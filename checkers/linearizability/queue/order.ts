@@ -10,6 +10,9 @@
  * give each such element a deadline for the call of its dequeue, and an enqueue that returned
  * earlier never has a later deadline. So it is best to pair both in that order, and no other
  * pairing needs to be tried.
+ *
+ * A span is an operation with the positions of its `call` and its `end` among the events.
+ * `unanswered` lists the dequeues of unknown outcome.
  */
 import type { SearchOutcome } from '../engine.ts';
 import type { Problem } from '../problem.ts';
@@ -30,6 +33,8 @@ export const lastReturnOf = ({ events }: Problem): number =>
 
 /** Returns a linearization, or undefined if there is none. */
 export function orderOf(history: QueueHistory): Int32Array | undefined {
+  // Pair enqueues with dequeues (rule 1), order the elements (rule 2), find a moment for each empty
+  // dequeue (rule 3), and then merge all into one order.
   const paired = elementsOf(history);
   const elements = paired && firstInFirstOut(paired);
   if (elements === undefined) return undefined;
@@ -78,12 +83,18 @@ const narrowed = (enqueue: Span, dequeue: Span): Element => ({
   dequeue: { ...dequeue, call: Math.max(enqueue.call, dequeue.call) },
 });
 
-/** A topological sort by the real-time orders of both sides. Undefined if rule 2 is broken. */
+/**
+ * Orders the elements so that both their enqueues and their dequeues respect real time. It is a
+ * topological sort over these two sides. Undefined if rule 2 is broken.
+ */
 function firstInFirstOut(elements: readonly Element[]): Element[] | undefined {
   const order: Element[] = [];
   const numbers = [...elements.keys()];
   /** On how many sides all predecessors of an element are in the order. */
   const readySides = new Uint8Array(elements.length);
+  // Each side marks the elements that no unordered element precedes there: those whose call is not
+  // after the earliest end among the unordered ones. An element that is ready on both sides is
+  // appended to the order.
   const advances = (['enqueue', 'dequeue'] as const).map((side) => {
     const spans = elements.map((element) => element[side]);
     const byCall = sortedBy(numbers, (number) => spans[number]!.call);
@@ -100,6 +111,7 @@ function firstInFirstOut(elements: readonly Element[]): Element[] | undefined {
       }
     };
   });
+  // Alternate between the sides until neither makes progress.
   for (let before = -1; order.length > before;) {
     before = order.length;
     for (const advance of advances) advance();
@@ -118,6 +130,8 @@ function emptyMoments(
   let arrived = 0;
   for (const { number, call, end } of sortedBy(empties, (span) => span.call)) {
     moment = Math.max(moment, call);
+    // An element whose enqueue has returned is in the queue at least until its dequeue is called,
+    // so the moment moves past that call.
     while (arrived < arrivals.length && arrivals[arrived]!.enqueue.end <= moment)
       moment = Math.max(moment, arrivals[arrived++]!.dequeue.call);
     if (moment >= end) return undefined;
@@ -131,6 +145,7 @@ function emptyMoments(
  * dequeue, and every operation takes effect as early as it can.
  */
 function scheduled(elements: readonly Element[], cuts: readonly Placed[]): Int32Array {
+  // The cuts are the empty moments. Assign each element to a period between two of them.
   const periods = Array.from({ length: cuts.length + 1 }, (): number[] => []);
   let current = 0;
   for (const element of sortedBy([...elements.keys()], (each) => elements[each]!.dequeue.call)) {

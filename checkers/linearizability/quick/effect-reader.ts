@@ -4,6 +4,10 @@
  *
  * Histories repeat the same reads and writes, so a direct-mapped cache saves most calls of the
  * model.
+ *
+ * The quick pass (`quick.ts`) looks for an order without backtracking. `read` stores its result in
+ * the reader's own fields, so that it allocates nothing. `input` and `output` are the numbers of
+ * values in the history, and are negative for lists and missing values.
  */
 import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
 import type { EntryColumns } from '../../../src/core/history/entry.ts';
@@ -59,8 +63,10 @@ export function effectReader(
       // field, and a refusal depends on its error.
       if (input < 0 || output < 0 || outcome === typeNumbers.fail || model.isOwn === true)
         return readFromModel(invoked, completed);
+      // One number for the function and the outcome, of which there are fewer than four.
       const kind = 4 * f[invoked]! + outcome;
       const slot = slotLength * slotOf(input, output, kind);
+      // A slot is the key (input, output, kind), and then needs, leaves, forbids and isEvent.
       if (cache[slot] === input && cache[slot + 1] === output && cache[slot + 2] === kind) {
         reader.needs = cache[slot + 3]!;
         reader.leaves = cache[slot + 4]!;
@@ -85,6 +91,8 @@ export function effectReader(
 const slotBits = 14;
 const slotLength = 8;
 
-/** The upper bits of a product depend on all bits of its factors. */
+/**
+ * A multiplicative hash. It takes the upper bits of the product, which depend on all input bits.
+ */
 const slotOf = (input: number, output: number, kind: number): number =>
   Math.imul(Math.imul(input, 31) + output + Math.imul(kind, 7919), 0x9e3779b1) >>> (32 - slotBits);

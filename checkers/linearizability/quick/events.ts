@@ -13,10 +13,13 @@ export function eventsIn({
   objects,
 }: Table): (object: number) => Int32Array {
   const events = new Int32Array(eventsMax * count);
+  // By object: where its events begin, with room for two per operation, and where the next goes.
   const first = begins.map((number) => eventsMax * rowOf(number));
   const end = first.slice();
   // In the order of the history, so that neighbours in memory are read one after the other.
   for (let entry = 0; entry < eventAt.length; entry++) {
+    // `eventAt` has `position + 1` at a call, its negative at a return, and 0 for no event. The
+    // position counts operations in the order of their invocations.
     const event = eventAt[entry]!;
     if (event === 0) continue;
     const position = Math.abs(event) - 1;

@@ -15,6 +15,13 @@
  *
  * Without such a chain the object is left to the search. Each order that is found is checked
  * (witness.ts), so a bug here can cost time, but never cause a wrong verdict.
+ *
+ * An operation's number is the offset of its row in `rows`, and `atNeeds` and the like are the
+ * columns (`table.ts`). `rowOf` turns that number into the row's index. In `events`, an
+ * operation's number stands for its call, and `~number` for its return. An operation's effect is
+ * the value that it `needs` to find, the one that it `forbids`, and the one that it `leaves`.
+ * Values are numbered, and -1 means none. Required operations must take effect; optional ones have
+ * an unknown outcome. An operation is "waiting" from its call until it takes effect.
  */
 import type { Meter } from '../../meter.ts';
 import { atEnd, atInvoked, atLeaves, atNeeds, isRequired, rowOf, type Table } from './table.ts';
@@ -31,23 +38,25 @@ export interface Pass {
   /** By value: how many required operations that need it are waiting. */
   readonly waiting: Int32Array;
   /**
-   * By row: the same as `nextNeed`, for the value that an operation itself needs, from its call on.
+   * By row: what `nextNeed` of the operation's needed value becomes once the operation is called.
    */
   readonly needAfter: Int32Array;
-  /** Waiting operations in the order of their calls: changers, reads, and optional ones. */
+  /** Waiting operations in the order of their calls: required writers, reads, and optional ones. */
   readonly changers: number[];
   readonly readers: number[];
   readonly optionals: number[];
   /** By row. */
   readonly isWaiting: Uint8Array;
+  /** The order so far, of which `length` elements are used. */
   readonly order: Int32Array;
   length: number;
-  /** How many helpers were tried for the current return. */
+  /** How many operations were tried as links of a chain for the current return. */
   tries: number;
+  /** The number of the current value. */
   state: number;
 }
 
-/** No operation needs the value; also the state between two objects. */
+/** In `nextNeed`: no operation needs the value. All elements are `none` between two objects. */
 const none = 0;
 
 export const passOver = (table: Table): Pass => ({
@@ -69,7 +78,7 @@ export const passOver = (table: Table): Pass => ({
 /** An order of an object's operations, or undefined. Valid until the next call. */
 export function greedy(pass: Pass, events: Int32Array, meter: Meter): Int32Array | undefined {
   begin(pass);
-  let looksAhead = false;
+  let hasLookedAhead = false;
   for (let position = 0; position < events.length; position++) {
     meter.step();
     const event = events[position]!;
@@ -80,8 +89,8 @@ export function greedy(pass: Pass, events: Int32Array, meter: Meter): Int32Array
       applyAlone(pass, event);
       position++;
     } else {
-      if (!looksAhead) lookAhead(pass, events, position);
-      looksAhead = true;
+      if (!hasLookedAhead) lookAhead(pass, events, position);
+      hasLookedAhead = true;
       onCall(pass, event);
     }
   }
@@ -128,6 +137,10 @@ function applyAlone(pass: Pass, operation: number): void {
   if (written >= 0) pass.state = written;
 }
 
+/**
+ * A legal read takes effect at once, and any other operation waits. An optional write whose value
+ * nothing needs is dropped.
+ */
 function onCall(pass: Pass, operation: number): void {
   const { rows, nextNeed, needAfter, waiting } = pass;
   const mustHappen = isRequired(rows, operation);
@@ -145,6 +158,7 @@ const isLegal = (pass: Pass, operation: number): boolean => isLegalIn(pass, pass
 
 function isLegalIn({ rows, forbids }: Pass, value: number, operation: number): boolean {
   const needed = rows[operation + atNeeds]!;
+  // `forbids` stores the value plus one, so that 0 means none.
   return (needed < 0 || needed === value) && forbids[rowOf(operation)] !== value + 1;
 }
 
@@ -177,7 +191,10 @@ function force(pass: Pass, operation: number): boolean {
 /** Limits on the length of a chain, and on the number of helpers tried for it. */
 const linksMax = 3;
 const triesMax = 1000;
-/** Optional operations to examine before each write; they accumulate. */
+/**
+ * Limits the optional operations that are examined before each write, because they never return and
+ * so pile up.
+ */
 const optionalsMax = 64;
 
 /** Makes an operation legal by a chain of `links` others; changes nothing if there is none. */
@@ -190,6 +207,9 @@ function enable(pass: Pass, operation: number, links: number): boolean {
   );
 }
 
+/**
+ * Tries each operation of `list` as the last link of the chain, and enables that one recursively.
+ */
 function enableFrom(
   pass: Pass,
   list: readonly number[],
@@ -240,10 +260,12 @@ function remove(list: number[], operation: number): void {
 function goesBefore(pass: Pass, operation: number): number {
   const { changers, state, rows } = pass;
   const isWrite = rows[operation + atNeeds]! < 0;
+  // First, a compare-and-set that needs the value which this write is about to destroy.
   if (isWrite && rows[operation + atLeaves] !== state) {
     const stranded = strandedIn(pass, state);
     if (stranded >= 0) return stranded;
   }
+  // Second, a pending unconditional write that is harmless now or would do harm later.
   for (let i = 0; i < changers.length; i++) {
     const other = changers[i]!;
     // Only a write of the needed value can come between a compare-and-set and that value.
@@ -252,6 +274,7 @@ function goesBefore(pass: Pass, operation: number): number {
     if (!isWrite && written !== state) continue;
     if (hasNoLaterNeed(pass, written, linksMax) || hidesEarly(pass, other, operation)) return other;
   }
+  // Third, an optional write that waiting operations need.
   return isWrite ? lastChanceOf(pass, operation) : -1;
 }
 
@@ -302,5 +325,6 @@ function hidesEarly({ rows, nextNeed }: Pass, write: number, operation: number):
   const need = nextNeed[rows[operation + atLeaves]!]!;
   const later = nextNeed[rows[write + atLeaves]!]!;
   if (need === none || (later !== none && later < need)) return false;
+  // `write` returns before that read is called, so it could not be postponed past it.
   return rows[write + atEnd]! < rows[need - 1 + atInvoked]!;
 }

@@ -4,6 +4,12 @@
  * Only operations that are completely described by their effects fit. For other histories there is
  * no table: the slower path (problem.ts) reads the history again, and reports errors with their
  * position.
+ *
+ * `table.ts` describes the fields. An operation's number is the offset of its row in `rows`, and
+ * `atNeeds` and the like are the columns (`table.ts`). `rowOf` turns that number into the row's
+ * index. An operation's effect is the value that it `needs` to find, the one that it `forbids`,
+ * and the one that it `leaves`. Values are numbered, and -1 means none. `meter` counts work and
+ * bytes of memory, and throws when the check's budget is spent.
  */
 import { DspError } from '../../../src/core/errors.ts';
 import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
@@ -57,6 +63,7 @@ function fillTable(
 ): Table | undefined {
   const count = invoked.length;
   const { objects, keys, begins } = objectsIn(entries, invoked);
+  // By object, the offset of its next free row.
   const next = begins.slice();
   const required = new Int32Array(keys.length);
   const rows = new Int32Array(rowLength * count);
@@ -70,23 +77,29 @@ function fillTable(
   for (let i = 0; i < count; i++) {
     meter.step();
     const object = objects[i]!;
-    const from = invoked[i]!;
-    const to = completed[i]!;
+    const invokedAt = invoked[i]!;
+    const completedAt = completed[i]!;
     const number = next[object]!;
     next[object] = number + rowLength;
     numbers[i] = number;
-    if (!effect.read(from, to)) return undefined;
-    const isUnknown = to < 0 || entries.type[to] === typeNumbers.info;
-    if (!isUnknown && entries.type[to] === typeNumbers.ok) okCount++;
+    if (!effect.read(invokedAt, completedAt)) return undefined;
+    const isUnknown = completedAt < 0 || entries.type[completedAt] === typeNumbers.info;
+    if (!isUnknown && entries.type[completedAt] === typeNumbers.ok) okCount++;
     rows[number + atNeeds] = effect.needs;
     rows[number + atLeaves] = effect.leaves;
-    rows[number + atInvoked] = from;
-    rows[number + atEnd] = !effect.isEvent ? silent : isUnknown ? optionalEnd(to) : to;
+    rows[number + atInvoked] = invokedAt;
+    // The end column also encodes the kind: constrains nothing, of unknown outcome, or required.
+    rows[number + atEnd] = !effect.isEvent
+      ? silent
+      : isUnknown
+        ? optionalEnd(completedAt)
+        : completedAt;
     if (effect.forbids >= 0) forbids[rowOf(number)] = effect.forbids + 1;
     if (!effect.isEvent) continue;
-    eventAt[from] = i + 1;
+    // Plus one, so that 0 means no event; negative for the return.
+    eventAt[invokedAt] = i + 1;
     if (isUnknown) continue;
-    eventAt[to] = -i - 1;
+    eventAt[completedAt] = -i - 1;
     required[object]!++;
   }
   const table = { count, keys, begins, required, rows, forbids, okCount, eventAt, numbers };
@@ -96,17 +109,18 @@ function fillTable(
 /** The object of each operation, numbered by first occurrence, and the start of its rows. */
 function objectsIn({ key, keys }: EntryColumns, invoked: Int32Array) {
   /** By a key's number plus one: its object plus one. */
-  const known = new Int32Array(keys.length + 1);
+  const objectOfKey = new Int32Array(keys.length + 1);
   const objectKeys: (Key | undefined)[] = [];
   const objects = new Int32Array(invoked.length);
   const sizes: number[] = [];
   for (let i = 0; i < invoked.length; i++) {
     const number = key[invoked[i]!]!;
-    if (known[number + 1] === 0) {
-      known[number + 1] = objectKeys.push(keys[number]);
+    if (objectOfKey[number + 1] === 0) {
+      // `push` returns the new length, which is the new object's number plus one.
+      objectOfKey[number + 1] = objectKeys.push(keys[number]);
       sizes.push(0);
     }
-    const object = known[number + 1]! - 1;
+    const object = objectOfKey[number + 1]! - 1;
     objects[i] = object;
     sizes[object]!++;
   }

@@ -1,6 +1,10 @@
 /**
  * The quick pass: tries to find an order for each object of a table without backtracking. Objects
  * for which that fails are left to a search.
+ *
+ * An object is one key of the history. In the table (`table.ts`), an operation's number is the
+ * offset of its row, and `atInvoked` and `atEnd` are the columns with the positions of its
+ * invocation and completion.
  */
 import { BudgetEnded, type Meter } from '../../meter.ts';
 import { eventsIn } from './events.ts';
@@ -14,6 +18,7 @@ import type { IsOrder } from './witness.ts';
  */
 export function undecidedIn(table: Table, isOrder: IsOrder, meter: Meter): number[] {
   const undecided: number[] = [];
+  // Built on first use, because objects without overlaps do not need it.
   let eventsOf: ReturnType<typeof eventsIn> | undefined;
   const pass = passOver(table);
   let object = 0;
@@ -46,6 +51,7 @@ function withoutOverlaps(
   let returned = -1;
   for (let operation = begins[object]!; operation < last; operation += rowLength) {
     const end = rows[operation + atEnd]!;
+    // A `silent` operation constrains nothing. Any other negative end means an unknown outcome.
     if (end === silent) continue;
     if (end < 0 || rows[operation + atInvoked]! < returned) return undefined;
     returned = end;

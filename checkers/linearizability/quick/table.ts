@@ -1,6 +1,9 @@
 /**
  * The input of the quick pass: a history of registers as a table, with one row of integers per
  * operation, grouped by object.
+ *
+ * The quick pass (`quick.ts`) looks for a linearization without backtracking. An object is one
+ * key. An operation is required if it must take effect, and optional if its outcome is unknown.
  */
 import type { Key } from '../../../src/core/history/entry.ts';
 
@@ -9,6 +12,7 @@ import type { Key } from '../../../src/core/history/entry.ts';
  * operation's number is the offset of its row.
  */
 export interface Table {
+  /** The number of operations. */
   readonly count: number;
   /** The keys, by the numbers of their objects. */
   readonly keys: readonly (Key | undefined)[];
@@ -16,9 +20,11 @@ export interface Table {
   readonly begins: Int32Array;
   /** By object, how many of them must take effect. */
   readonly required: Int32Array;
+  /** All rows, one after the other. The constants below name the columns. */
   readonly rows: Int32Array;
   /** By row: 1 + the value that the operation forbids; 0 for none, which is the usual case. */
   readonly forbids: Int32Array;
+  /** The number of distinct values. */
   readonly values: number;
   readonly okCount: number;
   /**
@@ -32,6 +38,7 @@ export interface Table {
   readonly objects: Int32Array;
 }
 
+/** The index of an operation's row: its number divided by `rowLength`. */
 export const rowOf = (operation: number): number => operation >> 2;
 
 /** The length of a row, and its columns. Four rows fill a cache line. */
@@ -48,7 +55,10 @@ export const atEnd = 3;
 
 /** Marks an operation without constraints: it failed, or is a read without a result. */
 export const silent = -(2 ** 31);
-/** The end of an operation that may have happened; `completed` is -1 for none. */
+/**
+ * Encodes the end of an optional operation as a negative number: the complement of its completion's
+ * position, or -1 if it has none.
+ */
 export const optionalEnd = (completed: number): number => (completed < 0 ? -1 : ~completed);
 
 export const isRequired = (rows: Int32Array, operation: number): boolean =>

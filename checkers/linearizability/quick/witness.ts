@@ -2,11 +2,16 @@
  * Checks every order that is found in a table by the definition: it has each required operation of
  * the object once and none twice, each is legal at its position, and none comes after one that was
  * called after it had returned.
+ *
+ * An operation's number is the offset of its row in `rows`, and `atNeeds` and the like are the
+ * columns (`table.ts`). `rowOf` turns that number into the row's index. State 0 is the initial
+ * value, and -1 in a column means no value.
  */
 import { atEnd, atInvoked, atLeaves, atNeeds, isRequired, rowOf, type Table } from './table.ts';
 
 export type IsOrder = (object: number, order: Int32Array) => boolean;
 
+/** Returns the check for this table. Its scratch array is reused for all objects. */
 export function ordersIn(table: Table): IsOrder {
   const seen = new Uint8Array(table.count);
   return (object, order) => {
@@ -38,6 +43,7 @@ function isOrder(
     }
     const needed = rows[operation + atNeeds]!;
     if (needed >= 0 && needed !== state) return false;
+    // `forbids` stores the one value in which the operation is illegal, plus one.
     if (forbids[rowOf(operation)] === state + 1) return false;
     const leaves = rows[operation + atLeaves]!;
     if (leaves >= 0) state = leaves;

@@ -6,6 +6,9 @@
  * Which one is chosen at random, because a fixed rule such as "the latest writer" repeats the same
  * wrong choice. An assumption that later causes a cycle is dropped and not made again. If a cycle
  * has none to drop, all are dropped and drawn again.
+ *
+ * The search builds the order by appending ("placing") one transaction at a time. An assumption
+ * says that one transaction must be placed before another. `waits[i]` is why `cycle[i]` waits.
  */
 import { seededRandom } from '../../../../src/core/random.ts';
 import type { Demands } from './demands.ts';
@@ -27,12 +30,16 @@ export interface Assumptions {
 export function assumptions({ latest, earliest, isRealtime }: Demands): Assumptions {
   const random = seededRandom('serial order');
   const before = new Map<number, number[]>();
+  // The dropped assumptions, as "earlier later".
   const dropped = new Set<string>();
+  // Real time rules an assumption out if `t` had committed before `earlier` can have.
   const mayComeBefore = (earlier: number, t: number) =>
     !(isRealtime && latest[t]! < earliest[earlier]!) && !dropped.has(`${earlier} ${t}`);
   return {
     before,
     assume(cycle, waits) {
+      // A transaction that waits for a reader of the current version wants to overwrite that
+      // version. It would not have to wait if it came before the version's writer.
       const possible = cycle.flatMap((earlier, i): [number, number][] => {
         const wait = waits[i]!;
         if (wait === 'never' || wait.because !== 'unread') return [];

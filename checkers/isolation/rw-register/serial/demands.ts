@@ -4,6 +4,11 @@
  *
  * A version is the last write of a transaction to a key, and has the number of its item. The
  * initial version of key k has the number `itemCount + k`.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. Times are
+ * positions of entries in the history. To be "placed" is to be appended to the serial order.
+ * `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import { variants } from '../../levels/anomalies.ts';
 import type { Meter } from '../../../meter.ts';
@@ -36,8 +41,8 @@ export interface Demands {
   /** By transaction, the previous one of its client; empty if the order of clients is ignored. */
   readonly previous: Int32Array;
   /**
-   * By version, the other transactions that read it. `placeOfRead` is each read's index in
-   * `members`.
+   * By version, the other transactions that read it. `placeOfRead` maps the mop of a read to its
+   * index in `members`.
    */
   readonly readers: Lists;
   readonly placeOfRead: Int32Array;
@@ -56,7 +61,10 @@ export interface Demands {
   readonly placeOf: Int32Array;
 }
 
-/** `variant` says what else the order must respect: nothing, client order or real time. */
+/**
+ * `variant` is an index into `variants`, and says what else the order must respect: nothing, client
+ * order or real time.
+ */
 export function demandsOf(
   { txns, known, reads, isVersion }: SerialQuestion,
   variant: number,
@@ -116,6 +124,7 @@ function previousOf({ count, process, outcome, processNames }: Transactions, kno
 function forcedOf(txns: Transactions, { count, transaction, saw }: Reads, meter: Meter) {
   const { writer, itemKeys } = txns;
   const forced = new Map<number, number[]>();
+  // Reads are grouped by transaction: those from `first` up to `end` have one reader.
   for (let first = 0, end = 0; first < count; first = end) {
     while (end < count && transaction[end] === transaction[first]) end++;
     if (end - first > readsMax) continue;
@@ -136,7 +145,10 @@ function forcedOf(txns: Transactions, { count, transaction, saw }: Reads, meter:
   return forced;
 }
 
-/** Larger transactions are skipped: these hints only save work. */
+/**
+ * `forcedOf` takes quadratic time, so it skips transactions with more reads than this. That is
+ * safe, because its constraints only save the search some work.
+ */
 const readsMax = 32;
 
 function writes({ first, mopKind, mopKey }: Transactions, t: number, key: number): boolean {
@@ -145,6 +157,10 @@ function writes({ first, mopKind, mopKey }: Transactions, t: number, key: number
   return false;
 }
 
+/**
+ * Groups the reads by version with a counting sort. Reads of a transaction's own writes are left
+ * out.
+ */
 function readersOf(
   { itemCount, keyNames, mopKey, writer }: Transactions,
   reads: Reads,
@@ -168,6 +184,7 @@ function readersOf(
   return { readers: { offsets, members }, placeOfRead };
 }
 
+/** Groups the writers of versions by key with a counting sort, which keeps the order of `line`. */
 function writersOf(
   { first, itemCount, itemKeys, keyNames, mopKind, mopAt }: Transactions,
   line: Int32Array,

@@ -4,6 +4,12 @@
  *
  * A cursor remembers the first unplaced reader or writer in each list. It only moves forward until
  * transactions are taken back.
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A version is a
+ * transaction's last write to a key, and has the number of its item. The initial version of key k
+ * has the number `itemCount + k`. `meter` counts work and bytes of memory, and throws when the
+ * check's budget is spent.
  */
 import type { Meter } from '../../../meter.ts';
 import { lastItem, mopKinds, type Transactions } from '../../transactions.ts';
@@ -39,6 +45,9 @@ export function placement(
   meter: Meter,
 ): Placement {
   const { first, mopKind, mopKey, mopAt, itemCount, keyNames } = txns;
+  // `line` lists the transactions by their `latest` possible commit, and `rank` is its inverse.
+  // `readers` has a list for each version, and `writers` one for each key, in the order of `line`.
+  // `placeOfRead` and `placeOf` give the index of a read and of a version in those lists.
   const { line, rank, latest, readers, placeOfRead, writers, placeOf } = demands;
   const keys = keyNames.length;
   meter.room((line.length + txns.count + 2 * (itemCount + keys)) * 4);
@@ -48,6 +57,7 @@ export function placement(
   for (let key = 0; key < keys; key++) current[key] = itemCount + key;
   /** By version, the one that it replaced. */
   const replaced = new Int32Array(itemCount);
+  // The cursors: into each list of readers, into each list of writers, and into `line`.
   const nextReader = readers.offsets.slice(0, itemCount + keys);
   const nextWriter = writers.offsets.slice(0, keys);
   let atFront = 0;
@@ -58,6 +68,7 @@ export function placement(
     const end = offsets[list + 1]!;
     while (next[list]! < end && isPlaced(members[next[list]!]!)) next[list]!++;
   };
+  // Undoes `place`: restores the versions that `t` replaced, and moves the cursors back to `t`.
   const remove = (t: number): void => {
     positions[t] = none;
     atFront = Math.min(atFront, rank[t]!);

@@ -1,6 +1,10 @@
 /**
  * Verifies a serial order by executing its transactions one after the other: each must read what it
  * read in the history. The proof rests on this check alone, not on the search.
+ *
+ * Transactions are numbered in the order of their invocations. A mop (micro-operation) is one read
+ * or write. A variant is the order that a level respects besides data dependencies, as an index
+ * into `variants`: 0 for none, 1 for each client's order, 2 for real time too.
  */
 import { variants } from '../../levels/anomalies.ts';
 import { lastItem, mopKinds, outcomes, type Transactions } from '../../transactions.ts';
@@ -34,6 +38,7 @@ function isComplete(known: Uint8Array, order: Int32Array): boolean {
 
 function readsMatch(txns: Transactions, order: Int32Array): boolean {
   const { first, mopKind, mopKey, mopAt, keyNames } = txns;
+  // By key, the number of its current value; -1 until it is written.
   const state = new Int32Array(keyNames.length).fill(-1);
   for (const t of order)
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
@@ -46,6 +51,7 @@ function readsMatch(txns: Transactions, order: Int32Array): boolean {
 
 /** A completed transaction precedes the later ones of its client. */
 function respectsClientOrder({ process, processNames, outcome }: Transactions, order: Int32Array) {
+  // By client, its last-invoked transaction in the order so far.
   const latest = new Int32Array(processNames.length).fill(-1);
   for (const t of order) {
     const client = process[t]!;
@@ -57,10 +63,10 @@ function respectsClientOrder({ process, processNames, outcome }: Transactions, o
 
 /** No transaction precedes one that had completed when it began. */
 function respectsRealtime({ invoke, complete, outcome }: Transactions, order: Int32Array): boolean {
-  let began = -1;
+  let latestInvocation = -1;
   for (const t of order) {
-    if (outcome[t] === outcomes.ok && complete[t]! < began) return false;
-    began = Math.max(began, invoke[t]!);
+    if (outcome[t] === outcomes.ok && complete[t]! < latestInvocation) return false;
+    latestInvocation = Math.max(latestInvocation, invoke[t]!);
   }
   return true;
 }

@@ -21,6 +21,10 @@
  *
  * Usually several may have come too early: see `assumptions.ts`. The work is proportional to the
  * number of transactions.
+ *
+ * A variant is the order that a level respects besides data dependencies, as an index into
+ * `variants`: 0 for none, 1 for each client's order, 2 for real time too. `meter` counts work and
+ * bytes of memory, and throws when the check's budget is spent.
  */
 import type { Meter } from '../../../meter.ts';
 import { assumptions, type Assumptions } from './assumptions.ts';
@@ -37,6 +41,10 @@ export function hasSerialOrder(question: SerialQuestion, variant: number, meter:
   return order !== undefined && isSerial(question.txns, question.known, order, variant);
 }
 
+/**
+ * Follows the waits depth-first until a transaction can be placed. Returns undefined if it gives
+ * up.
+ */
 function findOrder(
   question: SerialQuestion,
   demands: Demands,
@@ -49,12 +57,17 @@ function findOrder(
   const stack: number[] = [];
   const reasons: Wait[] = [];
   const isOnStack = new Uint8Array(question.known.length);
-  const { length } = demands.line;
-  for (let work = workMin + workPerTransaction * length; partial.size() < length; work--) {
-    if (work < 0) return undefined;
+  const { length: transactionCount } = demands.line;
+  for (
+    let workLeft = workMin + workPerTransaction * transactionCount;
+    partial.size() < transactionCount;
+    workLeft--
+  ) {
+    if (workLeft < 0) return undefined;
     if (stack.length === 0) stack.push(partial.front());
     const t = stack.at(-1)!;
     const wait = waitOf(t);
+    // Counts as eight units of work towards the next check of the time limit.
     meter.step(8);
     if (wait === 'never') return undefined;
     if (wait === undefined) {
@@ -69,12 +82,18 @@ function findOrder(
       stack.push(wait.on);
       continue;
     }
-    const from = stack.indexOf(wait.on);
-    const before = partial.size();
+    // The awaited transaction is already on the stack, so the waits form a cycle from there.
+    const cycleStart = stack.indexOf(wait.on);
+    const sizeBefore = partial.size();
     partial.takeBack(
-      breakCycle(stack.slice(from), reasons.slice(from, stack.length), assumed, partial),
+      breakCycle(
+        stack.slice(cycleStart),
+        reasons.slice(cycleStart, stack.length),
+        assumed,
+        partial,
+      ),
     );
-    work -= before - partial.size();
+    workLeft -= sizeBefore - partial.size();
     for (const each of stack) isOnStack[each] = 0;
     stack.length = 0;
   }
@@ -95,8 +114,14 @@ function breakCycle(
   return Math.max(0, partial.size() - takenBackAtOnce);
 }
 
-/** This can be small, because transactions that conflict are close together. */
+/**
+ * How many transactions are taken back when all assumptions are dropped. It can be small, because
+ * transactions that conflict are close together in the order.
+ */
 const takenBackAtOnce = 32;
-/** Most transactions need two steps. */
+/**
+ * The search gives up after `workMin` steps plus this many for each transaction. Most transactions
+ * need two.
+ */
 const workPerTransaction = 8;
 const workMin = 10_000;

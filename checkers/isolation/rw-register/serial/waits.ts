@@ -1,4 +1,12 @@
-/** Works out which other transaction must come before one that the search wants to place next. */
+/**
+ * Works out which other transaction must come before one that the search in `serial-order.ts` wants
+ * to append to the order ("placed" transactions are those already in it).
+ *
+ * Transactions, keys and mops (micro-operations: single reads and writes) are numbers that index
+ * the columns of `Transactions`. An item is the number of one value of one key. A version is a
+ * transaction's last write to a key, and has the number of its item. The initial version of key k
+ * has the number `itemCount + k`. `earliest` and `latest` bound when each transaction committed.
+ */
 import { lastItem, mopKinds } from '../../transactions.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Demands, SerialQuestion } from './demands.ts';
@@ -27,6 +35,8 @@ export function waits(
 
   /** A write waits for the key's writers that must come earlier, then for the current readers. */
   const waitToWrite = (t: number, item: number, key: number): Wait | undefined => {
+    // A writer that had committed before some reader of `item` can have must come before `t`.
+    // Otherwise that reader would see its version instead.
     const earlier = partial.writerLeft(key, lastEarliest[item]!, t);
     if (earlier !== none) return { on: earlier, because: 'fact' };
     const version = partial.current(key);
@@ -38,10 +48,13 @@ export function waits(
   };
 
   return (t) => {
+    // Real time: the unplaced transaction with the earliest deadline committed before `t` can have.
     if (isRealtime && latest[partial.front()]! < earliest[t]!)
       return { on: partial.front(), because: 'fact' };
+    // The previous transaction of the same client, if client order matters.
     if (previous.length > 0 && previous[t]! >= 0 && isUnplaced(previous[t]!))
       return { on: previous[t]!, because: 'fact' };
+    // Predecessors that the reads prove, and then those that the search has guessed.
     const required = forced.get(t)?.find(isUnplaced);
     if (required !== undefined) return { on: required, because: 'fact' };
     const assumed = before.get(t)?.find(isUnplaced);
