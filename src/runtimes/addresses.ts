@@ -20,6 +20,7 @@ export function addressesByName(
       return url === undefined ? address : { ...address, url };
     };
     for (const node of nodes) addresses[node] = withUrl(addressOf(node, node));
+    // Only a system that declares roles has `plannedRoles`, and gets entries by role name.
     if (system.plannedRoles !== undefined && !Object.hasOwn(addresses, name))
       Object.defineProperty(addresses, name, { value: withUrl(addressOf(nodes[0]!, name)) });
   }

@@ -1,6 +1,10 @@
 /**
  * The faults that each runtime can inject. Kept out of the registry, so that commands which start
  * no cluster do not load the runtimes.
+ *
+ * A node is either a "program", one of dsp's demo programs, which reaches its clock and disk
+ * through the `Env` interface, or a "server", which is unmodified third-party code. A link is the
+ * proxied route between two hosts, and the relay is dsp's own proxy for links.
  */
 import { usesEnv } from '../core/model/roles.ts';
 import { type RuntimeTraits, traitsOf } from '../core/model/runtime-traits.ts';
@@ -88,7 +92,10 @@ export type NodeKind = 'program' | 'server';
 
 export const kindOf = (system: System): NodeKind => (usesEnv(system) ? 'program' : 'server');
 
-/** A database in the simulator writes to the real disk. */
+/**
+ * Whether faults may target a database that the simulator runs as a real server (`stepped`). Such a
+ * server writes to the real disk, so the simulator cannot inject disk faults into it.
+ */
 const hasRealDisks = ({ roles, plannedRoles = [] }: System): boolean =>
   plannedRoles.some(({ name, faults }) => faults && roles[name]?.stepped !== undefined);
 
@@ -98,6 +105,7 @@ export const missingCapabilities = (
   target: NodeKind | System,
   needs: readonly Capability[],
 ): readonly Capability[] => {
+  // A system that lists its own capabilities overrides those of the runtime.
   const declared = typeof target === 'string' ? undefined : target.capabilities;
   if (declared !== undefined) return needs.filter((need) => !declared.has(need));
   const kind = typeof target === 'string' ? target : kindOf(target);

@@ -2,6 +2,9 @@
  * Starts a cluster, in any runtime. A runtime supplies a backend: its network, a way to launch one
  * node, and its faults of clocks and disks. What the backend opens is stopped in reverse order,
  * both after a failed start and at the end of the run.
+ *
+ * A `lost` signal is aborted when a resource that the run depends on has disappeared. A link is the
+ * route from one host to another, on which network faults are injected.
  */
 import { clientsHost, type HostId, type NodeId } from '../core/model/ids.ts';
 import { present } from '../core/data/present.ts';
@@ -51,9 +54,9 @@ export async function startCluster<Started extends Cluster>(
   const lost = losses.length === 0 ? backendLost : AbortSignal.any([backendLost, ...losses]);
   for (const node of spec.topology.nodes)
     starting.use(spec.storage?.watch(nodeFolder(spec.runFolder, node), `the folder of ${node}`));
-  const watched = starting.use(watchNodeStorage(spec, launch, backend.foldersOf));
+  const storageWatch = starting.use(watchNodeStorage(spec, launch, backend.foldersOf));
   const nodes = starting.use(
-    launchedNodes(spec, watched.launch, health, disks ?? { emptyDisk }, watched.onReady),
+    launchedNodes(spec, storageWatch.launch, health, disks ?? { emptyDisk }, storageWatch.onReady),
   );
   const checkGuarded = (node: NodeId): Promise<void> =>
     spec.guard!.check(
@@ -63,6 +66,8 @@ export async function startCluster<Started extends Cluster>(
   try {
     await nodes.startAll(AbortSignal.any([signal, lost]), checkGuarded);
   } catch (error) {
+    // Prefer the most specific cause: a failed clock tracer, then traffic that could not be
+    // decrypted, then the backend's explanation.
     clocks?.lost?.throwIfAborted();
     if (spec.decrypts && !signal.aborted && !lost.aborted)
       await links.wire?.requireDecrypted(error);
@@ -84,7 +89,7 @@ export async function startCluster<Started extends Cluster>(
       await started.disposeAsync();
     },
   };
-  // Jobs have finished by now, so their links are left out.
+  // Jobs are nodes that run once during startup. They have finished, so their links are left out.
   const isUp = (host: HostId) => host === clientsHost || nodes.ids.includes(host);
   const all = links.all.filter(({ from, to }) => isUp(from) && isUp(to));
   return { ...(cluster as Started), ...common, lost, links: { ...links, all } };

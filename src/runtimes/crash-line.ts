@@ -1,5 +1,6 @@
 /**
- * Finds the message that says why a node exited under load. It becomes part of a fingerprint.
+ * Finds the message that says why a node exited under load. It becomes part of a fingerprint, the
+ * key by which equal failures are grouped.
  *
  * Unlike the output of a failed start (`error-line.ts`), this output may be full of handled errors.
  * Quoting one of them would give different crashes the same fingerprint, so only the last few
@@ -11,19 +12,26 @@ import { announcesCrash } from '../core/text/log-message.ts';
 import { stackTraceFilter } from '../core/text/stack-trace.ts';
 import { shortened } from '../core/text/visible-text.ts';
 
-/** Go prints the stack of every goroutine after the message. */
+/**
+ * How much output to search. It is large because Go prints the stack of every goroutine after the
+ * message.
+ */
 export const crashBytesMax = 2 ** 22;
 
 /** `outputs` are stderr and stdout since the node's start; `exit` is `exit code 1` or a signal. */
 export function crashLineIn(outputs: readonly string[], exit: string): string | undefined {
-  const all = outputs.map((text) => linesToQuote(stripVTControlCharacters(text).trimEnd()));
-  const messages = all.map(lastMessages);
+  const linesByStream = outputs.map((text) =>
+    linesToQuote(stripVTControlCharacters(text).trimEnd()),
+  );
+  const messages = linesByStream.map(lastMessages);
   const [stderr = []] = messages;
   const crash = messages.map(crashIn).find(Boolean);
   // The output of a process that was killed by a signal counts only if it reports the crash.
+  // Otherwise the candidates are tried from the most specific to the least: an uncaught error in
+  // Node.js, a final exception, a crash message, a recent error, and the last line of stderr.
   const line = exit.startsWith('SIG')
     ? crash
-    : (uncaughtInNode(all[0] ?? []) ??
+    : (uncaughtInNode(linesByStream[0] ?? []) ??
       exceptionIn(stderr) ??
       crash ??
       messages.map(errorIn).find(Boolean) ??
@@ -53,11 +61,17 @@ function lastMessages(lines: readonly string[]): string[] {
 const lineLengthMax = 10_000;
 const messagesMax = 20;
 
-/** Continuation lines, and what runtimes, npm and MySQL print whatever the cause is. */
+/**
+ * Lines to skip: indented continuations, and what runtimes, npm and MySQL print whatever the cause
+ * is.
+ */
 const epilogue =
   /^(\s|goroutine \d|runtime stack:|stack backtrace:|note: |exit status \d|Node\.js v\d|npm (err|warn))|\[ERROR\] Aborting$/i;
 
-/** Node.js prints the source line, a caret, what was thrown, and at the end its version. */
+/**
+ * Returns the uncaught error of a Node.js process. Node.js prints the source line, a caret, what
+ * was thrown, and at the end its version.
+ */
 function uncaughtInNode(lines: readonly string[]): string | undefined {
   if (!lines.slice(-messagesMax).some((line) => /^Node\.js v\d/.test(line))) return undefined;
   const caret = lines.findLastIndex((line) => /^\s*\^+\s*$/.test(line));
@@ -66,20 +80,31 @@ function uncaughtInNode(lines: readonly string[]): string | undefined {
   return thrown.slice(0, announcesCrash(thrown[0] ?? '') ? 2 : 1).join(' ');
 }
 
-/** Python and Java end with the exception or its innermost cause. */
+/**
+ * Returns the last message if it names an exception. Python and Java end with the exception or its
+ * innermost cause.
+ */
 const exceptionIn = (messages: readonly string[]): string | undefined =>
   messages.slice(-1).find((line) => /(Error|Exception)\b/.test(line));
 
 const crashIn = (messages: readonly string[]): string | undefined =>
   messages.findLast((line) => crashes.some((pattern) => pattern.test(line)));
 
-/** PostgreSQL's `FATAL:  ` with two spaces ends only one session. */
+/**
+ * Messages that report a crash. The first pattern matches panics, fatal errors and failed
+ * assertions, but not `non fatal`, an option such as `panic=1`, or PostgreSQL's `FATAL:` followed
+ * by two spaces, which ends only one session. The second matches the wording of specific runtimes
+ * and servers.
+ */
 const crashes: readonly RegExp[] = [
   /(?<![\w-]|\bnon )(panic|fatal(?!: {2}))(?![\w=-])|panicked at|assertion (.{1,200} )?failed/i,
   /^Uncaught |\bCRITICAL\b|^terminate called|crashed by signal|Guru Meditation|^[\d-]+ [\d:.]+ C \| /,
 ];
 
-/** The last line is quoted too, because the error before it may have been handled. */
+/**
+ * Returns the latest of the last three messages that mentions an error. The last message is
+ * appended to it, because the error may have been handled.
+ */
 function errorIn(messages: readonly string[]): string | undefined {
   const error = messages.slice(-3).findLast((line) => errorWords.test(line));
   return error === undefined || error === messages.at(-1) ? error : `${error} … ${messages.at(-1)}`;

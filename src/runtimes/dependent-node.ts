@@ -13,10 +13,13 @@ import type { RunningNode, Launch } from './running-node.ts';
 
 export const relaunchDelayMs = 500;
 
+/** Settings for relaunching a node that has crashed. */
 interface RelaunchPolicy {
   /** The process that has just exited. The first launch then comes after the delay. */
   readonly crashed: RunningNode | undefined;
+  /** The wait before each relaunch. */
   readonly delayMs: number;
+  /** Called when a relaunched process exits and will be launched again. */
   readonly onExit: (failed: RunningNode, exit: string) => void;
 }
 
@@ -31,23 +34,29 @@ export async function relaunching(
   policy?: RelaunchPolicy,
 ): Promise<RunningNode> {
   let current = policy?.crashed ?? (await launch());
+  // The latest relaunch. Changes of state wait for it, so that they act on the new process.
   let launching: Promise<unknown> = Promise.resolve();
   let desiredState: 'running' | 'paused' | 'dead' = 'running';
-  let isWaiting = false;
+  // True from an exit until the next launch has finished.
+  let isBetweenLaunches = false;
   const killed = Promise.withResolvers<void>();
   const isPaused = () => desiredState === 'paused';
+  // Relaunches the node after each early exit, and resolves with the exit that is final.
   const supervise = async (): Promise<string> => {
     for (;;) {
       const exit = await current.ended;
-      isWaiting = desiredState !== 'dead' && (current === policy?.crashed || isStartingUp(node));
-      if (!isWaiting) return exit;
+      isBetweenLaunches =
+        desiredState !== 'dead' && (current === policy?.crashed || isStartingUp(node));
+      if (!isBetweenLaunches) return exit;
       if (current !== policy?.crashed) policy?.onExit(current, exit);
       const delayMs = policy?.delayMs ?? relaunchDelayMs;
+      // Wait for the delay, and for as long as the node should be paused. A kill ends the wait.
       do await Promise.race([sleep(clock, delayMs * nsPerMs), killed.promise]);
       while (isPaused());
+      // A killed node is not launched again. The next iteration then returns its exit.
       launching = desiredState === 'dead' ? launching : launch().then((next) => (current = next));
       const isLaunched = await launching.then(Boolean, () => false);
-      isWaiting = false;
+      isBetweenLaunches = false;
       if (!isLaunched) return exit;
     }
   };
@@ -55,7 +64,7 @@ export async function relaunching(
     desiredState = state;
     if (state === 'dead') killed.resolve();
     await launching.catch(() => {});
-    if (!isWaiting || state === 'dead') await act();
+    if (!isBetweenLaunches || state === 'dead') await act();
   };
   const node: RunningNode = {
     get address() {
@@ -64,7 +73,8 @@ export async function relaunching(
     ended: supervise(),
     async state() {
       const state = await current.state();
-      return state === 'dead' && (isWaiting || isStartingUp(node)) ? desiredState : state;
+      // A process that is about to be relaunched does not count as dead.
+      return state === 'dead' && (isBetweenLaunches || isStartingUp(node)) ? desiredState : state;
     },
     kill: () => change('dead', () => current.kill()),
     signal: (name) => current.signal(name),
@@ -72,7 +82,7 @@ export async function relaunching(
     pause: () => change('paused', () => current.pause()),
     resume: () => change('running', () => current.resume()),
     async checkHealth() {
-      if (policy && isWaiting) throw new Error('it has exited');
+      if (policy && isBetweenLaunches) throw new Error('it has exited');
       return current.checkHealth?.();
     },
     ...(current.output && { output: () => current.output!() }),

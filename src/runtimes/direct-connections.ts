@@ -1,5 +1,5 @@
 /**
- * Finds connections between nodes that bypass their links.
+ * Finds connections between nodes that bypass their links, the proxies that inject network faults.
  *
  * A server that advertises its address instead of its name is reached there without any proxy. Link
  * faults do not affect such a connection, so a partition would appear active but change nothing.

@@ -109,7 +109,10 @@ export function errorLineIn(rawOutputs: readonly string[]): string | undefined {
   return undefined;
 }
 
-/** The first of consecutive logged errors, if the line is one of them. */
+/**
+ * If the line at `index` is in a series of MySQL errors, returns the index of the first, which is
+ * the cause. Otherwise returns `index`.
+ */
 function firstOfErrors(lines: readonly string[], index: number): number {
   let first = index;
   for (let i = index; i >= 0 && (loggedError.test(lines[i]!) || /^\s/.test(lines[i]!)); i--)
@@ -120,8 +123,10 @@ function firstOfErrors(lines: readonly string[], index: number): number {
 /** The line, the less indented lines above it that it belongs to, and the rest of its message. */
 function messageAt(lines: readonly string[], index: number): string[] {
   let from = index;
+  // An indented line continues the one above it, so go up to where the message starts.
   while (/^\s/.test(lines[from]!) && !noise.test((lines[from - 1] ?? '').trim())) from -= 1;
   const following = lines.slice(index + 1).map((line) => line.trim());
+  // The message ends before the next noise or the start of another message.
   const end = following.findIndex(
     (line) =>
       !partOfMessage.test(line) &&

@@ -22,7 +22,7 @@ import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import { relaunchDelayMs } from './dependent-node.ts';
 
 const success = 'exit code 0';
-/** A longer delay would use up the recovery bound. */
+/** Caps the restart delay. A longer one would use up the time that the cluster has to recover. */
 const delayMsMax = 5000;
 const firstStartRetriesMax = 2;
 
@@ -35,6 +35,10 @@ export interface EarlyExit {
 export class Exits {
   /** The nodes that are not known to be jobs. */
   services: readonly NodeId[];
+  /**
+   * Whether crashed nodes are restarted. False for dsp's own demo programs (`usesEnv`), and for
+   * plans of older versions, which must replay unchanged.
+   */
   readonly isSupervised: boolean;
   readonly #spec: ClusterSpec;
   readonly #clock: Clock;
@@ -43,8 +47,10 @@ export class Exits {
   readonly #restartCounts = new Map<NodeId, number>();
   /** Nodes that have not been ready since their exit. */
   readonly #down = new Set<NodeId>();
+  /** The nodes whose first start is in progress. */
   readonly #starting = new Map<NodeId, 'first-attempt' | 'retry'>();
   readonly #lastExits = new Map<NodeId, string>();
+  /** Until this time, a successful exit of a possible job counts as its normal end. */
   #startupEndNs = Infinity;
 
   constructor(spec: ClusterSpec, clock: Clock) {
@@ -107,7 +113,9 @@ export class Exits {
       this.#record(node, status, error, 'restarted');
       return true;
     }
-    // A node without ports counts as ready after one second, so a migration may finish later.
+    // A possible job without ports has finished if it exits during startup, and is only a suspected
+    // job later. Startup includes a grace period, because such a node counts as ready after one
+    // second, when a migration may still be running.
     const isEarly = this.#starting.size > 0 || this.#clock.now() < this.#startupEndNs;
     if (!this.#mayBeJob(node, status) || roleAt(this.#spec, node).ports)
       this.#record(node, status, error);
@@ -133,6 +141,9 @@ export class Exits {
     );
   }
 
+  /**
+   * Returns the controls for restarting crashed nodes, or undefined if nodes are not supervised.
+   */
   supervision(stateOf: Nodes['state'], restart: Nodes['restart']): Supervision | undefined {
     if (!this.isSupervised) return undefined;
     const restartIfDead = async (node: NodeId): Promise<void> => {
@@ -149,6 +160,7 @@ export class Exits {
     };
   }
 
+  /** Updates the node's state and reports the exit. Without an `outcome`, it is a crash. */
   #record(node: NodeId, status: string, error: string | undefined, outcome?: ExitOutcome): void {
     if (outcome === 'finished') {
       this.services = this.services.filter((each) => each !== node);

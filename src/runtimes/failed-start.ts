@@ -24,7 +24,8 @@ export function diedAtStart(
 ): DspError {
   const quoted = errorLine === undefined ? '' : `, after logging "${errorLine}"`;
   const isAddress = errorLine !== undefined && isAddressProblem(errorLine);
-  // Some frameworks pass a listen error to the program's callback, which mistakes it for success.
+  // Exit code 0 gets the same advice as a listen error: some frameworks pass that error to the
+  // program's callback, which mistakes it for success.
   const advice =
     isAddress || status === 'exit code 0' ? withManualLink(listenHint) : lineHint(start, errorLine);
   return failed(start, 'exited', `exited during startup: ${status}${quoted}`, advice);
@@ -50,6 +51,7 @@ export const jobTimedOut = ({ node, folder }: FailedStart, timeoutMs: number): D
 const unknownHost =
   /\bENOTFOUND|EAI_AGAIN|could not translate host name|name or service not known|failure in name resolution|no such host|UnknownHostException|unknown (mysql )?server host/i;
 
+/** Whether the line reports an unknown host name, or has one of dsp's placeholder addresses. */
 export const isUnknownHost = (line: string): boolean =>
   unknownHost.test(line) || hasPlaceholder(line);
 
@@ -64,6 +66,7 @@ function lineHint(start: FailedStart, errorLine = ''): string | undefined {
 }
 
 function namesHint({ system }: FailedStart): string {
+  // Only a system that declares roles has `plannedRoles`.
   if (system.plannedRoles === undefined)
     return 'no node has this host name: give the system roles, one of them with this name';
   const names = Object.entries(system.roles).flatMap(([name, { ports, aliases = [] }]) =>
@@ -91,6 +94,7 @@ export function didNotAnswer(start: FailedStart, timeoutMs: number, reason: unkn
   );
 }
 
+/** Chooses the advice for a node that did not respond, by the text of the error. */
 function silenceHint(cause: string): string {
   if (!cause.endsWith('did not respond to the probe'))
     return /refused|closed/i.test(cause) ? listenHint : statusHint;
@@ -108,7 +112,8 @@ const statusHint = 'check `ready`, `status` and `clientProbe` in the system defi
 const withManualLink = (advice: string): string => `${advice} (docs/guides/your-own-system.md)`;
 
 /**
- * Only servers need the advice: dsp's own programs listen at the address in their configuration.
+ * Builds the error. The advice is left out for dsp's own demo programs (`usesEnv`), which always
+ * listen at the address in their configuration.
  */
 function failed(
   { node, system, folder }: FailedStart,

@@ -1,4 +1,7 @@
-/** Requests the status of nodes. These requests go directly to a node, bypassing the links. */
+/**
+ * Requests the status of nodes. These requests go directly to a node, so network faults, which are
+ * injected on the links between hosts, do not affect them.
+ */
 import type { NodeId } from '../core/model/ids.ts';
 import { roleAt } from '../core/model/roles.ts';
 import type { HealthRequest, Role } from '../core/seams/role.ts';
@@ -61,10 +64,15 @@ export function nodeHealth(
   onStatus: (node: NodeId, instance: RunningNode) => void,
 ): NodeHealth {
   const errors = new Map<NodeId, unknown>();
+  // The processes that have returned a status at least once.
   const healthy = new WeakSet<RunningNode>();
+  // The leader of the highest generation that any node has reported.
   let lastLeader: Pick<NodeStatus, 'leader' | 'generation'> | undefined;
 
-  /** Runs the node's own health check until it has passed once. Workers have no other check. */
+  /**
+   * Throws unless the process is running. Also runs the node's own health check until a status has
+   * succeeded once. Workers, the nodes without ports, have no other check.
+   */
   const check = async (instance: RunningNode): Promise<void> => {
     if (!healthy.has(instance)) await instance.checkHealth?.();
     if ((await instance.state()) !== 'running') throw new Error('it is not running');

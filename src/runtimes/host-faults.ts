@@ -1,7 +1,8 @@
 /**
- * Injects clock and disk faults into dsp's own node programs on this host. Implements `Clocks` and
- * `Disks` by writing files that each node's Env reads. The host's own clock and disk are not
- * affected.
+ * Injects clock and disk faults into dsp's own demo programs on this host. Implements `Clocks` and
+ * `Disks` by writing files that each node's Env, its layer for clock and disk access, reads. The
+ * node reports its hits, the operations that a fault affected, in another file. The host's own
+ * clock and disk are not affected.
  */
 import { writeFileSync } from 'node:fs';
 import {
@@ -57,6 +58,8 @@ export function injectHostFaults(
         };
       },
     },
+    // `whileDead` runs an action while the node is down. `mayExit` marks an exit of the node as
+    // expected.
     disks: ({ whileDead, mayExit }) => ({
       losePower: (node) => whileDead(node, async () => host(node).disk.losePower(random)),
       damage: (node) => whileDead(node, async () => host(node).disk.flipAnyBit(random)),
@@ -101,10 +104,13 @@ class NodeHost {
   syncMs = 0;
   errors: DiskErrors | null = null;
   isFull = false;
-  #changes = 0;
+  /**
+   * Counts the changes of `errors`, so that the node can tell a new injection from the last one.
+   */
+  #errorsVersion = 0;
   readonly #paths: ReturnType<typeof hostFolders>;
   /** The hit counts at the time each fault was last injected. */
-  readonly #earlier = { error: 0, full: 0, slow: 0 };
+  readonly #hitsAtInjection = { error: 0, full: 0, slow: 0 };
 
   constructor(folder: string, epochMs: number) {
     this.clock = new NodeClock(correctClock(epochMs), trueNowMs);
@@ -122,13 +128,13 @@ class NodeHost {
   /** The hits that the node has reported since each fault was last injected. */
   hits(): DiskHits {
     const { error, full, slow } = readHits(this.#paths.hits);
-    const earlier = this.#earlier;
+    const earlier = this.#hitsAtInjection;
     return { error: error - earlier.error, full: full - earlier.full, slow: slow - earlier.slow };
   }
 
   /** Like `change`, for a new fault of the disk. */
   inject(fault: keyof DiskHits, apply: (host: NodeHost) => unknown): void {
-    this.#earlier[fault] = readHits(this.#paths.hits)[fault];
+    this.#hitsAtInjection[fault] = readHits(this.#paths.hits)[fault];
     this.change(apply);
   }
 
@@ -136,12 +142,12 @@ class NodeHost {
   change(apply: (host: NodeHost) => unknown): void {
     const { errors } = this;
     apply(this);
-    if (this.errors !== errors) this.#changes += 1;
+    if (this.errors !== errors) this.#errorsVersion += 1;
     writeFaults(this.#paths.faults, {
       clock: this.clock.state,
       syncMs: this.syncMs,
       isFull: this.isFull,
-      errors: this.errors && { ...this.errors, number: this.#changes },
+      errors: this.errors && { ...this.errors, number: this.#errorsVersion },
     });
   }
 }

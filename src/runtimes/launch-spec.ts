@@ -40,6 +40,7 @@ export function launchSpec(
   const { topology, seed, options } = spec;
   const role = roleAt(spec, id);
   const { name, nodes: members } = roleOf(topology, id)!;
+  // The node itself, and the nodes to which it has a link.
   const reached = [id, ...receiversOf(topology, id)];
   const node: RoleNode = {
     id,
@@ -58,11 +59,13 @@ export function launchSpec(
     environment: program.environment?.(node) ?? {},
     container,
   };
+  // Register any secrets in the environment and the command, so that they are masked in output.
   redactor().addVariables(launched.environment, 'project');
   redactor().learn([launched.command, container.command].flat().join(' '));
   return launched;
 }
 
+/** The program that the role runs after an upgrade: its `next` settings over its current ones. */
 const nextOf = (role: Role): Program => ({
   ...role,
   ...role.next,

@@ -24,7 +24,10 @@ export function watchNodeStorage(
   const { storage } = spec;
   if (!storage || !foldersOf) return { launch, onReady() {}, [Symbol.dispose]() {} };
   const watched = new Map<NodeId, readonly Disposable[]>();
-  /** A launch replaces the temporary folder, and a late response must not watch the old one. */
+  /**
+   * The nodes that are being launched. A launch replaces the temporary folder, so a late status
+   * response must not start a watch on the old one.
+   */
   const launching = new Set<NodeId>();
   let isClosed = false;
   const watch = (node: NodeId): void => {
@@ -44,6 +47,8 @@ export function watchNodeStorage(
       release(node);
       launching.add(node);
       const started = await launch(node).finally(() => launching.delete(node));
+      // dsp's demo programs (`usesEnv`) and ready-made servers are watched at once. A user's
+      // program is watched once it is ready or has ended.
       if (usesEnv(spec.system) || roleAt(spec, node).readyMade) watch(node);
       else void started.ended.then(() => watch(node));
       return started;

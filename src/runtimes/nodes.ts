@@ -4,7 +4,9 @@
  *
  * A node is ready when it responds to the controller's status request. Unexpected exits are
  * reported to `Exits`. Operations on one node are serialised: a kill during a start kills the
- * started process, and a second restart waits for the first, as when two nemeses heal at once.
+ * started process, and a second restart waits for the first, as when two nemeses (fault injectors)
+ * heal at once. A job is a node that is meant to finish, such as a migration; the others are
+ * services.
  */
 import { join } from 'node:path';
 import { harnessError } from '../core/errors.ts';
@@ -38,7 +40,10 @@ import { terminate } from './terminate.ts';
 export type NodeDisks = Pick<DiskInjector, 'emptyDisk'> & Partial<DiskInjector>;
 
 export interface LaunchedNodes extends Nodes, AsyncDisposable {
-  /** `checkGuarded` is called for the nodes of `ClusterSpec.guard`. */
+  /**
+   * Starts all nodes in the order of their dependencies. `checkGuarded` is called for each database
+   * in `ClusterSpec.guard`, to check that it is the run's own.
+   */
   startAll(signal: AbortSignal, checkGuarded?: (node: NodeId) => Promise<void>): Promise<void>;
   /** From now on, an exit of the node's current or starting process is not reported as a crash. */
   mayExit(node: NodeId): void;
@@ -49,8 +54,9 @@ export interface LaunchedNodes extends Nodes, AsyncDisposable {
 type WhileDead = <T>(node: NodeId, act: () => Promise<T>) => Promise<T>;
 
 /**
- * The date after which files in a data folder count as the node's data. Files that a server writes
- * during startup do not: they may be a pid file or configuration, while its data is elsewhere.
+ * The date after which files in a data folder count as the node's data. For dsp's demo programs
+ * (`usesEnv`), all files count. Files that a server writes during startup do not: they may be a pid
+ * file or configuration, while its data is elsewhere.
  */
 export const dataSince = ({ system }: ClusterSpec, readyAt: Date): Date =>
   usesEnv(system) ? new Date(0) : readyAt;
@@ -66,11 +72,15 @@ export function launchedNodes(
   { hasFaultyDisk = () => false, emptyDisk, onRestarted }: NodeDisks,
   onReady: (node: NodeId) => void = () => {},
 ): LaunchedNodes {
+  /** The latest process of each node, which may have ended. */
   const running = new Map<NodeId, RunningNode>();
   const outputAtStart = new Map<NodeId, OutputSizes>();
   const readyAt = new Map<NodeId, Date>();
   let closed = false;
-  /** Restarted nodes that are not ready yet. A pause ends `restarting`, but not `startingUp`. */
+  /**
+   * Restarted processes that are not ready yet. One leaves `restarting` when `restart` stops
+   * waiting for it, as after a pause, but stays in `startingUp` until it is ready.
+   */
   const restarting = new Set<RunningNode>();
   const startingUp = new WeakSet<RunningNode>();
   const killed = new WeakSet<RunningNode>();
@@ -129,6 +139,8 @@ export function launchedNodes(
   const restart = async (node: NodeId, crashed?: RunningNode): Promise<void> => {
     const { clock } = checks;
     const { dependsOn = [], readyMade } = roleAt(spec, node);
+    // A node that exits while it starts is launched again if it depends on other roles, or if it
+    // has a restart policy. For a ready-made server, the policy applies only after a crash.
     const relaunchesOnExit =
       dependsOn.length > 0 ||
       (exits.policyOf(node) !== undefined && (!readyMade || crashed !== undefined));
@@ -142,6 +154,7 @@ export function launchedNodes(
     const started = await withLock(node, async () => {
       const current = running.get(node);
       if (crashed && (closed || killed.has(crashed))) return undefined;
+      // If a restart is already in progress, wait for that process.
       if (current !== undefined && current !== crashed && restarting.has(current)) return current;
       const fresh = await start(node, relaunchesOnExit ? launchUntilReady : launchOnce);
       restarting.add(fresh);
@@ -156,12 +169,13 @@ export function launchedNodes(
       isStartingUp(started) &&
       !expectedExits.has(started) &&
       (await health.status(node)) === undefined;
-    // A nemesis cannot wait as long as a slow start takes.
+    // A nemesis cannot wait as long as a slow start takes. So for a node that may be late, wait
+    // only briefly, and keep polling in the background.
     const isSlow = spec.awaitsSlowStarts && times!.firstStartMs(node) > spec.readyTimeoutMs / 2;
     const mayBeLate = relaunchesOnExit || isSlow === true;
     const waiting = mayBeLate
       ? untilReadyOrLater(isWaiting, clock)
-      : ready(startupOf(node, started), health.status);
+      : waitUntilReady(startupOf(node, started), health.status);
     await waiting.finally(() => {
       restarting.delete(started);
       // After a pause or a timeout, nothing else would notice that the node has become ready.
@@ -188,7 +202,11 @@ export function launchedNodes(
     };
   };
 
-  const ready = async (startup: Startup, probe: Question, signal?: AbortSignal): Promise<void> => {
+  const waitUntilReady = async (
+    startup: Startup,
+    probe: Question,
+    signal?: AbortSignal,
+  ): Promise<void> => {
     if (!(await untilReady(startup, probe, signal))) return;
     readyAt.set(startup.node, hostDate());
     onReady(startup.node);
@@ -236,22 +254,27 @@ export function launchedNodes(
         const started = await withLock(node, () => start(node));
         const startup = allowingSlowStart(startupOf(node, started), spec, running);
         if (isJob) return untilFinished(startup, signal);
-        const starting = ready(startup, health.firstRequest, signal);
+        const starting = waitUntilReady(startup, health.firstRequest, signal);
         times?.measureFirst(node, starting);
         return starting;
       };
       if (!exits.isSupervised) return startInOrder(spec, startOnce, checkGuarded);
+      // One attempt at a first start. It returns the exit if the node has ended too early, so that
+      // `firstStart` can apply the restart policy.
       const startSupervised = (node: NodeId, isJob: boolean): Promise<void> =>
         exits.firstStart(node, async () => {
           const earlier = running.get(node);
           const failure = await startOnce(node, isJob).catch((error: unknown) => ({ error }));
           const started = running.get(node);
+          // The exit status of the new process. Undefined if none was launched, or if it still
+          // runs.
           const status = started === earlier ? undefined : await exitStatusOf(started!);
           if (failure && (status === undefined || closed)) throw failure.error;
           if (status === undefined || (isJob && !failure)) return undefined;
           if (!isJob && exits.isPeriodic(node, status))
             return void exits.tryRestart(node, restart(node, started));
-          // A node can exit while its first response is on the way.
+          // There may be no `failure`, because a node can exit while its first response is on the
+          // way.
           return {
             how: status,
             error: failure?.error ?? diedAtStart(startupOf(node, started!), status, undefined),

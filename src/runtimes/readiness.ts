@@ -1,4 +1,7 @@
-/** Waits until a launched node is ready, or until a job has finished. */
+/**
+ * Waits until a launched node is ready, or until a job (a node that is meant to exit, such as a
+ * migration) has finished.
+ */
 import type { NodeId } from '../core/model/ids.ts';
 import { roleAt, usesEnv } from '../core/model/roles.ts';
 import { roleOf, serviceNodes } from '../core/model/topology.ts';
@@ -15,6 +18,7 @@ import {
 import type { RunningNode } from './running-node.ts';
 import { type Activity, StartDeadline } from './start-activity.ts';
 
+/** How often `untilReadyOrLater` polls, and how long its caller waits. */
 const dependentPollMs = 100;
 const dependentWaitMs = 2000;
 
@@ -40,7 +44,7 @@ export function allowingSlowStart(
   const { node, started } = startup;
   if (!spec.awaitsSlowStarts || roleAt(spec, node).external) return startup;
   const { dependsOn = [], startPeriodSeconds = 0 } = roleAt(spec, node);
-  const needed = serviceNodes(spec.topology).filter((id) =>
+  const dependencies = serviceNodes(spec.topology).filter((id) =>
     dependsOn.includes(roleOf(spec.topology, id)!.name),
   );
   const cpuOf = async (id: NodeId) =>
@@ -51,9 +55,9 @@ export function allowingSlowStart(
   const activity: Activity = {
     output: startup.output,
     cpuSeconds: async () =>
-      (await Promise.all([node, ...needed].map(cpuOf))).reduce((a, b) => a + b),
+      (await Promise.all([node, ...dependencies].map(cpuOf))).reduce((a, b) => a + b),
     onProgress(seconds) {
-      // A wait in virtual time needs no progress line.
+      // Simulated nodes have no `cpuSeconds`, and a wait in virtual time needs no progress line.
       if (started.cpuSeconds)
         spec.warn?.(`still waiting for ${node} after ${seconds} s; its logs are in nodes/${node}`);
     },
@@ -77,7 +81,8 @@ export async function untilReady(
   const deadline = new StartDeadline(clock, timeoutMs, startup.activity);
   let exitStatus: string | undefined;
   const end = started.ended.then((status) => void (exitStatus = status));
-  // A user's status code may wait forever for a server that has ended.
+  // A user's status code may wait forever for a server that has ended, so it races the exit. dsp's
+  // own demo programs (`usesEnv`) do not need that.
   const request = usesEnv(system) ? probe : () => Promise.race([probe(node), end]);
   while ((await request(node)) === undefined) {
     signal?.throwIfAborted();

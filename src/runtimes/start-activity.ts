@@ -17,7 +17,9 @@ const pollMs = 20;
 /** Most starts finish within this time, so activity is only sampled after it. */
 const quickStartMs = 5000;
 const sampleMs = 500;
+/** The share of one CPU from which a node counts as busy. */
 const busyShareMin = 0.05;
+/** The interval between progress reports. */
 const progressMs = 15_000;
 
 /** The deadline of one start. Each sign of `activity` extends it by the default timeout. */
@@ -26,8 +28,10 @@ export class StartDeadline {
   readonly #beganNs: number;
   readonly #limitMsMax: number;
   readonly #activity: Activity | undefined;
+  /** The log lines seen so far, without times and ids. */
   readonly #messages = new Set<string>();
   #reportedMs = 0;
+  /** The deadline, in milliseconds after the start. */
   limitMs: number;
 
   constructor(clock: Clock, timeoutMs: number, activity?: Activity) {
@@ -49,7 +53,10 @@ export class StartDeadline {
       : this.#sample(this.#activity, signal);
   }
 
-  /** CPU time counts only between checks, because responding to them is not progress. */
+  /**
+   * Waits for one sample, and extends the deadline if the node was active. CPU time counts only
+   * during this wait, because responding to readiness checks is not progress.
+   */
   async #sample(activity: Activity, signal?: AbortSignal): Promise<void> {
     if (this.#elapsedMs() >= this.#reportedMs + progressMs) {
       this.#reportedMs += progressMs;
@@ -63,13 +70,18 @@ export class StartDeadline {
     this.limitMs = Math.min(this.#limitMsMax, Math.max(this.limitMs, extendedMs));
   }
 
+  /**
+   * Whether the output has a line that no earlier call has seen. The first call only records the
+   * lines.
+   */
   #hasNewMessage(outputs: readonly string[]): boolean {
-    const known = this.#messages.size;
+    const countBefore = this.#messages.size;
     // The first line may be cut off.
     for (const output of outputs)
       for (const line of output.split('\n').slice(1)) this.#messages.add(messagePattern(line));
+    // Keeps the set non-empty, so that a count of 0 identifies the first call.
     this.#messages.add('');
-    return known > 0 && this.#messages.size > known;
+    return countBefore > 0 && this.#messages.size > countBefore;
   }
 
   #elapsedMs(): number {

@@ -1,6 +1,9 @@
 /**
  * Prepares the roles of a cluster and starts them for the first time, each role once its
  * dependencies are ready or finished.
+ *
+ * A run may have guarded roles: databases that must pass a check that they are the run's own. The
+ * other roles wait for that check, except those of `startedWithGuarded`.
  */
 import { DspError, environmentError, messageOf } from '../core/errors.ts';
 import type { NodeId } from '../core/model/ids.ts';
@@ -55,6 +58,8 @@ export async function prepareRoles(
   spec: ClusterSpec,
   context: Omit<PrepareContext, 'role'>,
 ): Promise<void> {
+  // Whether Compose services get the folders, shell and settings of their images. Simulations
+  // recorded by older versions do not, so that they replay unchanged.
   const followsImages = context.runtime !== 'sim' || rulesOf(spec).followsImages;
   const common = { ...context, followsImages, confine: confineInitFiles(spec) };
   for (const [name, role] of Object.entries(spec.system.roles)) {

@@ -6,6 +6,10 @@ import type { ClusterSpec, Restart } from '../core/seams/runtime.ts';
 import { type Clock, nsPerMs } from '../core/time.ts';
 import type { RunningNode } from './running-node.ts';
 
+/**
+ * Undefined for dsp's own demo programs (`usesEnv`), and for plans of older versions, which must
+ * replay unchanged.
+ */
 export const startupTimesOf = (spec: ClusterSpec, clock: Clock): StartupTimes | undefined =>
   rulesOf(spec).awaitsRestarts && !usesEnv(spec.system) ? new StartupTimes(clock) : undefined;
 
@@ -18,7 +22,7 @@ class StartupTimes {
     this.#clock = clock;
   }
 
-  /** The caller handles a failed start. */
+  /** Records how long `ready` takes. A rejection is ignored, because the caller handles it. */
   measureFirst(node: NodeId, ready: Promise<void>): void {
     const launchedNs = this.#clock.now();
     ready.then(
@@ -39,6 +43,7 @@ class StartupTimes {
 
   ready(started: RunningNode): void {
     const restart = this.#restarts.get(started);
+    // The spread comes last, so an earlier `readyNs` is kept.
     if (restart) this.#restarts.set(started, { readyNs: this.#clock.now(), ...restart });
   }
 

@@ -25,6 +25,9 @@ export async function terminate(
 ): Promise<Termination> {
   const graceSeconds = Math.min(context.graceSeconds ?? stopGraceSeconds, graceSecondsMax);
   const atNs = context.clock.now();
+  // In the role's image, a shell would get the signal instead of the program. Outside containers
+  // that is imitated: a shell that ignores the signal means that none is sent, and one that dies
+  // ends the container, which means SIGKILL.
   if (service?.shell && context.followsImages && !node.isContainer && stopSignal !== 'SIGKILL') {
     if (service.shell === 'dies') await node.signal('SIGKILL');
     const ended = untilEnded(node, graceSeconds, context).then((end) => ({
@@ -37,6 +40,10 @@ export async function terminate(
   return { signal, atNs, graceSeconds, ended: untilEnded(node, graceSeconds, context) };
 }
 
+/**
+ * Waits for the node's exit or the end of the grace period, kills what is left, and reports what
+ * ended the node.
+ */
 async function untilEnded(
   node: RunningNode,
   graceSeconds: number,

@@ -1,11 +1,13 @@
 /**
- * Collects the assertion reports and failpoint firings of a cluster's nodes, in any runtime.
- * Reports are buffered until a listener is registered.
+ * Collects the assertion reports and failpoint firings of a cluster's nodes, in any runtime. A
+ * failpoint is a named point in a node's code at which dsp can inject a fault, and a firing records
+ * that it did. Reports are buffered until a listener is registered.
  */
 import type { AssertionReport, Firing } from '../../core/model/assertions.ts';
 import type { Assertions } from '../../core/seams/assertions.ts';
 import { readLine } from './read-line.ts';
 
+/** Firings beyond this number are counted, but not listed. */
 const firingsListedMax = 1000;
 
 export class Collector {
@@ -23,6 +25,7 @@ export class Collector {
     return this.#fired.count;
   }
 
+  /** Handles one line of a node's assertion output. */
   line(text: string, node: string): void {
     const line = readLine(text, node);
     if (line === 'other') return;
@@ -41,6 +44,7 @@ export class Collector {
     for (const report of this.#buffered.splice(0)) listener(report);
   };
 
+  /** Returns the firings since the last call, and resets them. */
   takeFirings(): ReturnType<Assertions['deactivate']> {
     const fired = this.#fired;
     this.#fired = { count: 0, listed: [] };

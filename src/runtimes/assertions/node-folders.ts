@@ -9,11 +9,13 @@ import type { NodeId } from '../../core/model/ids.ts';
 import type { ActiveFailpoints } from '../../core/seams/assertions.ts';
 import { NodeOutput } from './node-output.ts';
 
+/** The file from which a node reads which failpoints (fault hooks in its code) are active. */
 export const controlName = 'failpoints.json';
 
 export class NodeFolders implements Disposable {
   readonly #folderOf: (node: NodeId) => string;
   readonly #onLine: (line: string, node: NodeId) => void;
+  /** The reader for the latest start of each node. */
   readonly #outputs = new Map<NodeId, NodeOutput>();
 
   constructor(folderOf: (node: NodeId) => string, onLine: (line: string, node: NodeId) => void) {
@@ -23,10 +25,13 @@ export class NodeFolders implements Disposable {
 
   /** Must be called before each start of the node, while it is down. Returns the node's folder. */
   beforeStart(node: NodeId): string {
-    const start = (this.#outputs.get(node)?.start ?? 0) + 1;
+    const startNumber = (this.#outputs.get(node)?.start ?? 0) + 1;
     this.#finish(node);
-    const folder = this.#open(node);
-    this.#outputs.set(node, new NodeOutput(folder, start, (line) => this.#onLine(line, node)));
+    const folder = this.#createFolder(node);
+    this.#outputs.set(
+      node,
+      new NodeOutput(folder, startNumber, (line) => this.#onLine(line, node)),
+    );
     return folder;
   }
 
@@ -37,7 +42,7 @@ export class NodeFolders implements Disposable {
 
   activate(nodes: readonly NodeId[], fault: ActiveFailpoints): void {
     for (const node of nodes) {
-      const path = join(this.#open(node), controlName);
+      const path = join(this.#createFolder(node), controlName);
       rmSync(path, { force: true });
       writeFileSync(path, JSON.stringify({ ...fault, node }), { flag: 'wx', mode: 0o644 });
     }
@@ -68,7 +73,7 @@ export class NodeFolders implements Disposable {
    * Creates the folder, world-writable because a node may run as any user, and sticky so that other
    * users cannot replace dsp's files.
    */
-  #open(node: NodeId): string {
+  #createFolder(node: NodeId): string {
     mkdirSync(this.#folderOf(node), { recursive: true });
     chmodSync(this.#folderOf(node), 0o1777);
     return this.#folderOf(node);

@@ -19,10 +19,12 @@ export const outputName = 'current.jsonl';
 const filesMax = 100;
 
 export class NodeOutput {
+  /** Which start of the node this is, from 1. */
   readonly start: number;
   readonly #folder: string;
   readonly #path: string;
   readonly #onLine: (line: string) => void;
+  /** Files that already have their final name. Their processes may still write to them. */
   readonly #rotated: OutputFile[] = [];
   #current: OutputFile;
   #watcher: FSWatcher | undefined;
@@ -60,7 +62,11 @@ export class NodeOutput {
     }
   }
 
-  /** Processes that start at the same moment still share a file, so its lines are read at once. */
+  /**
+   * Rotates the file if needed, and schedules an immediate read once any rotation has happened.
+   * Processes that start at the same moment still share a file, so its lines must be read before
+   * they are overwritten.
+   */
   #onChange(): void {
     this.#rotateIfTruncated();
     if (this.#rotated.length === 0) return;
@@ -71,7 +77,9 @@ export class NodeOutput {
   }
 
   /**
-   * The path must exist at every moment, or a process could create a file that dsp does not read.
+   * Rotates the current file if an older SDK has truncated it. This uses a hard link and a rename,
+   * because the path must exist at every moment: otherwise a process could create a file that dsp
+   * does not read.
    */
   #rotateIfTruncated(): void {
     if (this.#rotated.length >= filesMax || !this.#current.wasTruncated()) return;

@@ -25,8 +25,11 @@ const overwritten = 'the file was overwritten';
 export class OutputFile {
   readonly #file: number;
   readonly #onLine: (line: string) => void;
+  /** How many bytes of the file have been read. */
   #offset = 0;
+  /** A copy of the first bytes that were read. */
   #head = Buffer.alloc(0);
+  /** The chunks of a line whose end has not been read yet. */
   #pending: Buffer[] = [];
   #pendingBytes = 0;
 
@@ -56,6 +59,8 @@ export class OutputFile {
     const { size, nlink } = fstatSync(this.#file);
     // Writes to a new file at the same path would go unseen, so a removal counts as damage.
     if (nlink === 0) this.#onLine('the file was removed');
+    // The file was overwritten if it has shrunk, or has lost both its marker and the bytes that
+    // were read. Reading then starts over.
     if (size < this.#offset || (this.wasTruncated() && !this.#startsWith(this.#head))) {
       this.#onLine(overwritten);
       this.#offset = 0;
@@ -77,6 +82,7 @@ export class OutputFile {
     }
   }
 
+  /** Emits the lines that end in this chunk, and keeps the remainder in `#pending`. */
   #split(chunk: Buffer): void {
     let start = 0;
     for (let end; (end = chunk.indexOf('\n', start)) >= 0; start = end + 1) {
@@ -91,8 +97,9 @@ export class OutputFile {
   }
 
   /**
-   * Returns whether anything was written. A node that was killed in the middle of a line has left a
-   * part of it, which matters only if it may have been a violation.
+   * Reads the remaining lines, closes the file, and returns whether anything was written. A node
+   * that was killed while writing leaves a partial line. That line is emitted, and so counts as
+   * damage, only if it may have been a failed assertion.
    */
   close(): boolean {
     this.read();

@@ -38,13 +38,15 @@ export function readLine(text: string, node: string): Line {
 function parseAssertion(raw: Readonly<Record<string, unknown>>, node: string): Line {
   const { message, hit, must_hit: mustHit, condition, details, location, dsp_misuse: misuse } = raw;
   const kind = kindOf(raw['assert_type'], mustHit);
+  // A line with `hit: false` only declares the assertion. An evaluated one needs its condition.
   const isComplete = hit === false || (hit === true && typeof condition === 'boolean');
   if (kind === undefined || typeof message !== 'string' || !isComplete) return 'damaged';
   if (message === cgoMessage) return 'other';
   const json = JSON.stringify(details ?? {});
   const { position, isDspSource } = sourceLocationOf(fields(location));
-  // The goals of a demo system get no location, so that a valid run still replays after the source
-  // lines have moved, or from the installed package.
+  // A goal is an assertion that must be reached (`must_hit`). The goals of dsp's own demo systems
+  // get no location, so that a valid run still replays after the source lines have moved, or from
+  // the installed package.
   const isDemoGoal = isDspSource && mustHit === true;
   const report: AssertionReport = {
     kind,
@@ -84,7 +86,9 @@ function pathOf(file: string): string {
 /** Makes the path relative, because a run's history must not depend on where the project is. */
 function shortPath(path: string): string {
   if (!isAbsolute(path)) return path;
-  const [, top] = path.split('/');
+  const [, topFolder] = path.split('/');
   // A path in a container has nothing in common with the working folder.
-  return pathInDsp(path) ?? (process.cwd().startsWith(`/${top}`) ? relative('.', path) : path);
+  return (
+    pathInDsp(path) ?? (process.cwd().startsWith(`/${topFolder}`) ? relative('.', path) : path)
+  );
 }

@@ -35,7 +35,9 @@ export function withAssertions(
   env: Environment,
   inherited: NodeJS.ProcessEnv = {},
 ): Environment {
+  // Plans recorded before assertions existed get no variables, so that they replay unchanged.
   if (!rulesOf(spec).assertions) return env;
+  // With coverage, Node.js preloads the recorder, a script that writes V8's counters to `folder`.
   const flags = env['NODE_OPTIONS'] ?? inherited['NODE_OPTIONS'] ?? '';
   const preload = `--require ${JSON.stringify(join(folder, recorderName))}`;
   return {
@@ -61,7 +63,10 @@ export class AssertionFiles implements Assertions, Disposable {
   readonly listen = this.#collector.listen;
   #activeSinceNs = 0;
 
-  /** `clockOffsetNs` is true time minus the nodes' monotonic clock. */
+  /**
+   * `clockOffsetNs` is true time (the controller's monotonic clock) minus the nodes' monotonic
+   * clock.
+   */
   constructor(spec: ClusterSpec, clockOffsetNs = 0) {
     this.#spec = spec;
     this.#clockOffsetNs = clockOffsetNs;
@@ -73,6 +78,7 @@ export class AssertionFiles implements Assertions, Disposable {
     if (this.#spec.coverage) placeRecorder(folder);
   }
 
+  /** Reads all new lines. Returns the first node that wrote an unreadable line, if any. */
   flush(): string | undefined {
     this.#folders.read();
     return this.#collector.damaged;

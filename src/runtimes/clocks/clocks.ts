@@ -29,8 +29,9 @@ export interface ProcessClocks extends Clocks, AsyncDisposable {
 }
 
 /**
- * Starts the tracer if the run has clock faults on servers, and returns undefined otherwise. Throws
- * an environment error if this host cannot skew the clock of a process.
+ * Starts the tracer if the run has clock faults on servers, and returns undefined otherwise. dsp's
+ * own demo programs (`usesEnv`) need no tracer. Throws an environment error if this host cannot
+ * skew the clock of a process.
  */
 export const clocksOfServers = async ({
   system,
@@ -44,29 +45,31 @@ export const clocksOfServers = async ({
 export async function processClocks(nodes: readonly NodeId[]): Promise<ProcessClocks> {
   await using starting = new AsyncDisposableStack();
   const tracer = starting.use(await startTracer());
+  // True time is this host's monotonic clock. `epochMs` is the date at which it was zero.
   const epochMs = hostDate().getTime() - trueMsNow();
   const correct = correctClock(epochMs);
+  // The clock that each node should have, and how often it has been changed.
   const planned = new Map(nodes.map((node) => [node, { state: correct, changes: 0 }]));
   const settingsOf = (node: NodeId): Buffer => {
     const { state, changes } = planned.get(node)!;
     return encodeSettings(state, changes);
   };
-  const set = (node: NodeId) => tracer.api.set(node, settingsOf(node));
-  await Promise.all(nodes.map(set));
+  const sendSettings = (node: NodeId) => tracer.api.set(node, settingsOf(node));
+  await Promise.all(nodes.map(sendSettings));
 
   const change = async (node: NodeId, fault: (clock: NodeClock) => void): Promise<void> => {
     const { state, changes } = planned.get(node)!;
     const clock = new NodeClock(state, trueMsNow);
     fault(clock);
     planned.set(node, { state: clock.state, changes: changes + 1 });
-    await set(node);
+    await sendSettings(node);
   };
 
   const resources = starting.move();
   return {
     launcher: tracer.launcher,
     lost: tracer.lost,
-    // `lost` reports a failure.
+    // The rejection is ignored here, because `lost` reports the same failure.
     started: (node, leader) => void tracer.api.attach(node, leader).catch(() => {}),
     check: async () => refuseUnchangeable(await tracer.api.read()),
     offset: (node, offsetMs) => change(node, (clock) => clock.offset(offsetMs)),

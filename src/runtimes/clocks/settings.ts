@@ -14,6 +14,7 @@ export const settingsBytes = changesOffset + 1;
 /** The offset of the copy that is active after this many changes. */
 export const stateOffset = (changes: number): number => (changes % 2) * stateBytes;
 
+/** The rate is stored as its difference from 1, in fixed point with 32 fractional bits. */
 const unitsPerRate = 2 ** 32;
 
 /** `changes` counts how often the clock was changed. */
@@ -34,7 +35,11 @@ export function encodeSettings(
   return bytes;
 }
 
-/** `struct settings` of `vdso-clock.c`. */
+/**
+ * `struct settings` of `vdso-clock.c`, with times in nanoseconds. The clock drifts by `rate` from
+ * the monotonic time `since`, and is shifted by `offset`. If `period` is not 0, the offset applies
+ * only in every other period.
+ */
 export type Skew = Readonly<Record<'since' | 'rate' | 'offset' | 'period', bigint>>;
 
 /** Decodes the active state. */

@@ -33,11 +33,14 @@ export interface Origin {
   readonly pairs?: readonly (readonly [inSource: number, inScript: number])[];
 }
 
+/** Returns the wanted source files of a script, each with its mapping to offsets in the script. */
 export function originsOf(script: Script, isWanted: (path: string) => boolean): Origin[] {
   const source = script.source ?? textOf(script.path) ?? '';
   const scriptMap =
     script.map === undefined ? mapOf(script.path, source) : parseMap(script.map, script.path);
   if (scriptMap === undefined) return isWanted(script.path) ? [{ path: script.path, source }] : [];
+  // `sourcesOfMap(map)(name)` loads a source file that a map names, once. A source of the script's
+  // own map may be compiled output itself, and then has an `innerMap`.
   const sourcesOfMap = memoized((mapped: Mapped) =>
     memoized((name: string) => {
       const path = resolve(mapped.folder, name.startsWith('file:') ? fileURLToPath(name) : name);
@@ -50,6 +53,7 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
     }),
   );
   const found = new Set<NonNullable<ReturnType<ReturnType<typeof sourcesOfMap>>>>();
+  // Follow each mapping back to its original file, and add a pair of offsets to that file.
   eachMapping(scriptMap.map, (mapping) => {
     if (mapping.source === null) return;
     let file = sourcesOfMap(scriptMap)(mapping.source);
@@ -73,6 +77,7 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
   }));
 }
 
+/** Converts a line (from 1) and a column to an offset in the script, allowing for insertions. */
 export const scriptOffset = (
   { lineStarts, insertions = [] }: Script,
   line: number,

@@ -1,4 +1,7 @@
-/** Puts `recorder.cjs` where a real node can load it, also in a container. */
+/**
+ * Copies `recorder.cjs`, the preloaded script that writes a Node.js process's coverage counters, to
+ * a folder from which a real node can load it, also in a container.
+ */
 import { constants, copyFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -20,6 +20,7 @@ export interface Point {
   readonly choice?: number;
   /** Set for a missing `else`, which has no code: the index of the `then` branch. */
   readonly instead?: number;
+  /** Set for a `catch` clause, and for a function that is passed as an error callback. */
   readonly isHandler?: true;
   readonly name?: string;
 }
@@ -30,9 +31,12 @@ const statement =
   /^(Expression|Return|Throw|Break|Continue|If|Switch|Try|For|ForIn|ForOf|While|DoWhile)Statement$|^VariableDeclaration$/;
 const functions = /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/;
 
+/** Returns the points in a fixed order, parents first. A file that cannot be parsed has none. */
 export function pointsOf(path: string, source: string): Point[] {
   const points: Point[] = [];
+  // The syntax nodes that are passed as error callbacks. A call is visited before its arguments.
   const handlers = new Set<unknown>();
+  // Adds a point, and returns the nesting for the code inside it.
   const add = (
     kind: Point['kind'],
     node: SyntaxNode,
@@ -43,6 +47,7 @@ export function pointsOf(path: string, source: string): Point[] {
     const parent = points.push({ kind, start, end, at: start, ...nesting, ...overrides }) - 1;
     return { depth: nesting.depth, parent };
   };
+  // Adds a branch for each arm, and one for the missing `else` of an `if`.
   const visitChoice = (node: SyntaxNode, arms: readonly SyntaxNode[], nesting: Nesting): void => {
     for (const child of childrenOf(node)) if (!arms.includes(child)) visit(child, nesting);
     const first = points.length;
@@ -82,6 +87,7 @@ export function pointsOf(path: string, source: string): Point[] {
   return points;
 }
 
+/** Returns the children that run only conditionally. Empty unless the node is a choice. */
 function armsOf(node: SyntaxNode): SyntaxNode[] {
   if (node.type === 'LogicalExpression') return [node['right'] as SyntaxNode];
   if (node.type === 'SwitchStatement')
@@ -100,6 +106,7 @@ function firstCodeOffset(node: SyntaxNode): number {
   return first === undefined ? node.start : firstCodeOffset(first);
 }
 
+/** Returns the argument that handles errors, as in `.catch(f)` or `.on('error', f)`. */
 function errorHandlerIn(call: SyntaxNode): SyntaxNode | undefined {
   const [first, second] = call['arguments'] as SyntaxNode[];
   const name = calleeOf(call);

@@ -17,6 +17,7 @@ import { lineStartsOf } from './positions.ts';
 import { withoutBom } from './text-of.ts';
 import type { Wanted } from './wanted.ts';
 
+/** One line of a coverage file: V8's counts for one script. */
 interface Recorded {
   readonly url: string;
   /** Present only in the first line for this script. */
@@ -25,6 +26,10 @@ interface Recorded {
 }
 
 const lineLengthMax = 2 ** 27;
+/**
+ * Converters from V8's counts to counts per source file, by a hash of system and script. They are
+ * kept across runs, because building one parses the sources.
+ */
 const counters = new Map<string, ScriptCounter>();
 
 export function* recordedCounts(runFolder: string, wanted: Wanted): Generator<SourceCounts> {
@@ -38,6 +43,7 @@ export function* recordedCounts(runFolder: string, wanted: Wanted): Generator<So
   }
 }
 
+/** Converts one line. `byUrl` holds the scripts that earlier lines of the file have introduced. */
 function countsIn(line: string, byUrl: Map<string, ScriptCounter>, wanted: Wanted): SourceCounts[] {
   let recorded: Recorded;
   try {

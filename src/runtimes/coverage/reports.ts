@@ -19,6 +19,10 @@ export function writeReports(files: readonly ParsedFile[], folder: string): void
 /** Sanitises a path, which may come from another machine and is used in file names and links. */
 const safePath = (path: string): string => resolve(path.replaceAll(/[<>"'&\p{Cc}]/gu, '_'));
 
+/**
+ * Converts a file's points (the statements, functions and branches that are counted) to Istanbul's
+ * format, in which `s`, `f` and `b` hold the counts for the three maps.
+ */
 function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): FileCoverageData {
   const rangeOf = ({ start, end }: Pick<Point, 'start' | 'end'>) => ({
     start: positionAt(lineStarts, start),
@@ -28,6 +32,7 @@ function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): Fil
   const ofKind = (kind: Point['kind']) => counted.filter(({ point }) => point.kind === kind);
   const statements = ofKind('statement');
   const functions = ofKind('function');
+  // The branches, grouped by the `if`, `switch` or expression that they belong to.
   const choices = [...Map.groupBy(ofKind('branch'), ({ point }) => point.choice).values()];
   const byIndex = <T, U>(
     items: readonly T[],
@@ -48,6 +53,7 @@ function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): Fil
     f: byIndex(functions, ({ count }) => count),
     branchMap: byIndex(choices, (arms) => {
       const loc = rangeOf({ start: arms[0]!.point.choice!, end: arms.at(-1)!.point.end });
+      // `instead` marks a missing `else`, which has no range of its own.
       const type = arms.some(({ point }) => point.instead !== undefined) ? 'if' : 'cond-expr';
       const locations = arms.map(({ point }) => (type === 'if' ? loc : rangeOf(point)));
       return { type, loc, line: loc.start.line, locations };

@@ -15,12 +15,19 @@ export interface FileCoverage {
   readonly source?: string;
 }
 
-/** Sources are resent at this interval, in case the row that had them was lost with its batch. */
+/**
+ * A file's text is sent again after this many reports, because the report that carried it may have
+ * been lost with its batch of runs.
+ */
 const sourceEvery = 20;
 
-const known = new Map<string, { source: string; path: string; hash: string; sent: number }>();
+/** The files that this worker has reported, by real path. `sent` counts the reports. */
+const reportedFiles = new Map<
+  string,
+  { source: string; path: string; hash: string; sent: number }
+>();
 
-/** Sums the counts of each file. */
+/** Sums the counts of each file. If a file changed during the run, only its last text counts. */
 export function runCoverage(all: Iterable<SourceCounts>): FileCoverage[] {
   return Array.from(Map.groupBy(all, ({ path }) => path).values(), (parts) => {
     const { path, source, counts } = parts.at(-1)!;
@@ -28,9 +35,14 @@ export function runCoverage(all: Iterable<SourceCounts>): FileCoverage[] {
     for (const part of parts)
       if (part.source === source)
         part.counts.forEach((count, index) => void (sums[index]! += count));
-    if (known.get(path)?.source !== source)
-      known.set(path, { source, path: shownPath(path, source), hash: hashOf(source), sent: 0 });
-    const file = known.get(path)!;
+    if (reportedFiles.get(path)?.source !== source)
+      reportedFiles.set(path, {
+        source,
+        path: shownPath(path, source),
+        hash: hashOf(source),
+        sent: 0,
+      });
+    const file = reportedFiles.get(path)!;
     const withSource = file.sent++ % sourceEvery === 0 && { source };
     return { path: file.path, hash: file.hash, counts: sums, ...withSource };
   });
@@ -43,6 +55,7 @@ export const hashOf = (source: string): string => hash('sha256', source).slice(0
  * same content and whose path is a suffix of its path.
  */
 function shownPath(path: string, source: string): string {
+  // The sources of dsp's demo systems are in a `nodes` folder, and are shown relative to dsp.
   if (/\/nodes\//.test(path) && pathInDsp(path) !== undefined) return pathInDsp(path)!;
   if (textOf(path) === source) return relative('.', path);
   const suffixes = path.split('/').map((_, at, parts) => parts.slice(at).join('/'));

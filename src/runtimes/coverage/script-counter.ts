@@ -23,6 +23,9 @@ export function scriptCounter(script: Script, isWanted: (path: string) => boolea
     const points = pointsOf(origin.path, origin.source);
     return { origin, points, offsets: offsetsOf(points, origin, script) };
   });
+  // The points of all files, sorted by offset in the script, so that a binary search (`countBelow`)
+  // finds those in a range. `file` and `point` are indexes, and `depth` is the number of functions
+  // around the point.
   const sortedPoints = files
     .flatMap(({ points, offsets }, file) =>
       points.map(({ depth }, point) => ({ file, point, depth, offset: offsets[point]! })),
@@ -32,6 +35,8 @@ export function scriptCounter(script: Script, isWanted: (path: string) => boolea
   const offsets = Float64Array.from(sortedPoints, ({ offset }) => offset);
   return (functions) => {
     const counts = files.map(({ points }) => points.map(() => 0));
+    // Each range assigns its count to the points in it. Outer functions and ranges come first, so
+    // the innermost range decides.
     for (const { ranges } of functions.toSorted(outerFirst)) {
       const whole = ranges[0]!;
       // A point at the function's very first offset belongs to the enclosing code.
@@ -42,7 +47,8 @@ export function scriptCounter(script: Script, isWanted: (path: string) => boolea
         const end = countBelow(offsets, endOffset);
         for (let index = Math.max(from, countBelow(offsets, startOffset)); index < end; index++) {
           const { file, point, depth } = sortedPoints[index]!;
-          // V8 may leave out an inner function that was not called.
+          // A deeper point is in an inner function, whose own ranges set it later. It gets 0 here,
+          // because V8 may leave out an inner function that was not called.
           counts[file]![point] = depth === ownDepth ? count : 0;
         }
       }
@@ -73,18 +79,20 @@ function offsetsOf(points: readonly Point[], { source, pairs }: Origin, script: 
       .map(({ line, column }) => scriptOffset(script, line, column));
   }
   const inSource = Float64Array.from(pairs, ([offset]) => offset);
+  // With a source map, a point takes the first mapping that lies in its code.
   const offsets = points.map(({ at, end }) => {
     const [original = Infinity, generated = -1] = pairs[countBelow(inSource, at)] ?? [];
     return original < end ? generated : -1;
   });
-  // A statement without code, such as a constant that was inlined, runs with its neighbours.
-  const neighbours = new Map<number, number>();
+  // A statement without a mapping, such as an inlined constant, takes the offset of its enclosing
+  // point. At the top level it takes that of the first mapped statement there.
+  const firstOffsetByParent = new Map<number, number>();
   for (const [index, { kind, parent }] of points.entries())
-    if (kind === 'statement' && offsets[index]! >= 0 && !neighbours.has(parent))
-      neighbours.set(parent, offsets[index]!);
+    if (kind === 'statement' && offsets[index]! >= 0 && !firstOffsetByParent.has(parent))
+      firstOffsetByParent.set(parent, offsets[index]!);
   return points.map(({ kind, parent }, index) =>
     offsets[index]! < 0 && kind === 'statement'
-      ? (offsets[parent] ?? neighbours.get(parent) ?? -1)
+      ? (offsets[parent] ?? firstOffsetByParent.get(parent) ?? -1)
       : offsets[index]!,
   );
 }

@@ -8,6 +8,10 @@ import { compiledAs, takeCounts } from './session.ts';
 import { lineStartsOf } from './positions.ts';
 import type { Wanted } from './wanted.ts';
 
+/**
+ * Converters from V8's counts to counts per source file, by system and script id. Undefined for a
+ * script that is not wanted.
+ */
 const counters = new Map<string, ScriptCounter | undefined>();
 
 /**
@@ -25,6 +29,8 @@ export async function simulatedCounts(wanted: Wanted): Promise<SourceCounts[]> {
     const path = fileURLToPath(url);
     const isDspSource = isDspFile(path);
     if (isDspSource && !firstCounts.has(url)) firstCounts.set(url, taken);
+    // A demo system is part of dsp's own sources. For any other system, only the scripts that were
+    // compiled for its simulated nodes count.
     if (wanted.isDemo ? !isDspSource : compiledAs(scriptId) === undefined) continue;
     const key = `${wanted.system} ${scriptId}`;
     const isNew = !counters.has(key);
@@ -34,6 +40,8 @@ export async function simulatedCounts(wanted: Wanted): Promise<SourceCounts[]> {
     }
     const counter = counters.get(key);
     all.push(...(counter?.(functions) ?? []));
+    // When a system first uses a script that was loaded earlier, add the counts of its top-level
+    // code.
     const first = firstCounts.get(url);
     if (isNew && first !== undefined && first !== taken)
       all.push(...(counter?.(first.functions.filter(isWholeScript)) ?? []));

@@ -5,9 +5,11 @@ import { textOf } from './text-of.ts';
 
 export interface Mapped {
   readonly map: TraceMap;
+  /** The folder to which the map's source names are relative. */
   readonly folder: string;
 }
 
+/** Loads the map that the file's last comment names or contains, or else `<path>.map`. */
 export function mapOf(path: string, source: string): Mapped | undefined {
   const [, named = `${path}.map`] = /\/\/# sourceMappingURL=(\S+)\s*$/.exec(source) ?? [];
   const [, inline] = /^data:.*;base64,(.*)$/.exec(named) ?? [];

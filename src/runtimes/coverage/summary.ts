@@ -1,5 +1,6 @@
 /**
- * Summarises a campaign's code coverage: the totals, the code that no run entered, and the growth.
+ * Summarises the code coverage of a campaign (a series of runs): the totals, the code that no run
+ * entered, and the growth. A point is a statement, function, branch or `catch` that is counted.
  */
 import { shortened } from '../../core/text/visible-text.ts';
 import { textOf } from './text-of.ts';
@@ -74,11 +75,13 @@ export function coverageSummary(files: readonly ParsedFile[], runs: number): Cov
   };
 }
 
+/** Lists the error handlers, branches and functions of a file that no run entered. */
 const notEnteredIn = ({ path, source, points, counts, lineStarts }: ParsedFile): NotEntered[] =>
   points.flatMap(({ kind, isHandler, parent, instead, start }, index): NotEntered[] => {
     const isInUnenteredCode = counts[parent] === 0 && isHandler !== true;
     if (counts[index]! > 0 || kind === 'statement' || isInUnenteredCode) return [];
-    // Both branches of an `if` that was not reached would be listed.
+    // For a missing `else`, `instead` is the index of the `then` branch. If neither ran, the `if`
+    // was never reached, and listing the `then` branch is enough.
     if (instead !== undefined && counts[instead] === 0) return [];
     const { line } = positionAt(lineStarts, start);
     const text = source.slice(lineStarts[line - 1], lineStarts[line]).trim();
@@ -90,16 +93,20 @@ const notEnteredIn = ({ path, source, points, counts, lineStarts }: ParsedFile):
 /** Samples the coverage after 1, 3, 10, 30 … runs, in the order of the campaign's matrix. */
 function growthOf(files: readonly ParsedFile[]): CoverageSummary['growth'] {
   const isCounted = ({ kind }: Point): boolean => kind === 'statement' || kind === 'branch';
-  const firsts = files
+  // For each entered point, the index of the first run that entered it.
+  const firstRunIndexes = files
     .flatMap(({ firstRuns, points }) =>
       firstRuns.filter((run, index) => run >= 0 && isCounted(points[index]!)),
     )
     .toSorted((a, b) => a - b);
-  if (firsts.length === 0) return [];
-  const last = firsts.at(-1)! + 1;
+  if (firstRunIndexes.length === 0) return [];
+  const runsUntilLastGain = firstRunIndexes.at(-1)! + 1;
   const steps = Array.from({ length: 16 }, (_, n) => 10 ** (n >> 1) * (n % 2 === 0 ? 1 : 3));
-  return [...steps.filter((runs) => runs > firsts[0]! && runs < last), last].map((runs) => ({
+  return [
+    ...steps.filter((runs) => runs > firstRunIndexes[0]! && runs < runsUntilLastGain),
+    runsUntilLastGain,
+  ].map((runs) => ({
     runs,
-    entered: countBelow(firsts, runs),
+    entered: countBelow(firstRunIndexes, runs),
   }));
 }

@@ -1,5 +1,7 @@
 /**
- * Sums the coverage of many runs, and saves it in `coverage/counts.json` for a resumed campaign.
+ * Sums the coverage of many runs, and saves it in `coverage/counts.json` for a resumed campaign. A
+ * file has one count for each of its points: its statements, functions, branches and `catch`
+ * clauses.
  */
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,18 +14,21 @@ export interface FileTotals extends FileCoverage {
   readonly firstRuns: readonly number[];
 }
 
-const counted = {
+const fileFields = {
   path: text,
   hash: text,
   counts: z.array(count, 'a list of counts'),
   source: text.exactOptional(),
 };
 
-export const coverageSchema = z.array(object(counted), 'a list of files');
+export const coverageSchema = z.array(object(fileFields), 'a list of files');
 
 const totalsSchema = object({
   runs: count,
-  files: z.array(object({ ...counted, firstRuns: z.array(z.int(), 'a list') }), 'a list of files'),
+  files: z.array(
+    object({ ...fileFields, firstRuns: z.array(z.int(), 'a list') }),
+    'a list of files',
+  ),
 });
 
 export class CoverageTotals {
@@ -64,6 +69,7 @@ export class CoverageTotals {
   #add(file: FileTotals): void {
     const before = this.#files.get(file.path);
     if (before?.hash !== file.hash) return void this.#files.set(file.path, file);
+    // Returns the earlier of two first runs, where -1 means never.
     const earlier = (first: number, index: number): number => {
       const other = before.firstRuns[index] ?? -1;
       return first < 0 || other < 0 ? Math.max(first, other) : Math.min(first, other);

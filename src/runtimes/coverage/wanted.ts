@@ -13,6 +13,10 @@ export interface Wanted {
 const excludedDemoFiles =
   /\/(bugs|clues|events|invariants|pattern|system|committed-entries-stay)\.ts$/;
 
+/**
+ * For one of dsp's demo systems (`usesEnv`), selects its own folder, the shared kit and its
+ * patterns. For any other system, selects everything except dependencies and dsp itself.
+ */
 export function wantedOf(system: System): Wanted {
   const isDemo = usesEnv(system);
   const folders = [system.name, 'kit', ...system.patterns.map((name) => `patterns/${name}`)];

@@ -1,6 +1,7 @@
 /**
- * Finds the calls of `sometimes` and `reachable` in a project's sources. A call that no run reaches
- * reports nothing, so only the source shows that it exists.
+ * Finds the goals in a project's sources: the calls of the assertions `sometimes` and `reachable`,
+ * which some run should satisfy. A call that no run reaches reports nothing, so only the source
+ * shows that it exists.
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -53,15 +54,16 @@ async function goalsIn(path: string, source: string): Promise<Assertion[]> {
   // The parser is large, and most projects have no such file.
   const { calleeOf, childrenOf, parse } = await import('./syntax.ts');
   const lineStarts = lineStartsOf(source);
-  const kinds = new Map<unknown, unknown>([
+  // Maps a local name to the imported one, so that `import { sometimes as s }` is recognised.
+  const importedNames = new Map<unknown, unknown>([
     ['sometimes', 'sometimes'],
     ['reachable', 'reachable'],
   ]);
   const goals: Assertion[] = [];
   const visit = (node: SyntaxNode): void => {
     const nameIn = (field: string): unknown => (node[field] as SyntaxNode)['name'];
-    if (node.type === 'ImportSpecifier') kinds.set(nameIn('local'), nameIn('imported'));
-    const kind = node.type === 'CallExpression' ? kinds.get(calleeOf(node)) : undefined;
+    if (node.type === 'ImportSpecifier') importedNames.set(nameIn('local'), nameIn('imported'));
+    const kind = node.type === 'CallExpression' ? importedNames.get(calleeOf(node)) : undefined;
     if (kind === 'sometimes' || kind === 'reachable') {
       const message = literalIn((node['arguments'] as SyntaxNode[])[kind === 'sometimes' ? 1 : 0]);
       const location = `${relative('.', path)}:${positionAt(lineStarts, node.start).line}`;
@@ -75,6 +77,7 @@ async function goalsIn(path: string, source: string): Promise<Assertion[]> {
   return goals;
 }
 
+/** Returns the value of a literal, or of a template literal without substitutions. */
 function literalIn(node: SyntaxNode | undefined): unknown {
   const parts = node?.['quasis'] as { value: { cooked: string } }[] | undefined;
   return parts?.length === 1 ? parts[0]!.value.cooked : node?.['value'];

@@ -18,7 +18,9 @@ import { commandRunner } from './command.ts';
 
 interface Entry {
   readonly fault: ExternalFault;
+  /** Keeps applying and undoing this fault from overlapping. */
   readonly inTurn: Mutex;
+  /** `attempted` until a check has confirmed the fault's effect. */
   state: 'active' | 'attempted';
   hasRunUndo: boolean;
 }
@@ -37,6 +39,7 @@ export function openLedger(
   const failed = new AbortController();
   let ending: Promise<void> | undefined;
   const save = () => record.save([...entries.values()].map(({ fault }) => pendingOf(fault)));
+  // Rethrows, and ends the run unless the fault reports that something else disturbed it.
   const fail = async (fault: ExternalFault, error: unknown): Promise<never> => {
     if ((await fault.isDisturbed?.()) !== true) failed.abort(error);
     throw error;
@@ -47,14 +50,14 @@ export function openLedger(
     await entry?.inTurn(async () => {
       if (entries.get(name) !== entry) return;
       const { fault, hasRunUndo } = entry;
-      // The first undo always runs, because a command without visible effect may have hit something
-      // else.
+      // The first undo always runs, because a command without visible effect may still have changed
+      // something. Later ones run only if the fault may be active.
       if (!hasRunUndo || (await mayBeActive(fault))) {
         entry.hasRunUndo = true;
         await fault.undo().catch(async (error: unknown) => {
           if (await mayBeActive(fault)) await fail(fault, error);
         });
-        await readBack(fault, 'undo');
+        await waitForEffect(fault, 'undo');
       }
       entries.delete(name);
       save();
@@ -74,7 +77,7 @@ export function openLedger(
         try {
           save();
           await fault.apply();
-          await readBack(fault, 'apply');
+          await waitForEffect(fault, 'apply');
         } catch (error) {
           await fail(fault, error);
         }
@@ -104,7 +107,7 @@ const mayBeActive = (fault: ExternalFault): Promise<boolean> => fault.isActive()
 const pollMs = 200;
 
 /** Polls until the step has taken effect. Throws after the fault's timeout. */
-async function readBack(fault: ExternalFault, step: 'apply' | 'undo'): Promise<void> {
+async function waitForEffect(fault: ExternalFault, step: 'apply' | 'undo'): Promise<void> {
   const deadline = hostClock.now() + fault.timeoutMs * nsPerMs;
   for (;;) {
     let lastError: unknown;

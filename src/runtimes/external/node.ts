@@ -17,16 +17,20 @@ import type { RunningNode } from '../running-node.ts';
 const undoneBy = { kill: 'start', pause: 'resume' } as const;
 type Fault = keyof typeof undoneBy;
 
+/** The shortest timeout of a probe. */
 const silenceMsMin = 1000;
 
-/** The first launch only checks that the node responds. A later one undoes its kill. */
+/**
+ * The first launch of a node only checks that it responds. A later one undoes its kill through the
+ * ledger, which records the faults that must be undone.
+ */
 export function externalLauncher(spec: ClusterSpec): (id: NodeId) => Promise<RunningNode> {
-  const known = new Set<NodeId>();
+  const launchedBefore = new Set<NodeId>();
   return async (id) => {
     const ledger = spec.ledger!;
-    if (known.has(id)) await ledger.undo(faultName('kill', id));
+    if (launchedBefore.has(id)) await ledger.undo(faultName('kill', id));
     else await refuseSilent(spec, id);
-    known.add(id);
+    launchedBefore.add(id);
     return externalNode(spec, id, ledger);
   };
 }

@@ -1,5 +1,6 @@
 /**
- * Assigns the addresses of a run with external nodes. The links listen on this host, and forward to
+ * Assigns the addresses of a run with external nodes, which were already running and which dsp did
+ * not start. The links (the proxies that inject network faults) listen on this host, and forward to
  * the nodes' real addresses.
  */
 import { DspError, environmentError } from '../../core/errors.ts';
@@ -27,9 +28,11 @@ async function atFreePorts(deployment: Deployment): Promise<Places> {
   const portsOf = (node: NodeId) => roleAt(deployment, node).ports!;
   const { nodes } = deployment.topology;
   const names = nodes.flatMap((id) => clientPortsOf(portsOf(id)).map((port) => `${id} ${port}`));
+  // One free address for Toxiproxy's API, and one for each pair of node and port in `names`.
   const [toxiproxy, ...free] = await freeAddresses(names.length + 1);
   const listen = (node: NodeId, port: number) => free[names.indexOf(`${node} ${port}`)]!;
   const upstream = (node: NodeId, port: number) => upstreamOf(deployment, node, port)!;
+  // Builds a node's address with all its named ports, from either `listen` or `upstream`.
   const addressBy =
     (addressOfPort: typeof listen) =>
     (node: NodeId): NodeAddress => {

@@ -32,11 +32,14 @@ export function layoutOf(
   diskOf: (node: NodeId) => string,
 ): Layout {
   const stores = new Map<string, Store>();
+  // Returns the path of the store with this key, and plans a new store on first use.
   const storeFor = (key: string, copyOf?: string): string => {
     if (!stores.has(key)) stores.set(key, { path: join(folder, String(stores.size)), copyOf });
     return stores.get(key)!.path;
   };
   const shared = [...mounts.values()].flat().filter(({ isShared }) => isShared);
+  // Returns the path to bind for a mount. `peers` are the mounts that may share its store, and
+  // `users` are those with the same source. The store is empty unless all users want a copy.
   const storageOf = (node: NodeId, { content, source, isShared }: HostMount): string => {
     const owner = isShared ? '' : node;
     const peers = isShared ? shared : mounts.get(node)!.filter((each) => !each.isShared);
@@ -50,6 +53,7 @@ export function layoutOf(
     return join(storeFor(`${owner} copy ${outermost}`, outermost), relative(outermost, source));
   };
   const binds = [...mounts].map(([node, nodeMounts]): [NodeId, Bind[]] => {
+    // If two mounts have the same target path, the later one wins.
     const byPath = new Map(nodeMounts.flatMap((mount) => mount.paths.map((to) => [to, mount])));
     return [node, [...byPath].map(([to, mount]) => ({ from: storageOf(node, mount), to }))];
   });

@@ -22,17 +22,20 @@ export function nodeRoot(
 ): string[] {
   const root = join(folder, 'root');
   fs.mkdirSync(root, { recursive: true });
+  // Shorter paths first, so that an outer mount does not hide an inner one.
   const binds = requested
     .map(({ from, to }) => ({ from, to: realPath(to) }))
     .toSorted((a, b) => a.to.length - b.to.length);
+  // The folders that need a stand-in: the nearest existing parent of each missing mount point that
+  // is not inside another mount.
   const parents = binds
     .filter(({ to }) => !fs.existsSync(to))
     .filter(({ to }) => !binds.some((outer) => outer.to !== to && isWithin(to, outer.to)))
     .map(({ to }) => existingParent(to));
-  const table = [...new Set(['/', ...parents])]
+  const fstabLines = [...new Set(['/', ...parents])]
     .toSorted()
     .flatMap((real, index) => standIn(real, join(folder, String(index)), root));
-  fs.writeFileSync(join(folder, 'fstab'), table.join(''));
+  fs.writeFileSync(join(folder, 'fstab'), fstabLines.join(''));
   const pairs = binds.flatMap(({ from, to }) => [from, to]);
   return ['sh', '-ec', script, 'dsp', folder, workingFolder, ...pairs, '--'];
 }
@@ -63,7 +66,10 @@ exec "$unshare" --root="$root" --wd="$cwd" "$@"`;
 const existingParent = (path: string): string =>
   fs.existsSync(path) ? path : existingParent(dirname(path));
 
-/** Fills `folder` with mount points, and returns the lines of an fstab. */
+/**
+ * Makes `folder` a stand-in for the folder `real`: creates a mount point in it for each real entry,
+ * and returns the fstab lines that mount them all below `root`.
+ */
 function standIn(real: string, folder: string, root: string): string[] {
   fs.mkdirSync(folder);
   const lines = entriesIn(real).flatMap((entry) => {
@@ -94,6 +100,7 @@ function entriesIn(folder: string): fs.Dirent[] {
 const fstabLine = (from: string, to: string, options: string): string =>
   `${escaped(from)} ${escaped(to)} none ${options}\n`;
 
+/** Escapes whitespace and backslashes in octal, as fstab requires. */
 const escaped = (path: string): string =>
   path.replaceAll(
     /[ \t\n\\]/g,

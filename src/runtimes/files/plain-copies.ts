@@ -23,14 +23,17 @@ export function plainCopies(
   excluded: readonly string[],
   whyNoMounts: string,
 ): ReadonlyMap<NodeId, string> {
+  // The path of each copy, by owner and source. Shared copies have no owner.
   const copies = new Map<string, string>();
   const folders = new Map<NodeId, string>();
   for (const [node, { mounts, workingFolder }] of nodes) {
+    // `home` is the copied mount that contains the working folder. Every other mount must be part
+    // of it, because nothing can be mounted.
     const home = mounts.find((each) => each.content === 'copy' && covers(each, workingFolder));
-    const volume = mounts.find((each) => home === undefined || !isPartOf(each, home));
-    if (home === undefined || volume !== undefined)
+    const unsupported = mounts.find((each) => home === undefined || !isPartOf(each, home));
+    if (home === undefined || unsupported !== undefined)
       throw environmentError(
-        `${node} needs a mount at ${volume?.paths.at(-1) ?? workingFolder}, but ${whyNoMounts}`,
+        `${node} needs a mount at ${unsupported?.paths.at(-1) ?? workingFolder}, but ${whyNoMounts}`,
         'use --runtime docker; or privateFiles: false lets a role write to the real files',
       );
     const key = `${home.isShared ? '' : node} ${home.source}`;
@@ -41,6 +44,7 @@ export function plainCopies(
   return folders;
 }
 
+/** Whether the mount appears at its own source path, and contains `path`. */
 const covers = ({ source, paths }: HostMount, path: string): boolean =>
   paths.includes(source) && isWithin(path, source);
 

@@ -28,6 +28,11 @@ export interface PrivateFiles {
   readonly workingFolders?: ReadonlyMap<NodeId, string>;
 }
 
+/**
+ * Prepares the files of all nodes whose roles have mounts. `networkPrefix` is a command prefix that
+ * enters the run's network namespace. If `whyNoMounts` gives a reason why mount namespaces are
+ * unavailable, plain copies are used.
+ */
 export async function privateFilesOf(
   spec: ClusterSpec,
   supervisor: Supervisor,
@@ -38,7 +43,7 @@ export async function privateFilesOf(
   const nodes = spec.topology.nodes.filter((node) => roleAt(spec, node).mounts !== undefined);
   if (nodes.length === 0) return { namespace: [], roots: new Map() };
   const temporary = realPath(resolve(supervisor.temporaryFolder));
-  // No node has a name that starts with a dot.
+  // The folders of nodes are beside this one. The dot avoids a clash with a node's name.
   const folder = join(temporary, '.files');
   mkdirSync(folder, { recursive: true });
   const mounts = new Map(nodes.map((node) => [node, mountsOf(spec, node)]));
@@ -76,6 +81,7 @@ const workingFolderOf = (spec: ClusterSpec, node: NodeId): string =>
 const withRealSource = (mount: HostMount): HostMount =>
   mount.source.startsWith('/') ? { ...mount, source: realPath(mount.source) } : mount;
 
+/** Returns the node's mounts, plus a private copy of its working folder if no mount covers it. */
 function mountsOf(spec: ClusterSpec, node: NodeId): readonly HostMount[] {
   const mounts = roleAt(spec, node).mounts!(node).map(withRealSource);
   const source = realPath(workingFolderOf(spec, node));

@@ -1,12 +1,19 @@
-/** Detects whether some nodes have changed files that other nodes can see. */
+/**
+ * Detects whether some nodes have changed files that other nodes can see. Nodes mount stores:
+ * folders of the run that start empty or as a copy of the user's files (`layout.ts`).
+ */
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isWithin } from '../../core/host/paths.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Layout } from './layout.ts';
 
-/** Returns a listing that differs after any such change. Throws if the files cannot be listed. */
+/**
+ * Returns a listing of the stores that `nodes` share with other nodes. The listing differs after
+ * any change to them. Throws if the files cannot be listed.
+ */
 export function sharedState({ stores, binds }: Layout, nodes: readonly NodeId[]): string {
+  // The mounted paths of `nodes`, or with `false` those of all other nodes.
   const pathsOf = (isOwn: boolean): string[] =>
     [...binds].flatMap(([node, all]) =>
       nodes.includes(node) === isOwn ? all.map(({ from }) => from) : [],
@@ -18,6 +25,7 @@ export function sharedState({ stores, binds }: Layout, nodes: readonly NodeId[])
   const listings = [...new Set(shared)].flatMap((path) => {
     const store = stores.find((each) => isWithin(path, each.path));
     if (store === undefined) throw new Error('a job shares the disk of another node');
+    // If the store is an overlay, all changes are in its upper layer. Otherwise list all of it.
     const upper = `${store.path}.layers/upper`;
     if (!existsSync(upper)) return listing(store.path, undefined);
     return readdirSync(upper).flatMap((name) =>
@@ -28,8 +36,9 @@ export function sharedState({ stores, binds }: Layout, nodes: readonly NodeId[])
 }
 
 /**
- * Lists an overlay's upper layer. The overlay copies the parent folders of each change up from
- * `lower`, and those copies do not count as changes.
+ * Lists `path` recursively. For an overlay's upper layer, `lower` is the matching original. The
+ * overlay copies the parent folders of each change up from there, and those copies do not count as
+ * changes.
  */
 function listing(path: string, lower: string | undefined): string[] {
   if (basename(path) === '__pycache__') return [];

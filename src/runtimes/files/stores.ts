@@ -1,7 +1,8 @@
 /**
- * Creates the stores of a run (see `layout.ts`). A folder is copied by mounting an overlay, which
- * costs the same whatever its size. All overlays are in the mount namespace of one holder process,
- * so they survive a node's kill, and nodes that share one also share its file locks.
+ * Creates the stores of a run: the folders that nodes mount, which start empty or as a copy of the
+ * user's files (see `layout.ts`). A folder is copied by mounting an overlay, which costs the same
+ * whatever its size. All overlays are in the mount namespace of one holder process, so they survive
+ * a node's kill, and nodes that share one also share its file locks.
  */
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
@@ -24,6 +25,7 @@ export async function createStores(
   networkPrefix: readonly string[],
 ): Promise<readonly string[]> {
   const unshare = ['unshare', '--mount', ...userNamespaceFlags];
+  // The holder prints a line once the namespace exists, and then waits for its input to end.
   const [file, ...args] = [...networkPrefix, ...unshare, 'sh', '-c', 'echo; read end'];
   const holder = execa(file, args, { detached: true, reject: false });
   if (holder.pid !== undefined) supervisor.started(holder.pid, 'private files');
@@ -41,7 +43,10 @@ export async function createStores(
   return prefix;
 }
 
-/** Fails without root before Linux 5.11, and where `target` is itself on an overlay. */
+/**
+ * Mounts an overlay of `source` at `target`, and returns whether that worked. It fails without root
+ * before Linux 5.11, and where `target` is itself on an overlay.
+ */
 async function tryOverlay(
   source: string,
   target: string,
@@ -50,7 +55,8 @@ async function tryOverlay(
   if (!statSync(source).isDirectory() || hasMountsBelow(source)) return false;
   const layers = `${target}.layers`;
   for (const folder of [target, layers, `${layers}/upper`, `${layers}/work`]) mkdirSync(folder);
-  // Commas and colons of a path would be taken for separators in the options.
+  // The options name the source through a link, because commas and colons in its path would be
+  // taken for separators.
   symlinkSync(source, `${layers}/lower`);
   const options = `lowerdir=lower,upperdir=upper,workdir=work${isPrivileged ? '' : ',userxattr'}`;
   // The kernel creates work/work without permissions, which would keep a user from removing it.
@@ -59,7 +65,11 @@ async function tryOverlay(
   return !(await execa(file, args, { stdio: 'ignore', reject: false })).failed;
 }
 
-/** An overlay hides nested mounts, and `node_modules` is one in many development containers. */
+/**
+ * Whether anything is mounted below the folder. An overlay would hide it, and `node_modules` is
+ * such a mount in many development containers. The mount point is the fifth field of mountinfo,
+ * with octal escapes.
+ */
 const hasMountsBelow = (folder: string): boolean =>
   readFileSync('/proc/self/mountinfo', 'utf8')
     .split('\n')

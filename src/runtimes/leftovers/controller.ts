@@ -20,7 +20,11 @@ export function thisController(): string {
 
 export const isThisController = (controller: string): boolean => controller === ownName();
 
-/** `foundAt` is a path that the controller has written; its file system matters after a reboot. */
+/**
+ * Decides from the controller's lock, then from its boot, and last from its pid. `foundAt` is a
+ * path that the controller has written. A name from another boot proves an end only if that path is
+ * on a local disk, which no other running kernel can have written.
+ */
 export function controllerState(controller: string, foundAt: string): ControllerState {
   const theirs = kernelOf(controller);
   if (theirs === undefined) return oldControllerState(controller, foundAt);
@@ -28,15 +32,17 @@ export function controllerState(controller: string, foundAt: string): Controller
   const ours = thisKernel();
   const lock = lockStateOf(controller);
   if (lock === 'held') return 'running';
-  // On a network file system, a lock that another kernel holds looks free.
+  // A free lock proves an end only under the same kernel: on a network file system, a lock that
+  // another kernel holds looks free. So the boots are compared first.
   if (theirs.boot === '' || ours.boot === '') return 'unknown';
   if (theirs.boot !== ours.boot) {
     const isEarlierBoot = theirs.machine === ours.machine && isOnLocalDisk(foundAt);
     return isEarlierBoot ? 'ended' : 'unknown';
   }
   if (lock === 'free') return 'ended';
-  // The lock was deleted, or is in another temporary folder. The number of a namespace is reused
-  // only after all its processes have ended, so a missing pid is proof then too.
+  // The lock was deleted, or is in another temporary folder, so check the pid. That works only in
+  // the same pid namespace. The number of a namespace is reused only after all its processes have
+  // ended, so a missing pid is proof in that case too.
   if (theirs.pidNamespace !== ours.pidNamespace) return 'unknown';
   return probe(Number.parseInt(controller, 10)) === 'ESRCH' ? 'ended' : 'running';
 }
@@ -65,6 +71,7 @@ function ownName(): string {
   return [process.pid, random, machine, boot, pidNamespace].join(':');
 }
 
+/** Parses the name that `ownName` builds. Undefined for a name of an older dsp version. */
 function kernelOf(controller: string): Kernel | undefined {
   const match = /^[1-9]\d*:\w+:(\w+):(\w*):(\d*)$/.exec(controller);
   return match ? { machine: match[1]!, boot: match[2]!, pidNamespace: match[3]! } : undefined;

@@ -1,6 +1,7 @@
 /**
- * Cleans up after runs whose controller and reaper were both killed. The next run removes what is
- * recorded; `dsp clean` also removes what has lost its record.
+ * Cleans up after runs whose controller (the dsp process) and reaper (the process that cleans up
+ * when the controller dies) were both killed. The next run removes what is recorded; `dsp clean`
+ * also removes what has lost its record.
  */
 import { messageOf } from '../../core/errors.ts';
 import { signalNode } from '../supervisor/group.ts';
@@ -90,7 +91,8 @@ export async function removeRun(run: RunRecord): Promise<void> {
   removeHostInterface(run);
   for (const { pid } of liveGroups(run)) signalNode(pid, 'SIGKILL');
   if (run.runtime === 'process') signalTagged(runTag(run.path), 'SIGKILL');
-  // In another container, the same path may be the folder of another run.
+  // Remove the disks only if they are still this controller's: in another container, the same path
+  // may be the folder of another run.
   if ((ownerOfDisks(run.folder) ?? run.controller) === run.controller) removeDisks(run.folder);
   removeFolder(temporaryFolderOf(run));
   if (run.runtime === 'docker') {

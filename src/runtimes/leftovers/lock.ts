@@ -1,8 +1,8 @@
 /**
- * The lock that shows that a controller is alive: a FIFO in the user's own folder, which the
- * controller keeps open for reading. Opening it for writing fails with ENXIO exactly when the
- * kernel has closed that descriptor, however the controller ended. A stopped or busy controller
- * still holds it, and the programs that it starts do not inherit it.
+ * The lock that shows that a controller (the dsp process of a run) is alive: a FIFO in the user's
+ * own folder, which the controller keeps open for reading. Opening it for writing fails with ENXIO
+ * exactly when the kernel has closed that descriptor, however the controller ended. A stopped or
+ * busy controller still holds it, and the programs that it starts do not inherit it.
  *
  * The file is named `lock+CONTROLLER+RANDOM+DEVICE-INODE`. A copy of it, or the same file in a
  * second mount of a network file system, is a different pipe, and the numbers then do not match.
@@ -21,7 +21,10 @@ const { O_RDONLY, O_WRONLY, O_NONBLOCK } = fs.constants;
 const held = new Map<string, number>();
 const foldersWithoutFifos = new Set<string>();
 
-/** Does nothing where no FIFO can be created: a missing lock proves nothing. */
+/**
+ * Creates and opens this process's lock, unless it holds one. Does nothing where no FIFO can be
+ * created, which is safe because a missing lock is never taken as proof of an end.
+ */
 export function holdLock(controller: string): void {
   const folder = ownFolder();
   const isHeld = [...held.keys()].some((path) => dirname(path) === folder && fs.existsSync(path));
@@ -83,6 +86,10 @@ function deviceAndInode(path: string): string {
   return `${dev}-${ino}`;
 }
 
+/**
+ * Removes the lock unless a record or temporary folder still names its owner. Returns whether it
+ * did.
+ */
 function removeIfUnused(lock: string): boolean {
   const owner = ownerOf(lock);
   if (ownEntries(dirname(dirname(lock))).some((path) => belongsTo(path, owner))) return false;

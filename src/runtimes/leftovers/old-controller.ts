@@ -19,12 +19,16 @@ export function oldControllerState(
   const pid = Number(match[1]);
   const start = match[2]!;
   if (probe(pid) === 'ESRCH') return 'ended';
-  // Only ticks from /proc can be compared. A date from `ps` is in its writer's time zone.
+  // The pid exists, but a different start time shows that it was reused. Only start times in ticks
+  // from /proc can be compared, because a date from `ps` is in its writer's time zone.
   const status = /^\d+$/.test(start) && hasOurClock(pid) ? fromProc(pid) : undefined;
   return status !== undefined && status.start !== start ? 'ended' : 'running';
 }
 
-/** A time namespace shifts the start times that its members read. */
+/**
+ * Whether the process is in our time namespace. Another one shifts the start times that its members
+ * read.
+ */
 const hasOurClock = (pid: number): boolean => timeNamespaceOf(pid) === timeNamespaceOf('self');
 
 function timeNamespaceOf(pid: number | 'self'): string | undefined {

@@ -1,4 +1,8 @@
-/** Removes the snapshot folder when standard input ends, which means that dsp has died. */
+/**
+ * The entry point of a helper process that removes the folder of database snapshots, its argument,
+ * when dsp has died. It detects that by the end of its standard input, and ignores the signals that
+ * may kill dsp.
+ */
 import { rmSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { removeLockOf } from './leftovers.ts';

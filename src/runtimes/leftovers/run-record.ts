@@ -1,7 +1,8 @@
 /**
- * Run records: files that list what each running controller has started, so that it can be found if
- * both the controller and its reaper are killed. A process group is identified by its leader's pid
- * and start time, so that a later process with the same pid is never mistaken for it.
+ * Run records: files that list what each running controller (a dsp process) has started, so that it
+ * can be found if both the controller and its reaper, the process that cleans up after it, are
+ * killed. A process group is identified by its leader's pid and start time, so that a later process
+ * with the same pid is never mistaken for it.
  */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -74,8 +75,8 @@ export function readRecord(path: string): RunRecord[] {
 }
 
 /**
- * The records of runs whose controller has ended. The processes of a container end with it, but
- * those of its host can only be killed from the host, which needs the record for that.
+ * The records of runs whose controller has ended. Inside a container, the runs of its host are left
+ * out: their processes can only be killed from the host, which needs the record for that.
  */
 export const abandonedRuns = (): RunRecord[] =>
   readRecords().filter(

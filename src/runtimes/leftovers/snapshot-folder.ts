@@ -1,4 +1,7 @@
-/** The folder in which consecutive runs keep their migrated databases. */
+/**
+ * The folder in which consecutive runs keep snapshots of their migrated databases. Only runs of
+ * processes with a job, such as a migration, use it.
+ */
 import type { Plan } from '../../core/model/plan.ts';
 import { startReaper } from '../reaper.ts';
 import { temporaryFolder } from './temporary-folder.ts';
@@ -19,7 +22,10 @@ export function snapshotFolder(): SnapshotFolder {
   };
 }
 
-/** The folder outlives each run and that run's reaper, so it needs a separate reaper. */
+/**
+ * Creates the folder with a reaper, a process that removes it if dsp is killed. A run's own reaper
+ * cannot do that, because the folder outlives each run.
+ */
 function reapedFolder(): ReturnType<typeof temporaryFolder> {
   const folder = temporaryFolder();
   const reaper = startReaper(import.meta.url, folder);

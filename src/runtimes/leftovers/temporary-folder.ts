@@ -7,7 +7,10 @@ import { ownEntries, ownFolder } from './own-folder.ts';
 
 const separator = '.folder-';
 
-/** Keeps the lock between the runs of a campaign, because taking it starts a process. */
+/**
+ * How long the lock that shows this process is alive is kept after a folder is removed. The next
+ * run can then reuse it, which saves starting a process.
+ */
 const keepLockMs = 1000;
 let release: NodeJS.Timeout | undefined;
 

@@ -1,6 +1,6 @@
 /**
- * For servers in the host's network: detects connections that bypass the links' proxies, and ports
- * that the servers use but do not declare.
+ * For servers in the host's network: detects connections that bypass the links (the proxies that
+ * inject network faults), and ports that the servers use but do not declare.
  */
 import type { NodeId } from '../../core/model/ids.ts';
 import { isBetweenPeers, usesEnv } from '../../core/model/roles.ts';
@@ -13,7 +13,10 @@ import type { NodeProcess } from './node-process.ts';
 import type { Places } from '../network/places.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 
-/** `processes` is read at each call, so it may change. Returns no checks for dsp's own nodes. */
+/**
+ * `processes` is read at each call, so it may change. Returns no checks for dsp's own demo programs
+ * (`usesEnv`).
+ */
 export function besideLinks(
   { system, topology }: ClusterSpec,
   addressPlan: Places,
@@ -28,7 +31,7 @@ export function besideLinks(
         .filter((link) => nodes.includes(link.to) && isBetweenPeers(topology, link))
         .map((link) => ({ link, address: addressPlan.link(link) })),
     });
-  const listening = topology.roles.filter(
+  const listeningRoles = topology.roles.filter(
     ({ listens, job, external }) => listens && !job && !external,
   );
   return {
@@ -38,7 +41,8 @@ export function besideLinks(
       const reachable = listenersAt(tcpTablesOf(pid), address.host);
       return listeningPorts(pid).filter((port) => reachable.includes(port));
     },
-    undeclaredPorts: async () => (await Promise.all(listening.map(undeclaredPortsOfRole))).flat(),
+    undeclaredPorts: async () =>
+      (await Promise.all(listeningRoles.map(undeclaredPortsOfRole))).flat(),
   };
 }
 

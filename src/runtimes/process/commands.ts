@@ -56,6 +56,9 @@ export function commandOf(
 type Common = Pick<NodeCommand, 'node' | 'folder' | 'dataFolder' | 'address'>;
 type Command = Omit<NodeCommand, keyof Common>;
 
+/**
+ * The command for one of dsp's own demo programs, which reads its settings from the environment.
+ */
 function demoCommand(
   module: URL,
   spec: ClusterSpec,
@@ -79,6 +82,10 @@ function demoCommand(
   };
 }
 
+/**
+ * The command for a third-party server. It gets a private hosts file in which the names of other
+ * nodes resolve to its links, the proxies through which it reaches them.
+ */
 function serverCommand(
   spec: ClusterSpec,
   addressPlan: Places,
@@ -117,14 +124,17 @@ function serverCommand(
     };
   const hostsFile = resolve(folder, 'hosts');
   const names = spec.topology.nodes.flatMap((each) => hostNamesOf(spec, each));
-  const others = withoutNames(readFileSync('/etc/hosts', 'utf8'), names);
-  // MySQL and others look up the name of each client, and would wait for a name server.
-  const clients = clientHosts.map((host) => `${host} ${clientsHost}`);
-  const nodes = [node, ...receiversOf(spec.topology, node)].map((to) =>
+  const hostLines = withoutNames(readFileSync('/etc/hosts', 'utf8'), names);
+  // Clients get entries too, because MySQL and others look up the name of each client, and would
+  // wait for a name server.
+  const clientLines = clientHosts.map((host) => `${host} ${clientsHost}`);
+  const nodeLines = [node, ...receiversOf(spec.topology, node)].map((to) =>
     [ipAddressOf(to), ...hostNamesOf(spec, to)].join(' '),
   );
-  writeFileSync(hostsFile, `${[...others, ...clients, ...nodes].join('\n')}\n`);
+  writeFileSync(hostsFile, `${[...hostLines, ...clientLines, ...nodeLines].join('\n')}\n`);
   const root = files?.roots.get(node);
+  // Inside its mount namespace, the command is wrapped in up to three steps: use dsp's resolver (in
+  // a separate network), hide this host's database sockets, and enter the node's private root.
   const [file, ...args] = underHostsFile(hostsFile, [
     ...(prefix.length > 0 ? withGuardAsResolver(`${temporaryFolder}+resolv.conf`) : []),
     ...hidingSockets(spec),
@@ -141,6 +151,10 @@ function serverCommand(
   };
 }
 
+/**
+ * The fallback without mount namespaces: replaces the names of nodes in the command and the
+ * environment with IP addresses.
+ */
 function withoutHostsFile(
   spec: ClusterSpec,
   node: NodeId,
@@ -168,10 +182,10 @@ function withoutHostsFile(
  * addresses for a name may use either, so existing entries for these names must go.
  */
 export function withoutNames(hostsFile: string, nodes: readonly string[]): string[] {
-  const known = new Set(nodes.map((name) => name.toLowerCase()));
+  const nodeNames = new Set(nodes.map((name) => name.toLowerCase()));
   return hostsFile.split('\n').flatMap((line) => {
     const [address, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
-    const others = names.filter((name) => !known.has(name.toLowerCase()));
+    const others = names.filter((name) => !nodeNames.has(name.toLowerCase()));
     return others.length === 0 ? [] : [[address, ...others].join(' ')];
   });
 }

@@ -8,6 +8,7 @@ import { environmentError } from '../../core/errors.ts';
 /** Throws an environment error if the run needs more open files than a process may have. */
 export function refuseFewFiles(links: number, clients: number): void {
   const max = filesMax();
+  // An upper estimate: a fixed base, plus an allowance for each link and each client.
   const needed = 64 + 6 * links + 4 * clients;
   if (max < needed)
     throw environmentError(

@@ -13,7 +13,10 @@ export interface RunStorage {
   readonly copies: readonly string[];
 }
 
-/** A server only reads its configuration and certificates, so links to them are harmless. */
+/**
+ * Names of configuration files and certificates. A server only reads those, so links to them are
+ * harmless.
+ */
 const onlyRead = /\.(conf|cnf|pem|crt|key)$|^conf\.d$/;
 
 /** The first of `paths`, or of the links below them, that leads out of the run's storage. */
@@ -29,6 +32,7 @@ export function foreignPathIn(paths: readonly string[], storage: RunStorage): st
       const child = join(path, entry.name);
       if (entry.isDirectory() || entry.isSymbolicLink()) pending.add(realPath(child));
       else if (isCreated && isHardLink(child)) return `another hard link of ${child}`;
+      // A file with a second hard link may be reachable from outside the run.
     }
   }
   return undefined;

@@ -16,9 +16,10 @@ export function underHostsFile(hostsFile: string, command: readonly string[]): r
 }
 
 /**
- * A prefix for a command under `underHostsFile` that sends DNS queries to the node's guard
- * (`../network/egress`). The host's settings could name an IPv6 server, which has no route in the
- * node's network, or add search domains.
+ * A prefix for a command under `underHostsFile` that sends DNS queries to the node's guard, which
+ * controls its traffic to the outside (`../network/egress`). The host's settings could name an IPv6
+ * server, which has no route in the node's network, or add search domains. `file` is where the
+ * replacement for /etc/resolv.conf is written.
  */
 export function withGuardAsResolver(file: string): readonly string[] {
   // Without that file, resolvers query localhost, which also reaches the guard.

@@ -14,7 +14,8 @@ export interface Migration {
 
 /**
  * Returns undefined if no job qualifies. A job qualifies only if it depends on nothing but
- * ready-made servers and other skippable jobs.
+ * ready-made servers and other skippable jobs, and on at least one database that can be
+ * snapshotted. `isolated` says that nodes can connect only to the cluster and to `system.outside`.
  */
 export function migrationOf(
   { system, topology }: ClusterSpec,
@@ -23,15 +24,19 @@ export function migrationOf(
   const planned = new Map(topology.roles.map((role) => [role.name, role]));
   const maySkip = (name: string): boolean => {
     const { snapshot, service, mounts } = system.roles[name]!;
-    // A container's effects are limited to its connections and mounts, which dsp can observe.
+    // The role's `snapshot` setting decides. By default, a job may be skipped if dsp can observe
+    // all its effects: it is a Compose service with known mounts that cannot connect to the
+    // outside.
     const isObserved = isolated && !system.outside?.length && !!service && !!mounts;
     return planned.get(name)!.job && (snapshot ?? isObserved);
   };
   const databasesOf = new Map<NodeId, readonly NodeId[]>();
   for (const { name, nodes } of topology.roles.filter((role) => maySkip(role.name))) {
     const needed = new Set(system.roles[name]!.dependsOn);
+    // The set grows during the loop, which collects the indirect dependencies too.
     for (const each of needed)
       for (const next of system.roles[each]!.dependsOn ?? []) needed.add(next);
+    // Only a database that can be flushed to its files can be snapshotted.
     const databases = [...needed]
       .filter((each) => system.roles[each]!.stepped?.flush !== undefined)
       .flatMap((each) => planned.get(each)!.nodes);

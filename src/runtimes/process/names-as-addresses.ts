@@ -33,6 +33,9 @@ export const commandWithAddresses = (
     withAddresses(word, hosts, /^-(h|.*-?host)$/.test(command[index - 1] ?? '')),
   );
 
+/**
+ * `isHost` says that the variable's name or the preceding option shows the whole text to be a host.
+ */
 function withAddresses(text: string, hosts: readonly NamedHost[], isHost: boolean): string {
   const named = isHost ? hosts.find(({ host }) => host === text) : undefined;
   if (named !== undefined) return named.ipAddress;
@@ -41,7 +44,9 @@ function withAddresses(text: string, hosts: readonly NamedHost[], isHost: boolea
 
 /** Matches the name as the host of a URL, before one of its ports, or after `host=` or `-h`. */
 function asHost({ host, ports }: NamedHost): RegExp {
+  // The escaped name, not followed by more of a longer name.
   const name = `${host.replaceAll(/\W/g, String.raw`\$&`)}(?![\\w.-])`;
+  // A later `@` would make it the user or the password of a URL.
   const notUser = String.raw`(?![^/\s,]*@)`;
   const forms = [
     String.raw`(?<=://(?:[^/\s]*@)?)${name}${notUser}`,

@@ -76,12 +76,14 @@ export function startNode(
   launcher: readonly string[] = [],
 ): NodeProcess {
   const { node, address } = command;
+  // The tag marks all descendants, so that daemons which leave the process group are found.
   const tag = supervisor.tagOf(node);
   const subprocess = spawnNode(command, tag, launcher);
   const { pid } = subprocess;
   if (pid === undefined) throw environmentError(`node ${node} could not be started`);
   supervisor.started(pid, node);
   subprocess.stdin?.on('error', () => {});
+  // The processes that were still running when the main process exited.
   let orphans: readonly number[] = [];
   let isPaused = false;
   /** Once the process has exited, its pid may be reused by another. */
@@ -162,9 +164,12 @@ function spawnNode(command: NodeCommand, tag: string, launcher: readonly string[
 }
 
 /**
- * Node.js implements pipes as sockets. With a socket as standard input, uWSGI accepts connections
- * on it, and `bash -c` assumes a remote login and reads ~/.bashrc. /dev/null would stop the servers
- * that exit at the end of their input. Undefined where no FIFO can be created.
+ * Creates and opens an unlinked FIFO for a server's standard input, or returns undefined where that
+ * is not possible.
+ *
+ * An ordinary pipe does not work, because Node.js implements pipes as sockets. With a socket as
+ * standard input, uWSGI accepts connections on it, and `bash -c` assumes a remote login and reads
+ * ~/.bashrc. /dev/null would stop the servers that exit at the end of their input.
  */
 function openFifo(path: string): number | undefined {
   if (spawnSync('mkfifo', ['-m', '600', path], { stdio: 'ignore' }).status !== 0) return undefined;
@@ -183,8 +188,8 @@ const statePollMs = 5;
 const statePollsMax = 200;
 
 /**
- * Signals are delivered asynchronously. A process that has ended will never reach the state, so it
- * is not waited for.
+ * Polls until the process has the wanted state or has ended, because signals are delivered
+ * asynchronously. Gives up silently after `statePollsMax` polls.
  */
 async function untilState(pid: number, wanted: GroupState): Promise<void> {
   for (let poll = 0; poll < statePollsMax; poll++) {

@@ -1,5 +1,6 @@
 /**
- * Adds the allowed outside names to a node's hosts file, with their placeholder addresses. DNS
+ * Adds the names that a system may reach outside the cluster to a node's hosts file. Each name gets
+ * a placeholder, an address from a reserved range that stands for it in the node's network. DNS
  * alone is not enough: the host's entries, systemd-resolved and nscd come first, and return real
  * addresses, which are blocked.
  */

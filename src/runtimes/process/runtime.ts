@@ -1,7 +1,10 @@
 /**
- * The `process` runtime: nodes are processes on this host, links are Toxiproxy proxies.
+ * The `process` runtime: nodes are processes on this host, and the links between them are Toxiproxy
+ * proxies. Start order: supervisor, network, Toxiproxy, all links, nodes.
  *
- * Start order: supervisor, network, Toxiproxy, all links, nodes.
+ * A run uses either its `own` network, with separate namespaces, or the host's. `usesEnv` is true
+ * for dsp's own demo programs, which simulate clock and disk faults themselves and need no
+ * namespaces. Third-party servers get those faults from a tracer and from FUSE disks.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -63,6 +66,8 @@ export function notAProcess(
     if (command === undefined)
       return `${name} has an image and no command, so it runs in containers only`;
   }
+  // The members of a replicated role need a hosts file each, so that they reach each other through
+  // their links.
   const why = noHostsFile();
   const cluster = process.platform === 'linux' ? clusterRoleOf(system) : system.name;
   if (why === undefined || cluster === undefined) return undefined;
@@ -178,6 +183,10 @@ async function openBackend(
   };
 }
 
+/**
+ * Prepares the nodes' private files, and their FUSE disks if the run has disk faults. `toxiproxyIn`
+ * is the command prefix that enters Toxiproxy's network.
+ */
 async function openStorage(
   spec: ClusterSpec,
   supervisor: Supervisor,
@@ -199,6 +208,7 @@ const foldersOf = (spec: ClusterSpec, { temporaryFolder }: Supervisor, node: Nod
 const daemonsOf = ({ system }: ClusterSpec, isolated: boolean): Pick<NodeCommand, 'daemons'> =>
   usesEnv(system) ? {} : { daemons: isolated ? 'private' : 'shared' };
 
+/** Why the nodes cannot get mount namespaces. Undefined if they can, or need none. */
 const whyNoMountsFor = ({ system }: ClusterSpec): string | undefined =>
   usesEnv(system) || startsNoNode(system) || hasHostsFiles() ? undefined : noHostsFile();
 
@@ -207,6 +217,7 @@ const hostFaultsOfPrograms = (spec: ClusterSpec): HostFaultInjector | undefined 
     ? injectHostFaults({ ...spec.topology, seed: spec.seed }, (node) => dataFolderOf(spec, node))
     : undefined;
 
+/** Empties the node's data folder, and returns whether it held any data. */
 function emptyDataFolder(spec: ClusterSpec, node: NodeId, readyAt: Date): boolean {
   if (roleAt(spec, node).external) throw new Error(`dsp cannot empty the disk of ${node}`);
   const folder = dataFolderOf(spec, node);
@@ -215,6 +226,7 @@ function emptyDataFolder(spec: ClusterSpec, node: NodeId, readyAt: Date): boolea
   return hasData;
 }
 
+/** Chooses the addresses of nodes and links for a run in the host's network. */
 function addressPlanOnHost(
   spec: ClusterSpec,
   resources: AsyncDisposableStack,

@@ -2,10 +2,10 @@
  * Assigns ports to services that listen on every address, when dsp runs in a container that allows
  * no separate networks.
  *
- * Such a service cannot share its port with its links, or with a second instance. So if a role has
- * several instances that read their port from `PORT`, each gets a different one. A single instance
- * keeps its port, and the links to it move to another port instead, except links from nodes that
- * were given its address.
+ * Such a service cannot share its port with its links (the proxies that lead to it), or with a
+ * second instance. So if a role has several instances that read their port from `PORT`, each gets a
+ * different one. A single instance keeps its port, and the links to it move to another port
+ * instead, except links from nodes that were given its address.
  */
 import { readFileSync } from 'node:fs';
 import { createServer, type ListenOptions, type Server } from 'node:net';
@@ -27,6 +27,7 @@ import { hasHostsFiles } from './hosts-file.ts';
  */
 export function forbidsNetworks(): boolean {
   const mounts = readFileSync('/proc/self/mountinfo', 'utf8');
+  // A read-only /proc/sys is the sign of an unprivileged container.
   return /^(\S+ ){4}\/proc\/sys ro\b/m.test(mounts) || !hasHostsFiles();
 }
 
@@ -41,21 +42,25 @@ export async function placesForServices(
       listens && !replicated && !job && !isDatabase(spec.system.roles[name]!),
   );
   const portOf = (node: NodeId): number => roleAt(spec, node).ports!.client;
+  // The nodes that are the only instance of their service.
   const singles = services.flatMap(({ nodes }) => (nodes.length === 1 ? nodes : []));
   const portLocks = new Map<number, Server>();
-  // In ascending order, so that two runs cannot wait for each other.
+  // Lock their ports in ascending order, so that two runs cannot wait for each other.
   for (const port of [...new Set(singles.map(portOf))].toSorted((a, b) => a - b))
     portLocks.set(port, releaseWith(await lockPort(port, spec, signal), resources));
   const addressPlan = await loopbackPerNode(spec);
   for (const node of singles)
     resources.use(releaseIfUnneeded(portLocks.get(portOf(node))!, addressPlan.node(node)));
+  // The port at which the links to each single instance listen.
   const linkPorts = new Map<NodeId, number>();
   for (const node of singles) linkPorts.set(node, await sparePort(resources));
+  // The port at which each of several instances listens itself.
   const nodePorts = new Map<NodeId, number>();
   for (const node of services.flatMap(({ nodes }) => (nodes.length > 1 ? nodes : [])))
     if (portVariableOf(spec, node) !== undefined) nodePorts.set(node, await sparePort(resources));
   const linkPortOf = (link: Link): number | undefined =>
     linkPorts.has(link.to) && !knowsAddress(spec, link) ? linkPorts.get(link.to) : undefined;
+  // Replaces the node's client port in an address with `port`, if there is one.
   const moved = <T extends Address>(address: T, node: NodeId, port: number | undefined): T =>
     port !== undefined && address.port === portOf(node) ? { ...address, port } : address;
   const listenPorts = new Map(spec.topology.links.map((link) => [keyOf(link), linkPortOf(link)]));
@@ -88,7 +93,10 @@ function settingsOf(spec: ClusterSpec, node: NodeId) {
   return launchSpec(spec, node, { ...placement, ipAddressOf: (other) => other });
 }
 
-/** Undefined if the command has the port too, because that would override the variable. */
+/**
+ * Returns the environment variable that sets the node's port. Undefined if there is none, or if the
+ * command has the port too, because that would override the variable.
+ */
 function portVariableOf(spec: ClusterSpec, node: NodeId): string | undefined {
   const { command = [], environment } = settingsOf(spec, node);
   const port = String(roleAt(spec, node).ports!.client);
@@ -96,7 +104,10 @@ function portVariableOf(spec: ClusterSpec, node: NodeId): string | undefined {
   return ['PORT', 'SERVER_PORT'].find((name) => environment[name] === port);
 }
 
-/** Whether the sender may dial the declared port. Clients get their port from the address plan. */
+/**
+ * Whether the link's sender may connect to the receiver's declared port, so that the link must keep
+ * that port. Clients get their port from the address plan.
+ */
 function knowsAddress(spec: ClusterSpec, { from, to }: Link): boolean {
   if (from === clientsHost || roleAt(spec, from).readyMade) return false;
   // With a hosts file, a name in the sender's code works too.
@@ -108,6 +119,7 @@ function knowsAddress(spec: ClusterSpec, { from, to }: Link): boolean {
   return names.some((name) => words.has(name) || dependsOn.includes(name));
 }
 
+const pollsBeforeWarning = 25;
 const pollMs = 200;
 
 /**
@@ -118,7 +130,8 @@ async function lockPort(port: number, spec: ClusterSpec, signal: AbortSignal): P
   for (let polls = 0; ; polls++) {
     const lock = await lockOn(port);
     if (lock !== undefined) return lock;
-    if (polls === 25) spec.warn?.(`waiting for another run, whose service has port ${port}`);
+    if (polls === pollsBeforeWarning)
+      spec.warn?.(`waiting for another run, whose service has port ${port}`);
     await sleep(pollMs, undefined, { signal }).catch(() => signal.throwIfAborted());
   }
 }
@@ -140,6 +153,7 @@ function releaseIfUnneeded(lock: Server, { host, port }: Address): Disposable {
 /** Below the range that the system uses for outgoing connections. */
 const spare = { first: 21_000, last: 29_999 };
 
+/** Finds a port that is neither locked by another run nor in use, and locks it. */
 async function sparePort(resources: AsyncDisposableStack): Promise<number> {
   for (let port = spare.first; port <= spare.last; port++) {
     const lock = await lockOn(port);

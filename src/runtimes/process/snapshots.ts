@@ -41,6 +41,10 @@ export type LaunchWith = (
 /** Snapshots expire, because seeded rows age, such as a token that is valid for an hour. */
 const ageMsMax = 600_000;
 
+/**
+ * Wraps `launch`. If a recent snapshot exists, the jobs are skipped and the databases start from
+ * it. Otherwise the jobs run, and a snapshot is saved.
+ */
 export function withSnapshots(spec: ClusterSpec, host: Host, launch: LaunchWith): Launch {
   const { snapshots } = spec;
   const migration = snapshots === undefined ? undefined : migrationOf(spec, host.isolated);
@@ -48,7 +52,8 @@ export function withSnapshots(spec: ClusterSpec, host: Host, launch: LaunchWith)
   const folder = join(snapshots, keyOf(spec, migration, snapshots));
   const savedMs = fs.statSync(folder, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity;
   if (hostDate().getTime() - savedMs > ageMsMax) {
-    // Only the latest is kept, because a job that gets the seed has a new key in each run.
+    // Remove all older snapshots. They would pile up if a job gets the seed, because its key then
+    // differs in each run.
     for (const name of fs.readdirSync(snapshots)) removeFolder(join(snapshots, name));
     return launchAndSave({ spec, ...host, ...migration }, folder, launch);
   }
@@ -56,7 +61,8 @@ export function withSnapshots(spec: ClusterSpec, host: Host, launch: LaunchWith)
   spec.warn?.(
     `${jobs.join(', ')}: skipped, using an earlier run's snapshot of ${databases.join(', ')}`,
   );
-  // A disk that is emptied later loses the migrations, as it does in a single run.
+  // Only a database's first start gets the snapshot. A disk that is emptied later loses the
+  // migrations, as it does in a single run.
   const unstarted = new Set(databases);
   return async (node) =>
     jobs.includes(node)
@@ -64,6 +70,7 @@ export function withSnapshots(spec: ClusterSpec, host: Host, launch: LaunchWith)
       : launch(node, unstarted.delete(node) ? { DSP_SNAPSHOT: join(folder, node) } : {});
 }
 
+/** Hashes everything that determines the snapshot's content. */
 function keyOf(spec: ClusterSpec, { jobs, databases }: Migration, folder: string): string {
   const launches = [...jobs, ...databases].map((node) => [
     node,
@@ -92,7 +99,9 @@ type Observed = Host & Migration & { readonly spec: ClusterSpec };
 function launchAndSave(observed: Observed, folder: string, launch: Launch): Launch {
   const { spec, jobs, databases, databasesOf, files, disks } = observed;
   const running = new Map<NodeId, RunningNode>();
-  const settings = new Map<NodeId, Promise<string>>();
+  // Each database's settings before its first job. `flush` writes a database's data to its files
+  // and returns its settings. The snapshot is refused if a job has changed them.
+  const settingsBefore = new Map<NodeId, Promise<string>>();
   const unfinished = new Set(jobs);
   const flush = (node: NodeId) => roleAt(spec, node).stepped!.flush!(running.get(node)!.address);
   const listFiles = async () => files.layout && sharedState(files.layout, jobs);
@@ -103,7 +112,7 @@ function launchAndSave(observed: Observed, folder: string, launch: Launch): Laun
     await refuseOtherEffects(observed);
     fs.mkdirSync(`${folder}.new`);
     for (const node of databases) {
-      if ((await flush(node)) !== (await settings.get(node)))
+      if ((await flush(node)) !== (await settingsBefore.get(node)))
         throw new Error(`the settings of ${node} changed`);
       const paths = [join(dataFolderOf(spec, node), 'db'), join(`${folder}.new`, node)];
       const [file, ...args] = [
@@ -126,8 +135,8 @@ function launchAndSave(observed: Observed, folder: string, launch: Launch): Laun
     );
   return async (node) => {
     for (const database of databasesOf.get(node) ?? []) {
-      if (!settings.has(database)) settings.set(database, flush(database));
-      await settings.get(database)!.catch(() => {}); // `save` reports it.
+      if (!settingsBefore.has(database)) settingsBefore.set(database, flush(database));
+      await settingsBefore.get(database)!.catch(() => {}); // `save` reports it.
     }
     const started = await launch(node);
     running.set(node, started);
@@ -153,6 +162,7 @@ async function refuseOtherEffects({ spec, links, jobs, databases }: Observed): P
   const { nodes } = spec.topology;
   for (const from of nodes)
     for (const to of nodes.filter((each) => each !== from))
+      // Only connections from a job to a database, or between two other nodes, are allowed.
       if (
         jobs.includes(from) !== databases.includes(to) &&
         (await links.wasUsed({ from, to }, 'blackhole'))

@@ -1,5 +1,6 @@
 /**
- * Finds ports that members use to reach each other and that `ports.peers` does not list.
+ * Finds ports that the members of a cluster use to reach each other, and that `ports.peers` does
+ * not list. Members reach each other through links, the proxies that inject network faults.
  *
  * A link has proxies at the declared ports only. Connections to other ports fail, and so does
  * everything that needs them, such as Sentinel's vote on a failover. A refused connection leaves no
@@ -12,7 +13,7 @@ import type { UndeclaredPort } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
 
-/** Most servers retry every second. */
+/** How long to listen. Most servers retry a connection every second. */
 const waitMs = 1500;
 const pollMs = 50;
 

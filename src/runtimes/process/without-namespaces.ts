@@ -11,8 +11,9 @@ import type { System } from '../../core/seams/system.ts';
 import { socketsToHide } from '../user-databases/host-sockets.ts';
 
 /**
- * The role that needs hosts files, if any. Members of a cluster tell each other their addresses,
- * which must therefore be the same names at every node.
+ * Returns the role that needs hosts files, if any: one with several replicas. They tell each other
+ * their addresses, which must therefore be the same names at every node. A system that declares no
+ * roles is one such cluster.
  */
 export function clusterRoleOf(system: System): string | undefined {
   if (system.plannedRoles === undefined) return system.name;

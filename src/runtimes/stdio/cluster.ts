@@ -25,12 +25,15 @@ export interface Attached {
 export interface StdioCluster extends Disposable {
   /** Called at each start. `write` takes a line without its newline, and returns false if full. */
   attach(node: NodeId, write: (line: string) => boolean): Attached;
+
+  /** Succeeds if the node runs and has completed its handshake. */
   readonly status: HealthChecks['status'];
   readonly members: Required<
     Pick<Cluster, 'links' | 'connect' | 'lost' | 'explain' | 'messageCounts' | 'toxiproxy'>
   >;
 }
 
+/** The state of one process of a node. */
 interface Start {
   /** The handshake request that has no response yet. */
   awaited: Body | undefined;
@@ -65,6 +68,7 @@ export function stdioCluster(
       const start: Start = { awaited: undefined, hasEnded: false, ready };
       starts.set(node, start);
       inbox.open(write, client.name);
+      // The handshake: `init`, followed by the workload's greeting if it has one.
       const greet = async (): Promise<void> => {
         const init = { type: 'init', node_id: node, node_ids: spec.topology.nodes };
         for (const request of [init, settings.greeting].filter((each) => each !== undefined)) {
@@ -128,18 +132,24 @@ async function waitBriefly(ready: Promise<void>, { clock }: NetworkOptions): Pro
  * a peer while it starts.
  */
 function inboxOf(network: MessageNetwork, node: NodeId) {
+  // The messages that are held back. Undefined while nothing is held: after the handshake, and
+  // while the node is down.
   let held: Message[] | undefined = [];
   let write: ((line: string) => boolean) | undefined;
+  // The client that performs the handshake, whose messages always pass.
   let greeter = '';
   let nextId = 0;
-  // Maelstrom numbers its messages, and some nodes insist on the field.
+  // Writes a message to the node, and adds an `id` field if it has none. Maelstrom numbers its
+  // messages, and some nodes insist on the field.
   const pass = ({ line, hasId }: Message): boolean =>
     write?.(hasId ? line.trim() : `{"id":${nextId++},${line.trim().slice(1)}`) ?? false;
   network.listen(node, (message) => {
     const mayPass =
       message.src === greeter || (write !== undefined && 'in_reply_to' in message.body);
     if (held === undefined || mayPass) return pass(message);
-    return held.length < heldMax && held.push(message) > 0;
+    if (held.length >= heldMax) return false;
+    held.push(message);
+    return true;
   });
   const release = (): void => {
     for (const message of held ?? []) pass(message);

@@ -17,7 +17,9 @@ export interface NetworkFaults {
 const duplicateMsMax = 1000;
 
 export function networkFaults(all: readonly Link[], random: Random): NetworkFaults {
+  // The faults of each link, by link name.
   const installed = new Map<string, Map<LinkFaultKind, LinkFault>>();
+  // For loss and duplication: the probability, and the names of the affected links.
   const active = new Map<MessageFault, { share: number; pairs: ReadonlySet<string> }>();
   const counts: Record<MessageFault, number> = { lose: 0, duplicate: 0 };
   /** Undefined if the link is cut. */
@@ -29,9 +31,12 @@ export function networkFaults(all: readonly Link[], random: Random): NetworkFaul
       ? delay.latencyMs + delay.jitterMs * (2 * random.fraction() - 1)
       : 0;
   };
+  // Draws whether the fault affects this message, and counts it if so.
   const hits = (fault: MessageFault, pair: HostPair): boolean => {
     const { share = 0, pairs } = active.get(fault) ?? {};
-    return pairs?.has(linkName(pair)) === true && random.chance(share) && ++counts[fault] > 0;
+    const isHit = pairs?.has(linkName(pair)) === true && random.chance(share);
+    if (isHit) counts[fault] += 1;
+    return isHit;
   };
   const heal = (name: string, kinds?: readonly LinkFaultKind[]): void => {
     for (const kind of kinds ?? []) installed.get(name)?.delete(kind);

@@ -111,6 +111,10 @@ export class MessageNetwork {
     for (const cancel of this.#timers) cancel();
   }
 
+  /**
+   * Returns the host of a node, a service or an existing client (`c0`, `c1`, …), and undefined for
+   * any other name.
+   */
   #hostOf(name: string): HostId | undefined {
     if (this.#nodes.has(name) || this.#services.has(name)) return name as NodeId;
     return /^c\d+$/.test(name) && Number(name.slice(1)) < this.#clientCount
@@ -118,6 +122,11 @@ export class MessageNetwork {
       : undefined;
   }
 
+  /**
+   * Returns a message's delay without faults: latency plus jitter. With jitter, messages of
+   * clients, and all messages if `keepsOrder` is set, arrive at least 1 µs after the previous one
+   * of the same pair.
+   */
   #baseDelayMs(from: HostId, to: HostId, sentMs: number, involvesClient: boolean): number {
     const { jitterMs } = this.#options;
     const latencyMs = involvesClient ? 0 : this.#settings.latencyMs(this.#random);
@@ -145,8 +154,10 @@ export class MessageNetwork {
     const isTaken =
       service !== undefined || this.#receivers.get(message.dest)?.(message, from) === true;
     this.#report({ from, to, sentMs, arrivedMs: isTaken ? nowMs : undefined, message });
-    // Two services would otherwise send each other errors without end.
+    // A service responds to each message, except to one from a service: two services would
+    // otherwise send each other errors without end.
     if (service === undefined || this.#services.has(message.src)) return;
+    // Integers that JavaScript would round are kept as raw JSON.
     const request = exactBody(message, (digits) => rawJson(digits));
     const response: Body = { ...service(message.src, request), in_reply_to: request['msg_id'] };
     this.send(to, messageOf(to, message.src, response));

@@ -41,6 +41,10 @@ function apply(request: Body, cell: Cell): [Body, Cell] {
   ];
 }
 
+/**
+ * Maelstrom's codes: 10 not supported, 12 malformed request, 20 missing key, 22 failed
+ * precondition.
+ */
 const error = (code: number, text: string): Body => ({ type: 'error', code, text });
 
 /**
@@ -58,6 +62,7 @@ function store(handle: (client: string, key: string, request: Body) => Body): Se
 /** Equal for values that differ only in the order of their fields. */
 const canonicalJson = (value: unknown): string =>
   JSON.stringify(value ?? null, (_, each: unknown) =>
+    // Raw JSON values, which hold large integers, have no prototype and must stay as they are.
     isObject(each) && Object.getPrototypeOf(each) !== null
       ? Object.fromEntries(Object.entries(each).toSorted(([a], [b]) => (a < b ? -1 : 1)))
       : each,
@@ -81,6 +86,9 @@ const lagMax = 32;
  * value does not bring a client up to date.
  */
 function sequentialStore(random: Random): Service {
+  // The store's states are numbered, and each change creates the next one. `versions` has each
+  // key's recent values with the state in which they were written, and `seen` has the last state
+  // that each client saw.
   const versions = new Map<string, { readonly since: number; readonly cell: Cell }[]>();
   const seen = new Map<string, number>();
   let newest = 0;
@@ -89,6 +97,7 @@ function sequentialStore(random: Random): Service {
     const state = random.integer(Math.max(seen.get(client) ?? 0, newest - lagMax), newest);
     const past = history.findLast(({ since }) => since <= state)?.cell;
     const [staleResponse, staleResult] = apply(request, past);
+    // The stale state is used if the request writes nothing, or writes the value that it had.
     if (
       staleResult === past ||
       (past !== undefined && canonicalJson(staleResult!.value) === canonicalJson(past.value))
@@ -128,6 +137,8 @@ function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): Service 
     };
     keys.set(key, entry);
     const { replicas } = entry;
+    // Catch up on the gossip since the key's last use. Each exchange copies a newer value from one
+    // random replica to another.
     const exchanges = Math.floor((nowMs - entry.gossipedMs) / gossipMs);
     entry.gossipedMs += exchanges * gossipMs;
     for (let count = 0; count < Math.min(exchanges, exchangesMax); count++) {
@@ -137,6 +148,7 @@ function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): Service 
     }
     const index = anyReplica();
     const [response, cell] = apply(request, replicas[index]!.cell);
+    // A write's timestamp has a clock error, but is always later than the replica's current one.
     const writtenMs = Math.max(
       nowMs + clockErrorMs * random.fraction(),
       replicas[index]!.writtenMs + 1e-3,

@@ -40,6 +40,7 @@ export function signalLeader(leader: number, signal: NodeJS.Signals): void {
   send(members.find((pid) => parentOf(pid) === leader) ?? leader, signal);
 }
 
+/** Stops processes until `find` returns no new ones, and returns all their pids. */
 function stopAll(find: () => readonly number[]): readonly number[] {
   const stopped = new Set<number>();
   for (;;) {
@@ -66,7 +67,10 @@ function send(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** macOS also gives EPERM for a group in which only zombies are left. */
+/**
+ * Whether the group has a live process that this user may not signal. EPERM alone does not show
+ * that, because macOS also gives it for a group in which only zombies are left.
+ */
 const hasProtectedMember = (leader: number): boolean =>
   allProcesses().some(
     ({ pid, group, state }) =>
@@ -94,8 +98,9 @@ function stateOf(letter: string | undefined): GroupState {
 export function membersOf(leader: number): readonly number[] {
   const all = allProcesses();
   const members = new Set<number>();
-  for (let before = -1; before < members.size;) {
-    before = members.size;
+  // Repeat until no descendant is added, because a child may be listed before its parent.
+  for (let previousCount = -1; previousCount < members.size;) {
+    previousCount = members.size;
     for (const { pid, parent, group } of all)
       if (group === leader || members.has(parent)) members.add(pid);
   }

@@ -22,7 +22,8 @@ export function processStatus(pid: number): ProcessStatus | undefined {
   if (process.platform === 'linux' && hasOwnProc) return fromProc(pid);
   const listed = process.platform === 'linux' ? undefined : fromPs('-p', String(pid));
   if (listed !== undefined) return listed[0];
-  // A table that cannot be read does not prove that the process has ended.
+  // A table that cannot be read does not prove that the process has ended. If a signal would find
+  // it, it is reported as running.
   if (probe(pid) === 'ESRCH') return undefined;
   return { pid, parent: 0, group: pid, state: 'R', start: '' };
 }
@@ -45,7 +46,10 @@ export function probe(pid: number): string | undefined {
 export const pidsInProc = (): readonly number[] =>
   (hasOwnProc ? readdirSync('/proc') : []).map(Number).filter((pid) => pid > 0);
 
-/** After `unshare --pid` without `--mount-proc`, /proc has the pids of another namespace. */
+/**
+ * Whether /proc shows this process's pid namespace. After `unshare --pid` without `--mount-proc`,
+ * it has the pids of another one.
+ */
 const hasOwnProc = ((): boolean => {
   try {
     return readlinkSync('/proc/self') === String(process.pid);
@@ -70,6 +74,7 @@ export function procFile(pid: number, name: string): string {
 export function fromProc(pid: number): LinuxStatus | undefined {
   const stat = procFile(pid, 'stat');
   if (stat === '') return undefined;
+  // `fields[0]` is field 3.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return {
     pid,

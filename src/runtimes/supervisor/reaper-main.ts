@@ -30,6 +30,7 @@ const path = process.argv[2]!;
 const [run] = readRecord(path);
 if (run !== undefined) {
   removeHostInterface(run);
+  // A process that was started but not reported yet is found by the log file that it writes.
   for (const pid of writersOfLogs(run.folder)) groups.add(fromProc(pid)?.group ?? pid);
 }
 for (const pid of groups) signalNode(pid, 'SIGKILL');

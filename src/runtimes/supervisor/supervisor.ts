@@ -64,7 +64,10 @@ export function superviseRun(folder: string): Supervisor {
   };
 }
 
-/** If the temporary folder has vanished, the run ends for that reason, and must still clean up. */
+/**
+ * Writes the record, and ignores a missing folder. If the temporary folder has vanished, the run
+ * ends for that reason, and must still clean up.
+ */
 function updateRecord(record: RunRecord): void {
   try {
     writeRecord(record);

@@ -47,7 +47,9 @@ function taggedInProc(tag: string): readonly number[] {
   );
 }
 
-/** With `e`, the environment follows the command. */
+/**
+ * Finds the tagged processes with `ps`, whose option `e` prints the environment after the command.
+ */
 const taggedInPs = (tag: string): readonly number[] =>
   (psRows('axeww', '-o', 'pid=', '-o', 'command=') ?? [])
     .filter((words) => words.some((word) => word.startsWith(`${variable}=${tag}`)))

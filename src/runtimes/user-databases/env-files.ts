@@ -32,6 +32,7 @@ export function readEnvFile(path: string, environment: Variables): VariableSourc
   const name = relative('.', path);
   const parsed = parseEnv(contentOf(path, name));
   const values = new Map(Object.entries({ ...parsed, ...environment }));
+  // Each expansion uses up some of the budget, so that nested references cannot grow without limit.
   let budget = bytesMax;
   const expand = (value: string, depth: number): string =>
     value.replaceAll(reference, (_, braced?: string, fallback?: string, bare?: string) => {
@@ -45,6 +46,7 @@ export function readEnvFile(path: string, environment: Variables): VariableSourc
   return { name, variables: Object.fromEntries(entries) };
 }
 
+/** Matches `${NAME}`, `${NAME:-fallback}`, `${NAME-fallback}` and `$NAME`. */
 const reference = /\$\{(\w+)(?::?-([^{}]*))?\}|\$(\w+)/g;
 /** The minimum cost of one reference. It limits the number of expansions, even of empty values. */
 const referenceBytesMin = 64;

@@ -6,7 +6,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { hasDatabaseRole } from './refuse-strays.ts';
 import { type Guarded, isAllowed } from './stray-addresses.ts';
 
-const found = new WeakMap<Guarded, readonly string[]>();
+const socketsByRun = new WeakMap<Guarded, readonly string[]>();
 
 /** A command prefix that hides the sockets. It must run as root of a private mount namespace. */
 export function hidingSockets(spec: Guarded): readonly string[] {
@@ -17,12 +17,17 @@ export function hidingSockets(spec: Guarded): readonly string[] {
 /** The list is cached at a run's first call, before any of its nodes has created a socket. */
 export function socketsToHide(spec: Guarded): readonly string[] {
   if (!hasDatabaseRole(spec.system)) return [];
-  const paths = found.get(spec) ?? databaseSockets().filter((path) => !isAllowed(spec, { path }));
-  found.set(spec, paths);
+  const paths =
+    socketsByRun.get(spec) ?? databaseSockets().filter((path) => !isAllowed(spec, { path }));
+  socketsByRun.set(spec, paths);
   return paths;
 }
 
-/** A socket may have gone, or be in a folder that this user cannot enter. */
+/**
+ * Mounts /dev/null over each path before `--`, and runs the rest as a command. A failure is ignored
+ * unless the path is still a socket: it may have gone, or be in a folder that this user cannot
+ * enter.
+ */
 const hide = `while [ "$1" != -- ]; do
   mount --bind /dev/null "$1" 2>/dev/null || [ ! -S "$1" ] || { echo "error: cannot hide $1" >&2; exit 1; }
   shift

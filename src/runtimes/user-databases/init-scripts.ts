@@ -1,6 +1,7 @@
 /**
  * Keeps the init scripts of ready-made databases from reaching the user's own databases, in every
- * runtime. They run in separate namespaces, or are checked for stray addresses if they cannot.
+ * runtime. They run in separate namespaces. If they cannot, they are checked for stray addresses:
+ * those of databases that are not part of the system.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -16,7 +17,10 @@ import { describeStray, type Guarded, howToAllow, strayAddresses } from './stray
 
 type Spec = Guarded & Pick<ClusterSpec, 'warn'>;
 
-/** Init scripts reach their server through a Unix socket, so they need no network. */
+/**
+ * Returns a function that gives the command prefix under which these init files run. They reach
+ * their server through a Unix socket, so they get no network unless the system has outside hosts.
+ */
 export const confineInitFiles =
   (spec: Spec): Confine =>
   (paths, variables = {}) => {
@@ -27,14 +31,18 @@ export const confineInitFiles =
     if (needsNetwork || !hasNamespaces) {
       const why = hasNamespaces ? 'the system has outside addresses' : 'namespaces are unavailable';
       const scripts = paths.filter((path) => path.endsWith('.sh'));
-      // psql can pass a variable to `\connect`.
+      // Even without a shell script, the variables must be checked, because psql can pass one to
+      // `\connect`.
       if (scripts.length === 0 && Object.keys(variables).length > 0) scripts.push(paths[0]!);
       for (const path of scripts) checkScript(spec, path, variables, why);
     }
     return hasNamespaces ? ['unshare', ...flags, ...hidingSockets(spec)] : [];
   };
 
-/** `source .env` overrides the environment, so every value in the file counts. */
+/**
+ * Throws if the script's code, its variables or a `.env` file has a stray address, and warns
+ * otherwise. Every value in a `.env` file counts, because `source .env` overrides the environment.
+ */
 function checkScript(spec: Spec, path: string, variables: Variables, whyNotIsolated: string): void {
   const script = `the init script ${relative('.', path)}`;
   const code = readFileSync(path, 'utf8').replaceAll(/^[ \t]*#.*/gm, '');

@@ -13,7 +13,10 @@ import type { Launched } from '../launch-spec.ts';
 import { type RoleStray, straysOf } from './role-settings.ts';
 import { describeStray, howToAllow } from './stray-addresses.ts';
 
-/** A system that is only a custom database, such as an etcd cluster, does not count. */
+/**
+ * Whether the system brings its own database. A system that is only a custom database, such as an
+ * etcd cluster, does not count.
+ */
 export function hasDatabaseRole({ roles }: System): boolean {
   const all = Object.values(roles);
   return all.some(isDatabase) && all.some((role) => role.readyMade || !isDatabase(role));
@@ -27,11 +30,14 @@ export function refuseStrays(
   runtime: RuntimeName,
   isolated: boolean,
 ): void {
-  // A recorded simulation must replay, and can reach nothing.
+  // A simulation recorded by an older version (without the rule `databaseChecks`) is not checked:
+  // it must still replay, and can reach nothing.
   if (!hasDatabaseRole(spec.system) || (runtime === 'sim' && !rulesOf(spec).databaseChecks)) return;
   const found = straysOfRoles(spec, runtime);
   const isReachable = ({ address }: Found): boolean =>
     'path' in address ? runtime === 'process' : !isolated;
+  // An address is refused if the run could reach it, or if it is written in the role's definition.
+  // The others only get a warning.
   const refused = found.filter((stray) => stray.isWritten || isReachable(stray));
   if (refused.length > 0)
     throw usageError(
@@ -66,6 +72,7 @@ function describe(strays: readonly Found[]): string {
 
 /** Suggests one change that covers all variables, so that the next attempt is not refused again. */
 function howToFix(system: System, strays: readonly Found[]): string {
+  // An empty variable name means that the address is an argument of the command.
   if (strays[0]!.variable === '') return "use a role's name as the host in that command";
   const variables = strays.filter(({ variable }) => variable !== '');
   const changes = Array.from(
@@ -86,6 +93,8 @@ const key = (name: string): string => (/^[a-z_]\w*$/i.test(name) ? name : `'${na
 
 /** An expression for the matching role's address, without a password; `''` if no role matches. */
 function replacement({ roles }: System, { value, usualPort, address }: Found): string {
+  // Choose the database role with the stray's port. `usualPort` is the default port of its product,
+  // or 0 if that is unknown, in which case PostgreSQL, MySQL or any database is taken.
   const wanted = usualPort || ('port' in address && address.port);
   const databases = Object.keys(roles).filter((name) => isDatabase(roles[name]!));
   const databaseWithPort = (...ports: readonly unknown[]): string | undefined =>
@@ -95,11 +104,14 @@ function replacement({ roles }: System, { value, usualPort, address }: Found): s
     (usualPort === 0 ? (databaseWithPort(5432, 3306) ?? databases[0]) : undefined);
   if (host === undefined) return "''";
   const port = roles[host]!.ports!.client;
+  // The suggestion has the form of the value. First, a plain host, with or without a port.
   if (!/[=@]|:\/\//.test(value)) return /:\d+$/.test(value) ? `'${host}:${port}'` : `'${host}'`;
   const scheme = /^[\w+:]+(?=:\/\/)/.exec(value)?.[0];
   const url = roles[host]!.url?.({ host, port });
+  // A connection string that is not a simple URL can only be described.
   if (scheme === undefined || url === undefined || scheme.includes(':'))
     return `'<the same, with host ${host} and port ${port}>'`;
+  // A URL is spelled out with the value's scheme, unless that would print a password.
   if (new URL(url).password === '') return `'${url.replace(/^\w+/, scheme)}'`;
   return `nodes['${host}'].url${url.startsWith(`${scheme}:`) ? '' : `.replace(/^\\w+/, '${scheme}')`}`;
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the stray database addresses (`stray-addresses.ts`) that a node would get from its
- * definition, the shell and `.env` files.
+ * Finds the stray addresses, those of databases outside the system (`stray-addresses.ts`), that a
+ * node would get from its definition, the shell and `.env` files.
  */
 import type { Variables } from '../../core/host/database-addresses.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -13,7 +13,10 @@ import { type Launched, launchSpec, trialPlacement } from '../launch-spec.ts';
 import { envFilesIn, readEnvFile, type VariableSource } from './env-files.ts';
 import { isLocalhost, type StrayAddress, strayAddresses } from './stray-addresses.ts';
 
-/** The variables of dsp's environment that a node gets outside containers. */
+/**
+ * The variables of dsp's environment that a node gets outside containers. A Compose service does
+ * not get the connection settings.
+ */
 export const inheritedBy = ({ service }: Role): Variables =>
   service === undefined ? process.env : withoutConnections(process.env);
 
@@ -22,6 +25,10 @@ export interface RoleStray extends StrayAddress {
   readonly isWritten?: true;
 }
 
+/**
+ * Computes the node's command and environment with dummy addresses, and searches them and the other
+ * sources.
+ */
 export function straysOf(
   spec: Launched,
   node: NodeId,
@@ -47,6 +54,7 @@ export function straysOf(
   const shell = runtime === 'docker' ? {} : inheritedBy(role);
   const effective = { ...shell, ...environment };
   const files = envFilesIn(role.workingFolder ?? '.', effective, command);
+  // Searches one source, without the variables that a source of higher precedence overrides.
   const straysIn = (name: string, variables: Variables, overriding: Variables = {}) =>
     strayAddresses(spec, { name, variables }, effective).filter(
       (stray) => overriding[stray.variable] === undefined && !isOwn(stray, role, folder),
@@ -75,6 +83,8 @@ const isOwn = ({ address }: StrayAddress, { ports }: Role, folder: string): bool
 function withOrigin(stray: StrayAddress, { service }: Role): RoleStray {
   const { address, variable, value } = stray;
   const host = ('path' in address ? address.path : address.host).toLowerCase();
+  // A source supplies the address if it has the same variable and value, or a connection setting
+  // that contains the host and is part of the value.
   const supplies = ({ variables }: VariableSource): boolean =>
     (variable !== '' && variables[variable] === value) ||
     Object.entries(variables).some(

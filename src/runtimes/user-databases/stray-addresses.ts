@@ -59,6 +59,7 @@ function covers(allowed: OutsideAddress, address: OutsideAddress): boolean {
   }
   if ('path' in allowed || 'path' in address) return false;
   const isSameHost = allowed.host === address.host || [allowed, address].every(isLocalhost);
+  // Port 0 means that the setting gives no port, and matches any.
   return isSameHost && [0, allowed.port].includes(address.port);
 }
 

@@ -14,11 +14,13 @@ interface Condition {
 
 export interface DatedCall {
   readonly number: number;
+  /** The call waits until the date, arms a timer for it, or returns the current date. */
   readonly kind: 'wait' | 'timer' | 'reading';
+  /** The call is intercepted only if all of these hold. */
   readonly when: readonly Condition[];
   /**
-   * The index of the argument that points to the date. If it is null, the call is not intercepted,
-   * except for `time`.
+   * The index of the argument that points to the date. A call in which that pointer is null is not
+   * intercepted, except for `time`, which also returns the date as its result.
    */
   readonly date: number;
   /** Defaults to CLOCK_REALTIME. A timer uses the clock that it was created with. */
@@ -35,6 +37,7 @@ const futexRealtime = 256;
  */
 const futexOperations = [9 | futexRealtime, 11 | futexRealtime, 13 | futexRealtime, 6];
 
+/** Describes a call that waits until the date to which the argument with index `date` points. */
 const wait = (number: number, date: number, ...when: readonly Condition[]): DatedCall => ({
   number,
   kind: 'wait',
@@ -76,19 +79,26 @@ export function datedCallOf(registers: Registers): DatedCall | undefined {
   return datedCalls.find(({ number, when }) => number === callNumber && when.every(holds));
 }
 
-/** An instruction of classic BPF. A jump to `next` goes to the test for the next call. */
+/**
+ * An instruction of classic BPF. A numeric jump skips that many instructions, and a jump to `next`
+ * goes to the test for the next call.
+ */
 type Instruction = readonly [code: number, operand: number, ifEqual?: Jump, otherwise?: Jump];
 type Jump = number | 'next';
 
+// BPF opcodes: load 32 bits of `seccomp_data`, bitwise and, jump if equal, and return.
 const load = 0x20;
 const and = 0x54;
 const compare = 0x15;
 const finish = 0x06;
+// SECCOMP_RET_ALLOW, SECCOMP_RET_TRACE and AUDIT_ARCH_X86_64.
 const allow = 0x7fff_0000;
 const trace = 0x7ff0_0000;
 const x64 = 0xc000_003e;
 /**
- * `vdso-clock.c` marks its clock_gettime calls with this in the upper half of the first argument.
+ * `vdso-clock.c`, the clock code that the tracer maps into the process, applies the skew itself. It
+ * puts this marker in the upper half of the first argument of clock_gettime, so that the filter
+ * lets its calls pass.
  */
 const bypassMarker = 0x647370;
 /** Offsets in `struct seccomp_data`. */
@@ -96,8 +106,10 @@ const numberAt = 0;
 const architectureAt = 4;
 const argumentAt = (n: number, isUpperHalf = false): number => 16 + 8 * n + (isUpperHalf ? 4 : 0);
 
+/** Builds the instructions that stop the thread at this call, and otherwise fall through. */
 function testFor({ number, when, date }: DatedCall): readonly Instruction[] {
-  // glibc makes these calls far more often without a deadline, so a null pointer does not stop.
+  // `hasDate` tests both halves of the pointer, and goes to the next call if both are zero. glibc
+  // makes these calls far more often without a deadline, so those must not stop.
   const hasDate: readonly Instruction[] = [
     [load, argumentAt(date)],
     [compare, 0, 0, 2],
@@ -117,6 +129,7 @@ function testFor({ number, when, date }: DatedCall): readonly Instruction[] {
   ];
 }
 
+/** Encodes each instruction in 8 bytes: a 16-bit opcode, two jumps and a 32-bit operand. */
 function assemble(block: readonly Instruction[]): Buffer {
   const bytes = Buffer.alloc(block.length * 8);
   for (const [n, [code, operand, ifEqual = 0, otherwise = 0]] of block.entries()) {
@@ -129,12 +142,13 @@ function assemble(block: readonly Instruction[]): Buffer {
 
 /** An array of `struct sock_filter`. */
 export const filter: Buffer = Buffer.concat([
+  // Calls of other architectures are allowed.
   assemble([
     [load, architectureAt],
     [compare, x64, 'next', 0],
     [finish, allow],
   ]),
-  // The calls of `vdso-clock.c` are by far the most frequent.
+  // The marked calls of `vdso-clock.c` are allowed. They come first, as by far the most frequent.
   assemble([
     [load, numberAt],
     [compare, calls.clockGettime, 0, 'next'],

@@ -6,7 +6,11 @@ export type Inject = (number: number, ...args: readonly number[]) => Promise<num
 
 const allSignals = Buffer.alloc(8, 0xff);
 
-/** `instruction` is the address of a `syscall`. Afterwards the thread is held in a new trap. */
+/**
+ * Runs `work` with a function that makes the thread execute a system call. `instruction` is the
+ * address of a `syscall` instruction in its process. Afterwards the thread has its registers and
+ * signal mask back, and is held in a new trap (the ptrace stop after an interrupt).
+ */
 export async function injecting(
   thread: Thread,
   instruction: number,
@@ -17,11 +21,13 @@ export async function injecting(
   await work(async (number, ...args) => {
     const changed = registers.slice();
     changed[register.instruction] = BigInt(instruction);
+    // rax holds the call's number on entry, and its result on exit.
     changed[register.result] = BigInt(number);
     // Keeps the kernel from restarting the call that the trap has interrupted.
     changed[register.call] = -1n;
     for (const [n, index] of argumentRegisters.entries()) changed[index] = BigInt(args[n] ?? 0);
     thread.registers = changed;
+    // The thread stops twice: when it enters the call, and when it leaves it.
     await runUntil(thread, 'system-call');
     await runUntil(thread, 'system-call');
     return Number(thread.registers[register.result]);

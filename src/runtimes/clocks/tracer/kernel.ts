@@ -37,17 +37,21 @@ export const calls = {
   futexWait: 455,
 } as const;
 
+/** The ids of CLOCK_REALTIME and CLOCK_MONOTONIC. */
 export const realtime = 0;
 export const monotonic = 1;
 /** CLOCK_REALTIME, its coarse and alarm variants, and CLOCK_TAI. */
 export const wallClocks: readonly number[] = [realtime, 5, 8, 11];
 
+/** One second in nanoseconds. */
 export const second = 1_000_000_000n;
 export const timespecBytes = 16;
 
+/** Converts the `struct timespec` at byte offset `at` to nanoseconds. */
 export const nsOf = (timespec: Buffer, at = 0): bigint =>
   timespec.readBigInt64LE(at) * second + timespec.readBigInt64LE(at + 8);
 
+/** Encodes the values as consecutive 64-bit integers. */
 export const words = (...values: readonly bigint[]): Buffer =>
   Buffer.from(BigInt64Array.from(values).buffer);
 

@@ -1,6 +1,8 @@
 /**
- * Replaces the clock functions of a process: maps `vdso-clock.c` into it, and overwrites the start
- * of each vDSO function with a five-byte jump. On some kernels the functions are only that long.
+ * Replaces the clock functions of a traced process with ones that apply a skew. Programs read the
+ * clock through the vDSO, code that the kernel maps into every process. This module maps the
+ * compiled `vdso-clock.c` into the process, and overwrites the start of each vDSO clock function
+ * with a five-byte jump to it. On some kernels the functions are only that long.
  *
  * The changed page is copied on write, so no other process is affected. Forked children inherit the
  * copy, while an exec restores the original.
@@ -20,10 +22,14 @@ const { bytes: code, entries, settings: settingsAt } = vdsoClockCode;
 const names = Object.keys(entries) as (keyof typeof entries)[];
 const jumpBytes = 5;
 
-/** After the code come writable pages: the settings, the tracer's scratch space, and the slots. */
+// The `…At` constants are byte offsets in the mapping. After the code come writable pages: the
+// settings (the encoded skew), the tracer's scratch space, and the slots.
 const scratchAt = settingsAt + 256;
 const slotsAt = 2 * settingsAt + 4096;
-/** A slot holds the translated date of a system call in progress. Untouched pages cost nothing. */
+/**
+ * A slot holds the deadline of one system call in progress, converted from the skewed clock to the
+ * host's. Many can be reserved, because untouched pages cost nothing.
+ */
 const slotBytes = 32;
 const slotsMax = 32_768;
 const mappedBytes = slotsAt + slotsMax * slotBytes;
@@ -54,7 +60,7 @@ export class Patch {
   readonly #vdso: Vdso;
   readonly #address: number;
   readonly #freeSlots: number[] = [];
-  #slots = 0;
+  #slotsAllocated = 0;
 
   private constructor(memory: Memory, vdso: Vdso, address: number) {
     this.memory = memory;
@@ -67,6 +73,7 @@ export class Patch {
     const from = entryOf(vdso, 'clock_gettime')!;
     const jump = memory.read(from, jumpBytes);
     if (jump.length < jumpBytes) return undefined;
+    // Follow the jump, and subtract the function's offset to get the start of the mapping.
     const address = from + jumpBytes + jump.readInt32LE(1) - entries.clock_gettime;
     const patch = new Patch(memory, vdso, address);
     return patch.readSettings() === undefined ? undefined : patch;
@@ -101,7 +108,11 @@ export class Patch {
     return settings.length === settingsBytes ? settings : undefined;
   }
 
-  /** Writes the inactive copy of the state first, and then the counter that activates it. */
+  /**
+   * Updates the skew while the process runs. The settings hold two copies of it, and a counter that
+   * selects one. The inactive copy is written first, then the counter that activates it, and then
+   * the other copy.
+   */
   writeSettings(settings: Buffer): void {
     const changes = settings.readUInt8(changesOffset);
     const write = (at: number, length: number): void =>
@@ -116,11 +127,13 @@ export class Patch {
     return this.#address + scratchAt;
   }
 
+  /** Reserves a slot and returns its address. */
   takeSlot(): number {
     const free = this.#freeSlots.pop();
     if (free !== undefined) return free;
-    if (this.#slots === slotsMax) throw new Error(`more than ${slotsMax} threads wait for dates`);
-    return this.#address + slotsAt + this.#slots++ * slotBytes;
+    if (this.#slotsAllocated === slotsMax)
+      throw new Error(`more than ${slotsMax} threads wait for dates`);
+    return this.#address + slotsAt + this.#slotsAllocated++ * slotBytes;
   }
 
   freeSlot(address: number): void {
@@ -129,6 +142,8 @@ export class Patch {
 
   /** Installs the filter of `dated-calls.ts` in all threads. Children and programs inherit it. */
   async installFilter(inject: Inject): Promise<void> {
+    // A 16-byte `struct sock_fprog`: the number of 8-byte instructions, and their address, which is
+    // directly behind it.
     const program = words(BigInt(filter.length / 8), BigInt(this.scratch + 16));
     this.memory.write(this.scratch, Buffer.concat([program, filter]));
     const install = () => inject(calls.seccomp, setModeFilter, filterFlags, this.scratch);
@@ -151,7 +166,7 @@ const setModeFilter = 1;
 const filterFlags = 0x1 | 0x4;
 const setNoNewPrivileges = 38;
 
-/** A jump reaches 2 GiB. */
+/** The largest allowed distance between the mapping and the vDSO. A jump reaches 2 GiB. */
 const reach = 2 ** 31 - 2 * mappedBytes;
 /** The room that a stack keeps to grow in; the vDSO may lie just above it. */
 const stackRoom = 2 ** 30;
@@ -161,16 +176,16 @@ const addressMax = 2 ** 47 - 4096;
 function freeNear(thread: Thread, vdso: number): number {
   const candidates: number[] = [];
   let gapStart = 0;
-  const gapUntil = (end: number): void => {
+  const addGapEndingAt = (end: number): void => {
     if (end - gapStart >= mappedBytes) candidates.push(gapStart, end - mappedBytes);
   };
   for (const line of readFileSync(`/proc/${thread.id}/maps`, 'latin1').trim().split('\n')) {
     const [begin, end] = line.split(/[- ]/, 2).map((hex) => parseInt(hex, 16)) as [number, number];
     if (begin > addressMax) break;
-    gapUntil(line.endsWith('[stack]') ? begin - stackRoom : begin);
+    addGapEndingAt(line.endsWith('[stack]') ? begin - stackRoom : begin);
     gapStart = end;
   }
-  gapUntil(addressMax);
+  addGapEndingAt(addressMax);
   const distance = (address: number): number => Math.abs(address - vdso);
   const [closest] = candidates.toSorted((a, b) => distance(a) - distance(b));
   if (closest === undefined || distance(closest) > reach)

@@ -22,11 +22,15 @@ const options = 0x1 | 0x2 | 0x4 | 0x8 | 0x10 | 0x80 | 0x10_0000;
 
 export interface Stop {
   readonly thread: number;
-  /** `trap`: the thread was interrupted or is new, or a signal stopped or continued its process. */
+  /**
+   * `child`: the thread has forked or cloned. `filter`: the seccomp filter has matched a call.
+   * `trap`: the thread was interrupted or is new, or a signal stopped or continued its process.
+   */
   readonly kind: 'ended' | 'child' | 'exec' | 'filter' | 'system-call' | 'signal' | 'trap';
   readonly signal: number;
 }
 
+/** By PTRACE_EVENT_ number: FORK, VFORK, CLONE, EXEC, SECCOMP and STOP. */
 const events: Readonly<Record<number, Stop['kind']>> = {
   1: 'child',
   2: 'child',
@@ -40,19 +44,22 @@ const { SIGTRAP } = constants.signals;
 /** WNOHANG and __WALL. */
 const waitFlags = 0x1 | 0x4000_0000;
 
-/** Undefined if no thread has anything to report. */
+/** Returns the next stop of any traced thread without blocking, or undefined if there is none. */
 export function nextStop(): Stop | undefined {
   const bytes = Buffer.alloc(4);
   const thread = systemCall(calls.wait4, -1, bytes, waitFlags);
   if (thread <= 0) return undefined;
+  // The lowest byte of the wait status is 0x7f for a stop. TRACESYSGOOD adds 0x80 to the signal of
+  // a system call stop.
   const [low, signal, event] = bytes as unknown as readonly [number, number, number];
   if (low !== 0x7f) return { thread, kind: 'ended', signal: 0 };
   const kind = events[event] ?? (signal === (SIGTRAP | 0x80) ? 'system-call' : 'signal');
   return { thread, kind, signal };
 }
 
-/** Indexes into `user_regs_struct`. */
+/** Indexes into `user_regs_struct`, which has 27 registers: rax, orig_rax and rip. */
 export const register = { result: 10, call: 15, instruction: 16 } as const;
+/** The indexes of a system call's six arguments: rdi, rsi, rdx, r10, r8 and r9. */
 export const argumentRegisters: readonly number[] = [14, 13, 12, 7, 9, 8];
 export type Registers = BigInt64Array;
 
@@ -86,7 +93,10 @@ export class Thread {
     this.#try(this.atExit === undefined ? requests.continue : requests.systemCall, 0, signal);
   }
 
-  /** After a trap, a thread of a paused process must stay stopped until SIGCONT. */
+  /**
+   * Releases the thread from a trap. If the trap came from a stop signal, the process is paused,
+   * and the thread stays stopped until SIGCONT.
+   */
   leave(trap: Stop): void {
     if (trap.signal === SIGTRAP) this.resume();
     else this.#try(requests.listen);
@@ -122,6 +132,8 @@ export class Thread {
 
   /** Writes to read-only memory as a debugger does, which no setting of /proc forbids. */
   writeCode(address: number, bytes: Buffer): void {
+    // ptrace writes aligned 8-byte words, so each word is read, overlaid and written back. `at` is
+    // the word's offset in `bytes`, and is negative for an unaligned start.
     for (let at = -(address % 8); at < bytes.length; at += 8) {
       const word = this.#word(requests.peekText, address + at);
       bytes.copy(word, Math.max(0, -at), Math.max(0, at));

@@ -20,7 +20,7 @@ export interface Timer {
   readonly hostDate: bigint;
 }
 
-/** Undefined if there is no such timer. */
+/** Reads from /proc the id of the clock that a timer uses. Undefined if there is no such timer. */
 export function clockOfTimer(thread: number, call: number, id: number): number | undefined {
   const [path, pattern] =
     call === calls.timerfdSettime
@@ -77,6 +77,8 @@ async function isStillSet(inject: Inject, patch: Patch, timer: Timer): Promise<b
   if ((await inject(get, timer.id, patch.scratch)) !== 0) return false;
   const bytes = patch.memory.read(patch.scratch + timespecBytes, timespecBytes);
   const remaining = bytes.length === timespecBytes ? nsOf(bytes) : 0n;
+  // If the timer is unchanged, its expiry minus the remaining time is the moment of the query,
+  // which lies between the two clock readings.
   const queriedAt = timer.hostDate - remaining;
   return remaining > 0n && before <= queriedAt && queriedAt <= hostNs(timer.clock);
 }

@@ -1,7 +1,11 @@
 /**
- * One traced process of a node. Some work needs all of its threads stopped: replacing the clock
- * functions of a new program, and moving timers. While such work is due, each thread is held at its
- * next trap, and the last one to arrive starts the work.
+ * One process of a node whose clock the tracer skews through ptrace(2). The process gets a patch,
+ * which replaces the clock functions of its vDSO, and a seccomp filter, which stops it at system
+ * calls that take or return a wall-clock time.
+ *
+ * Some work needs all of its threads stopped: installing these two in a new program, and re-arming
+ * timers after the skew has changed. While such work is due, each thread is interrupted and held in
+ * the resulting stop (a "trap"), and the last one to arrive starts the work.
  */
 import { readFileSync } from 'node:fs';
 import type { NodeId } from '../../../core/model/ids.ts';
@@ -23,6 +27,7 @@ export class TracedProcess {
   readonly node: NodeId;
   readonly threads = new Set<Thread>();
   readonly #onFailure: (error: unknown) => void;
+  /** The node's skew, encoded for the patch. `#skew` is the decoded form. */
   #settings: Buffer;
   #skew: Skew;
   #hasFilter = false;
@@ -30,8 +35,10 @@ export class TracedProcess {
   #memory: Memory | undefined;
   #vdso: Vdso | undefined;
   #patch: Patch | undefined;
+  /** Why the clock of this program cannot be skewed, if it cannot. */
   #obstacle: Obstacle | undefined;
   #timers = new Timers();
+  /** Whether some timers were armed under an earlier skew. */
   #hasStaleTimers = false;
   #isWorking = false;
 
@@ -45,10 +52,10 @@ export class TracedProcess {
 
   /** Whether the process needs patching or re-armed timers before it may continue. */
   get isDue(): boolean {
-    return this.#obstacle === undefined && (!this.#hasClock || this.#hasStaleTimers);
+    return this.#obstacle === undefined && (!this.#isInstalled || this.#hasStaleTimers);
   }
 
-  get #hasClock(): boolean {
+  get #isInstalled(): boolean {
     return this.#patch !== undefined && this.#hasFilter;
   }
 
@@ -71,12 +78,14 @@ export class TracedProcess {
     this.#hasStaleTimers = false;
   }
 
+  /** Applies a new skew, and interrupts the threads that must stop for it. */
   set(settings: Buffer): void {
     this.#settings = settings;
     this.#skew = skewOf(settings);
     this.#patch?.writeSettings(settings);
     this.#hasStaleTimers ||= this.#timers.pending().length > 0;
-    // An interrupted wait restarts, and its deadline is then translated with the new skew.
+    // A thread with `atExit` is inside an intercepted call. An interrupted wait restarts, and its
+    // deadline is then converted with the new skew.
     for (const thread of this.threads)
       if (!this.#isWorking && !thread.held && (this.isDue || thread.atExit)) thread.interrupt();
   }
@@ -122,7 +131,8 @@ export class TracedProcess {
     if (this.#isWorking || !this.isDue) return;
     const all = [...this.threads];
     const held = all.filter((thread) => thread.held !== undefined);
-    // A main thread that has ended before the others is reported only after them.
+    // The work waits for every thread that is not held yet, except a main thread that has ended:
+    // the kernel reports its exit only after that of the other threads.
     const isAwaited = ({ id, held: trap }: Thread) => !trap && (id !== this.pid || !isGone(id));
     if (held.length === 0 || all.some(isAwaited)) return;
     this.#isWorking = true;
@@ -134,10 +144,12 @@ export class TracedProcess {
           if (thread.held !== undefined) thread.leave(thread.held);
           thread.held = undefined;
         }
+        // The work was postponed, or the skew changed meanwhile, so the threads are stopped again.
         if (this.isDue) setTimeout(() => this.set(this.#settings), 1);
       });
   }
 
+  /** Installs the patch and the filter if they are missing, and re-arms the timers. */
   async #work(held: readonly Thread[]): Promise<void> {
     // Prefer a thread in a system call: it is not in a restartable sequence (rseq), which an
     // injected call would break.
@@ -145,6 +157,7 @@ export class TracedProcess {
     if (this.#memory === undefined) this.#open(thread.id);
     const vdso = this.#vdso;
     if (vdso === undefined) return;
+    // Patching is postponed while a thread is inside the bytes that would be overwritten.
     const isInTheWay = (each: Thread): boolean =>
       isInsideJump(vdso, Number(each.registers[register.instruction]));
     if (this.#patch === undefined && held.some(isInTheWay)) return;
@@ -166,6 +179,7 @@ export class TracedProcess {
     this.#hasStaleTimers = skew !== this.#skew;
   }
 
+  /** Opens the process's memory and finds its vDSO, or sets `#obstacle`. */
   #open(thread: number): void {
     try {
       this.#memory = new Memory(thread);

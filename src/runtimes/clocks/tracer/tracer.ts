@@ -1,6 +1,7 @@
 /**
- * Tracks the processes of all nodes, with their threads and children, and dispatches each ptrace
- * stop to its `TracedProcess`.
+ * The core of the tracer, the process that skews the clocks of nodes through ptrace(2). It tracks
+ * the processes of all nodes, with their threads and children, and dispatches each ptrace stop to
+ * its `TracedProcess`, which patches the clock functions.
  */
 import { readdirSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -18,11 +19,13 @@ const stopsPerTurn = 256;
 
 export class Tracer {
   readonly #onFailure: (why: string, hint?: string) => void;
+  /** The encoded clock skew of each node. */
   readonly #settings = new Map<NodeId, Buffer>();
   readonly #processes = new Map<number, TracedProcess>();
   readonly #threads = new Map<number, { thread: Thread; owner: TracedProcess }>();
   /** The first stops of new threads whose parents have not reported them yet. */
   readonly #earlyStops = new Map<number, Stop>();
+  /** The processes that this user may not trace, by pid. */
   readonly #denied = new Map<number, NodeId>();
 
   constructor(onFailure: (why: string, hint?: string) => void) {
@@ -38,11 +41,13 @@ export class Tracer {
   async attach(node: NodeId, leader: number): Promise<void> {
     // Docker reports the pid 0 for a container that has ended.
     if (leader <= 1) return;
+    // A node may start through a launcher, which permits tracing, renames itself to `waitingName`,
+    // and waits for the tracer. Attaching must wait for that permission.
     while (nameOf(leader) === launcherName && !isGone(leader)) await pause(1);
     const seen = new Set<number>();
     // Threads may be created during the scan, so it is repeated until it finds no new ones.
-    for (let before = -1; before < seen.size;) {
-      before = seen.size;
+    for (let previousCount = -1; previousCount < seen.size;) {
+      previousCount = seen.size;
       for (const pid of new Set([leader, ...membersOf(leader)]))
         for (const id of threadsOf(pid).filter((each) => !seen.has(each))) {
           seen.add(id);
@@ -56,6 +61,7 @@ export class Tracer {
       );
   }
 
+  /** Returns the clock of every live process, including those that cannot be traced. */
   async read(): Promise<readonly ProcessClock[]> {
     const all = [...this.#processes.values()];
     const isSettled = () => all.every((each) => !each.isDue || each.threads.size === 0);
@@ -112,13 +118,15 @@ export class Tracer {
   }
 
   #onStop(stop: Stop): void {
-    const known = this.#threads.get(stop.thread);
-    if (known === undefined) {
+    const traced = this.#threads.get(stop.thread);
+    if (traced === undefined) {
       if (stop.kind === 'ended') this.#earlyStops.delete(stop.thread);
       else this.#earlyStops.set(stop.thread, stop);
       return;
     }
-    const { thread, owner } = known;
+    const { thread, owner } = traced;
+    // While system calls are injected into the thread, its one-time `onStop` takes the stop instead
+    // of the process.
     const { onStop } = thread;
     thread.onStop = undefined;
     try {
@@ -146,6 +154,7 @@ export class Tracer {
     return this.#add(owner, new Thread(owner.pid));
   }
 
+  /** Registers a new thread or forked process, and handles its first stop if that came early. */
   #adopt(parent: TracedProcess, id: number): void {
     const pid = statusField(id, 'Tgid');
     // The child was killed before it ran.

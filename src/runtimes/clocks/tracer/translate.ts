@@ -1,7 +1,8 @@
 /**
- * Translates the wall-clock times in an intercepted system call. A deadline is converted from the
- * node's skewed clock to the host's before the kernel sees it, and a clock reading is converted the
- * other way.
+ * Translates the wall-clock times ("dates", in nanoseconds) in a system call that the clock tracer
+ * has intercepted. A deadline is converted from the node's skewed clock to the host's before the
+ * kernel sees it, and a clock reading is converted the other way. `call.date` is the index of the
+ * argument that points to the date.
  */
 import type { Skew } from '../settings.ts';
 import { argumentOf, type DatedCall, datedCallOf } from './dated-calls.ts';
@@ -24,6 +25,7 @@ import { clockOfTimer, type Timer, type Timers } from './timers.ts';
 
 /** The process that makes the call. */
 export interface Caller {
+  /** Gives access to the process's memory, and to slots in it for converted dates. */
   readonly patch: Patch;
   readonly timers: Timers;
   readonly skew: () => Skew;
@@ -45,6 +47,7 @@ export function translate(thread: Thread, caller: Caller): void {
 
 type Translation = (thread: Thread, registers: Registers, call: DatedCall, caller: Caller) => void;
 
+/** Handles a call that blocks until a deadline. */
 const wait: Translation = (thread, registers, call, { patch, skew }) => {
   const date = dateIn(patch.memory.read(Number(argumentOf(registers, call.date)), timespecBytes));
   if (date === undefined) return;
@@ -52,10 +55,15 @@ const wait: Translation = (thread, registers, call, { patch, skew }) => {
   substitute(thread, registers, call, patch, timespecOf(hostDate), restartFromTheBeginning);
 };
 
+/**
+ * Handles a call that arms a timer, and records the timer so that it can be re-armed when the skew
+ * changes.
+ */
 const timer: Translation = (thread, registers, call, { patch, timers, skew, onStaleTimer }) => {
   const [id, flags] = [0, 1].map((n) => Number(BigInt.asIntN(32, argumentOf(registers, n))));
   const clock = clockOfTimer(thread.id, call.number, id!);
   if (clock === undefined || !wallClocks.includes(clock)) return;
+  // A `struct itimerspec`: the interval, followed by the first expiry.
   const setting = patch.memory.read(Number(argumentOf(registers, call.date)), 2 * timespecBytes);
   const interval = setting.subarray(0, timespecBytes);
   const date = dateIn(setting, timespecBytes);
@@ -87,6 +95,7 @@ const timer: Translation = (thread, registers, call, { patch, timers, skew, onSt
 export function firstExpiry(date: bigint, interval: bigint, skew: Skew, now: Moment): bigint {
   const overdue = nodeDate(skew, now) - date;
   if (interval <= 0n || overdue <= 0n) return hostDateOf(date, skew, now);
+  // The expiry lies equally far in the host's past. It is at least 1, because 0 disarms a timer.
   return overdue < now.date ? now.date - overdue : 1n;
 }
 
@@ -110,7 +119,10 @@ const translations: Readonly<Record<DatedCall['kind'], Translation>> = { wait, t
 /** The kernel treats later dates as "never". */
 const secondsMax = 2n ** 33n;
 
-/** Undefined if the kernel will refuse the date, or never reach it. */
+/**
+ * Parses the `timespec` at offset `at`. Undefined if the kernel will refuse the date, or never
+ * reach it.
+ */
 function dateIn(bytes: Buffer, at = 0): bigint | undefined {
   if (bytes.length < at + timespecBytes) return undefined;
   const seconds = bytes.readBigUInt64LE(at);

@@ -18,6 +18,7 @@ const sysinfoHeader = 33n;
 
 function vdsoAddress(thread: number): number | undefined {
   const values = readFileSync(`/proc/${thread}/auxv`);
+  // Each entry has an 8-byte type and an 8-byte value.
   for (let at = 0; at + 16 <= values.length; at += 16)
     if (values.readBigUInt64LE(at) === sysinfoHeader) return Number(values.readBigUInt64LE(at + 8));
   return undefined;
@@ -55,7 +56,9 @@ function functionsOf(image: Buffer, address: number): Vdso['functions'] {
     { length: image.readUInt16LE(56) },
     (_, n) => numberAt(32) + n * image.readUInt16LE(54),
   );
+  // A program header has its type at offset 0, and the segment's position in the image at 8.
   const dynamic = numberAt(headers.find((at) => image.readUInt32LE(at) === dynamicSegment)! + 8);
+  // Returns the value of an entry of the dynamic section: 8 bytes of tag, then 8 bytes of value.
   const entry = (wanted: bigint): number => {
     let at = dynamic;
     while (image.readBigUInt64LE(at) !== wanted) at += 16;
@@ -65,6 +68,7 @@ function functionsOf(image: Buffer, address: number): Vdso['functions'] {
   const strings = entry(stringTable);
   const found = new Map<string, number>();
   for (let at = symbols; at + symbolBytes <= strings; at += symbolBytes) {
+    // A symbol has the position of its name in the string table at offset 0, and its value at 8.
     const name = strings + image.readUInt32LE(at);
     found.set(image.toString('latin1', name, image.indexOf(0, name)), address + numberAt(at + 8));
   }

@@ -1,6 +1,10 @@
 /**
  * A simulated disk that tracks what has been synced. A killed process loses none of its writes; a
  * power failure loses some or all unsynced data.
+ *
+ * The disk holds two sets of files. dsp's demo programs use a flat folder, through the methods that
+ * take a file name. Programs that use `node:fs` use `tree`, through the methods that take a file or
+ * folder object.
  */
 import type { PowerLoss } from '../../../core/faults/power-loss.ts';
 import type { Random } from '../../../core/random.ts';
@@ -25,7 +29,8 @@ export class DiskError extends Error {
 export interface DiskLoss {
   readonly loss: PowerLoss;
   /**
-   * The total shrinkage of all files. Runs under rules versions 1 and 2 record this as the loss.
+   * The total shrinkage of all files. Plans from old versions of dsp (rules 1 and 2) record this as
+   * the loss, and need it to replay unchanged.
    */
   readonly bytesShrunk: number;
 }
@@ -40,12 +45,18 @@ export class SimulatedDisk {
   /** Whether writes that need new space fail. */
   isFull = false;
   #writes = 0;
+  /** How many operations the latest full-disk and slow-disk faults have affected. */
   readonly #hits = { full: 0, slow: 0 };
   /** The files of programs that use `node:fs`. dsp's own programs use the flat `#files` instead. */
   readonly tree: FileTree;
   readonly #isHarsh: boolean;
   #files = new Map<string, SimulatedFile>();
+  /** Tracks which names of `#files` are durable. */
   readonly #names = new UnsyncedNames();
+  /**
+   * The injected I/O errors: `of` is the kind of operation that fails, once or (`lasting`) always.
+   * `met` counts the failures.
+   */
   #errors: (DiskErrors & { readonly random: Random; met: number }) | undefined;
 
   /**
@@ -111,7 +122,7 @@ export class SimulatedDisk {
   ): void {
     this.#writes += 1;
     if (needsSpace) this.allocate();
-    this.#attempt('write', (random) =>
+    this.#throwIfFailing('write', (random) =>
       file.write(position, bytes.subarray(0, tornLength(file, position, bytes.length, random))),
     );
     file.write(position, bytes);
@@ -119,13 +130,13 @@ export class SimulatedDisk {
 
   resize(file: SimulatedFile, length: number): void {
     this.#writes += 1;
-    this.#attempt('write');
+    this.#throwIfFailing('write');
     file.resize(length);
   }
 
   /** Syncs a file of `tree`. */
   sync(file: SimulatedFile): void {
-    this.#attempt('sync', (random) => {
+    this.#throwIfFailing('sync', (random) => {
       const staysCached = this.#isHarsh && random.fork('cached').chance(0.5);
       if (staysCached) file.failSyncInCache(random, file.intactLength);
       else file.failSync(random, file.intactLength);
@@ -135,12 +146,12 @@ export class SimulatedDisk {
 
   /** Syncs the names in a folder of `tree`. */
   syncNames(folder: FolderInode): void {
-    this.#attempt('sync');
+    this.#throwIfFailing('sync');
     this.tree.syncFolder(folder);
   }
 
   truncate(name: string, length: number): void {
-    this.#attempt('write');
+    this.#throwIfFailing('write');
     this.#file(name).truncate(length);
   }
 
@@ -160,15 +171,16 @@ export class SimulatedDisk {
   }
 
   syncFile(name: string): void {
-    this.#attempt('sync', (random) => this.#file(name).failSync(random));
+    this.#throwIfFailing('sync', (random) => this.#file(name).failSync(random));
     this.#file(name).sync();
   }
 
   syncFolder(): void {
-    this.#attempt('sync');
+    this.#throwIfFailing('sync');
     this.#names.sync();
   }
 
+  /** Discards unsynced names and data at random, and reports what was lost. */
   losePower(random: Random): DiskLoss {
     const before = new Map(this.#allFiles());
     const bytesBefore = this.#bytes();
@@ -182,6 +194,7 @@ export class SimulatedDisk {
     ]);
     const after = new Map(this.#allFiles());
     const surviving = new Set(after.values());
+    // A file that has lost its name counts as lost in full.
     let bytesLost = 0;
     let zerosLeft = 0;
     for (const file of before.values())
@@ -224,6 +237,7 @@ export class SimulatedDisk {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const [name, file] = random.pick(files);
       const bit = random.integer(0, file.damageable * 8 - 1);
+      // Damage in a recently overwritten sector could be mistaken for an unfinished write.
       if (file.isFresh(bit)) continue;
       file.flipBit(bit);
       return describeBitIn(name)(bit);
@@ -245,7 +259,7 @@ export class SimulatedDisk {
    * Throws if operations of this kind must fail. Before that, `applyPartially` applies the part of
    * the operation that still takes effect.
    */
-  #attempt(kind: DiskErrors['of'], applyPartially?: (random: Random) => void): void {
+  #throwIfFailing(kind: DiskErrors['of'], applyPartially?: (random: Random) => void): void {
     const errors = this.#errors;
     if (errors === undefined || errors.of !== kind || (errors.met > 0 && !errors.lasting)) return;
     errors.met += 1;
@@ -262,6 +276,7 @@ export class SimulatedDisk {
     return [...flat, ...this.tree.files()];
   }
 
+  /** Returns the flat file with this name, and creates it if needed. */
   #file(name: string): SimulatedFile {
     const found = this.#files.get(name);
     if (found !== undefined) return found;

@@ -1,6 +1,6 @@
 /**
- * Tracks which bytes of one file survive a power failure, and which may be damaged. It does not
- * store the file's content.
+ * Tracks which bytes of one file survive a power failure, and in which bytes a fault may flip
+ * bits. It does not store the file's content.
  */
 import type { Random } from '../../../core/random.ts';
 import { SettledLength } from './settled-length.ts';
@@ -36,7 +36,10 @@ export class Durability {
     return this.#settled.length;
   }
 
-  /** `cut` holds the removed bytes, from `length` on. */
+  /**
+   * Records a truncation to `length`. `cut` holds the removed bytes, of which the synced ones are
+   * saved in front of those from earlier truncations.
+   */
   truncate(length: number, cut: Uint8Array): void {
     const intact = this.intactLength;
     if (length < intact) {

@@ -16,11 +16,13 @@ import { type NameChange, NameJournal } from './name-journal.ts';
 import { realInode, realNames } from './real-files.ts';
 
 export class FileTree {
-  #inodes = 1;
+  /** The last inode number that was assigned. */
+  #lastInodeNumber = 1;
   #changes = 0;
   readonly root: FolderInode;
   /** This host's mount points in shared folders, which the other hosts must not see. */
   readonly #mounts = new Map<FolderInode, Map<string, Inode>>();
+  /** The changes of names that are not durable yet. */
   readonly #journal = new NameJournal();
   readonly #bytesOf: ((inode: number) => FileBytes) | undefined;
 
@@ -36,22 +38,26 @@ export class FileTree {
 
   /** A regular file, unless `mode` has another type. */
   newFile(nowMs: number, mode: number): FileInode {
-    const number = (this.#inodes += 1);
+    const number = (this.#lastInodeNumber += 1);
     const type = (mode & constants.S_IFMT) === 0 ? constants.S_IFREG : 0;
     return newFile(number, attributesAt(nowMs, type | mode), this.#bytesOf?.(number));
   }
 
   newFolder(nowMs: number, mode: number): FolderInode {
-    return newFolder((this.#inodes += 1), attributesAt(nowMs, 0o040_000 | mode));
+    return newFolder((this.#lastInodeNumber += 1), attributesAt(nowMs, 0o040_000 | mode));
   }
 
+  /**
+   * Looks up a name. On the first lookup in an overlaid folder, the entry is taken from the real
+   * file system (`folder.real`), and a missing one is cached as `undefined`.
+   */
   child(folder: FolderInode, name: string): Inode | undefined {
     const mounted = this.#mounts.get(folder)?.get(name);
     if (mounted !== undefined) return mounted;
     const { entries, real } = folder;
     if (real !== undefined && !entries.has(name)) {
-      const inode = realInode(join(real, name), this.#inodes + 1);
-      if (inode !== undefined) this.#inodes += 1;
+      const inode = realInode(join(real, name), this.#lastInodeNumber + 1);
+      if (inode !== undefined) this.#lastInodeNumber += 1;
       entries.set(name, inode);
     }
     const found = entries.get(name);
@@ -59,6 +65,7 @@ export class FileTree {
     return found;
   }
 
+  /** Puts an inode under a name, durably and for this host only. */
   mount(folder: FolderInode, name: string, inode: Inode): void {
     if (!folder.isShared) folder.entries.set(name, inode);
     else this.#mounts.set(folder, new Map(this.#mounts.get(folder)).set(name, inode));
@@ -66,7 +73,7 @@ export class FileTree {
 
   /** Trees that share folders need distinct inode numbers: programs compare them before a copy. */
   numberFrom(first: number): void {
-    this.#inodes = first;
+    this.#lastInodeNumber = first;
   }
 
   /** Makes sure that there is a durable folder at this path, and that it is empty if `isNew`. */
@@ -124,7 +131,10 @@ export class FileTree {
     return inode.links > 0 || this.#journal.mayRestore(inode);
   }
 
-  /** `zeros` is as in `SimulatedFile.losePower`. */
+  /**
+   * Undoes unsynced names and data at random. With `zeros`, lost bytes at the end of a file may
+   * remain as zeros.
+   */
   losePower(random: Random, zeros: boolean): Map<SimulatedFile, FileLoss> {
     this.#journal.losePower(random);
     const losses = new Map<SimulatedFile, FileLoss>();

@@ -12,6 +12,7 @@ import { BytesInMemory, type FileBytes } from './file-bytes.ts';
 import { OverwrittenSectors, sectorBytes } from './overwritten-sectors.ts';
 import { UnwrittenPages } from './unwritten-pages.ts';
 
+/** The probability that a power failure leaves zeros instead of lost appends. */
 const zerosChance = 0.25;
 
 export interface FileLoss {
@@ -27,9 +28,9 @@ export class SimulatedFile {
   readonly #overwritten = new OverwrittenSectors();
   readonly #unwritten = new UnwrittenPages();
   /** The sectors that were overwritten before each of the last two syncs that found any. */
-  #recent: readonly ReadonlySet<number>[] = [];
+  #recentlyOverwritten: readonly ReadonlySet<number>[] = [];
   #isSynced = true;
-  /** Flipped bits that have not been truncated. */
+  /** The bit offsets, from the start of the file, of the flipped bits that are still in it. */
   #flipped: number[] = [];
 
   constructor(bytes: FileBytes = new BytesInMemory()) {
@@ -110,7 +111,8 @@ export class SimulatedFile {
   sync(): void {
     this.#durability.sync(this.size);
     const { sectors } = this.#overwritten;
-    if (sectors.size > 0) this.#recent = [sectors, ...this.#recent.slice(0, 1)];
+    if (sectors.size > 0)
+      this.#recentlyOverwritten = [sectors, ...this.#recentlyOverwritten.slice(0, 1)];
     this.#overwritten.forget();
     this.#isSynced = true;
   }
@@ -126,6 +128,7 @@ export class SimulatedFile {
   failSync(random: Random, kept: number = this.#durability.syncedLength): void {
     const length = this.size;
     const synced = Math.min(length, kept);
+    // Truncating and extending again replaces a random unsynced tail with zeros.
     this.#bytes.resize(random.integer(synced, Math.max(synced, length - 1)));
     this.#bytes.resize(length);
     this.#restoreSectors(random);
@@ -156,7 +159,9 @@ export class SimulatedFile {
    */
   isFresh(bit: number): boolean {
     const sector = Math.floor(bit / 8 / sectorBytes);
-    return [this.#overwritten.sectors, ...this.#recent].some((sectors) => sectors.has(sector));
+    return [this.#overwritten.sectors, ...this.#recentlyOverwritten].some((sectors) =>
+      sectors.has(sector),
+    );
   }
 
   get flipped(): readonly number[] {
@@ -180,8 +185,10 @@ export class SimulatedFile {
    */
   losePower(random: Random, { kept, zeros }: { readonly kept?: number; zeros: boolean }): FileLoss {
     const { size } = this;
+    // The file keeps its first `length` bytes. `restored` holds the bytes of an undone truncation.
     const { length, restored } = this.#durability.losePower(size, random, kept);
     let bytesLost = size - length;
+    // Writes older content back, and counts the surviving bytes that this changes as lost.
     const countingWriter: Pick<FileBytes, 'write'> = {
       write: (position, older) => {
         const current = this.slice(
@@ -192,6 +199,7 @@ export class SimulatedFile {
         this.#bytes.write(position, older);
       },
     };
+    // Pages that a failed sync left only in the cache revert to their content on the disk.
     if (!this.#unwritten.isEmpty) this.#withoutDamage(() => this.#unwritten.evict(countingWriter));
     this.#bytes.resize(length);
     const leavesZeros =
@@ -204,12 +212,19 @@ export class SimulatedFile {
     return { bytesLost, zerosLeft };
   }
 
+  /**
+   * Reverts a random subset of the overwritten sectors to their synced content, which has no
+   * flipped bits.
+   */
   #restoreSectors(random: Random, into: Pick<FileBytes, 'write'> = this.#bytes): void {
     const restored = this.#overwritten.restore(into, random);
     this.#flipped = this.#flipped.filter((bit) => !restored.has(Math.floor(bit / 8 / sectorBytes)));
   }
 
-  /** Keeps flipped bits out of saved content, so that they can still be repaired. */
+  /**
+   * Runs `work` with the flipped bits repaired, and flips them again afterwards. Content that
+   * `work` saves is then free of damage.
+   */
   #withoutDamage(work: () => void): void {
     const flipped = this.#flipped;
     this.repair();

@@ -1,7 +1,10 @@
 /**
- * The disk of a node program on this host: a folder, and the journal in which the node's Env
- * records changes to it. Power failures and flipped bits are simulated on these files while the
- * node is dead. The host's own disk is never affected.
+ * The disk of one of dsp's demo programs that runs on this host: a folder, and the journal in which
+ * the program's I/O layer records syncs and other changes. Power failures and flipped bits are
+ * simulated on these files while the node is dead. The host's own disk is never affected.
+ *
+ * The journal identifies a file by its number, which a rename does not change. The `removed` folder
+ * keeps files under their numbers, so that a power failure can bring them back.
  */
 import {
   appendFileSync,
@@ -48,6 +51,7 @@ export class HostDisk {
     const { files, removed } = this.#folders;
     this.#journal.update();
     const before = new Map(Object.entries(fileNumbers(files)));
+    // Each file starts as lost in full, and its surviving length is subtracted below.
     const lostBytesByFile = new Map(
       [...before].map(([name, number]) => [number, statSync(join(files, name)).size]),
     );

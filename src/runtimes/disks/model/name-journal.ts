@@ -31,6 +31,7 @@ export class NameJournal {
       inode: folder.entries.get(name),
     }));
     for (const each of changes) apply(each);
+    // One host's power failure does not affect a shared folder, so its changes need no undo record.
     if (changes.some(({ folder }) => folder.isShared)) return;
     this.#unsynced.push(undo.toReversed());
     if (this.#unsynced.length > unsyncedMax) this.#unsynced.shift();
@@ -42,6 +43,8 @@ export class NameJournal {
    */
   sync(folder: FolderInode): void {
     const synced = new Set([folder]);
+    // Go from the newest change to the oldest. A change in a synced folder leaves the log, and its
+    // other folder then counts as synced for all older changes.
     const remaining = this.#unsynced.toReversed().filter((changes) => {
       if (!changes.some((each) => synced.has(each.folder))) return true;
       for (const each of changes) synced.add(each.folder);
@@ -62,8 +65,8 @@ export class NameJournal {
 
   losePower(random: Random): void {
     if (this.#unsynced.length === 0) return;
-    const kept = random.integer(0, this.#unsynced.length);
-    for (const undo of this.#unsynced.slice(kept).toReversed())
+    const keptCount = random.integer(0, this.#unsynced.length);
+    for (const undo of this.#unsynced.slice(keptCount).toReversed())
       for (const each of undo) apply(each);
     this.#unsynced = [];
   }
@@ -74,7 +77,8 @@ function apply({ folder, name, inode }: NameChange): void {
   if (before !== undefined) before.links -= 1;
   if (inode !== undefined) inode.links += 1;
   if (inode !== undefined && folder.isShared) inode.isShared = true;
-  // In a real folder, the name has to hide the real file.
+  // A folder that overlays a real one keeps the removed name as `undefined`, which hides the real
+  // file.
   if (inode === undefined && folder.real === undefined) folder.entries.delete(name);
   else folder.entries.set(name, inode);
 }

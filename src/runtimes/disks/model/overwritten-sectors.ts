@@ -11,6 +11,7 @@ export const sectorBytes = 512;
 const none: ReadonlySet<number> = new Set();
 
 export class OverwrittenSectors {
+  /** The saved content by sector number. */
   readonly #synced = new Map<number, Buffer>();
 
   /**
@@ -19,11 +20,11 @@ export class OverwrittenSectors {
    */
   keep(start: number, end: number, read: (from: number, to: number) => Uint8Array): void {
     const first = Math.floor(start / sectorBytes);
-    const last = Math.ceil(end / sectorBytes);
+    const afterLast = Math.ceil(end / sectorBytes);
     let synced: Buffer | undefined;
-    for (let sector = first; sector < last; sector++) {
+    for (let sector = first; sector < afterLast; sector++) {
       if (this.#synced.has(sector)) continue;
-      synced ??= Buffer.from(read(first * sectorBytes, last * sectorBytes));
+      synced ??= Buffer.from(read(first * sectorBytes, afterLast * sectorBytes));
       const from = (sector - first) * sectorBytes;
       this.#synced.set(sector, synced.subarray(from, from + sectorBytes));
     }

@@ -34,6 +34,9 @@ function isVisible(path: string): boolean {
   });
 }
 
+/**
+ * Returns the first segment of `path` below `folder`, and whether the path is not below it at all.
+ */
 function firstNameBelow(folder: string, path: string): [name: string, isOutside: boolean] {
   const [name = ''] = relative(folder, path).split(sep);
   return [name, name === '' || name === '..'];
@@ -64,7 +67,10 @@ function realFile(path: string, number: number, stats: Stats): FileInode {
   };
 }
 
-/** Reading a real file changes its access time, so that is not used. */
+/**
+ * All times are the modification time. The real access time would differ between runs, because
+ * reading the file changes it.
+ */
 const attributesOf = ({ mode, mtimeMs }: Stats): Attributes => ({
   mode,
   accessedMs: mtimeMs,

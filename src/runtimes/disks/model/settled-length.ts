@@ -18,6 +18,9 @@ export class SettledLength {
     return this.#length;
   }
 
+  /**
+   * Records a sync at this length. After syncs at 10, 20 and 30 bytes, the first 10 are settled.
+   */
   sync(length: number): void {
     if (length <= this.#last) return;
     this.#length = Math.max(this.#length, this.#secondLast);

@@ -26,6 +26,7 @@ export class BlockSet {
   delete([start, end]: Range): void {
     if (start >= end) return;
     const [index, touching] = this.#touching([start, end]);
+    // The parts of the first and last touched ranges that stick out on either side.
     const remainders: Range[] = [
       [touching[0]?.[0] ?? start, start],
       [end, touching.at(-1)?.[1] ?? end],
@@ -41,6 +42,7 @@ export class BlockSet {
     return [first, this.#ranges.slice(first, after)];
   }
 
+  /** Binary search for the index of the first range whose end is at or after `block`. */
   #firstEndingFrom(block: number): number {
     let low = 0;
     let high = this.#ranges.length;

@@ -19,7 +19,10 @@ export interface DiskProcess {
   readonly ended: Promise<string>;
 }
 
-/** Starts a process that leads its own group and ends with this one. It mounts nothing yet. */
+/**
+ * Starts a process that leads its own group and ends with this one. It mounts nothing yet.
+ * `networkPrefix` is a command prefix that enters a namespace of the run's network.
+ */
 export function startDiskProcess(
   folder: string,
   seed: string,
@@ -34,11 +37,11 @@ export function startDiskProcess(
   });
   const { pid } = child;
   if (pid === undefined) throw environmentError(`no disk can be served: unshare is not installed`);
-  let errors = '';
-  child.stderr!.on('data', (data: Buffer) => (errors += data.toString()));
+  let stderr = '';
+  child.stderr!.on('data', (data: Buffer) => (stderr += data.toString()));
   const failed = (message: string) =>
     environmentError(`the disk over ${folder} failed: ${message}`);
-  const exited = () => failed(`its process ended: ${errors.trim()}`);
+  const exited = () => failed(`its process ended: ${stderr.trim()}`);
   const disk = connectChild<ServedDisk>(child, { failed, exited }).api;
   const prefixIn = (workingFolder: string) => inNamespaceOf(pid, workingFolder);
   const ended = new Promise<string>((resolve) => {
@@ -46,7 +49,7 @@ export function startDiskProcess(
       resolve(
         status === unmountedStatus
           ? 'it was unmounted'
-          : `its process ended with ${signal ?? `exit code ${status}`} ${errors}`.trim(),
+          : `its process ended with ${signal ?? `exit code ${status}`} ${stderr}`.trim(),
       ),
     );
   });

@@ -27,7 +27,10 @@ export interface DisksOfServers extends ServedDisks {
   mounted(command: NodeCommand): Promise<NodeCommand>;
 }
 
-/** Whether the nodes need served disks: servers in runs with faults of disks do. */
+/**
+ * Whether the run has disk faults on third-party servers. dsp's own demo programs (`usesEnv`)
+ * simulate those faults themselves.
+ */
 export const needServedDisks = ({ system, needs }: ClusterSpec): boolean =>
   !usesEnv(system) && needs.some((need) => need.startsWith('disks.'));
 
@@ -94,7 +97,7 @@ export function serveDisks(
       await disk.open();
       const [program, ...args] = [...prefix, 'find', folderOf(node)];
       await execa(program, [...args, '-mindepth', '1', '-delete'], { stdin: 'ignore' });
-      // Otherwise a power failure could bring back some of the files.
+      // Make the deletion durable, or a power failure could bring back some of the files.
       await disk.settle();
       return (await disk.activity()).isUsed;
     },
@@ -108,6 +111,8 @@ export function serveDisks(
       void of(node)
         .disk.ready()
         .catch(() => {}),
+    // `whileDead` runs an action while the node is down. `mayExit` marks an exit of the node as
+    // expected.
     disks: ({ whileDead, mayExit }) => ({
       losePower: (node) => whileDead(node, () => of(node).disk.losePower()),
       damage: (node) =>

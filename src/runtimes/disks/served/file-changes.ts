@@ -1,4 +1,8 @@
-/** Changes the content of a served disk's files, and updates their space and the journal. */
+/**
+ * Changes the content of files on a served disk, the simulated disk that a server uses through
+ * FUSE. Each change also updates which blocks the file occupies, and the modelled ext4 journal
+ * (`volume.transaction`), which decides what a later sync makes durable.
+ */
 import type { FileInode } from '../model/inodes.ts';
 import type { Volume } from './volume.ts';
 
@@ -19,7 +23,8 @@ export function writeFile(
   try {
     volume.disk.write(inode.content(), start, bytes, needsSpace);
   } finally {
-    // A write that fails with an I/O error may have stored its beginning.
+    // Record the new blocks even after an I/O error, because such a write may have stored its
+    // beginning. A write refused by a full disk, or one over existing data, adds none.
     if (!isRefused && !isInPlace) {
       space.write(start, Math.min(end, inode.size));
       volume.transaction.delayAllocation(inode);
@@ -30,9 +35,9 @@ export function writeFile(
 /** Extending a file creates a hole, which needs no space. */
 export function resizeFile(volume: Volume, inode: FileInode, size: number): void {
   const space = volume.spaceOf(inode);
-  const before = inode.size;
+  const oldSize = inode.size;
   volume.disk.resize(inode.content(), size);
-  if (size <= before) space.truncate(size);
+  if (size <= oldSize) space.truncate(size);
   volume.transaction.change(inode, 'layout');
 }
 
@@ -52,6 +57,7 @@ export function allocateFile(
   const { disk } = volume;
   const space = volume.spaceOf(inode);
   const content = inode.content();
+  // `disk.allocate` throws if the disk is full.
   if (kind !== 'punch-hole' && !space.isAllocated(start, end)) disk.allocate();
   if (kind !== 'reserve' && start < content.size)
     disk.write(content, start, Buffer.alloc(Math.min(end, content.size) - start));

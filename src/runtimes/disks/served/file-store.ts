@@ -16,13 +16,16 @@ import {
 import { join } from 'node:path';
 import type { FileBytes } from '../model/file-bytes.ts';
 
-/** The limit of open files may be low, and a database has thousands of them. */
+/**
+ * How many descriptors are kept open. The limit of open files may be low, and a database has
+ * thousands of files.
+ */
 const openMax = 100;
 
 export class FileStore {
   readonly folder: string;
-  /** Least recently used first. */
-  readonly #open = new Map<number, number>();
+  /** File descriptors by inode number, least recently used first. */
+  readonly #descriptors = new Map<number, number>();
 
   constructor(folder: string) {
     this.folder = folder;
@@ -39,18 +42,18 @@ export class FileStore {
 
   /** The file descriptor of an inode's content, valid until the next call. */
   open(inode: number): number {
-    const found = this.#open.get(inode);
+    const found = this.#descriptors.get(inode);
     if (found !== undefined) {
-      this.#open.delete(inode);
-      this.#open.set(inode, found);
+      this.#descriptors.delete(inode);
+      this.#descriptors.set(inode, found);
       return found;
     }
-    for (const oldest of this.#open.keys()) {
-      if (this.#open.size < openMax) break;
+    for (const oldest of this.#descriptors.keys()) {
+      if (this.#descriptors.size < openMax) break;
       this.#close(oldest);
     }
     const fd = openSync(this.pathOf(inode), constants.O_RDWR | constants.O_CREAT, 0o600);
-    this.#open.set(inode, fd);
+    this.#descriptors.set(inode, fd);
     return fd;
   }
 
@@ -66,9 +69,9 @@ export class FileStore {
   }
 
   #close(inode: number): void {
-    const fd = this.#open.get(inode);
+    const fd = this.#descriptors.get(inode);
     if (fd !== undefined) closeSync(fd);
-    this.#open.delete(inode);
+    this.#descriptors.delete(inode);
   }
 }
 

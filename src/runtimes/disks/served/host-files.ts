@@ -1,7 +1,7 @@
 /**
- * Moves files between a served disk and the host folder that it is mounted over. Files that the
- * configuration has written there are imported before a start, and the disk's files can be exported
- * there at the end of a run.
+ * Moves files between a served disk (a simulated disk that is mounted with FUSE) and the host
+ * folder that it is mounted over. Files that the configuration has written there are imported
+ * before a start, and the disk's files can be exported there at the end of a run.
  */
 import {
   chmodSync,
@@ -47,10 +47,10 @@ function importFile(volume: Volume, parent: FolderInode, name: string, path: str
   const { tree } = volume.disk;
   const stats = lstatSync(path);
   const existing = tree.child(parent, name);
-  const isSame = stats.isDirectory() && existing?.kind === 'folder';
-  const inode = isSame ? existing : newInode(volume, stats, path);
+  const mergesFolders = stats.isDirectory() && existing?.kind === 'folder';
+  const inode = mergesFolders ? existing : newInode(volume, stats, path);
   Object.assign(inode.attributes, attributesOf(stats));
-  if (!isSame) volume.change(stats.mtimeMs, { folder: parent, name, inode });
+  if (!mergesFolders) volume.change(stats.mtimeMs, { folder: parent, name, inode });
   if (inode.kind === 'folder')
     for (const child of readdirSync(path)) importFile(volume, inode, child, join(path, child));
 }

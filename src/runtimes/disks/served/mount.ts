@@ -1,4 +1,7 @@
-/** Mounts a served disk over a folder, in the mount namespace of this process. */
+/**
+ * Mounts a served disk, the FUSE file system that simulates a node's disk, over a folder in the
+ * mount namespace of this process.
+ */
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -32,8 +35,8 @@ export async function mount(folder: string, served: Served, onLost?: () => void)
   const device = openSync('/dev/fuse', 'r+');
   // The request loop starts first, because mounting may request the folder's attributes.
   const unmounted = answerRequests(device, served).finally(() => closeSync(device));
-  const disk = ['-t', 'fuse', '-o', mountOptions, 'dsp', folder];
-  await run(device, 'mount', '--internal-only', ...disk);
+  const mountArguments = ['-t', 'fuse', '-o', mountOptions, 'dsp', folder];
+  await run(device, 'mount', '--internal-only', ...mountArguments);
   let isEnding = false;
   void unmounted.then(() => isEnding || onLost?.());
   const end = async (...options: readonly string[]): Promise<void> => {
@@ -50,7 +53,7 @@ export async function mount(folder: string, served: Served, onLost?: () => void)
       await end('--lazy');
     },
     abandon: () => end('--lazy', '--force'),
-    mountFor: (pid) => run(device, 'mount', ...inNamespaceOf(pid), ...disk),
+    mountFor: (pid) => run(device, 'mount', ...inNamespaceOf(pid), ...mountArguments),
     unmountFor: (pid) => run('ignore', 'umount', ...inNamespaceOf(pid), '--lazy', folder),
   };
 }
@@ -59,6 +62,7 @@ export async function mount(folder: string, served: Served, onLost?: () => void)
 export async function unmountFrom(folder: string): Promise<void> {
   if (process.platform !== 'linux') return;
   const mounts = readFileSync('/proc/self/mountinfo', 'utf8').split('\n');
+  // The fifth field of a line is the mount point.
   if (mounts.some((line) => line.split(' ')[4] === folder && line.includes(' - fuse dsp ')))
     await run('ignore', 'umount', '--internal-only', '--no-canonicalize', '--lazy', folder);
 }

@@ -1,4 +1,7 @@
-/** Tests whether this host supports served disks, by trying to mount a FUSE file system. */
+/**
+ * Tests whether this host supports served disks, the FUSE file systems on which servers get disk
+ * faults. The test, called a trial here, mounts such a file system in a new mount namespace.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -40,12 +43,16 @@ const guardScript = `
   "$@" || echo failed
 `;
 
-/** A process that waits in the kernel may outlast even SIGKILL. */
+/**
+ * How long to wait for the trial's processes to end. One that waits in the kernel may outlast even
+ * SIGKILL.
+ */
 const endMsMax = 2000;
 
 /** Why the disks of servers in containers cannot have faults here; undefined if they can. */
 export async function noDisksInContainers(limits: TrialLimits = {}): Promise<string | undefined> {
   if (process.platform === 'linux' && !isPrivileged) return whyUnprivileged;
+  // Containers also need one FUSE connection to be mountable twice, which the second trial tests.
   return (
     (await noServedDisks(limits)) ??
     ((await whyNotMounted(['/dev/first', '/dev/second'], limits)) &&
@@ -60,6 +67,7 @@ export async function noServedDisks(limits: TrialLimits = {}): Promise<string | 
   return why && `a disk cannot be mounted here with /dev/fuse (${why})`;
 }
 
+/** Runs the trial for these folders. Returns why it failed, or undefined on success. */
 async function whyNotMounted(
   folders: readonly string[],
   { signal, msMax = 20_000 }: TrialLimits,
@@ -85,6 +93,7 @@ async function whyNotMounted(
     closed.then(() => 'failed'),
     sleep(msMax, 'late', { ref: false, ...(signal && { signal }) }).catch(() => 'aborted'),
   ]);
+  // Closing its input makes the guard script kill the whole trial.
   child.stdin.destroy();
   await Promise.race([closed, sleep(endMsMax, undefined, { ref: false })]);
   child.stdout.destroy();

@@ -46,6 +46,7 @@ export function holdPage(path: string): PageHolder {
     stdio: ['pipe', 'pipe', 'ignore'],
     env: environment(),
   });
+  // One resolver for each pending `touch`. The process prints one byte for each finished touch.
   const waiting: ((isTouched: boolean) => void)[] = [];
   let hasEnded = false;
   // Errors need no handling, because every failure also emits `close`.

@@ -23,10 +23,11 @@ export class ServedDisk {
   readonly #random: Random;
   readonly #onLost: (() => void) | undefined;
   #mount: Mount | undefined;
-  /** The sync watch of the most recent mount. */
+  /** Detects `sync` and `syncfs` calls on the most recent mount. */
   #syncWatch: SyncWatch | undefined;
   /** The disk's number of writes when the server finished its startup; undefined until then. */
   #writesAtReady: number | undefined;
+  /** Whether the server wrote after its startup in any earlier start. */
   #isUsed = false;
 
   /** The working folder of this process must be `folder`, and must not change. */
@@ -139,8 +140,10 @@ export class ServedDisk {
   }
 }
 
+/** Builds the state that the FUSE handlers of one mount share. */
 function servedFrom(volume: Volume, syncWatch: SyncWatch): Served {
-  const waiting = new Map<bigint, (error: Error) => void>();
+  // For each delayed sync, by request id, the function that aborts it.
+  const pendingSyncs = new Map<bigint, (error: Error) => void>();
   return {
     volume,
     syncWatch,
@@ -151,22 +154,22 @@ function servedFrom(volume: Volume, syncWatch: SyncWatch): Served {
       if (syncMs === 0) return sync();
       return new Promise((resolve, reject) => {
         const cancel = hostClock.after(syncMs * nsPerMs, () => {
-          waiting.delete(request);
+          pendingSyncs.delete(request);
           try {
             resolve(sync());
           } catch (error) {
             reject(error);
           }
         });
-        waiting.set(request, (error) => {
+        pendingSyncs.set(request, (error) => {
           cancel();
           reject(error);
         });
       });
     },
     cancel(request) {
-      waiting.get(request)?.(new OperationError('EINTR'));
-      waiting.delete(request);
+      pendingSyncs.get(request)?.(new OperationError('EINTR'));
+      pendingSyncs.delete(request);
     },
   };
 }

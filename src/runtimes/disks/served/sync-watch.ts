@@ -14,7 +14,7 @@ import { holdPage, type PageHolder } from './page-holder.ts';
  */
 const markerMsMax = 10_000;
 
-/** Markers count down from here, far above the numbers of other inodes. */
+/** The inode number of the first marker. Later ones count down, far above all other inodes. */
 const numberFirst = 2 ** 32 - 1;
 const namePrefix = '.dsp-sync-';
 
@@ -68,6 +68,7 @@ export class SyncWatch {
     await this.#retire([...this.#watched]);
   }
 
+  /** Creates a new marker, makes it the current one once it is dirty, and retires the old ones. */
   #replaceMarker(): Promise<void> {
     this.#replacing = this.#replacing.then(async () => {
       if (this.#hasFailed) return;
@@ -75,7 +76,8 @@ export class SyncWatch {
       const marker = this.#newMarker();
       await this.#touch(marker);
       this.#current = marker;
-      // A sync may have cleaned the new marker while a later change touched only the old one.
+      // Dirty the new marker again if needed: a sync may have cleaned it while a later change
+      // touched only the old one.
       await this.afterChange();
       await this.#retire(old);
     });
@@ -122,6 +124,7 @@ export class SyncWatch {
     return marker;
   }
 
+  /** Asks the marker's holder to make the page dirty, and resolves when it has. */
   #touch(marker: Marker): Promise<void> {
     marker.isDirty = true;
     const touching = marker.holder.touch().then((isTouched) => {

@@ -1,5 +1,6 @@
 /**
- * The file system on a served disk: a `SimulatedDisk` whose files the kernel knows by number.
+ * The file system that FUSE serves to a node: a `SimulatedDisk` whose files the kernel knows by
+ * inode number.
  *
  * A removed file is kept while a process has it open, which the kernel reports, and while a power
  * failure may bring back its name.
@@ -18,22 +19,25 @@ import { Transaction } from './transaction.ts';
 export class Volume {
   readonly store: FileStore;
   readonly disk: SimulatedDisk;
+  /** Models ext4's journal, to decide whether a file's sync also makes names durable. */
   readonly transaction = new Transaction();
+  /** Which blocks each changed file occupies. */
   readonly #spaces = new Map<FileInode, FileSpace>();
   /** The inodes that the kernel references, with their FUSE look-up counts. */
-  readonly #known = new Map<number, { readonly inode: Inode; lookUps: number }>();
+  readonly #referenced = new Map<number, { readonly inode: Inode; lookUps: number }>();
   /** Unlinked files that are still kept. */
   readonly #unlinked = new Set<Inode>();
 
   constructor(folder: string) {
     this.store = new FileStore(folder);
     const tree = new FileTree((inode) => new StoredBytes(this.store, inode));
+    // Syncs take no time, and the effects that only some file systems have are off.
     this.disk = new SimulatedDisk(0, tree, false);
   }
 
   inode(number: number): Inode {
     const { root } = this.disk.tree;
-    const inode = number === root.number ? root : this.#known.get(number)?.inode;
+    const inode = number === root.number ? root : this.#referenced.get(number)?.inode;
     if (inode === undefined) throw new OperationError('ESTALE');
     return inode;
   }
@@ -94,22 +98,22 @@ export class Volume {
 
   /** Counts a kernel reference to the inode. */
   lookedUp(inode: Inode): void {
-    const known = this.#known.get(inode.number) ?? { inode, lookUps: 0 };
-    known.lookUps += 1;
-    this.#known.set(inode.number, known);
+    const reference = this.#referenced.get(inode.number) ?? { inode, lookUps: 0 };
+    reference.lookUps += 1;
+    this.#referenced.set(inode.number, reference);
   }
 
   forget(number: number, lookUps: number): void {
-    const known = this.#known.get(number);
-    if (known === undefined) return;
-    known.lookUps -= lookUps;
-    if (known.lookUps <= 0) this.#known.delete(number);
+    const reference = this.#referenced.get(number);
+    if (reference === undefined) return;
+    reference.lookUps -= lookUps;
+    if (reference.lookUps <= 0) this.#referenced.delete(number);
     this.removeUnneeded();
   }
 
   /** Drops all kernel references after an unmount, and deletes the content of unreachable files. */
   forgetAll(): void {
-    this.#known.clear();
+    this.#referenced.clear();
     const numbers = new Set<number>();
     const visit = (folder: FolderInode): void => {
       for (const inode of folder.entries.values()) {
@@ -143,9 +147,16 @@ export class Volume {
     this.removeUnneeded();
   }
 
+  /**
+   * Deletes the content of unlinked files that the kernel does not reference and that no power
+   * failure can bring back. A file that has a name again only leaves the set.
+   */
   removeUnneeded(): void {
     for (const inode of this.#unlinked) {
-      if (inode.links === 0 && (this.#known.has(inode.number) || this.disk.tree.isNeeded(inode)))
+      if (
+        inode.links === 0 &&
+        (this.#referenced.has(inode.number) || this.disk.tree.isNeeded(inode))
+      )
         continue;
       this.#unlinked.delete(inode);
       if (inode.links > 0 || inode.kind !== 'file') continue;

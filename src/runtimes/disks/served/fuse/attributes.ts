@@ -7,7 +7,11 @@ import { uint64, writeUint64 } from './protocol.ts';
 const validSeconds = 1_000_000;
 const attributesBytes = 88;
 
-/** `struct fuse_attr` */
+/**
+ * Writes a `struct fuse_attr`. Its fields by offset: ino 0, size 8, blocks (of 512 bytes) 16, the
+ * seconds of the three times from 24, their nanoseconds from 48, mode 60, nlink 64, uid 68, gid 72,
+ * and blksize 80.
+ */
 function writeAttributes(reply: Buffer, offset: number, inode: Inode): void {
   const { attributes } = inode;
   const size = inode.kind === 'file' ? inode.size : blockBytes;
@@ -31,7 +35,7 @@ function writeAttributes(reply: Buffer, offset: number, inode: Inode): void {
   reply.writeUInt32LE(blockBytes, offset + 80);
 }
 
-/** `struct fuse_attr_out` */
+/** `struct fuse_attr_out`: how long the reply may be cached, and at offset 16 the attributes. */
 export function attributesReply(inode: Inode): Buffer {
   const reply = Buffer.alloc(16 + attributesBytes);
   writeUint64(reply, validSeconds, 0);
@@ -39,7 +43,11 @@ export function attributesReply(inode: Inode): Buffer {
   return reply;
 }
 
-/** `struct fuse_entry_out`. Without an inode it is a negative entry: the name does not exist. */
+/**
+ * `struct fuse_entry_out`: the inode number at offset 0, how long the name and the attributes may
+ * be cached at 16 and 24, and the attributes at 40. Without an inode it is a negative entry: the
+ * name does not exist.
+ */
 export function entryReply(inode: Inode | undefined): Buffer {
   const reply = Buffer.alloc(40 + attributesBytes);
   writeUint64(reply, validSeconds, 16);
@@ -59,8 +67,8 @@ export function decodeChanges(
   body: Buffer,
   nowMs: number,
 ): { readonly attributes: Partial<Attributes>; readonly size: number | undefined } {
-  const valid = body.readUInt32LE(0);
-  const has = (bit: number): boolean => (valid & bit) !== 0;
+  const changedFields = body.readUInt32LE(0);
+  const has = (bit: number): boolean => (changedFields & bit) !== 0;
   const time = (secondsOffset: number, nanosecondsOffset: number): number =>
     Number(body.readBigInt64LE(secondsOffset)) * 1000 + body.readUInt32LE(nanosecondsOffset) / 1e6;
   return {

@@ -21,6 +21,7 @@ const dropMsMax = 100;
 export class CachedPages {
   readonly #device: number;
   readonly #volume: Volume;
+  /** The numbers of the pages that the kernel has cached, for each file. */
   readonly #pages = new WeakMap<Inode, BlockSet>();
   /** Invalidations run one at a time: each takes a pool thread, and reading requests needs one. */
   #dropping: Promise<void> = Promise.resolve();
@@ -43,6 +44,7 @@ export class CachedPages {
   async drop(request: Request): Promise<void> {
     const pages = this.#pagesOf(request.inode);
     const [first, after] = pagesOf(request, 'touched');
+    // Leave out the last page unless it is cached, because the kernel keeps it locked.
     const end = pages.covers([after - 1, after]) ? after : after - 1;
     if (end <= first) return;
     pages.delete([first, end]);
@@ -67,7 +69,11 @@ export class CachedPages {
   }
 }
 
-/** The page range of a read or a write. Both have their position and size at the same offsets. */
+/**
+ * Returns the first page of a read or a write, and the page after its last. `touched` includes
+ * partly affected pages, and `covered` does not. Both requests have the position at offset 8 and
+ * the size at 16.
+ */
 function pagesOf({ body }: Request, which: 'touched' | 'covered'): readonly [number, number] {
   const start = uint64(body, 8) / pageBytes;
   const end = start + body.readUInt32LE(16) / pageBytes;

@@ -13,10 +13,10 @@ import {
   type Request,
 } from './protocol.ts';
 
-/** The kernel refuses to write into a smaller buffer. */
+/** Room for the largest write and its headers. The kernel refuses a smaller buffer. */
 const bufferBytes = writeBytesMax + 4096;
 
-/** Nothing can be read before the file system is mounted. */
+/** How soon to read again after EPERM, with which reads fail until the file system is mounted. */
 const mountPollMs = 1;
 
 /** Resolves when the file system has been unmounted. */
@@ -30,7 +30,10 @@ export async function answerRequests(device: number, served: Served): Promise<vo
   }
 }
 
-/** 0 means that a request was cancelled before it could be read. */
+/**
+ * Reads one request and resolves with its length. 0 means that the read must be repeated, for
+ * example because the request was cancelled.
+ */
 function nextRequest(device: number, buffer: Buffer): Promise<number | 'unmounted'> {
   return new Promise((resolve, reject) => {
     read(device, buffer, 0, buffer.length, null, (error, length) => {
@@ -43,6 +46,7 @@ function nextRequest(device: number, buffer: Buffer): Promise<number | 'unmounte
   });
 }
 
+/** Runs the request's handler, and sends its result or error to the kernel. */
 function handleRequest(
   device: number,
   served: Served,
@@ -64,8 +68,8 @@ function handleRequest(
     else reply(result);
   } catch (error) {
     const name = errorNameOf(error);
-    // A failed write is first dropped from the kernel's cache. Mapped writes are exempt: their
-    // pages are locked during write-back, and hold what the program wants.
+    // A failed write is first dropped from the kernel's cache. Write-backs of memory-mapped pages
+    // are exempt: their pages are locked meanwhile, and hold what the program wants.
     if (operation !== 'write' || name === 'ESTALE' || isMappedWrite(request))
       reply(undefined, name);
     else void cached.drop(request).then(() => reply(undefined, name));
@@ -73,8 +77,9 @@ function handleRequest(
 }
 
 /**
- * Runs the operation. If it changes the disk, the reply waits until `SyncWatch` would notice a
- * following `syncfs`.
+ * Runs the operation. `SyncWatch` detects `syncfs` by keeping a page of a hidden marker file dirty,
+ * which the call then writes back. So if the operation changes the disk, its reply waits until that
+ * page is dirty.
  */
 function runWatched(
   { volume: { disk }, syncWatch }: Served,
@@ -85,7 +90,8 @@ function runWatched(
   const result = run();
   if (disk.writes === writes) return result;
   const watching = syncWatch.afterChange();
-  // The kernel may not let the marker become dirty before it has written other pages.
+  // The write-back of memory-mapped pages must not wait, because the kernel may block dirtying the
+  // marker until that write-back has finished.
   return watching === undefined || isMappedWrite(request) ? result : watching.then(() => result);
 }
 

@@ -1,4 +1,8 @@
-/** FUSE operations on file content and attributes, and on the file system as a whole. */
+/**
+ * FUSE operations on file content and attributes, and on the file system as a whole. The offsets
+ * are those of the structs in `linux/fuse.h`. The bodies of `read`, `write` and `fallocate` have
+ * the position in the file at offset 8 and the length at 16.
+ */
 import { constants, statfsSync } from 'node:fs';
 import type { Inode } from '../../model/inodes.ts';
 import { allocateFile, resizeFile, writeFile } from '../file-changes.ts';
@@ -25,7 +29,7 @@ export const fileOperations = {
     const { attributes, size } = decodeChanges(body, nowMs());
     if (size !== undefined && inode.kind === 'file') {
       resizeFile(volume, inode, size);
-      touch(served, inode);
+      markModified(served, inode);
     }
     volume.transaction.change(inode, 'attributes');
     const { mode = inode.attributes.mode } = attributes;
@@ -45,6 +49,7 @@ export const fileOperations = {
     const size = body.readUInt32LE(16);
     const reply = Buffer.alloc(8);
     reply.writeUInt32LE(size, 0);
+    // A write to the hidden marker file only signals a `syncfs` call, and is not stored.
     if (served.syncWatch.takeWrite(inode)) return reply;
     const isMapped = isMappedWrite(request);
     writeFile(volume, inode, {
@@ -52,7 +57,7 @@ export const fileOperations = {
       bytes: body.subarray(40, 40 + size),
       isMapped,
     });
-    touch(served, inode);
+    markModified(served, inode);
     return reply;
   },
 
@@ -66,7 +71,7 @@ export const fileOperations = {
     const kind =
       (mode & punchHole) !== 0 ? 'punch-hole' : (mode & zeroRange) !== 0 ? 'zero' : 'reserve';
     allocateFile(volume, inode, { start, end, kind, keepsSize: (mode & keepSize) !== 0 });
-    touch(served, inode);
+    markModified(served, inode);
   },
 
   fsync({ volume, afterSync }, { id, inode, body }) {
@@ -74,7 +79,10 @@ export const fileOperations = {
     return afterSync(id, () => volume.syncFile(volume.file(inode), isDataOnly));
   },
 
-  /** ext4 commits its whole journal for any folder. */
+  /**
+   * Syncing one folder makes the names of all folders durable, because ext4 commits its whole
+   * journal.
+   */
   fsyncdir: ({ volume, afterSync }, { id, inode }) =>
     afterSync(id, () => {
       volume.disk.syncNames(volume.folder(inode));
@@ -84,6 +92,8 @@ export const fileOperations = {
   statfs({ volume }) {
     const { bsize, blocks, bfree, bavail, files, ffree } = statfsSync(volume.store.folder);
     const free = volume.disk.isFull ? [0, 0] : [bfree, bavail];
+    // `struct fuse_kstatfs`: five 64-bit counts, then the block size, the longest name and the
+    // fragment size.
     const reply = Buffer.alloc(80);
     for (const [i, value] of [blocks, ...free, files, ffree].entries())
       writeUint64(reply, value, 8 * i);
@@ -94,7 +104,7 @@ export const fileOperations = {
   },
 } satisfies Operations;
 
-function touch({ nowMs }: Served, { attributes }: Inode): void {
+function markModified({ nowMs }: Served, { attributes }: Inode): void {
   attributes.modifiedMs = nowMs();
   attributes.changedMs = attributes.modifiedMs;
 }

@@ -6,6 +6,7 @@ import { constants } from 'node:fs';
 import type { Operations } from './handler.ts';
 import { uint64, writeUint64 } from './protocol.ts';
 
+/** The size of a `struct fuse_dirent` without its name. */
 const entryBytes = 24;
 
 export const folderOperations = {
@@ -17,6 +18,7 @@ export const folderOperations = {
     return reply;
   },
 
+  /** The body has the handle, the index of the first name to list, and the reply's size limit. */
   readdir({ volume, openFolders }, { inode, body }) {
     const folder = volume.folder(inode);
     const handle = uint64(body, 0);
@@ -27,6 +29,7 @@ export const folderOperations = {
     let room = body.readUInt32LE(16);
     for (let i = start; i < names.length; i++) {
       const name = names[i]!;
+      // The first two names are `.` and `..`. A name removed since the snapshot is skipped.
       const child = i < 2 ? folder : volume.disk.tree.child(folder, name);
       if (child === undefined) continue;
       const entry = encodeEntry(name, child.number, child.attributes.mode, i + 1);
@@ -42,7 +45,10 @@ export const folderOperations = {
   },
 } satisfies Operations;
 
-/** `struct fuse_dirent`, padded to 8 bytes. `next` is where the following entry is found. */
+/**
+ * `struct fuse_dirent`, padded to 8 bytes: the inode number, the index of the next entry, the
+ * name's length, the file type, and the name.
+ */
 function encodeEntry(name: string, inode: number, mode: number, next: number): Buffer {
   const nameBytes = Buffer.from(name);
   const entry = Buffer.alloc(Math.ceil((entryBytes + nameBytes.length) / 8) * 8);

@@ -1,6 +1,11 @@
 /**
  * FUSE operations that look up, create, rename and remove names. The kernel has already checked
  * permissions and types.
+ *
+ * `request.inode` is the parent folder. A body starts with the operation's struct from
+ * `linux/fuse.h`, and the names follow it, so the offset passed to `stringsAt` is that struct's
+ * size. `disk.allocate()` throws if the disk is full, and `volume.lookedUp` counts the reference
+ * that a reply gives to the kernel.
  */
 import { constants } from 'node:fs';
 import type { FolderInode, Inode } from '../../model/inodes.ts';
@@ -21,6 +26,7 @@ export const nameOperations = {
     const { tree } = volume.disk;
     const folder = volume.folder(inode);
     const name = stringsAt(body, 0)[0]!;
+    // The root folder also has the hidden marker files with which `SyncWatch` detects `syncfs`.
     const marker = folder === tree.root ? syncWatch.named(name) : undefined;
     const child = marker ?? tree.child(folder, name);
     if (child !== undefined) volume.lookedUp(child);
@@ -119,7 +125,8 @@ function rename(
     { ...source, inode: flags === exchange ? replaced : undefined },
     { ...target, inode: moved },
   );
-  // A file that was synced before it was renamed into place is complete.
+  // A file that was synced before its rename is known to be complete, so faults may damage all of
+  // it.
   if (moved?.kind === 'file') moved.content().renamed();
 }
 

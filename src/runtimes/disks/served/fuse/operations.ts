@@ -9,6 +9,7 @@ const controlOperations = {
   init: (_, { body }) => initReply(body),
   forget: ({ volume }, { inode, body }) => volume.forget(inode, uint64(body, 0)),
   batchForget({ volume }, { body }) {
+    // The body has a count, and from offset 8 pairs of an inode number and a number of lookups.
     for (let i = 0; i < body.readUInt32LE(0); i++)
       volume.forget(uint64(body, 8 + 16 * i), uint64(body, 16 + 16 * i));
   },
@@ -53,6 +54,7 @@ function initReply(body: Buffer): Buffer {
   const offered = body.readUInt32LE(12);
   reply.writeUInt32LE(major, 0);
   reply.writeUInt32LE(minor, 4);
+  // max_readahead stays as the kernel proposed it. The flags are those that both sides support.
   reply.writeUInt32LE(body.readUInt32LE(8), 8);
   reply.writeUInt32LE(
     offered & Object.values(wantedFlags).reduce((all, flag) => all | flag, 0),

@@ -53,6 +53,7 @@ export interface Request {
 const requestHeaderBytes = 40;
 const replyHeaderBytes = 16;
 
+/** Decodes a `struct fuse_in_header`, whose first field is the length of the whole request. */
 export function decodeRequest(bytes: Buffer): Request {
   return {
     operation: namesByNumber.get(bytes.readUInt32LE(4)),
@@ -81,6 +82,7 @@ export function encodeReplyHeader(id: bigint, bodyBytes: number, error?: ErrorNa
 export function encodeInvalidation(inode: number, start: number, length: number): Buffer {
   const message = Buffer.alloc(replyHeaderBytes + 24);
   message.writeUInt32LE(message.length, 0);
+  // A notification has the id 0, and its code where a reply has the error.
   message.writeInt32LE(2, 4);
   for (const [i, value] of [inode, start, length].entries())
     writeUint64(message, value, replyHeaderBytes + 8 * i);
