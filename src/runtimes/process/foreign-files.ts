@@ -31,8 +31,8 @@ export function foreignPathIn(paths: readonly string[], storage: RunStorage): st
     for (const entry of entriesOf(path).filter(({ name }) => !onlyRead.test(name))) {
       const child = join(path, entry.name);
       if (entry.isDirectory() || entry.isSymbolicLink()) pending.add(realPath(child));
-      else if (isCreated && isHardLink(child)) return `another hard link of ${child}`;
       // A file with a second hard link may be reachable from outside the run.
+      else if (isCreated && isHardLink(child)) return `another hard link of ${child}`;
     }
   }
   return undefined;
