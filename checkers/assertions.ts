@@ -1,4 +1,8 @@
-/** The `assertions` checker: no `always` in a node was false, and no `unreachable` was reached. */
+/**
+ * The `assertions` checker: no `always` in a node was false, and no `unreachable` was reached.
+ * These are calls of dsp's assertion library inside the system under test. The run records each
+ * failure, and the totals, as marks in the history.
+ */
 import { assertionFailed, type FailedAssertion, totalsIn } from '../src/core/model/assertions.ts';
 import { fields } from '../src/core/data/fields.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
@@ -46,6 +50,10 @@ export function assertionFinding(
   };
 }
 
+/**
+ * Returns the result if no failure was recorded. It is `unknown` if an assertion call checks
+ * nothing (`misused`) or a node's file of assertions is damaged.
+ */
 function withoutViolation(marks: readonly Entry[]): Omit<CheckResult, 'checker' | 'findings'> {
   const { evaluated = 0, goals, damaged, misused } = totalsIn(marks);
   if (typeof misused === 'string') return { verdict: unknown('check-failed'), summary: misused };
@@ -56,6 +64,7 @@ function withoutViolation(marks: readonly Entry[]): Omit<CheckResult, 'checker' 
     };
   if (!Array.isArray(goals))
     return { verdict: valid, summary: 'no node reported an assertion', judged: 0 };
+  // The other kinds should hold at least once in a run. Missing them is not a violation.
   const coverageGoals = goals.map(fields).filter(({ kind }) => kind !== 'always');
   const met = coverageGoals.filter(({ isMet }) => isMet === true).length;
   const ofGoals = `; ${met} of ${coverageGoals.length} that should sometimes hold did`;

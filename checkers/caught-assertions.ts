@@ -13,8 +13,9 @@ import { fieldOf } from './availability/marks.ts';
 import { nodeExited } from './unexpected-exits.ts';
 
 /**
- * Whether the node never exited and some request got a 4xx other than the timeouts 408 and 499. It
- * is false if there was a 500 that no fault explains, which is how a framework reports an uncaught
+ * Whether the node's assertion errors may have come from rejecting bad requests. That requires that
+ * the node never exited, and that some request got a 4xx other than the timeouts 408 and 499. It is
+ * false if there was a 500 that no fault explains, which is how a framework reports an uncaught
  * assertion.
  */
 export function mayHaveRefused(input: CheckInput, marks: readonly Entry[], node: string): boolean {
@@ -32,6 +33,7 @@ export const reportsUncaught = (line: string): boolean =>
     line,
   );
 
+/** Downgrades the finding of a logged assertion error to a warning. */
 export const asCaught = (finding: Finding): Finding => ({
   ...finding,
   type: 'caught-assertion',

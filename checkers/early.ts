@@ -37,7 +37,8 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
     notYet: ({ staleIsViolation = false, staleMsMax = 0 }) =>
       staleIsViolation === true && staleMsMax === 0 ? [] : ['lost-element'],
   },
-  // The last reads so far are not the final ones, so they may be stale for any time.
+  // An eventual counter must be exact in its final reads. The last reads so far are not final, so
+  // allow them any staleness instead.
   counter: {
     byKey: true,
     options: ({ eventual }) =>
@@ -45,7 +46,8 @@ const earlyRules: Readonly<Record<string, EarlyRule>> = {
   },
   'unique-ids': { byKey: true },
   'total-queue': { byKey: true, notYet: () => ['lost-element'] },
-  // A holder may report later that it knew when its lock expired, so only released locks count.
+  // A holder may still report that it knew when its lock had expired. With `session`, only holds
+  // that ended in a release count.
   lock: { byKey: true, options: () => ({ endsWith: 'session' }) },
   bank: { byKey: true },
   'session-guarantees': { byKey: true },
@@ -68,7 +70,11 @@ export function earlyCheck({ checker: name, options = {} }: CheckerSpec): EarlyC
   };
 }
 
-/** The invariants among these checks whose violations no event of another node can explain. */
+/**
+ * Returns the invariants among these checks that can be judged early. An invariant checks the
+ * events that nodes trace. It qualifies if it can be fed incrementally (`begin`), and if events of
+ * other nodes that arrive later cannot explain a violation.
+ */
 export const earlyInvariants = (checks: readonly CheckerSpec[]): readonly Invariant[] =>
   invariantsOf(patternNames).filter(
     (invariant) =>

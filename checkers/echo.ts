@@ -20,6 +20,7 @@ export const echo: Claim = {
 
 function judge(operations: readonly Operation[]): Judgement {
   const succeeded = operations.filter(({ outcome }) => outcome === 'ok');
+  // `atom` makes values comparable with `===`. Either the whole output or its `echo` may match.
   const findings = succeeded
     .filter(
       (each) => atom(each.input) !== atom(each.output) && atom(each.input) !== atom(echoIn(each)),

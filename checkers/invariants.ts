@@ -1,4 +1,8 @@
-/** Wraps the invariant of each pattern (`nodes/patterns`) as a checker of a run's traces. */
+/**
+ * Wraps the invariant of each pattern as a checker. A pattern (`nodes/patterns`) is one of dsp's
+ * demo implementations of a distributed algorithm. Its invariants are checked against the traces,
+ * the internal events that the nodes record, and not against what clients saw.
+ */
 import { patternNames, invariantsOf } from '../nodes/patterns/registry.ts';
 import { phaseProcess, type History } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';

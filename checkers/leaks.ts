@@ -15,6 +15,7 @@ import type { NamedChecker } from './spec.ts';
 /** The `f` of the mark, whose value is `HeldByNodes`. */
 export const nodesHold = 'nodes-hold';
 
+/** The count and limit of each resource, by node and then by the resource's name. */
 export type HeldByNodes = Readonly<Record<string, Readonly<Record<string, Held>>>>;
 
 export const isLeak = ({ count, max }: Held): boolean => count > max;

@@ -1,13 +1,17 @@
 /** The log lines that the `log-patterns` checker reports by default, and how severe each one is. */
 import type { InvalidKind } from '../src/core/findings/verdict.ts';
 
-/** Options such as `on-panic` and `panic=abort` do not match. */
+/** Matches the word `panic`, but not options such as `on-panic` and `panic=abort`. */
 const panic = /(?<![\w-])panic(?![\w=-])/i;
 
 /**
- * PostgreSQL ends a single session with `FATAL:  ` and two spaces, also for every client that
- * connects while it starts, so that does not match. Nor does a driver's report of it in the log of
- * a service: `"severity":"FATAL"`, `fatal: true`, or PostgreSQL's message after one space.
+ * Matches the word `fatal`, except in these harmless uses:
+ *
+ * - As part of a longer word or an option, or in `non fatal` and `after fatal`.
+ * - `FATAL:  ` with two spaces. PostgreSQL logs that when it ends a single session, also for every
+ * client that connects while it starts.
+ * - A driver's report of the same in the log of a service: `"severity":"FATAL"`, `fatal: true`, or
+ * PostgreSQL's message after one space.
  */
 const fatal =
   /(?<![\w-]|\bnon |\bseverity\w{0,20}\W{1,8}|\bafter )fatal(?![\w=-]|: {2}|\W{1,4}(true|false)\b|: (the database system|terminating connection|sorry, too many))/i;
@@ -27,8 +31,9 @@ export const defaultPatterns: readonly RegExp[] = [
 ];
 
 /**
- * The kind of a line that matches a default pattern. A server that logs `FATAL` because it cannot
- * reach a peer or has run out of memory gives up, but has done nothing wrong to its data.
+ * Returns which kind of violation a line is that matches a default pattern. A line with only
+ * `FATAL` violates liveness: a server that cannot reach a peer or has run out of memory gives up,
+ * but has done nothing wrong to its data. Every other line violates safety.
  */
 export function kindOfLine(line: string): InvalidKind {
   const isFatalOnly = defaultPatterns.every((pattern) => pattern === fatal || !pattern.test(line));
@@ -49,5 +54,6 @@ export const isPlainCrash = (line: string): boolean =>
 /** Matches a crash of the Go runtime or of the JVM. */
 const runtimeCrash = /^fatal error: (?!.*out of memory)|A fatal error has been detected/;
 
+/** Matches words that suggest damaged or contradictory data. */
 const brokenState =
   /corrupt|inconsisten|invariant|mismatch|checksum|diverge|split.brain|data loss|lost data/i;

@@ -147,6 +147,10 @@ interface LogContext {
   readonly wasRestarted: (node: string) => boolean;
 }
 
+/**
+ * Matches every line, and sorts each match into violations or one of two kinds of warning. Lines
+ * are excused only under the default patterns.
+ */
 function judgeLogs(
   logs: readonly NodeLog[],
   patterns: readonly RegExp[],
@@ -154,13 +158,14 @@ function judgeLogs(
 ): CheckResult {
   const figures = { lines: 0, linesMatched: 0 };
   const violations = findingList();
-  const warnings = findingList();
-  const crashes = findingList();
+  const caughtAssertions = findingList();
+  const restartedCrashes = findingList();
   for (const log of logs) {
     const isStackTrace = stackTraceFilter();
-    const mayEnd = isGivingUpAllowed(log.node);
-    const mayCrash = mayEnd && patterns === defaultPatterns && wasRestarted(log.node);
+    const mayLogFatal = isGivingUpAllowed(log.node);
+    const mayCrash = mayLogFatal && patterns === defaultPatterns && wasRestarted(log.node);
     const nodeViolations = findingList();
+    // These become warnings or violations once the whole log has been read.
     const assertions = findingList();
     let hasMatched = false;
     let hasUncaught = false;
@@ -171,15 +176,17 @@ function judgeLogs(
       if (hasMatched && patterns === defaultPatterns && isStackTrace(line.text)) continue;
       if (!patterns.some((pattern) => pattern.test(line.text))) continue;
       const kind = patterns === defaultPatterns ? kindOfLine(line.text) : 'safety';
-      if (kind === 'liveness' && mayEnd) continue;
+      // The kind `liveness` means a plain `FATAL` line.
+      if (kind === 'liveness' && mayLogFatal) continue;
       hasMatched = true;
       figures.linesMatched += 1;
       const isCatchable = patterns === defaultPatterns && isAssertionError(line.text);
-      if (mayCrash && isPlainCrash(line.text)) crashes.add(findingOf(log, line, kind));
+      if (mayCrash && isPlainCrash(line.text)) restartedCrashes.add(findingOf(log, line, kind));
       else (isCatchable ? assertions : nodeViolations).add(findingOf(log, line, kind));
     }
     const isCaught = assertions.kept.length > 0 && !hasUncaught && mayHaveCaught(log.node);
-    for (const finding of assertions.kept) (isCaught ? warnings : nodeViolations).add(finding);
+    for (const finding of assertions.kept)
+      (isCaught ? caughtAssertions : nodeViolations).add(finding);
     for (const finding of nodeViolations.kept.toSorted((a, b) => lineOf(a) - lineOf(b)))
       violations.add(finding);
   }
@@ -188,18 +195,19 @@ function judgeLogs(
     findingsMax,
   );
   const [first] = findings;
-  const caught = [
-    ...sampleFindings(warnings.kept, 0).map(asCaught),
-    ...sampleFindings(crashes.kept, 0).map(asRestartedCrash),
+  // With a limit of 0, the sample has one finding for each different message.
+  const warningFindings = [
+    ...sampleFindings(caughtAssertions.kept, 0).map(asCaught),
+    ...sampleFindings(restartedCrashes.kept, 0).map(asRestartedCrash),
   ];
-  const excusedAs = crashes.kept.length === 0 ? 'reports a crash' : 'is a violation';
-  const predicate = caught.length === 0 ? 'matches' : excusedAs;
+  const excusedAs = restartedCrashes.kept.length === 0 ? 'reports a crash' : 'is a violation';
+  const predicate = warningFindings.length === 0 ? 'matches' : excusedAs;
   return {
     checker: 'log-patterns',
     verdict: first === undefined ? valid : invalid(first.kind as InvalidKind),
     summary:
       first?.summary ?? `none of ${counted(figures.lines, 'line')} of nodes' logs ${predicate}`,
-    findings: [...findings, ...caught],
+    findings: [...findings, ...warningFindings],
     judged: figures.lines,
     figures,
   };
@@ -210,7 +218,10 @@ const asRestartedCrash = (finding: Finding): Finding => ({
   type: 'logged-crash',
 });
 
-/** Keeps the first findings, and one for each further message up to a limit. */
+/**
+ * Returns a list of bounded size. It keeps the first `findingsMax` findings, and after those only
+ * the first of each new message. Messages beyond `titlesMax` are merged into one finding.
+ */
 function findingList(): { readonly kept: readonly Finding[]; add(found: Finding): void } {
   const kept: Finding[] = [];
   const seen = new Set<string>();

@@ -44,21 +44,24 @@ export function messagesFrom(options: GivenOptions): NamedChecker {
     spec: { checker: 'messages', options },
     check({ history }, budget) {
       const marks = marksIn(history).filter(({ process }) => process === phaseProcess);
-      const [load, counted] = ['load', messagesCounted].map((name) =>
+      const [load, countsMark] = ['load', messagesCounted].map((name) =>
         marks.find(({ f }) => f === name),
       );
       const operations = pair(eachEntry(history)).operations;
-      const servers = counted && numberIn(counted, 'servers');
-      const clients = (counted && numberIn(counted, 'clients')) ?? 0;
+      const serverMessages = countsMark && numberIn(countsMark, 'servers');
+      const clientMessages = (countsMark && numberIn(countsMark, 'clients')) ?? 0;
       const latency = stable
         ? stableLatency(operations, endingOf(history), meterOf(budget))
         : undefined;
       const figures = {
-        ...(servers !== undefined && {
-          messagesBetweenServers: servers,
-          messagesPerOperation: perOperation(servers, operations),
-          messagesPerOperationWithClients: perOperation(servers + clients, operations),
-          messagesDropped: numberIn(counted!, 'dropped') ?? 0,
+        ...(serverMessages !== undefined && {
+          messagesBetweenServers: serverMessages,
+          messagesPerOperation: perOperation(serverMessages, operations),
+          messagesPerOperationWithClients: perOperation(
+            serverMessages + clientMessages,
+            operations,
+          ),
+          messagesDropped: numberIn(countsMark!, 'dropped') ?? 0,
         }),
         ...latency,
       };
@@ -88,6 +91,7 @@ const messageFigures = 'message-figures';
 const perOperation = (messages: number, { length }: readonly Operation[]): number =>
   Number((messages / Math.max(1, length)).toFixed(2));
 
+/** Says what was not tested although `everyKind` or `everyNode` requires it, if anything. */
 function untestedIn(
   history: History,
   operations: readonly Operation[],
@@ -103,6 +107,11 @@ function untestedIn(
   return nodes && `no ${hasFinalReads ? 'final read' : 'operation'} succeeded on ${nodes}`;
 }
 
+/**
+ * Returns the median and the maximum time until a broadcast was stable. It treats broadcasts as the
+ * elements of a set, and reuses the set checker's analysis. Returns undefined if none became stable
+ * or the budget ran out.
+ */
 function stableLatency(operations: readonly Operation[], ending: Ending, meter: Meter) {
   try {
     const reads = readsOf(operations, ending);
@@ -143,6 +152,7 @@ function describeFigures(figures: Readonly<Partial<Record<string, number>>>): st
   ].join('; ');
 }
 
+/** Returns a finding if less than `okShareMin` of the operations succeeded. */
 function shortfallOf(operations: readonly Operation[], okShareMin: number): Finding | undefined {
   const unsuccessful = operations.filter(({ outcome }) => outcome !== 'ok');
   const ok = operations.length - unsuccessful.length;

@@ -23,7 +23,8 @@ export class BudgetEnded extends Error {
 
 /** Starts counting immediately. */
 export function meterOf({ timeMsMax, memoryBytesMax }: Budget): Meter {
-  // All meters share their methods, so that the loops of a checker are compiled once for all files.
+  // All meters share the same method functions instead of closures. The JIT can then keep a
+  // checker's loops optimised from one history to the next.
   const meter: RunningMeter = {
     deadlineMs: performance.now() + timeMsMax,
     bytesLeft: memoryBytesMax,
@@ -62,13 +63,16 @@ function room(this: RunningMeter, bytes: number): void {
 
 function stage(this: RunningMeter, doing: string): void {
   this.doing = doing;
+  // Forces a look at the clock.
   this.step(stepsPerClockCheck);
 }
 
 const ended = (by: 'time' | 'memory', { doing }: RunningMeter): BudgetEnded =>
   new BudgetEnded(`the ${by} budget ended while ${doing}`);
 
-/** Reading the clock is slower than most steps. */
+/**
+ * The time is checked only once in this many steps, because reading the clock is slower than most.
+ */
 const stepsPerClockCheck = 4096;
 
 /**

@@ -59,6 +59,7 @@ export interface CheckerEntry {
 
 export type CheckerOptions = Readonly<Record<string, unknown>>;
 
+/** An entry for a checker that takes no options. */
 const fixed = (checker: NamedChecker): CheckerEntry => ({
   description: checker.description,
   make(options) {
@@ -69,11 +70,13 @@ const fixed = (checker: NamedChecker): CheckerEntry => ({
   },
 });
 
+/** An entry for a claim: a property of one object's operations, which becomes a full checker. */
 const claim = (from: (options: CheckerOptions) => Claim): CheckerEntry => ({
   description: from({}).description,
   make: (options) => claimChecker(from(options), options),
 });
 
+/** An entry for a claim that takes no options. `readOptions` rejects any that are passed. */
 const fixedClaim = (fixed: Claim): CheckerEntry =>
   claim((options) => {
     readOptions(fixed.name, options, {});

@@ -1,6 +1,10 @@
 /**
  * Judges many invariants in one pass over the traces, because reading a long trace takes longer
  * than judging it.
+ *
+ * A trace has the internal events that the nodes recorded. An invariant with `begin` can be fed one
+ * event at a time, and shares the pass. Any other reads the trace alone. A trace is torn if events
+ * are missing or damaged, and its reader then reports a `TornTrace` error.
  */
 import type { Invariant, Judgement, TracedRun } from '../src/core/seams/invariant.ts';
 import { TornTrace, type Trace, type Traced } from '../src/core/model/trace.ts';
@@ -48,24 +52,26 @@ export function openPass(
   { trace, healedNs }: TracedRun,
   decided: (invariant: Invariant, outcome: InvariantOutcome | 'alone') => void,
 ): TracePass {
+  // `remains` is the readable part of the trace, which never throws.
   const run = { trace: trace.remains ?? trace, healedNs };
+  // The undecided invariants, by the names of the events that they read.
   const byEvent = new Map<string, Set<OpenInvariant>>();
-  const open = new Set<OpenInvariant>();
+  const undecided = new Set<OpenInvariant>();
   for (const invariant of invariants) {
     const follower: OpenInvariant = { invariant, judge: invariant.begin!(run), torn: undefined };
-    open.add(follower);
+    undecided.add(follower);
     for (const name of invariant.reads)
       byEvent.set(name, (byEvent.get(name) ?? new Set()).add(follower));
   }
   const decide = (follower: OpenInvariant, outcome: InvariantOutcome | 'alone') => {
-    open.delete(follower);
+    undecided.delete(follower);
     for (const name of follower.invariant.reads) byEvent.get(name)!.delete(follower);
     decided(follower.invariant, outcome);
   };
   return {
     read(event) {
       if (event instanceof Error) {
-        for (const follower of open) {
+        for (const follower of undecided) {
           const outcome = afterError(follower, event);
           if (outcome !== undefined) decide(follower, outcome);
         }
@@ -77,7 +83,7 @@ export function openPass(
       }
     },
     end() {
-      for (const follower of open) decide(follower, outcomeOf(follower, undefined)!);
+      for (const follower of undecided) decide(follower, outcomeOf(follower, undefined)!);
     },
   };
 }
@@ -90,12 +96,15 @@ interface OpenInvariant {
   torn: TornTrace | undefined;
 }
 
+/** Handles an error in the trace. Returns the invariant's outcome, or undefined if it goes on. */
 function afterError(follower: OpenInvariant, error: Error): Error | 'alone' | undefined {
   if (!(error instanceof TornTrace)) return error;
+  // A single event of this kind is damaged. That affects only the invariants that read it.
   if (error.kind !== undefined)
     return (follower.invariant.reads as readonly string[]).includes(error.kind)
       ? 'alone'
       : undefined;
+  // Events are missing. Remember that, but do not overwrite a certain tear with another one.
   if (follower.torn?.isMaybeWhole !== false) follower.torn = error;
   return undefined;
 }
@@ -110,11 +119,8 @@ function outcomeOf(
 ): InvariantOutcome | undefined {
   try {
     const judgement = event === undefined ? judge.atEnd() : judge.onEvent(event);
-    return judgement === undefined ||
-      torn === undefined ||
-      holdsDespiteTear(judgement, invariant, torn)
-      ? judgement
-      : torn;
+    if (judgement === undefined || torn === undefined) return judgement;
+    return holdsDespiteTear(judgement, invariant, torn) ? judgement : torn;
   } catch (thrown) {
     return thrown as Error;
   }
@@ -134,7 +140,11 @@ function judgeAlone(invariant: Invariant, { trace, healedNs }: TracedRun): Invar
   }
 }
 
-/** Whether a judgement is trustworthy although the trace is torn. */
+/**
+ * Whether a judgement is trustworthy although the trace is torn. A violation is if no missing event
+ * could explain it (`provedByItsEvents`). Any other judgement is only if the trace merely lacks its
+ * end mark (`isMaybeWhole`).
+ */
 const holdsDespiteTear = (
   { kind }: Judgement,
   { provedByItsEvents }: Invariant,

@@ -19,7 +19,10 @@ import { counted } from './claims/shown.ts';
 export const nodeExited = 'node-exited';
 /** The `f` of the mark for a node that is ready again after an exit. Its value is `{ node }`. */
 export const nodeRecovered = 'node-recovered';
-/** The `f` of the mark for a node that turned out to be a job. Its value is `{ node }`. */
+/**
+ * The `f` of the mark for a node that turned out to be a job, a program that runs once and exits
+ * with 0. Its value is `{ node }`.
+ */
 export const jobFinished = 'job-finished';
 
 /** Whether the entry is an exit after which the node's restart policy restarted it. */
@@ -51,9 +54,11 @@ export const unexpectedExits: Checker = {
 
 interface NodeExit {
   readonly node: string;
+  /** Its exit code or signal, in words. */
   readonly how: string;
   /** The line of the node's log that says why; absent if there is none, and in older runs. */
   readonly error: unknown;
+  /** What the run made of the exit, such as `restarted` or `maybe-job`. */
   readonly outcome: unknown;
 }
 
@@ -61,7 +66,8 @@ function toFinding({ index, value }: Entry): Finding {
   const exit = (value ?? {}) as Partial<NodeExit>;
   const { node = 'without a name', how = 'unknown how' } = exit;
   const error = typeof exit.error === 'string' ? exit.error : '';
-  // The semicolon matters: older `--known` files match the summary up to it.
+  // Keep the semicolon. Users list accepted findings in `--known` files, and older ones match the
+  // summary up to it.
   const logged = error === '' ? '' : `; it logged: ${shortened(error, shownLengthMax)}`;
   const hint = exit.outcome === 'maybe-job' ? `; ${jobHint}` : '';
   return {

@@ -1,6 +1,7 @@
 /**
- * Finds what a run of Maelstrom's nodes has left untested. The protocol allows a node to refuse any
- * request, and a refused request violates nothing.
+ * Finds what a run has left untested whose nodes speak the protocol of Maelstrom, Jepsen's
+ * workbench. The protocol allows a node to refuse any request, and a refused request violates
+ * nothing.
  */
 import type { Entry, History } from '../src/core/history/entry.ts';
 import { eachEntry } from '../src/core/history/entry-columns.ts';
@@ -10,7 +11,9 @@ import { counted } from './claims/shown.ts';
 
 /** Names a kind of operation that was tried and never succeeded. */
 export function kindWithoutSuccess(operations: readonly Operation[]): string | undefined {
-  // Read-only transactions are not part of the trial, so a few may all fail by chance.
+  // Read-only transactions are the only kind that is not named after its function, and are skipped.
+  // They are not among the operations that the run tries on the healthy system, so the few that the
+  // load has may all fail by chance.
   const byKind = Map.groupBy(operations, ({ f, input }) => kindOf({ f, value: input }));
   for (const [kind, same] of byKind)
     if (kind === same[0]!.f && same.every(({ outcome }) => outcome !== 'ok'))
@@ -32,7 +35,10 @@ export function nodesWithoutSuccess(history: History, fromIndex: number): string
   return nodes.length === 0 ? undefined : nodes.toSorted().join(', ');
 }
 
-/** A store that forgets every transaction satisfies the weaker isolation levels. */
+/**
+ * Describes the gap if no transaction read what another wrote. That must be checked, because a
+ * store that forgets every transaction satisfies the weaker isolation levels.
+ */
 export function unreadTransactions(operations: readonly Operation[]): string | undefined {
   const committed = operations.filter(({ f, output }) => f === 'txn' && Array.isArray(output));
   return committed.length === 0 || committed.some(readsFromOthers)
@@ -40,6 +46,10 @@ export function unreadTransactions(operations: readonly Operation[]): string | u
     : `none of ${counted(committed.length, 'transaction')} read what another one wrote`;
 }
 
+/**
+ * Whether the transaction read a value that it did not write itself. Each step is `[f, key,
+ * value]`, and a read returns a single value or a list.
+ */
 function readsFromOthers({ output }: Operation): boolean {
   const steps = (output as unknown[]).filter((step): step is unknown[] => Array.isArray(step));
   const isOwn = (key: unknown, value: unknown): boolean =>

@@ -1,7 +1,11 @@
 /**
- * The `actions` checker: no assertion in an action failed, and the workload itself works. An error
- * in the workload's code, or an action that never succeeded, makes the run `unknown`, because it
- * says nothing about the system.
+ * The `actions` checker: no assertion in an action failed, and the workload itself works. An action
+ * is a function of the user's workload that sends requests to the service. An error in the
+ * workload's code, or an action that never succeeded, makes the run `unknown`, because it says
+ * nothing about the system.
+ *
+ * The evidence is in the history's marks, the entries that dsp itself records beside the clients'
+ * operations. Each rule below yields parts (a verdict with a summary), and the worst part decides.
  */
 import { largestGroup } from '../../src/core/data/largest-group.ts';
 import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
@@ -18,7 +22,11 @@ import { serverErrors } from './server-errors.ts';
 import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { present } from '../../src/core/data/present.ts';
 
-/** The option `onlyErrors` is for an exploration, whose only operations are the warm-up's. */
+/**
+ * Creates the checker. `checksNothing` means that the workload has no check at all, which makes the
+ * run `unknown`. `onlyErrors` skips the rules about how many actions succeeded. It is for an
+ * exploration, whose history has only the operations of the warm-up.
+ */
 export function actionsFrom(options: GivenOptions): NamedChecker {
   const { checksNothing = false, onlyErrors = false } = readOptions('actions', options, {
     checksNothing: yesOrNo,
@@ -61,8 +69,12 @@ const nothingChecked =
   'the workload checks nothing: add once or invariants, or assert in an action (docs/guides/actions.md)';
 
 /**
- * A run without final reads has already failed to recover. `--known` can excuse that, but never a
- * failed check, so the unreadable service is not counted a second time.
+ * Reports each check of the workload (`once` or an invariant) that could not read the service after
+ * healing.
+ *
+ * That makes the run `unknown` only if it reached its final reads. A run that did not is already
+ * reported as not recovered. The user can accept that finding with `--known`, but cannot accept
+ * `check-failed`, so the same outage is not reported again here.
  */
 function notInspected(marks: readonly Entry[]): Part[] {
   const hasRecovered = marks.some(
@@ -92,6 +104,9 @@ const warning = (
 });
 
 /**
+ * Returns a part for each failed assertion. Only the first failure of each action name is
+ * `invalid`; later ones just add their findings.
+ *
  * An assertion that fails for a single client, before any load or fault, is probably a bug in the
  * workload, so it is reported as one.
  */
@@ -99,6 +114,7 @@ function failedAssertions(marks: readonly Entry[], operations: readonly Performe
   const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
   const failures = actionMarks(marks, 'assertion-failed');
   const byId = new Map(failures.length === 0 ? [] : operations.map((each) => [each.id, each]));
+  // A sweep injects one fault in each step, and a finding names its step. Other runs have none.
   const spans = stepSpans(marks);
   const reportedActions = new Set<string>();
   return failures.flatMap(({ action = '', id = 0, message, origin, index }): Part[] => {
@@ -124,6 +140,7 @@ function failedAssertions(marks: readonly Entry[], operations: readonly Performe
   });
 }
 
+/** Takes all attempts of one action. If none succeeded, reports their most frequent error. */
 function neverSucceeded(attempts: readonly PerformedAction[]): Part[] {
   if (attempts.some(({ outcome }) => outcome === 'ok')) return [];
   const { action, requests, error } = largestGroup(attempts, (each) => each.error)[0]!;

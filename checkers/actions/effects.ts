@@ -18,8 +18,11 @@ export interface Effects {
 }
 
 /**
- * `ids` are the ids that took effect. Ids of actions with another name are ignored, because several
- * actions may write to one table.
+ * Compares the attempts of `action` with `ids`, the ids that took effect. Ids of actions with
+ * another name are ignored, because several actions may write to one table.
+ *
+ * With `coversReadBacks`, an attempt of unknown outcome must also be in `ids` if all its writes
+ * were acknowledged and only reading them back failed.
  */
 export function compareEffects(
   action: string,
@@ -30,7 +33,7 @@ export function compareEffects(
   const counts = new Map<number, number>();
   for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
   const attempts = operations.filter((each) => each.action === action);
-  const known = new Set(operations.map(({ id }) => id));
+  const issuedIds = new Set(operations.map(({ id }) => id));
   const withOutcome = (outcome: PerformedAction['outcome']) =>
     attempts.filter((each) => each.outcome === outcome);
   const tookEffect = ({ id }: PerformedAction): boolean => counts.has(id);
@@ -42,7 +45,7 @@ export function compareEffects(
     missing: [...withOutcome('ok'), ...(coversReadBacks ? fullyWritten(attempts) : [])].filter(
       (each) => !tookEffect(each),
     ),
-    foreign: [...counts.keys()].filter((id) => !known.has(id)),
+    foreign: [...counts.keys()].filter((id) => !issuedIds.has(id)),
     acknowledged: withOutcome('ok').length,
     unknown: withOutcome('info').length,
     unknownFound: withOutcome('info').filter(tookEffect).length,

@@ -1,7 +1,10 @@
 /**
  * The `once` checker: an action that succeeded took effect exactly once, an action of unknown
- * outcome at most once, and an action that failed never. It judges the ids that the workload's
- * `once` inspection returned after healing.
+ * outcome at most once, and an action that failed never.
+ *
+ * Every action has a unique id, which it stores in the service. After healing, the workload's
+ * `once.ACTION` function reads the stored ids back, and the run records them in a `once` mark (an
+ * entry of dsp in the history). This checker compares these ids with the outcomes that clients saw.
  */
 import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
@@ -41,8 +44,9 @@ export const once: NamedChecker = {
 };
 
 /**
- * A sweep records a result after each step, which covers all actions so far. Each violation is
- * reported only the first time that it appears.
+ * Judges a sweep: a run that injects one fault in each step, and records a result after each. A
+ * result covers all actions so far, so each violation is reported only the first time that it
+ * appears.
  */
 function judgeSteps(
   results: readonly (Partial<ActionMarks['once']> & { readonly index: number })[],
@@ -61,6 +65,8 @@ function judgeSteps(
       ),
     );
     for (const each of part.findings ?? []) reported.add(keyOf(each));
+    // A result that is valid or vacuous counts only if it is the action's last, which covers the
+    // earlier ones.
     const isLast = mark === results.findLast(({ action }) => action === mark.action);
     return isLast || !/^valid|vacuous/.test(describeVerdict(part.verdict)) ? [part] : [];
   });
@@ -77,6 +83,7 @@ function assignToSteps(
   spans: readonly StepSpan[],
 ): Finding[] {
   const current = spanAt(spans, markIndex);
+  // The step in which the finding's action began. The first step has no fault, so it is left out.
   const originOf = ({ entries }: Finding) => spanAt(spans.slice(1), entries[0]!);
   const fromCurrentStep = found.filter((each) => originOf(each) === current);
   const withStep = (each: Finding): Finding => {
@@ -84,9 +91,14 @@ function assignToSteps(
     const step = ((isLate ? originOf(each) : undefined) ?? current)?.id;
     return { ...each, ...present({ step }), details: { ...fields(each.details), markIndex } };
   };
+  // The findings about this step's own actions come first.
   return [...new Set([...fromCurrentStep, ...found])].map(withStep);
 }
 
+/**
+ * Judges one recorded result. `select` may filter and annotate the violations before they are
+ * reported.
+ */
 function judge(
   { action = '', ids, unfinished, node, coversReadBacks, awaitsUndo }: Partial<ActionMarks['once']>,
   operations: readonly PerformedAction[],
@@ -96,15 +108,17 @@ function judge(
     return { verdict: unknown('torn'), summary: `the result of once.${action} is damaged` };
   const effects = compareEffects(action, ids as number[], operations, coversReadBacks);
   const { foreign, missing, refused, acknowledged } = effects;
-  // The list holds something other than ids, so a duplicate in it means nothing.
+  // If some values are not ids, the workload read the wrong data, and duplicates mean nothing.
   if (foreign.length > 0)
     return {
       verdict: unknown('check-failed'),
       summary: `once.${action} returned ${shownList(foreign)}, and no action had such an id`,
     };
-  const pending =
+  // If the run stopped waiting early (`unfinished`), a missing effect may still arrive. With
+  // `awaitsUndo`, the effect of a failed action may still be undone. Neither is a violation then.
+  const excused =
     unfinished === undefined ? {} : { missing: [], ...(awaitsUndo && { refused: [] }) };
-  const findings = select(violationsIn({ ...effects, ...pending })).map((each) =>
+  const findings = select(violationsIn({ ...effects, ...excused })).map((each) =>
     node === undefined
       ? each
       : Object.assign(each, { summary: `${each.summary}, as read at ${node}` }),

@@ -15,7 +15,10 @@ export interface Part {
 }
 
 const findingsMax = 20;
-/** The limit is per step of a sweep, because a step without findings would seem to have passed. */
+/**
+ * Replaces `findingsMax` in a sweep, a run that injects one fault in each step. It applies to each
+ * step separately, because a step whose findings were all cut would seem to have passed.
+ */
 const findingsPerStepMax = 3;
 const summariesMax = 3;
 

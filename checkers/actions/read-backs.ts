@@ -8,17 +8,24 @@
 import type { Key } from '../../src/core/history/entry.ts';
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 
-/** Returns the actions of unknown outcome that sent all their writes. All have the same name. */
+/**
+ * Returns the actions of unknown outcome that sent all their writes. All `actions` must have the
+ * same name. `readBack` is set on an action that failed only at a read after its writes, and lists
+ * its requests.
+ */
 export function fullyWritten(actions: readonly PerformedAction[]): PerformedAction[] {
   const candidates = actions.filter(({ outcome, readBack }) => outcome === 'info' && readBack);
   if (candidates.length === 0) return [];
+  // Both sets hold sequences of write routes. A sequence is complete if a successful action sent
+  // exactly these writes, and incomplete if some action went on to write more.
   const complete = new Set<string>();
   const incomplete = new Set<string>();
   for (const { outcome, requests, key } of actions) {
     const routes = writesIn(requests).map((request) => routeOf(request, key));
     for (const length of routes.keys()) incomplete.add(routes.slice(0, length).join('\n'));
     if (outcome === 'ok') complete.add(routes.join('\n'));
-    // The service may later decline a write that it accepted, so only the read shows the outcome.
+    // This action failed although all its writes got a 2xx, so the service declined them later.
+    // Sending this sequence therefore does not prove an effect.
     if (outcome === 'fail' && writesIn(requests).every((request) => / → 2\d\d$/.test(request)))
       incomplete.add(routes.join('\n'));
   }
@@ -36,6 +43,6 @@ export const routeOf = (request: string, key?: Key): string =>
     .split(' → ')[0]!
     .replaceAll(/(?<=[/=])[^/?&=]+/g, (part) => (/\d/.test(part) || part === key ? '_' : part));
 
-/** Leaves out reads, and the requests of a duplicate, which begin with `again`. */
+/** Leaves out reads, and the requests that dsp sent again as duplicates (prefix `again`). */
 const writesIn = (requests: readonly string[]): readonly string[] =>
   requests.filter((request) => !/^(GET|again) /.test(request));

@@ -22,10 +22,17 @@ interface ServerError {
   readonly body: string;
 }
 
-/** If faults leave little calm time, fewer failures than this may be a majority by chance. */
+/**
+ * The run is `unknown` only if at least this many undisturbed actions failed. Faults may leave few
+ * actions undisturbed, and most of a few can fail by chance.
+ */
 const failuresMin = 10;
 const entriesMax = 20;
 
+/**
+ * Returns at most one part of the `actions` checker's result. It has a warning for each pair of
+ * action name and status. Only calm actions count: those that no fault can have disturbed.
+ */
 export function serverErrors(
   marks: readonly Entry[],
   actions: readonly PerformedAction[],
@@ -37,7 +44,8 @@ export function serverErrors(
   const byId = new Map(calm.map((action) => [action.id, action]));
   const errors = recorded.flatMap(({ id = -1, request = '', status = 0, body = '' }) => {
     const action = byId.get(id);
-    // GraphQL also reports ordinary refusals as errors. An action that handles one expects it.
+    // A status below 500 is a 2xx response with GraphQL or JSON-RPC errors. These may be ordinary
+    // refusals, so they count only if the action did not handle them.
     if (action === undefined || (status < 500 && !endedWithStatus(action))) return [];
     return [{ action, request, status, body }];
   });
@@ -57,13 +65,17 @@ export function serverErrors(
 }
 
 /**
- * This alone is not a warning: a correct server may close an idle connection as a request arrives.
+ * Whether the action failed because its last request was reset or got no reply. That counts towards
+ * the share of failed actions, but gives no warning, because a correct server may close an idle
+ * connection just as a request arrives.
  */
 const gotNoResponse = ({ outcome, requests }: PerformedAction): boolean =>
   outcome !== 'ok' && /→ (reset|no reply)$/.test(requests.at(-1) ?? '');
 
+/** Whether the action ended with the error of a 5xx response, or of a 2xx one with errors. */
 const endedWithStatus = ({ error = '' }: PerformedAction): boolean => /\bHTTP [25]\d\d/.test(error);
 
+/** Builds the warning for the errors of one action name and status, with a typical example. */
 function warningOf(
   title: string,
   errors: readonly ServerError[],

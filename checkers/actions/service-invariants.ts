@@ -1,4 +1,8 @@
-/** The `service-invariants` checker: the assertions in a workload's `invariants` held. */
+/**
+ * The `service-invariants` checker: the assertions in a workload's `invariants` held. The run
+ * evaluates them against the live service, after healing and for some also under load, and records
+ * each result as a mark in the history. This checker turns those marks into a verdict.
+ */
 import { type ActionMarks, actionMarks } from '../../src/core/model/action-marks.ts';
 import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
@@ -19,6 +23,7 @@ export const serviceInvariants: NamedChecker = {
     const marks = actionMarks(marksIn(history), 'invariant');
     const spans = stepSpans(marksIn(history));
     const parts = (spans.length === 0 ? marks : mergeSweepResults(marks)).map((mark) => {
+      // Only the actions of the mark's own sweep step, if any, are suspected of breaking it.
       const from = spanAt(spans, mark.index)?.from ?? 0;
       return judge(
         mark,
@@ -37,11 +42,13 @@ export const serviceInvariants: NamedChecker = {
 type Result = Partial<ActionMarks['invariant']> & { readonly index: number };
 
 /**
- * Reduces the results of a sweep, which checks each invariant after every step. An invariant that
- * stays broken counts only in the step that broke it. Passes are summed over all steps, because a
- * fault may leave no chance to check under load.
+ * Reduces the results of a sweep, a run that injects one fault in each step and checks each
+ * invariant after every step. An invariant that stays broken counts only in the step that broke it.
+ * Passes are summed over all steps, because a fault may leave no chance to check under load.
  */
 function mergeSweepResults(results: readonly Result[]): Result[] {
+  // The invariants that are currently broken. A conclusive failure adds one, and a pass after
+  // healing removes it.
   const broken = new Set<string | undefined>();
   const failures = results.filter(({ name, failure, underLoad, unfinished }) => {
     const isNew = failure && !broken.has(name);
@@ -58,6 +65,10 @@ function mergeSweepResults(results: readonly Result[]): Result[] {
   return [...failures, ...held.values().map((group) => group.reduce(addTimes))];
 }
 
+/**
+ * Judges one result. `times` is how often the invariant was evaluated under load. `unfinished`
+ * means that the run stopped waiting for it to hold, so that a failure proves nothing.
+ */
 function judge(mark: Result, operations: readonly PerformedAction[]): Part {
   const { name = '', failure, underLoad, times, unfinished, node, index } = mark;
   if (!failure && times === 0)

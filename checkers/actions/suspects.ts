@@ -7,7 +7,10 @@ import { accessOf } from '../../src/core/wire/access.ts';
 
 const suspectsMax = 4;
 
-/** `isRecent` means that the invariant held a moment earlier, so later actions are preferred. */
+/**
+ * Returns a few actions that probably produced one of the rejected `rows`. `isRecent` means that
+ * the invariant held a moment earlier, so later actions are preferred.
+ */
 export function suspectsOf(
   rows: readonly (readonly unknown[])[],
   operations: readonly PerformedAction[],
@@ -25,8 +28,10 @@ export function suspectsOf(
 }
 
 interface Candidates {
+  /** The actions that may have changed data, in invocation order. */
   readonly writes: readonly PerformedAction[];
   readonly byKey: ReadonlyMap<string, readonly PerformedAction[]>;
+  /** Whether the first column of the rows holds keys rather than action ids. */
   readonly isKeyFirst: boolean;
   readonly isRecent: boolean;
 }
@@ -56,6 +61,10 @@ function suspectsIn(
   return races.find((group) => group.length > 0) ?? onKey.slice(-suspectsMax).toReversed();
 }
 
+/**
+ * Whether the action did not definitely fail, and its recorded requests are not all reads. The
+ * prefix `again …: ` marks a request that was sent a second time.
+ */
 export const mayHaveWritten = ({
   outcome,
   requests,

@@ -17,10 +17,15 @@ interface Period {
   readonly toNs: number;
 }
 
-/** A pool may hand out broken connections for a while after its first success. */
+/**
+ * How long a fault still counts after the first success that follows it. A connection pool may hand
+ * out broken connections for a while after it has handed out a good one.
+ */
 const aftermathNs = nsPerSecond;
 
 /**
+ * Returns the completed actions of the load that overlap no fault, in invocation order.
+ *
  * For each action name and node, a fault counts until a second after that action has succeeded
  * there again. That covers a slow start and an open circuit breaker.
  */
@@ -36,6 +41,7 @@ export function undisturbedActions(
     .flatMap(([node, atNode]) => {
       const { faults, withUpgrades } = faultsOnPath(node, marks, input);
       const kinds = Map.groupBy(atNode, ({ action }) => action);
+      // An upgrade excuses an unavailable instance, but no other kind of failure.
       return [...kinds.values()].flatMap((sameName) =>
         outsideFaults(faults, sameName)
           .filter((each) => !isUnavailable(each))
@@ -46,7 +52,10 @@ export function undisturbedActions(
     .toSorted((a, b) => a.index - b.index);
 }
 
-/** A reset of a client's connection affects only the request on it. */
+/**
+ * Whether the simulator reset the client's connection during the action. Such a reset affects only
+ * the request on that connection, so it is not treated as a period of faults.
+ */
 const wasResetBySimulator = (
   { requests, node, callNs, returnNs }: PerformedAction,
   { injected }: SimulatedRecord,
@@ -68,9 +77,11 @@ function outsideFaults(
 ): PerformedAction[] {
   const successes = actions.filter(({ outcome }) => outcome === 'ok');
   let latestNs = -Infinity;
+  // For each fault, the time at which it and all earlier faults have stopped counting.
   const calmFromNs = faults.map(({ toNs }) => {
     const next = successes[firstWhere(0, successes.length, (i) => successes[i]!.callNs >= toNs)];
-    return (latestNs = Math.max(latestNs, (next?.returnNs ?? Infinity) + aftermathNs));
+    latestNs = Math.max(latestNs, (next?.returnNs ?? Infinity) + aftermathNs);
+    return latestNs;
   });
   return actions.filter(({ callNs, returnNs }) => {
     const startedFaults = firstWhere(0, faults.length, (i) => faults[i]!.fromNs > returnNs);
@@ -92,16 +103,19 @@ function faultsOnPath(
   { nodes, history, injected }: CheckInput & SimulatedRecord,
 ): Record<'faults' | 'withUpgrades', Period[]> {
   const role = rolesIn(marks, nodes).find((each) => each.nodes.includes(node));
+  // A sibling is another instance of the node's role, if these do not form a replicated group.
   const isSibling = (host: string): boolean =>
     host !== node && role?.replicated === false && role.nodes.includes(host);
   const shutdowns = shutdownsIn(marks);
   const shutdownIndexes = new Set<number | undefined>(shutdowns.map(({ index }) => index));
+  // Graceful restarts count, unless a sibling exited by itself on the signal.
   const restarts = shutdowns
     .filter((each) => !isSibling(each.node) || each.endedBy !== 'itself')
     .map(({ atNs, tookMs }) => {
       const fromNs = atNs - history.header.originNs;
       return { fromNs, toNs: fromNs + tookMs * nsPerMs };
     });
+  // So do the simulator's resets of connections that neither a client nor a sibling opened.
   const resets = (injected?.resets ?? [])
     .filter(({ from }) => from !== clientsHost && !isSibling(from))
     .map(({ atNs }) => ({ fromNs: atNs, toNs: atNs }));
@@ -114,7 +128,8 @@ function faultsOnPath(
         source?.family === 'upgrade' && role?.replicated === false && touched?.has(node),
     ),
   );
-  // A pool learns that a connection is read-only when it next writes on it, however late that is.
+  // A built-in failover makes open database connections read-only, and counts for the rest of the
+  // run: a pool notices only when it next writes on such a connection, however late that is.
   const lasting = others
     .filter(({ source }) => source?.family === 'failover' && source.evidence.custom !== true)
     .map(({ fromNs }) => ({ fromNs, toNs: Infinity }));

@@ -15,6 +15,10 @@ interface Outcome {
   readonly error?: string | undefined;
 }
 
+/**
+ * Whether the system rejected the operation. An action whose later request was rejected after an
+ * earlier one was accepted has an unknown outcome (`info`), but is a refusal too.
+ */
 export const isRefusal = ({ type, error }: Outcome): boolean =>
   type === 'fail'
     ? !isRegisteredError(error) && !connectionError.test(error ?? '')

@@ -1,6 +1,10 @@
 /**
- * Records how a system behaved before the `recover` phase: which kinds of operation worked, and
- * which errors are normal for it. The live run and the checker feed it the same entries.
+ * Records how a system behaved before the `recover` phase: which kinds of operation (such as reads
+ * and writes) worked, and which errors are normal for it. Recovery after healing is measured
+ * against this. The live run and the checker feed it the same entries.
+ *
+ * A run begins with a warm-up, goes on with the load, and starts faults during the load. A refusal
+ * is an error that a working system chose to return.
  */
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { isRefusal, isUnclassifiedError, isWorkloadRefusal } from './answers.ts';
@@ -19,7 +23,7 @@ interface KindRecord {
   readonly errors: Map<string, Set<string | undefined>>;
 }
 
-/** Bounds memory if every error has a different message. */
+/** The most distinct errors kept for a kind. Bounds memory if every message is different. */
 const errorsMax = 1000;
 
 export class Baseline {
@@ -35,9 +39,11 @@ export class Baseline {
     const record = this.#recordOf(kindOf(entry));
     if (type === 'ok')
       record[this.#stage === 'warm-up' ? 'workedInWarmUp' : 'workedUnderLoad'] = true;
+    // One success since the first fault ends the count for good. Normal errors are not counted.
     if (this.#stage === 'faults' && record.failuresSinceFault !== undefined)
       record.failuresSinceFault =
         type === 'ok' ? undefined : record.failuresSinceFault + Number(!this.isUsual(entry));
+    // Only the load before the first fault shows what is normal.
     if (this.#stage !== 'before-faults') return;
     if (type === 'ok') record.servedAt.add(node);
     else if (record.errors.size < errorsMax) {
@@ -100,8 +106,9 @@ export class Baseline {
 }
 
 /**
- * Masks the keys, amounts and addresses in a message, which differ between operations. An error
- * that is only a number is a code, such as `40001` or `503`, and is kept.
+ * Masks the keys, amounts and addresses in a message, which differ between operations: all numbers,
+ * and the word `recovery`. An error that is only a number is a code, such as `40001` or `503`, and
+ * is kept.
  */
 const withoutNumbers = ({ error = '' }: Entry): string =>
   /^(?:unexpected: |HTTP |status )*\d+$/i.test(error)

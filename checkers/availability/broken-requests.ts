@@ -28,6 +28,7 @@ export function brokenRequestNotes(
   const restartIndexes = new Set(
     marks.filter(({ process }) => process === restart).map(({ index }) => index),
   );
+  // A fault with a `miss` is known to have hit nothing.
   const otherFaults = disturbancesIn(marks, nodes).filter(
     (each) => !restartIndexes.has(each.index) && !each.source?.miss,
   );
@@ -51,6 +52,10 @@ export function brokenRequestNotes(
 const restart = nemesisProcess('restart');
 const entriesMax = 50;
 
+/**
+ * Returns the operations without a response that were open at a node between its signal and the
+ * moment when it stopped listening, `listenedMs` later.
+ */
 function brokenBy(shutdowns: readonly RecordedShutdown[], history: History) {
   const byNode = Map.groupBy(shutdowns, ({ node }) => node);
   const broken: (readonly [invoke: Entry, completion: Entry])[] = [];
@@ -65,7 +70,10 @@ function brokenBy(shutdowns: readonly RecordedShutdown[], history: History) {
   return broken;
 }
 
-/** A status such as 503 is a response, and a request that was never sent is not broken. */
+/**
+ * Whether the request may have been sent, and no response came. A status such as 503 is a response,
+ * and a refused connection means that the request was never sent.
+ */
 function gotNoResponse(completion: Entry): boolean {
   const { type, error = '' } = completion;
   if (isAnswer(completion) || errorWithResponse.test(error) || /\bECONNREFUSED\b/.test(error))
@@ -73,7 +81,10 @@ function gotNoResponse(completion: Entry): boolean {
   return type === 'info' || /^read-unanswered|\b(?:ECONNRESET|EPIPE|ETIMEDOUT)\b/.test(error);
 }
 
-/** Matches the errors of dsp's clients and actions, and those that custom clients often throw. */
+/**
+ * Matches errors that imply a response: those of dsp's clients and actions, and the HTTP statuses
+ * that custom clients often throw.
+ */
 const errorWithResponse =
   /^(?:node-failed|bad-answer|assertion failed)$|\b(?:HTTP|status) \d{3}\b/i;
 

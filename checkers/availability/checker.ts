@@ -40,14 +40,16 @@ export const availability: NamedChecker = {
     const marks = marksIn(history);
     const counts = countOutcomes(eachOperation(history));
     const faults = faultsInForce(marks, eachOperation(history));
-    // The check `sweep` judges the effect of each step's fault.
+    // A sweep injects one fault in each step. The checker `sweep` judges whether these had an
+    // effect, so the rules about faults are skipped here.
     const isSweep = stepSpans(marks).length > 0;
     const recovery = recoveryOf(marks, history);
     const settlement = settlementOf(marks);
     const stalls = stallsIn(marks, history, nodes);
-    const kept = keptConnection(marks, history);
+    const keptReadOnly = keptConnection(marks, history);
     const nothingWorked = counts.all.ok === 0;
     const isWorkloadBroken = actionMarks(marks, 'workload-error').length > 0;
+    // The first rule that finds the run vacuous gives the reason.
     const vacuousReason = nothingWorked
       ? `no operation ever succeeded${mostOften(counts.errors)}`
       : (vacuityOf(counts, isSweep ? undefined : faults) ??
@@ -57,12 +59,13 @@ export const availability: NamedChecker = {
         (recovery.kind === 'unproven' ? recovery.summary : undefined));
     const liveness = livenessOf({
       // If nothing ever worked, the client is more likely at fault than the system.
-      ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls, kept }),
+      ...(nothingWorked || isWorkloadBroken ? {} : { recovery, stalls, kept: keptReadOnly }),
       isVacuous: vacuousReason !== undefined,
       shortTimeout: () => shortTimeoutIn(marks, history),
     });
     const notes = [...failoverNotes(marks, nodes), ...idleNotes(isSweep ? [] : faults.idle)];
     const requestNotes = [...brokenRequestNotes(marks, history, nodes), ...blockedCallNotes(marks)];
+    // A note if the clients were refused after healing only because the load used up its data.
     const soldOut = recovery.kind === 'recovered' && recovery.note ? [recovery.note] : [];
     const isSettled = settlement?.verdict.verdict === 'valid';
     const problems = [

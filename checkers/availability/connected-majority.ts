@@ -19,8 +19,8 @@ export function connectedMajority(
     const cuts = candidates.map((node) => candidates.filter((other) => isCut(node, other)).length);
     const most = Math.max(...cuts);
     if (most === 0) return candidates;
-    const worst = cuts.lastIndexOf(most);
-    candidates = candidates.toSpliced(worst, 1);
+    const worstIndex = cuts.lastIndexOf(most);
+    candidates = candidates.toSpliced(worstIndex, 1);
   }
   return undefined;
 }

@@ -32,9 +32,9 @@ export function countOutcomes(operations: Iterable<Operation>): Counts {
 const zeroCounts = (): OutcomeCounts => ({ ok: 0, fail: 0, info: 0 });
 
 function countsFor<Name>(counts: Map<Name, OutcomeCounts>, name: Name): OutcomeCounts {
-  const known = counts.get(name) ?? zeroCounts();
-  counts.set(name, known);
-  return known;
+  const ofName = counts.get(name) ?? zeroCounts();
+  counts.set(name, ofName);
+  return ofName;
 }
 
 /** How often each error occurs among these completions. */

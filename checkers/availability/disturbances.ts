@@ -72,6 +72,7 @@ function recoveryTimes(marks: readonly Entry[]): ReadonlyMap<Entry, number | und
 function disturbanceOf(fault: Fault, nodes: readonly string[]): Disturbance {
   const { invoke, completion } = fault.start;
   const { leader, custom } = fault.evidence;
+  // What the fault targeted, such as `minority`. It becomes part of `what`.
   const aim = aimOf({ ...fields(completion?.value), ...fields(invoke.value) });
   const sides = sidesOf(completion?.value);
   return {
@@ -81,6 +82,8 @@ function disturbanceOf(fault: Fault, nodes: readonly string[]): Disturbance {
     ...(sides && { sides }),
     fromNs: invoke.timeNs,
     toNs: fault.healedNs,
+    // The evidence of a user's own nemesis (`custom`) has no known format, so it may touch
+    // anything.
     touched: custom === true ? undefined : namedIn(fields(completion?.value)['evidence'], nodes),
     ...(leader !== undefined && nodes.includes(leader) && { leader }),
   };

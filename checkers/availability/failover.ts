@@ -27,7 +27,8 @@ export const unlinkedRole = 'unlinked-role';
 export function failoverNotes(marks: readonly Entry[], nodes: readonly string[]): Finding[] {
   const faults = disturbancesIn(marks, nodes);
   const roles = rolesIn(marks, nodes);
-  // In a system with several roles, a single database node has no replacement.
+  // Only a replicated role can replace a leader. In a system with several roles, a role with a
+  // single node, such as a lone database, is not expected to.
   const groups = roles.filter(
     (role) => role.replicated && (role.nodes.length > 1 || roles.length === 1),
   );
@@ -40,10 +41,16 @@ export function failoverNotes(marks: readonly Entry[], nodes: readonly string[])
   ];
 }
 
-/** Many systems wait for some seconds before they replace a leader. */
+/**
+ * A leader must be out of reach for at least this long before a failover is expected, because many
+ * systems wait for some seconds before they replace it.
+ */
 const lossSecondsMin = 3;
 
-/** `nodes` are those of one role. */
+/**
+ * Returns a note if one node led at every fault and at the end, although faults cut it off for long
+ * enough. `nodes` are those of one role.
+ */
 function unreplacedLeader(
   marks: readonly Entry[],
   faults: readonly Disturbance[],
@@ -56,21 +63,24 @@ function unreplacedLeader(
     .filter((each) => nodes.includes(each));
   const [leader] = leaders;
   if (leader === undefined || leaders.some((each) => each !== finalLeader)) return [];
-  const losses = faults.filter(
+  const isolations = faults.filter(
     (fault) => secondsOf(fault) >= lossSecondsMin && isolatesLeader(fault, leader, nodes),
   );
-  if (losses.length === 0) return [];
-  const seconds = Math.max(...losses.map(secondsOf));
+  if (isolations.length === 0) return [];
+  const seconds = Math.max(...isolations.map(secondsOf));
   const summary =
-    `no leader was replaced: ${leader} was out of reach ${counted(losses.length, 'time')}, ` +
+    `no leader was replaced: ${leader} was out of reach ${counted(isolations.length, 'time')}, ` +
     `for up to ${seconds.toFixed(1)} s, and led before and after`;
-  const entries = losses.map(({ index }) => index).slice(0, entriesMax);
+  const entries = isolations.map(({ index }) => index).slice(0, entriesMax);
   return [{ type: 'no-failover', kind: 'note', summary, entries, details: { leader, seconds } }];
 }
 
 const secondsOf = ({ fromNs, toNs }: Disturbance): number => (toNs - fromNs) / nsPerSecond;
 
-/** Whether the leader was down, or was cut off from a majority in either direction. */
+/**
+ * Whether the leader was down, or a partition that took effect left it no majority. A node counts
+ * as cut off only if its links to and from the leader were both cut.
+ */
 function isolatesLeader(fault: Disturbance, leader: string, nodes: readonly string[]): boolean {
   const { what, touched, source } = fault;
   if (touched === undefined) return false;

@@ -25,6 +25,7 @@ export interface FaultsInForce {
   readonly effective: number;
   /** The number of effective faults during which a client's operation was open. */
   readonly met: number;
+  /** The nemeses (fault injectors) none of whose faults took effect. */
   readonly idle: readonly IdleNemesis[];
   /** Nemeses whose options target the leader, and whose faults are not known to have hit it. */
   readonly leaderMissed: readonly LeaderMissed[];
@@ -93,7 +94,7 @@ function leaderMissedBy(nemesis: string, faults: readonly Fault[]): LeaderMissed
   return [{ nemesis, leaderUnknown }];
 }
 
-/** The indexes of the first and last entry. */
+/** The period in which a fault was active, as indexes of its first and last history entry. */
 interface Span {
   readonly from: number;
   readonly to: number;
@@ -102,15 +103,18 @@ interface Span {
 const wasOpenIn = ({ from, to }: Span, { invokeIndex, completeIndex }: Operation): boolean =>
   invokeIndex < to && (completeIndex ?? Number.POSITIVE_INFINITY) > from;
 
-/** Faults of one nemesis that end together count as one. */
+/**
+ * Returns the span of each installed fault. It ends at the fault's own stop or at the next `heal`
+ * phase, whichever is first. Faults of one nemesis that end together count as one.
+ */
 function spansOf(faults: readonly Fault[], heals: readonly Entry[]): Span[] {
-  const ends = new Map<string, number>();
+  const lastEndByFamily = new Map<string, number>();
   return faults.flatMap(({ family, evidence, start: { invoke, completion }, stop }) => {
     if (completion?.type !== 'ok') return [];
     const heal = heals.find(({ index }) => index > completion.index);
     const to = Math.min(stop?.invoke.index ?? Infinity, heal?.index ?? Infinity);
-    if (ends.get(family) === to) return [];
-    ends.set(family, to);
+    if (lastEndByFamily.get(family) === to) return [];
+    lastEndByFamily.set(family, to);
     return { from: (evidence.duringStart === true ? invoke : completion).index, to };
   });
 }

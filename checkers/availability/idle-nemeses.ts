@@ -1,10 +1,11 @@
 /**
- * Finds idle nemeses: those none of whose faults took effect. If other faults did, that is only a
- * note, because a stateless service has no disk to hit and a single node has no peers.
+ * Finds idle nemeses: fault injectors none of whose faults took effect. If other faults did, that
+ * is only a note, because a stateless service has no disk to hit and a single node has no peers.
  *
- * The exception is a data folder that a real server never writes to. The server may keep its data
- * elsewhere, out of the fault's reach, so a durability bug would pass. Links have no such gap,
- * because members have no other route to each other.
+ * `vacuity.ts` makes one exception: the run is `unknown` if a real server never wrote to the data
+ * folder that a disk fault targets. The server may keep its data elsewhere, out of the fault's
+ * reach, so a durability bug would pass. Network faults need no such exception, because nodes can
+ * reach each other only through the links that dsp controls.
  */
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
 import type { Miss } from '../../src/core/faults/fault-effect.ts';
@@ -13,14 +14,18 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 
 export interface IdleNemesis {
   readonly nemesis: string;
-  /** The entries that complete the starts of its faults. */
+  /** The history indexes of the entries that complete the starts of its faults. */
   readonly entries: readonly number[];
   /** Why its last measured fault hit nothing; undefined if none was measured. */
   readonly miss: Miss | undefined;
+  /** The reason for its first fault that could not be installed. */
   readonly skippedWhy: string | undefined;
 }
 
-/** `starts` are the `start` entries of all nemeses. */
+/**
+ * `starts` are the `start` entries of all nemeses. `missed` has the faults that were installed but
+ * hit nothing, by the index of the entry that completes their start.
+ */
 export function idleNemeses(
   starts: readonly Entry[],
   missed: ReadonlyMap<number, Miss>,

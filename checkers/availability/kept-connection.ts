@@ -1,6 +1,9 @@
 /**
- * Finds a connection that stayed in use after `failover` had made it read-only. Recovery can miss
- * it: if the pool has also opened a new one, every client succeeds after a few attempts.
+ * Finds a database connection that a service kept using after the `failover` nemesis had made it
+ * read-only. The nemesis records such a connection as evidence when it stops.
+ *
+ * The check of recovery can miss this bug: if the service's pool has also opened a new connection,
+ * every client succeeds after a few attempts.
  */
 import { fields } from '../../src/core/data/fields.ts';
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
@@ -17,9 +20,15 @@ import { nsPerSecond } from '../../src/core/time.ts';
 import { isAnswer } from './answers.ts';
 import { numberIn } from './marks.ts';
 
-/** The writes of a pipeline are refused together, before their sender can react. */
+/**
+ * A connection is reported only if it stayed in use for at least this long. Several refused writes
+ * alone prove nothing, because pipelined writes are all refused before the sender can react.
+ */
 const secondsMin = 2;
-/** A pool may drop a connection only after a few errors. */
+/**
+ * A violation needs at least this many refused writes, because a correct pool may drop a connection
+ * only after a few errors.
+ */
 const refusalsMin = 10;
 
 /**
@@ -35,15 +44,18 @@ export function keptConnection(
   const { from, to, seconds, refusals } = fields(evidenceOf(stop?.value)['kept']);
   if (typeof seconds !== 'number' || seconds < secondsMin) return undefined;
   const recover = marks.find(({ process, f }) => process === phaseProcess && f === 'recover');
-  const bound = (recover && numberIn(recover, 'boundSeconds')) ?? Infinity;
+  const recoveryBoundSeconds = (recover && numberIn(recover, 'boundSeconds')) ?? Infinity;
+  // Find a client that got no response later than the recovery bound after the failover began.
   const { index, timeNs } = failovers[0]!;
   const failure = eachEntry(history, index, stop!.index)
-    .filter((each) => isClient(each.process) && each.timeNs > timeNs + bound * nsPerSecond)
+    .filter(
+      (each) => isClient(each.process) && each.timeNs > timeNs + recoveryBoundSeconds * nsPerSecond,
+    )
     .find((each) => each.type !== 'invoke' && !isAnswer(each));
   const title = 'a connection stayed in use after a failover had made it read-only';
   const summary = `${String(from)} kept a read-only connection to ${String(to)} for ${Math.round(seconds)} s after a failover, and ${grouped(Number(refusals))} writes failed on it`;
   const finding = { type: 'kept-connection', summary, details: { from, to, seconds, refusals } };
-  return seconds > bound && Number(refusals) >= refusalsMin && failure !== undefined
+  return seconds > recoveryBoundSeconds && Number(refusals) >= refusalsMin && failure !== undefined
     ? { ...finding, kind: 'liveness', entries: [failure.index] }
     : { ...finding, kind: 'note', warning: true, title, entries: [stop!.index] };
 }

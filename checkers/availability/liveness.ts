@@ -14,12 +14,18 @@ import type { ShortTimeout } from './short-timeout.ts';
 import type { Stalls } from './stalls.ts';
 
 export interface LivenessEvidence {
+  /** Whether clients worked again after healing. */
   readonly recovery?: Recovery;
+  /** Periods without progress although enough nodes were up and connected. */
   readonly stalls?: Stalls | undefined;
+  /** A connection that stayed in use after a failover made it read-only: a violation or a note. */
   readonly kept?: Finding | undefined;
   /** Too little succeeded, which a short timeout may explain too. */
   readonly isVacuous: boolean;
-  /** Reads the history once more, so it is called only if something went wrong. */
+  /**
+   * Finds evidence that the operation timeout is too short. It reads the history once more, so it
+   * is called only if something went wrong.
+   */
   readonly shortTimeout: () => ShortTimeout | undefined;
 }
 
@@ -53,11 +59,14 @@ function judgeRecoveryAndStalls({
   const problems = [stalled?.summary, unrecovered?.finding.summary].filter(
     (each) => each !== undefined,
   );
+  // Too high a load explains a failed recovery, but not a stall.
   if (unrecovered?.wasSaturated === true && stalled === undefined)
     return { verdict: unknown('undecided'), problems: [saturated], findings: findings.map(asNote) };
   const timeout = shortTimeout();
+  // The run is only vacuous. The timeout is worth a mention if it is too short for every client.
   if (findings.length === 0 && timeout?.isGeneral !== true)
     return { verdict: valid, problems, findings };
+  // The timeout must explain everything: each unrecovered client, and a stall, which affects all.
   const isExplained =
     timeout !== undefined &&
     (stalled === undefined || timeout.isGeneral) &&

@@ -10,10 +10,16 @@ import { isAnswer } from './answers.ts';
 import { isRead, kindOf } from './kinds.ts';
 import { fieldOf } from './marks.ts';
 
-/** Overlapping faults cause shorter outages by chance. */
+/**
+ * An outage is reported only if it covers this share of the load and lasts `outageNsMin`, because
+ * overlapping faults cause shorter ones by chance.
+ */
 const loadShareMin = 3 / 4;
 const outageNsMin = 10 * nsPerSecond;
-/** A shrunk load has long gaps in which nothing is tried. */
+/**
+ * It must also contain this many failures. A load that dsp has reduced to a minimal reproduction
+ * has long gaps in which nothing is tried, and those are not outages.
+ */
 const failuresMin = 10;
 
 interface Outage {
@@ -22,7 +28,11 @@ interface Outage {
   failures: number;
 }
 
-/** Describes the outage. Returns undefined if there was none, or the `load` mark does not ask. */
+/**
+ * Describes the outage, or returns undefined if there was none. The rule applies only if the run
+ * set `needsProgress` in its `load` mark, which runs of dsp's demo programs and of older plans do
+ * not.
+ */
 export function longOutage(marks: readonly Entry[], history: HistoryEntries): string | undefined {
   const [load, heal] = ['load', 'heal'].map((name) =>
     marks.find(({ process, f }) => process === phaseProcess && f === name),
@@ -32,7 +42,7 @@ export function longOutage(marks: readonly Entry[], history: HistoryEntries): st
     eachEntry(history, load.index + 1, heal.index).filter(
       ({ process, type }) => isClient(process) && type !== 'invoke',
     );
-  // A cache may serve reads throughout.
+  // If the load has writes, only they count, because a cache may serve reads during an outage.
   const hasWrites = results().some(isWrite);
   const outage = longestOutage(hasWrites ? results().filter(isWrite) : results(), load.timeNs);
   const { fromNs, toNs, failures } = outage;
@@ -43,21 +53,23 @@ export function longOutage(marks: readonly Entry[], history: HistoryEntries): st
     ({ outcome, start, healedNs }) =>
       outcome !== 'skipped' && healedNs > fromNs && start.invoke.timeNs < toNs,
   );
-  // It counts only if a nemesis hit again during the outage.
+  // Report it only if some nemesis has two faults in the outage, so that it hit a system that was
+  // still down.
   if (new Set(faults.map(({ family }) => family)).size === faults.length) return undefined;
   return `no ${hasWrites ? 'write' : 'operation'} succeeded between the faults for ${secondsOf(toNs - fromNs)} of the load's ${secondsOf(loadNs)}: raise --calm-seconds, or use fewer nemeses`;
 }
 
+/** Returns the longest period in which no operation got a success or a refusal. */
 function longestOutage(results: Iterable<Entry>, startNs: number): Outage {
   let current: Outage = { fromNs: startNs, toNs: startNs, failures: 0 };
-  let found = current;
+  let longest = current;
   for (const result of results) {
     current.toNs = result.timeNs;
-    if (current.toNs - current.fromNs > found.toNs - found.fromNs) found = current;
+    if (current.toNs - current.fromNs > longest.toNs - longest.fromNs) longest = current;
     if (isAnswer(result)) current = { fromNs: result.timeNs, toNs: result.timeNs, failures: 0 };
     else current.failures += 1;
   }
-  return found;
+  return longest;
 }
 
 const isWrite = (entry: Entry): boolean => !isRead(kindOf(entry));

@@ -1,6 +1,7 @@
 /**
- * Judges recovery in runs whose clients retry every kind of operation after healing (see
- * `recovery-progress.ts`).
+ * Judges recovery in runs whose clients retry every kind of operation, such as reads and writes,
+ * after healing (see `recovery-progress.ts`). A refusal is an error that a working system chose to
+ * return. The baseline is what the system did before the faults.
  *
  * A client that got no response for a kind has not recovered. Neither has a system that refuses a
  * kind for every client with a new error, such as `read-only`. Other refusals prove nothing either
@@ -36,6 +37,7 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
     // A new refusal is an outage only if no client gets through and no business rule explains it.
     return !refusalsMayLast && !progress.hasSucceeded(kindOf(failure));
   };
+  // Step 1: a client with an outage has not recovered.
   const failures = Array.from({ length: threads }, (_, thread) => progress.failuresOf(thread));
   const outages = new Map(
     failures.flatMap((ofThread, thread) => {
@@ -50,6 +52,7 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
       failures: [...outages.values()],
       wasSaturated: outages.values().every(isAbandoned) && servedSingleClients(phase, baseline),
     };
+  // Step 2: a kind of write that has failed ever since the first fault must have been retried.
   const triedKinds = new Set(tried.map(kindOf));
   const untried = baseline.lostKinds.filter((kind) => !triedKinds.has(kind) && !isRead(kind));
   if (untried.length > 0)
@@ -57,14 +60,16 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
       kind: 'unproven',
       summary: `no ${untried.join(' or ')} succeeded since the first fault began, and none was tried after healing: add it to the workload's \`trial\``,
     };
+  // Step 3: all remaining failures are refusals. They leave recovery unproven, unless the load used
+  // up the service's data.
   const refusals = failures.flat();
   if (refusals.length === 0)
     return {
       kind: 'recovered',
       summary: `all ${clientsIn(phase)} clients worked again${within} after healing`,
     };
-  const refused = failures.filter((ofThread) => ofThread.length > 0).length;
-  const problem = `${refused} of ${clientsIn(phase)} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}`;
+  const refusedClients = failures.filter((ofThread) => ofThread.length > 0).length;
+  const problem = `${refusedClients} of ${clientsIn(phase)} clients had every ${kindsIn(refusals, 'and')} refused after healing${mostOften(countErrors(refusals))}`;
   if (refusalsMayLast && isSoldOut(refusals, history)) {
     const summary = `${problem}; that began without a fault, as when stock runs out`;
     const entries = invocationsOf(refusals, tried).slice(0, entriesMax);
@@ -82,11 +87,12 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
 }
 
 /**
- * Drops up to `strayLossesMax` lost attempts after each refusal. A refused client keeps trying
- * until the bound, and on an unreliable network its last attempts may be lost. That is not an
- * outage.
+ * Returns the phase's entries without the first `strayLossesMax` timeouts or lost connections that
+ * follow each refusal. A refused client keeps trying until the time limit, and on an unreliable
+ * network its last attempts may be lost. That is not an outage.
  */
 function withoutStrayLosses({ tried, threads }: RecoveryPhase): readonly Entry[] {
+  // By thread and kind: how many more lost attempts are dropped.
   const excused = new Map<string, number>();
   return tried.filter((entry) => {
     if (entry.type === 'invoke') return true;
@@ -145,14 +151,15 @@ const clientsIn = ({ begin, threads }: RecoveryPhase): number =>
 const kindsIn = (entries: readonly Entry[], conjunction: string): string =>
   [...new Set(entries.map(kindOf))].toSorted().join(` ${conjunction} `);
 
+/** Returns the history index of the invocation of each completion. */
 function invocationsOf(completions: readonly Entry[], entries: readonly Entry[]): number[] {
   const wanted = new Set(completions);
-  const open = new Map<number, number>();
+  const invokeIndexByProcess = new Map<number, number>();
   const found: number[] = [];
   for (const entry of entries) {
     if (!isClient(entry.process)) continue;
-    if (entry.type === 'invoke') open.set(entry.process, entry.index);
-    else if (wanted.has(entry)) found.push(open.get(entry.process) ?? entry.index);
+    if (entry.type === 'invoke') invokeIndexByProcess.set(entry.process, entry.index);
+    else if (wanted.has(entry)) found.push(invokeIndexByProcess.get(entry.process) ?? entry.index);
   }
   return found;
 }

@@ -2,20 +2,28 @@
 import type { Entry } from '../../src/core/history/entry.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 
-/** The `f` of the mark after which only its `threads` try again, one at a time. */
+/**
+ * The `f` of the mark that is recorded when the recovery's time limit has passed and the clients
+ * stop. After it, only the threads that it lists try again, one at a time. That distinguishes an
+ * overloaded system from a broken one.
+ */
 export const draining = 'draining';
 
 export interface RecoveryPhase {
   /** The mark that started the phase. */
   readonly begin: Entry;
+  /** The number of client threads. */
   readonly threads: number;
-  /** The bound as words for a summary, such as ` within 30 s`; empty if there is none. */
+  /** The time limit as words for a summary, such as ` within 30 s`; empty if there is none. */
   readonly within: string;
   /** The clients' entries during the phase. */
   readonly tried: readonly Entry[];
-  /** The attempts of single clients after the bound. */
+  /** The threads that tried again after the `draining` mark, and their entries. */
   readonly drain?: { readonly threads: readonly number[]; readonly tried: readonly Entry[] };
-  /** The last node of each client without an `ok`, by thread; the mark may have any shape. */
+  /**
+   * By thread, the node at which each client without an `ok` tried last. It is read from a mark of
+   * the history, so it may have any shape.
+   */
   readonly failedAt: unknown;
 }
 

@@ -32,7 +32,8 @@ export class RecoveryProgress {
   /** Takes the entries of the phase `recover`, in order. */
   note(entry: Entry): void {
     if (!isClient(entry.process) || entry.type === 'invoke') return;
-    // Thread t runs as process t, then t + n, t + 2n …
+    // A client continues under a new process id after an unknown outcome. With n threads, thread t
+    // runs as process t, then t + n, t + 2n and so on.
     const thread = entry.process % this.#threadCount;
     const progress = this.#threads.get(thread) ?? { isAnswered: false, results: new Map() };
     this.#threads.set(thread, progress);
@@ -59,6 +60,8 @@ export class RecoveryProgress {
   failuresOf(thread: number): readonly Entry[] {
     const results = [...(this.#threads.get(thread)?.results.values() ?? [])];
     if (!this.isAnswered(thread)) return results;
+    // A failure is excused if its kind never worked, or if it is a normal error and the kind has
+    // succeeded for another client.
     return results.filter((result) => {
       const kind = kindOf(result);
       if (result.type === 'ok' || !this.#baseline.hasWorked(kind)) return false;

@@ -4,7 +4,7 @@
  * interrupted or torn run has neither phase, and its recovery is not judged.
  *
  * `recovery-by-kind.ts` judges runs whose clients tried every kind of operation. This file judges
- * runs recorded under version 1 of the rules, in which a client stopped at its first `ok`. There a
+ * runs recorded by older versions of dsp, in which a client stopped at its first `ok`. There a
  * refusal counts as a response: nine of ten clients get no lock while the tenth holds it. Recovery
  * is proved only by a success, or by refusals with errors that also occurred before the first
  * fault. A new error such as `read-only` proves neither recovery nor a violation.
@@ -20,9 +20,14 @@ import { recoveryByKind } from './recovery-by-kind.ts';
 import { draining, type RecoveryPhase, type Recovery } from './recovery-phase.ts';
 import { stepSpans } from '../../src/core/history/sweep-spans.ts';
 
-/** A sweep recovers after each step, and is judged by the first recovery that failed. */
+/**
+ * Judges the run's recovery. A sweep, which injects one fault in each step, also recovers after
+ * each step. It is judged by the first recovery that failed.
+ */
 export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Recovery {
   const spans = stepSpans(marks);
+  // A step that recorded its recovery time has recovered. Judge the last attempt of each other
+  // step.
   const ofSteps = spans
     .filter(({ ended }) => ended?.recoverySeconds === undefined)
     .map(({ marks: stepMarks }) =>
@@ -33,9 +38,14 @@ export function recoveryOf(marks: readonly Entry[], history: HistoryEntries): Re
   const first = (kind: Recovery['kind']) => [...ofSteps, last].find((each) => each.kind === kind);
   const judged = first('not-recovered') ?? first('unproven') ?? first('recovered');
   if (judged !== undefined || spans.length === 0 || ofSteps.length > 0) return judged ?? last;
+  // Every step of the sweep recovered, and the run ended before its final recovery.
   return { kind: 'recovered', summary: 'clients worked again after each completed step' };
 }
 
+/**
+ * Judges one phase of recovery. `names` are the mark that begins it, the mark that ends it, and
+ * optionally another end for histories that lack the first.
+ */
 function recoveryIn(
   marks: readonly Entry[],
   history: HistoryEntries,
@@ -57,12 +67,17 @@ function recoveryIn(
     tried: triedBetween(drainMark, end),
   };
   const tried = triedBetween(begin, drainMark ?? end);
-  const ok = new Set(tried.filter(({ type }) => type === 'ok').map(({ process }) => process));
-  const threads = wholeNumberIn(end, 'threads') ?? wholeNumberIn(begin, 'threads') ?? ok.size;
-  const recovered = wholeNumberIn(end, 'recoveredThreads') ?? ok.size;
+  const succeededProcesses = new Set(
+    tried.filter(({ type }) => type === 'ok').map(({ process }) => process),
+  );
+  // dsp records these numbers in its marks. Otherwise they are derived from the successes.
+  const threads =
+    wholeNumberIn(end, 'threads') ?? wholeNumberIn(begin, 'threads') ?? succeededProcesses.size;
+  const recovered = wholeNumberIn(end, 'recoveredThreads') ?? succeededProcesses.size;
   const boundSeconds = numberIn(begin, 'boundSeconds');
   const within = boundSeconds === undefined ? '' : ` within ${boundSeconds} s`;
   const attempts = { begin, threads, within, tried, failedAt: fieldOf(end, 'failedAt') };
+  // `trials` means that the clients tried every kind of operation.
   if (fieldOf(begin, 'trials') === true)
     return recoveryByKind({ ...attempts, ...(drain && { drain }) }, history);
   const refused = recovered < threads ? refusedThreads(attempts) : 0;
@@ -80,6 +95,7 @@ function recoveryIn(
   };
 }
 
+/** Returns each thread's last entry that passes `test`. Process p belongs to thread p % threads. */
 const lastPerThread = (
   { tried, threads }: RecoveryPhase,
   test: (entry: Entry) => boolean,

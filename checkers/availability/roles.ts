@@ -1,4 +1,8 @@
-/** Reads a run's roles from its `load` mark, so that a history can be judged without its plan. */
+/**
+ * Reads a run's roles from its `load` mark, so that a history can be judged without its plan. A
+ * role is a group of nodes that run the same program, such as the app or its database. A job is a
+ * role that runs once and exits.
+ */
 import { fields } from '../../src/core/data/fields.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { fieldOf } from './marks.ts';

@@ -1,7 +1,8 @@
 /**
- * Whether the cluster settled, from the marks of the run: `settle` starts the wait after healing,
- * and `not-settled` records that it timed out. A `not-settled` without an earlier `settle` means
- * that the cluster did not settle even at its start.
+ * Judges whether the cluster settled, which means that its nodes reported statuses that agree, for
+ * example on the leader. The evidence is in the marks of the run: `settle` starts the wait after
+ * healing, and `not-settled` records that it timed out. A `not-settled` without an earlier `settle`
+ * means that the cluster did not settle even at its start.
  *
  * If all nodes respond and still contradict each other at the time limit, the cluster has not
  * recovered, which violates liveness. If a node does not respond, its state is unknown, and so is
@@ -42,6 +43,10 @@ export function settlementOf(entries: readonly Entry[]): Settlement | undefined 
   return { verdict: valid, summary, findings: [] };
 }
 
+/**
+ * Judges the `not-settled` mark `failed`. Its `leaders` has the leader that each responding node
+ * named, and `silent` lists the nodes that did not respond.
+ */
 function unsettled(begin: Entry | undefined, failed: Entry, marks: readonly Entry[]): Settlement {
   const silent = fieldOf(failed, 'silent');
   const isSilent = Array.isArray(silent) && silent.length > 0;
@@ -55,8 +60,10 @@ function unsettled(begin: Entry | undefined, failed: Entry, marks: readonly Entr
     ...(isSilent ? [`${silent.join(', ')} did not respond`] : []),
   ].join('; ');
   const anyResponded = Object.keys(fieldOf(failed, 'leaders') ?? {}).length > 0;
-  const otherwise = anyResponded ? "`settled` rejected the nodes' statuses" : 'no node was running';
-  const summary = `the cluster did not settle ${within} ${when}: ${states || otherwise}`;
+  const fallbackReason = anyResponded
+    ? "`settled` rejected the nodes' statuses"
+    : 'no node was running';
+  const summary = `the cluster did not settle ${within} ${when}: ${states || fallbackReason}`;
   if (isSilent) return { verdict: unknown('undecided'), summary, findings: [] };
   const finding = { type: notSettled, kind: 'liveness', summary, entries: [failed.index] } as const;
   return { verdict: invalid('liveness'), summary, findings: [finding] };

@@ -24,7 +24,10 @@ export interface ShortTimeout {
   explains(failure: Entry): boolean;
 }
 
-/** A request through a follower, on a new connection, takes up to three times as many hops. */
+/**
+ * The timeout is too short for all clients if a typical success takes more than this share of it. A
+ * request through a follower, on a new connection, takes up to three times as many hops.
+ */
 const latencyShareMax = 1 / 3;
 
 /** Undefined if nothing timed out before the first fault. */
@@ -41,8 +44,10 @@ export function shortTimeoutIn(
     wholeNumberIn(phase('recover') ?? phase('sweep-recover') ?? load, 'threads') ?? Infinity;
   const clientAndKind = (entry: Entry): string =>
     `${Number(entry.process) % threads} ${kindOf(entry)}`;
+  // Durations in ns: of the successes by kind of operation, and of all timeouts.
   const latencies = new Map<string, number[]>();
   const timeouts: number[] = [];
+  // The pairs of client thread and kind that had a success, and those that had a timeout.
   const served = new Set<string>();
   const timedOut = new Set<string>();
   for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, end?.index))) {
@@ -59,6 +64,7 @@ export function shortTimeoutIn(
     }
   }
   if (timeouts.length === 0) return undefined;
+  // Estimate the configured timeout, and the typical latency of the slowest kind.
   const timeoutNs = medianOf(timeouts);
   const typicalNs = Math.max(0, ...latencies.values().map(medianOf));
   // If successes take longer than these errors, no deadline caused the errors.

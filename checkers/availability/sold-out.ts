@@ -12,7 +12,10 @@ import { pairsOf } from '../../src/core/history/operation.ts';
 import { isRefusal, isUnreached } from './answers.ts';
 import { isRead, kindOf } from './kinds.ts';
 
-/** Fewer in a row may be lost races. */
+/**
+ * The last success must be followed by this many refusals in a row. Fewer may come from clients
+ * that merely lost a race against other clients.
+ */
 const refusalsMin = 10;
 
 /** `refusals` are the last results of the clients that had no success after healing. */
@@ -31,6 +34,7 @@ const isAboutState = (entry: Entry): boolean =>
 
 /** Whether the last success of this kind and the refusals after it overlap no fault. */
 function ranOutWithoutFault(kind: string, history: HistoryEntries): boolean {
+  // The last success (with the index of its invocation), and the first failures after it.
   let success: Pick<Entry, 'index' | 'node'> | undefined;
   let following: Entry[] = [];
   let isRefusedAtSameNode = false;
@@ -41,6 +45,7 @@ function ranOutWithoutFault(kind: string, history: HistoryEntries): boolean {
       following = [];
       isRefusedAtSameNode = false;
     } else if (following.length === 0 || !isUnreached(completion)) {
+      // Requests that did not arrive are skipped, unless one directly follows the success.
       if (following.length < refusalsMin) following.push(completion);
       isRefusedAtSameNode ||= completion.node === success?.node && isAboutState(completion);
     }

@@ -102,12 +102,13 @@ function stallsOf(
   const during = disturbances.filter(
     ({ fromNs, toNs }) => fromNs < silence.toNs && toNs > silence.fromNs,
   );
+  // A stall can begin with the silence, or whenever a fault ends and frees its nodes.
   const starts = [silence.fromNs, ...during.map(({ toNs }) => toNs)].filter(
     (fromNs) => fromNs >= silence.fromNs && silence.toNs - fromNs > boundNs,
   );
   for (const fromNs of starts.toSorted((a, b) => a - b)) {
     const stall = stallFrom(fromNs, silence.toNs, during, roles);
-    // The first is the longest with this end; one is enough for a finding.
+    // One stall for each silence is enough for a finding, so take the earliest.
     if (stall !== undefined && stall.toNs - fromNs > boundNs) return [stall];
   }
   return [];
@@ -123,10 +124,11 @@ function stallFrom(
   const lasting = disturbances.filter((each) => each.fromNs <= fromNs && each.toNs > fromNs);
   const later = disturbances.filter((each) => each.fromNs > fromNs);
   const withLater = (count: number) => [...lasting, ...later.slice(0, count)];
-  const endedBy = later.findIndex((_, i) => !workingSet(roles, withLater(i + 1)));
-  const tolerated = withLater(endedBy < 0 ? later.length : endedBy);
+  // The index in `later` of the first fault that leaves no majority, or -1.
+  const fatalIndex = later.findIndex((_, i) => !workingSet(roles, withLater(i + 1)));
+  const tolerated = withLater(fatalIndex < 0 ? later.length : fatalIndex);
   const majority = workingSet(roles, tolerated);
-  const toNs = later[endedBy]?.fromNs ?? untilNs;
+  const toNs = later[fatalIndex]?.fromNs ?? untilNs;
   return majority && { fromNs, toNs, majority, disturbances: tolerated };
 }
 

@@ -34,7 +34,7 @@ interface Tally {
   readonly errors: Record<string, number>;
 }
 
-/** Indexes of the history, from the start of a fault until no fault is left. */
+/** A period with faults, as history indexes: from the start of one until none is left. */
 interface Span {
   readonly from: number;
   readonly to: number;
@@ -55,7 +55,9 @@ export function tooFewSuccesses(
   const faults = faultSpans(marks);
   const writes = emptyTally();
   const kinds = new Map<string, Tally>();
+  // The index in `faults` of the first span that has not begun yet.
   let nextFault = 0;
+  // The history index of the latest invocation that succeeded.
   let lastServed = -1;
   for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, heal.index))) {
     if (completion === undefined || invoke.index > (faults.at(-1)?.to ?? Infinity)) continue;
@@ -76,6 +78,7 @@ export function tooFewSuccesses(
   return kinds.values().some(({ ok }) => ok > 0) ? undefined : `no operation succeeded ${when}`;
 }
 
+/** Returns the periods with faults in order, merging faults that overlap. */
 function faultSpans(marks: readonly Entry[]): readonly Span[] {
   const spans: Span[] = [];
   for (const { start, stop } of faultTimeline(marks)) {
@@ -88,7 +91,8 @@ function faultSpans(marks: readonly Entry[]): readonly Span[] {
 }
 
 /**
- * A compare-and-set that finds another value was served, whatever error a custom client gives it.
+ * Whether the failure is a normal result, which counts neither as a success nor as an attempt. An
+ * example is a compare-and-set that finds another value, whatever error a custom client gives it.
  */
 const isOrdinaryResult = (completion: Entry): boolean =>
   isWorkloadRefusal(completion) ||
@@ -105,6 +109,7 @@ function count(tally: Tally, { type, error = type }: Entry, isDuringFault: boole
   tally.attempts += 1;
   if (type !== 'ok' && isDuringFault) tally.excused += 1;
   if (type === 'ok') tally.ok += 1;
+  // Errors are only shown if there are too few successes, so stop collecting once there are enough.
   else if (tally.ok < enoughSuccesses) tally.errors[error] = (tally.errors[error] ?? 0) + 1;
 }
 

@@ -15,6 +15,9 @@ export function vacuityOf(counts: Counts, faults: FaultsInForce | undefined): st
   if (faults === undefined) return undefined;
   if (faults.planned === 0 && faults.nemeses.length > 0)
     return `the run ended before ${faults.nemeses.join(' or ')} planned a fault`;
+  // An idle nemesis is a fault injector whose faults had no effect. If no fault at all had one,
+  // report each that measured a miss. Otherwise report only those whose data folder was never
+  // written to, because the server may keep its data out of their reach.
   const unproven = faults.idle.filter(({ miss }) =>
     faults.effective === 0 ? miss !== undefined : miss?.dataFolderUnused,
   );
@@ -56,6 +59,7 @@ export function uselessSinceFaults(
 /** The error of a compare-and-set whose register had another value. */
 const otherValue = 'other value';
 
+/** `uselessSinceFaults` needs at least this many refused writes. */
 const refusalsMin = 20;
 
 /** Returns the reads if none of them succeeded, and likewise all other functions. */

@@ -36,13 +36,14 @@ export function workingSet(
   return roles.flatMap(({ nodes }) => nodes.filter((node) => chosen.includes(node)));
 }
 
+/** Returns the nodes with which the role can do its part, or undefined if too few are left. */
 function workingNodesOf(
   role: RecordedRole,
-  out: readonly string[],
+  unusableNodes: readonly string[],
   touched: ReadonlySet<string>,
 ): readonly string[] | undefined {
   if (role.hasPeers && (role.replicated || role.servesClients))
-    return connectedMajority(role.nodes, [{ touched: new Set([...touched, ...out]) }]);
-  const remaining = role.nodes.filter((node) => !out.includes(node));
+    return connectedMajority(role.nodes, [{ touched: new Set([...touched, ...unusableNodes]) }]);
+  const remaining = role.nodes.filter((node) => !unusableNodes.includes(node));
   return remaining.length >= (role.servesClients ? 1 : role.nodes.length) ? remaining : undefined;
 }

@@ -14,20 +14,25 @@ type FirstTransfer = (account: string) => number;
 /** A transfer without `from` and `to` may have changed any account. */
 export function firstTransfers(operations: readonly Operation[]): FirstTransfer {
   const transfers = operations.filter(({ f }) => f === 'transfer');
-  const named = new Map<string, number>();
-  // A history that was filtered down to its reads does not show which accounts changed.
-  let unnamed = transfers.length === 0 ? -1 : Infinity;
+  const firstByAccount = new Map<string, number>();
+  // The index of the first transfer that may have changed any account. A history without transfers
+  // may have been filtered down to its reads, so there it is -1: everything may have changed.
+  let firstOfAnyAccount = transfers.length === 0 ? -1 : Infinity;
   for (const { input, invokeIndex } of transfers.toReversed()) {
     const { from, to } = (input ?? {}) as { readonly from?: unknown; readonly to?: unknown };
     for (const account of [from, to]) {
       if (typeof account === 'string' || typeof account === 'number')
-        named.set(String(account), invokeIndex);
-      else unnamed = invokeIndex;
+        firstByAccount.set(String(account), invokeIndex);
+      else firstOfAnyAccount = invokeIndex;
     }
   }
-  return (account) => Math.min(unnamed, named.get(account) ?? Infinity);
+  return (account) => Math.min(firstOfAnyAccount, firstByAccount.get(account) ?? Infinity);
 }
 
+/**
+ * Reports the accounts that have money in only one of `read` and the run's `first` read, although
+ * no transfer had touched them when both reads had ended.
+ */
 export function accountFindings(
   read: Balances,
   first: Balances,

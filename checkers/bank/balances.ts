@@ -36,6 +36,7 @@ function balancesOf(operation: Operation): Balances {
     total += balance as number;
     if (!Number.isSafeInteger(total)) throw unreadableBalances(operation);
   }
+  // An account was listed twice.
   if (of.size < present.length) throw unreadableBalances(operation);
   return { operation, of, total };
 }

@@ -52,7 +52,8 @@ export function bankFrom(options: GivenOptions): Claim {
 }
 
 /**
- * The levels that rule out read skew and lost updates, so a read sees all or none of a transfer.
+ * The isolation levels that rule out read skew and lost updates (the anomaly `G-single-item`), so
+ * that a read sees all or none of a transfer.
  */
 const levelsWithTotal = decidedLevels.filter((level) => excludedBy(['G-single-item']).has(level));
 
@@ -81,6 +82,7 @@ function judge(
     ...(negativeBalances ? [] : overdrawnFindings(read)),
   ]);
   return {
+    // Only the first finding gets the hints, which take a pass over all operations.
     findings: findings.map((each, i) =>
       i === 0 ? withTransfers(each, reads, operations, total ?? first!.total) : each,
     ),
@@ -90,8 +92,9 @@ function judge(
 }
 
 /**
- * Adds hints to a wrong total. If the total is right again later, the read was wrong. If it stays
- * wrong, the transfers were.
+ * Adds hints to the finding of a wrong total: the overlapping transfers, the run's last total, and
+ * a transfer whose amount equals the error. If the last total is right, only this read was wrong.
+ * If it is wrong too, the transfers corrupted the data.
  */
 function withTransfers(
   finding: Finding,

@@ -18,6 +18,7 @@ export function beforeFaults(
   const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
   const { responseMsMax, failureShareMax, isHarsh }: CalmLoad = fields(fields(load?.value)['calm']);
   if (load === undefined || (responseMsMax ?? failureShareMax) === undefined) return [];
+  // The bounds do not apply if the simulator made the network or the disks slow or unreliable.
   if (isHarsh) return ['responses and failures are judged only with --option sim.conditions=calm'];
   const end = marks.find(
     ({ process, f, index }) =>
@@ -38,6 +39,7 @@ interface LoadStats {
   slowest?: { readonly invoke: Entry; readonly tookNs: number };
   completed: number;
   failed: number;
+  /** The history indexes of the first `listedMax` operations that failed. */
   readonly firstFailed: number[];
   readonly errors: Record<string, number>;
 }
@@ -53,10 +55,13 @@ function tally(entries: Iterable<Entry>, endNs: number): LoadStats {
     if (tookNs > (stats.slowest?.tookNs ?? -1)) stats.slowest = { invoke, tookNs };
     if (completion === undefined) continue;
     stats.completed += 1;
-    // How often a watch falls behind depends on how many events the system is set to keep.
+    // A refusal is not a failure. Nor is a watch whose events were already discarded, because that
+    // depends on how many events the system is set to keep.
     if (isAnswer(completion) || completion.error === 'revision-compacted') continue;
-    if (++stats.failed <= listedMax) stats.firstFailed.push(invoke.index);
+    stats.failed += 1;
+    if (stats.failed <= listedMax) stats.firstFailed.push(invoke.index);
     const { error = completion.type } = completion;
+    // A sample of the errors is enough to name the most frequent one.
     if (stats.failed <= listedMax ** 2) errors[error] = (errors[error] ?? 0) + 1;
   }
   return stats;

@@ -18,6 +18,7 @@ export const calm: NamedChecker = {
   spec: { checker: 'calm' },
   check({ history }) {
     const marks = marksIn(history);
+    // Each part is a finding, or the summary of a bound that held.
     const parts = [
       ...beforeFaults(marks, history),
       ...firstReads(marks, history),
@@ -38,6 +39,7 @@ const noBounds = 'the system states no bounds for a calm cluster';
 
 const isString = (part: unknown): part is string => typeof part === 'string';
 
+/** Checks how many messages the nodes sent each other while no client was active. */
 function checkIdleTraffic(marks: readonly Entry[]): (string | Finding)[] {
   const mark = marks.find(({ process, f }) => process === phaseProcess && f === idleTraffic);
   const { perSecond, seconds, max } = fields(mark?.value) as Partial<IdleTraffic>;

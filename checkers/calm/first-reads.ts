@@ -13,6 +13,10 @@ import { differenceOf } from '../converged/difference.ts';
 import { compare } from '../converged/compare.ts';
 import { lastAnswers } from '../converged/last-answers.ts';
 
+/**
+ * Returns a summary if the nodes agreed, a finding if not, and nothing if the run made no such
+ * reads. With `anyOrder`, the order of a result's elements does not matter.
+ */
 export function firstReads(marks: readonly Entry[], history: HistoryEntries): (string | Finding)[] {
   const [from, to] = ['final-reads', firstReadsDone].map((name) =>
     marks.find(({ process, f }) => process === phaseProcess && f === name),
@@ -21,12 +25,14 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   const { afterSeconds, anyOrder }: Partial<FirstReads> = fields(to.value);
   const entries = [...eachEntry(history, from.index + 1, to.index)];
   const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
-  // The operations are reversed, so the last result of each node is its first.
+  // `lastAnswers` keeps each node's last result for each object. Reversing the operations makes it
+  // keep the first.
   const objects = lastAnswers(pair(entries).operations.toReversed(), (index) => nodeOf.get(index));
   const differs = (results: Parameters<typeof compare>[0]): boolean =>
     !['alike', 'reordered'].includes(compare(results, anyOrder));
   const differing = objects.findLast(({ answers }) => differs(answers));
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
+  // Show the first node's result and one that differs from it.
   const [one] = differing.answers as [(typeof differing.answers)[number]];
   const other = differing.answers.find((result) => differs([one, result]))!;
   const difference =

@@ -8,6 +8,7 @@
 import type { Meter } from '../meter.ts';
 import { nameOf, type Step } from '../registers/registers.ts';
 
+/** The position of a step in its session, which is the sequence of one process's steps. */
 export interface Place {
   readonly session: number;
   /** Counted from 0. */
@@ -50,6 +51,7 @@ export function causalOrderOf(
     [step.follows, sourceOf(step), ...extraCauses(step)].filter((each) => each !== undefined);
   const sorted = causesFirst(steps, causesOf);
   if (sorted.kind === 'cycle') return sorted;
+  // Throws if the clocks would exceed the check's memory budget. `step` does the same for time.
   meter.room(steps.length * sessions * Int32Array.BYTES_PER_ELEMENT);
   const clocks = new Map<Step, Int32Array>();
   for (const step of sorted.steps) {

@@ -45,6 +45,7 @@ function judge(operations: readonly Operation[], meter: Meter, timesAlone: boole
   if (writesCompared === 0)
     return { findings, figures: {}, vacuous: 'no client wrote after it had observed a write' };
   if (timesAlone) return { findings, figures: { writesCompared } };
+  // Check the values too, with the timestamps stripped from the results and null as initial value.
   const values = new Map(timed.map(({ operation, value }) => [operation, value]));
   const causal = judgeCausally(
     operations.map((each) => ({ ...each, output: values.get(each) })),
@@ -74,6 +75,7 @@ function timedOf(operation: Operation): Timed {
 
 /** `timed` is sorted by invocation, which is also each client's program order. */
 function compareTimes(timed: readonly Timed[]) {
+  // For each client, the operation with the highest timestamp that it has seen so far.
   const newest = new Map<ProcessId, Timed>();
   const findings: Finding[] = [];
   let writesCompared = 0;

@@ -43,6 +43,8 @@ export function judgeCausally(
   initial: Atom,
   meter: Meter,
 ): Judgement {
+  // A step is one read or write. A key is ambiguous if a value was written to it twice. `findings`
+  // has the violations that need no causal order.
   const { steps, findings, ambiguous } = registersOf(operations, initial);
   const observations = steps.filter(({ observed }) => observed !== undefined).length;
   const figures = { observations, keysAmbiguous: ambiguous.size };
@@ -54,6 +56,7 @@ export function judgeCausally(
     return { findings, figures, vacuous };
   }
   if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
+  // If the budget of time or memory runs out here, the findings so far are still reported.
   const all = asFarAsBudget(findings, () => {
     const order = causalOrderOf(steps, meter);
     return order.kind === 'cycle'

@@ -1,4 +1,7 @@
-/** Violations of the causal order: reads of replaced versions, and causal cycles. */
+/**
+ * Finds violations of the causal order: reads of replaced versions, and causal cycles. A step is
+ * one read or write of a register, and a session is the sequence of one process's steps.
+ */
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
@@ -12,10 +15,13 @@ export function staleFindings(steps: readonly Step[], order: CausalOrder, meter:
   const writes = writesByKey(steps, order);
   return steps.flatMap((step) => {
     if (step.observed === undefined) return [];
+    // The write that the step observed; undefined if it observed the initial value.
     const source = order.sourceOf(step);
     for (const [session, ofSession] of writes.get(step.key) ?? []) {
       meter.step();
       const newest = newestBefore(step, session, ofSession, order);
+      // The read is stale if another write lies causally between its source and itself. Every write
+      // comes after the initial value.
       if (newest === undefined || newest === source) continue;
       if (source !== undefined && !order.isBefore(source, newest)) continue;
       return [staleFinding(step, source, newest)];

@@ -1,10 +1,15 @@
-/** Indexes writes by register and session, to find the newest write that precedes a step. */
+/**
+ * Indexes writes by register and session, to find the newest write that causally precedes a step. A
+ * step is one read or write, and a session is the sequence of one process's steps.
+ */
 import { firstWhere } from '../../src/core/data/sorted.ts';
 import type { ObjectKey, Step } from '../registers/registers.ts';
 import type { CausalOrder } from './causal-order.ts';
 
 /**
- * By key, then by session. If any write of a session replaces a version, the session's newest does.
+ * The writes by key and then by session, in session order. To find a stale read it is enough to
+ * look at each session's newest write before it: if an earlier write of the session replaced the
+ * version that was read, so did the newest.
  */
 export type Writes = ReadonlyMap<ObjectKey, ReadonlyMap<number, readonly Step[]>>;
 
@@ -22,14 +27,15 @@ export function writesByKey(steps: readonly Step[], order: CausalOrder): Writes 
   return writes;
 }
 
-/** The session's last write of the key that precedes the step and differs from it. */
+/** Returns the last of `writes`, one session's writes of the step's key, that precedes the step. */
 export function newestBefore(
   step: Step,
   session: number,
   writes: readonly Step[],
   order: CausalOrder,
 ): Step | undefined {
-  const seen = order.seenBy(step, session);
-  const end = firstWhere(0, writes.length, (i) => order.placeOf(writes[i]!).nth >= seen);
+  const precedingCount = order.seenBy(step, session);
+  const end = firstWhere(0, writes.length, (i) => order.placeOf(writes[i]!).nth >= precedingCount);
+  // A compare-and-set is itself among the writes, so skip it.
   return writes[end - 1] === step ? writes[end - 2] : writes[end - 1];
 }

@@ -2,6 +2,7 @@
 import { addTo } from './groups.ts';
 import type { Meter } from '../meter.ts';
 
+/** An edge of the graph: `older` must come before `newer`. */
 export interface Precedence {
   readonly older: unknown;
   readonly newer: unknown;
@@ -16,10 +17,14 @@ export function circleIn<P extends Precedence>(
   for (const each of precedences) addTo(outgoing, each.older, each);
   const remaining = withoutSources(precedences, outgoing, meter);
   let shortest: readonly P[] | undefined;
+  // Try each edge that may lie on a cycle as the start of one.
   let extraStarts = 0;
   for (const start of precedences) {
     if (!remaining.has(start.older) || !remaining.has(start.newer)) continue;
-    if (shortest !== undefined && ++extraStarts > extraStartsMax) break;
+    if (shortest !== undefined) {
+      extraStarts += 1;
+      if (extraStarts > extraStartsMax) break;
+    }
     const cycle = cycleThrough(start, outgoing, remaining, meter);
     if (cycle !== undefined && cycle.length < (shortest?.length ?? Infinity)) shortest = cycle;
   }
@@ -78,6 +83,7 @@ function cycleThrough<P extends Precedence>(
   return undefined;
 }
 
+/** Returns the edges from `start` to `node`, by following `reachedBy` backwards. */
 function pathTo<P extends Precedence>(
   node: unknown,
   start: P,

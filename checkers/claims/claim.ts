@@ -43,6 +43,7 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
         for (const { key, operations } of objects) {
           const judgement = claim.judge(operations, meter, ending);
           judged.push({ key, judgement });
+          // Report the first violation at once through `found`, then judge the remaining objects.
           if (isViolated || !judgement.findings.some(({ kind }) => kind === 'safety')) continue;
           isViolated = true;
           found?.(resultOf(claim, judged, objects.length));
@@ -72,7 +73,10 @@ function rejectUnknownFunctions({ name, reads }: Claim, operations: readonly Ope
 const likeliestFunction = (reads: readonly string[], operations: readonly Operation[]): string =>
   reads.find((name) => !operations.some(({ f }) => f === name)) ?? reads[0]!;
 
-/** Without times every duration would look like zero, and pass any limit. */
+/**
+ * Throws if an option sets a duration (its name ends in `Ms` or `MsMax`) and the history has no
+ * times. Every duration would then look like zero, and pass any limit.
+ */
 function rejectDurationsWithoutTimes(
   options: NonNullable<CheckerSpec['options']>,
   { columns }: History,

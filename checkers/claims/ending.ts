@@ -1,4 +1,8 @@
-/** Reads how a history ended: whether it has final reads, and which operations they are. */
+/**
+ * Reads how a history ended: whether it has final reads, and which operations they are. Final reads
+ * show the state after all faults are healed. dsp's histories mark them as a phase, and Jepsen's
+ * flag them with `final?`.
+ */
 import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, entryCount, marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -6,7 +10,7 @@ import type { NodeId } from '../../src/core/model/ids.ts';
 import { numberIn } from '../availability/marks.ts';
 
 export interface Ending {
-  /** False for the histories of other tools. */
+  /** Whether the history has dsp's phase marks. The histories of other tools do not. */
   readonly hasPhases: boolean;
   /** The index of the mark `final-reads`, if the run got that far. */
   readonly finalReadsFrom: number | undefined;
@@ -25,9 +29,12 @@ export function endingOf(history: History): Ending {
   const { flaggedFinal } = history;
   const isFinal = ({ invokeIndex }: Operation): boolean =>
     mark === undefined ? flaggedFinal?.has(invokeIndex) === true : invokeIndex > mark.index;
+  // The node of each final entry, by history index. It is computed on first use.
   let nodes: ReadonlyMap<number, NodeId> | undefined;
-  const readerOf = ({ completeIndex, process }: Operation) =>
-    (nodes ??= nodesAfter(history, mark?.index ?? Infinity)).get(completeIndex!) ?? process;
+  const readerOf = ({ completeIndex, process }: Operation) => {
+    nodes ??= nodesAfter(history, mark?.index ?? Infinity);
+    return nodes.get(completeIndex!) ?? process;
+  };
   return {
     hasPhases: phases.length > 0,
     finalReadsFrom: mark?.index,
@@ -43,7 +50,10 @@ export function endingOf(history: History): Ending {
   };
 }
 
-/** The node of each entry after the given index. Scans backwards, so earlier ones are not built. */
+/**
+ * Returns the node of each entry after the given index. It scans backwards, because a history may
+ * be stored in columns, from which each entry must be built first.
+ */
 function nodesAfter(history: History, index: number): Map<number, NodeId> {
   const nodes = new Map<number, NodeId>();
   for (let position = entryCount(history) - 1; position >= 0; position--) {

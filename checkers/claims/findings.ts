@@ -16,6 +16,7 @@ export const violation = (
   ...(details === undefined ? {} : { details }),
 });
 
+/** Attaches a story: sentences that explain the finding in more detail than its summary. */
 export const withStory = (finding: Finding, ...story: readonly string[]): Finding =>
   story.length === 0 ? finding : { ...finding, story };
 

@@ -2,7 +2,7 @@
 
 /** Adds to the list of that name, and creates it if needed. */
 export function addTo<Name, Item>(groups: Map<Name, Item[]>, name: Name, item: Item): void {
-  const known = groups.get(name);
-  if (known === undefined) groups.set(name, [item]);
-  else known.push(item);
+  const group = groups.get(name);
+  if (group === undefined) groups.set(name, [item]);
+  else group.push(item);
 }

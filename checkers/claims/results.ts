@@ -1,5 +1,6 @@
 /**
- * Combines the judgements of a claim's objects into one result. A violation always determines the
+ * Combines the judgements of a claim's objects into one result. A claim is a property that is
+ * checked separately for each object, which is usually one key. A violation always determines the
  * verdict, and an unfinished object prevents `valid`.
  */
 import type { Key } from '../../src/core/history/entry.ts';

@@ -16,7 +16,10 @@ export function shownList(values: readonly unknown[]): string {
     : first;
 }
 
-/** `client 3 at 4.2 s`; only the client for a history without times. */
+/**
+ * Returns, for example, `client 3 at 4.2 s`. The time is left out if the history has none, or if it
+ * would round to 0.0 s.
+ */
 export function whoAndWhen(operation: Operation): string {
   const { process, callNs } = operation;
   if (!hasTime(operation) || callNs < nsPerSecond / 20) return `client ${process}`;

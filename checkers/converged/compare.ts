@@ -15,6 +15,8 @@ export function compare(results: readonly LastAnswer[], anyOrder?: boolean): Com
   if (allEqualBy(textOf)) return 'alike';
   if (anyOrder !== false && allEqualBy(serializeUnordered)) return anyOrder ? 'alike' : 'reordered';
   const serialize = anyOrder === true ? serializeUnordered : textOf;
+  // Each node had its value from `sinceNs` to `untilNs`. Look for different values whose periods
+  // overlap.
   const isContradiction = results.some((one) =>
     results.some(
       (other) =>

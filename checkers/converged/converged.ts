@@ -60,6 +60,9 @@ export function convergedFrom(options: GivenOptions): NamedChecker {
   };
 }
 
+/**
+ * Whether the node responded to a read, if only to refuse it or to say that it is not the leader.
+ */
 const gotResponse = ({ outcome: type, error }: Operation): boolean =>
   isAnswer({ type, ...(error === undefined ? {} : { error }) }) || error === 'not-leader';
 
@@ -73,7 +76,9 @@ interface FinalReadSummary {
    * are always forwarded to it or the others refuse them, as a primary's standbys do.
    */
   readonly allGotResponses: boolean;
+  /** Whether the run ended before the nodes had their full time to agree. */
   readonly wasCutShort: boolean;
+  /** Returns the objects whose results compare in this way. */
   readonly objectsThatAre: (agreement: Comparison) => readonly ReadObject[];
 }
 

@@ -13,11 +13,13 @@ export function differenceOf(results: readonly NodeValue[]): string | undefined 
   if (!values.every(Array.isArray) || !values.some((list) => shown(list).endsWith('…')))
     return undefined;
   const lists = values.map((list) => list.map((element) => JSON.stringify(element)));
+  // First look for elements that some lists lack. The text is empty for a list that has them all.
   const all = new Set(lists.flat());
   const lacking = lists.map((list) =>
     shownList([...all.difference(new Set(list))].map((text): unknown => JSON.parse(text))),
   );
   if (lacking.some((text) => text !== '')) return byNodes(results, lacking, ['lacks', 'lack']);
+  // All lists have the same elements, so find the first position at which they differ.
   const longest = lists.reduce((a, b) => (b.length > a.length ? b : a));
   const firstDifference = longest.findIndex((text, i) => lists.some((list) => list[i] !== text));
   if (firstDifference < 0) return undefined;
@@ -25,6 +27,7 @@ export function differenceOf(results: readonly NodeValue[]): string | undefined 
   return `the lists differ from element ${firstDifference + 1}: ${byNodes(results, elements, ['has', 'have'])}`;
 }
 
+/** Groups the nodes by their descriptions, such as `n1 and n5 lack 119`, and omits empty ones. */
 const byNodes = (
   results: readonly NodeValue[],
   descriptions: readonly string[],

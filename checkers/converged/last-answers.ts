@@ -13,6 +13,7 @@ export interface LastAnswer {
    */
   readonly sinceNs: number;
   readonly untilNs: number;
+  /** The history index of the last read's invocation. */
   readonly entry: number;
 }
 

@@ -14,7 +14,10 @@ export interface BoundedRead {
   readonly upper: number;
   /** How many of the acknowledged adds it must include, counted from the first. */
   readonly required: number;
-  /** Whether it reflects some add, and is within the bounds of a read that may not be stale. */
+  /**
+   * Whether the read is up to date: it is within the bounds that would apply if no staleness were
+   * allowed. A read of 0 before any acknowledged add does not count.
+   */
   readonly isCurrent: boolean;
 }
 
@@ -26,6 +29,7 @@ export interface Bounds {
 
 /** The sums of a number of adds, positive and negative ones separately. */
 interface Sums {
+  /** How many adds were summed. */
   readonly adds: number;
   readonly up: number;
   readonly down: number;
@@ -41,11 +45,17 @@ export function boundsOf(
 ): Bounds {
   const reads: BoundedRead[] = [];
   const acknowledged: Operation[] = [];
+  // For each open read, the sums at its call: of the adds that it must include (`due`), and of all
+  // acknowledged ones.
   const atCall = new Map<Operation, { readonly due: Sums; readonly all: Sums }>();
+  // Running sums: of the adds that have begun, of those acknowledged, and of those acknowledged so
+  // long ago that even a stale read must include them.
   let possible = none;
   let acknowledgedSums = none;
   let settledSums = none;
-  const boundsGiven = ({ up, down }: Sums) => ({
+  // The lowest count has only the required increments, and every possible decrement. The highest
+  // has it the other way round.
+  const boundsRequiring = ({ up, down }: Sums) => ({
     lower: up + possible.down,
     upper: possible.up + down,
   });
@@ -57,10 +67,11 @@ export function boundsOf(
         acknowledgedSums = plus(acknowledgedSums, operation);
       }
     } else if (isCall) {
-      const seenNs = staleNsMax === 0 ? Infinity : operation.callNs - staleNsMax;
+      // A read begins: settle the adds that were acknowledged by the cutoff.
+      const cutoffNs = staleNsMax === 0 ? Infinity : operation.callNs - staleNsMax;
       while (
         settledSums.adds < acknowledgedSums.adds &&
-        acknowledged[settledSums.adds]!.returnNs <= seenNs
+        acknowledged[settledSums.adds]!.returnNs <= cutoffNs
       )
         settledSums = plus(settledSums, acknowledged[settledSums.adds]!);
       atCall.set(operation, {
@@ -68,13 +79,14 @@ export function boundsOf(
         all: acknowledgedSums,
       });
     } else {
+      // A read returns: only now are all adds known that it may include.
       const sumsAtCall = atCall.get(operation)!;
       atCall.delete(operation);
       const value = numberAnswered(operation);
-      const current = boundsGiven(sumsAtCall.all);
+      const current = boundsRequiring(sumsAtCall.all);
       const showsAdds = sumsAtCall.all.adds > 0 || value !== 0;
       const isCurrent = showsAdds && value >= current.lower && value <= current.upper;
-      const { lower, upper } = boundsGiven(sumsAtCall.due);
+      const { lower, upper } = boundsRequiring(sumsAtCall.due);
       reads.push({ operation, value, lower, upper, required: sumsAtCall.due.adds, isCurrent });
     }
   }
@@ -98,6 +110,7 @@ export function amountOf(operation: Operation): number {
 }
 
 interface Event {
+  /** The index in the history. */
   readonly at: number;
   readonly operation: Operation;
   readonly isCall: boolean;

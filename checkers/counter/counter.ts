@@ -69,7 +69,8 @@ function judge(operations: readonly Operation[], bounds: Bounds): Judgement {
   const { reads, acknowledged } = bounds;
   const adds = operations.filter(({ f }) => f !== 'read');
   const digits = digitsOf(adds, acknowledged);
-  // Only reads that end before the first add without a digit can be checked exactly.
+  // An add has a digit if its amount is a new power of three, so that the count shows how often it
+  // was applied. Only reads that end before the first add without a digit can be checked exactly.
   const firstWithoutDigit = adds[digits.length];
   const isExact = ({ operation }: BoundedRead): boolean =>
     operation.completeIndex! < (firstWithoutDigit?.invokeIndex ?? Infinity);
@@ -99,16 +100,21 @@ function outOfBounds({ operation: read, value, lower, upper }: BoundedRead): Fin
 }
 
 /**
- * Adds the add that the digit check blames, if both checks agree on the direction of the error. For
- * a value outside the bounds, the digits may point the opposite way.
+ * Extends the finding of a read out of bounds with the add that the exact check blames. It does so
+ * only if both checks agree on the direction of the error: for a value outside the bounds, the
+ * digits may point the opposite way.
  */
 function withCulprit(finding: Finding, exact: Finding | undefined): Finding {
   if (exact?.type !== finding.type || exact.entries.length < 2) return finding;
+  // Turns `client 1 read 7, which counts …` into `That sum counts ….`
   const sentence = `${exact.summary.replace(/^.*?, which/, 'That sum')}.`;
   return withStory({ ...finding, entries: exact.entries }, sentence);
 }
 
-/** A last read that is up to date counts even if it was allowed to be stale. */
+/**
+ * Says why the reads prove nothing, if so. They prove something if one had to include an add, or if
+ * the last one was up to date although it was allowed to be stale.
+ */
 function vacuityOf({ reads, acknowledged }: Bounds): Pick<Judgement, 'vacuous'> {
   if (reads.length === 0) return { vacuous: 'no read succeeded' };
   if (acknowledged.length === 0) return { vacuous: 'no add was acknowledged' };

@@ -22,7 +22,7 @@ export interface Digit {
 
 /**
  * Returns a digit for each add, up to the first amount that is not a new power of three. There are
- * at most 34.
+ * at most 34, because higher powers are not safe integers.
  */
 export function digitsOf(adds: readonly Operation[], acknowledged: readonly Operation[]): Digit[] {
   const byAmount = new Map<number, Operation>();
@@ -62,6 +62,7 @@ export function wrongDigit(
     if (add.outcome === 'fail')
       return finding('counter-too-high', `counts the failed add of ${amount}`, add);
   }
+  // The read must include the first `required` acknowledged adds.
   const lost = digits.find(({ amount, rank }) => rank < required && timesOf(amount) === 0);
   if (lost !== undefined)
     return withStory(
@@ -72,7 +73,11 @@ export function wrongDigit(
   return explained === value ? undefined : finding('counter-too-high', 'is not a sum of the adds');
 }
 
-/** Returns a caveat: an add applied three times carries into the next digit, and looks lost. */
+/**
+ * Returns a caveat if an add that looks lost may instead have been applied three times, which
+ * carries into the next digit. That is possible if the next digit is set although its add was not
+ * required.
+ */
 function carryOf(
   { amount }: Digit,
   digits: readonly Digit[],

@@ -3,10 +3,13 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Ending } from '../claims/ending.ts';
 
+/** The shortest gap between two calls that counts as a pause for convergence. */
 const settlingNsMin = 1000 * nsPerMs;
 
 /**
- * If `converged` compares the nodes, it reports lagging ones, so only the last read counts here.
+ * Returns the final reads, which are inferred if the history does not mark them. If the run
+ * repeated them until the nodes agreed, only the last one counts, because the checker `converged`
+ * reports nodes that lag.
  */
 export function finalReadsOf(operations: readonly Operation[], ending: Ending): Operation[] {
   const reads = ending.finalReadsIn(operations) ?? inferFinalReads(operations);
@@ -18,14 +21,15 @@ export function finalReadsOf(operations: readonly Operation[], ending: Ending): 
  * to let the system converge, so reads before the longest such pause may still be stale.
  */
 function inferFinalReads(operations: readonly Operation[]): Operation[] {
-  const quietFrom = operations
+  const lastWriteIndex = operations
     .filter(({ f }) => f !== 'read')
     .reduce((last, each) => Math.max(last, each.completeIndex ?? each.invokeIndex), -1);
-  let settledFrom = quietFrom + 1;
+  // The history index from which reads are final: after the longest pause that follows all writes.
+  let settledFrom = lastWriteIndex + 1;
   let longestNs = settlingNsMin;
   for (const [i, { invokeIndex, callNs }] of operations.entries()) {
     const pauseNs = callNs - (operations[i - 1]?.callNs ?? callNs);
-    if (invokeIndex > quietFrom && pauseNs >= longestNs) {
+    if (invokeIndex > lastWriteIndex && pauseNs >= longestNs) {
       settledFrom = invokeIndex;
       longestNs = pauseNs;
     }

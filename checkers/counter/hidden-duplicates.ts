@@ -5,14 +5,21 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import { amountOf, type Bounds } from './bounds.ts';
 
-/** Adds that no read had to include are not counted: narrower bounds would not have helped. */
+/**
+ * Returns the count. A duplicate is hidden if its amount fits into the bounds of every read that
+ * had to include the add. Adds that no read had to include are not counted: narrower bounds would
+ * not have helped.
+ */
 export function hiddenDuplicates(
   adds: readonly Operation[],
   { reads, acknowledged }: Bounds,
 ): number {
+  // `narrowest[n]` is the least width of bounds among the reads that require exactly the first n
+  // acknowledged adds.
   const narrowest = new Float64Array(acknowledged.length + 1).fill(Infinity);
   for (const { required, lower, upper } of reads)
     narrowest[required] = Math.min(narrowest[required]!, upper - lower);
+  // Going backwards, `width` is the least width among all reads that require the add at `rank`.
   let hidden = 0;
   let width = Infinity;
   for (let rank = acknowledged.length - 1; rank >= 0; rank--) {

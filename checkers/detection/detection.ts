@@ -58,6 +58,7 @@ export function detectionFrom(options: GivenOptions): NamedChecker {
       const judged = reportsIn(eachEntry(history)).map((report) =>
         judge(report, peersOf(report.node), outages, withinMs * nsPerMs),
       );
+      // If the network alone can delay heartbeats beyond the timeout, false suspicions are excused.
       const silenceMs = silenceMsMax(marks, heartbeatMs) ?? 0;
       const excuse = `the timeout of ${timeoutMs} ms is too short for the simulated network, which can hold back heartbeats for ${silenceMs} ms`;
       return resultOf(judged, silenceMs >= timeoutMs ? excuse : undefined);
@@ -100,6 +101,11 @@ interface Judged {
   readonly findings: readonly Finding[];
 }
 
+/**
+ * Checks one report against each peer. A peer must be suspected if it has been dead for `withinNs`
+ * and the reporting node was not itself disturbed. It must not be suspected if nothing can have
+ * silenced it in that time. Otherwise either opinion is allowed.
+ */
 function judge(
   report: SuspicionReport,
   nodes: readonly string[],
@@ -130,8 +136,10 @@ function judge(
 }
 
 /**
- * A node that was paused itself may still suspect the same nodes as before: it has not yet received
- * their heartbeats. So events before its pause count as reasons, too.
+ * Returns the time from which a peer's outage is a valid reason for `node` to suspect it. That is
+ * normally `sinceNs`. But a node that was paused itself has not yet received new heartbeats, and
+ * may still suspect the same nodes as before. So the time moves back to `withinNs` before each such
+ * pause, from the latest pause to the earliest.
  */
 const awareSince = (
   silent: readonly Outage[],
@@ -150,7 +158,7 @@ const awareSince = (
 const concerns = (outage: Outage, peer: string): boolean =>
   outage.node === undefined || outage.node === peer;
 
-const seconds = (ns: number): string => `${(ns / nsPerSecond).toFixed(2)} s`;
+const formatSeconds = (ns: number): string => `${(ns / nsPerSecond).toFixed(2)} s`;
 
 const missedDeadNode = (
   { node, fromNs, entries }: SuspicionReport,
@@ -159,14 +167,14 @@ const missedDeadNode = (
 ): Finding => ({
   type: 'misses-dead-node',
   kind: 'safety',
-  summary: `${node} did not suspect ${peer}, which had been dead for ${seconds(fromNs - death.fromNs)}`,
+  summary: `${node} did not suspect ${peer}, which had been dead for ${formatSeconds(fromNs - death.fromNs)}`,
   entries,
 });
 
 const suspectedLiveNode = ({ node, toNs, entries }: SuspicionReport, peer: string): Finding => ({
   type: 'suspects-live-node',
   kind: 'safety',
-  summary: `${node} suspected ${peer} at ${seconds(toNs)}, which was alive and reachable`,
+  summary: `${node} suspected ${peer} at ${formatSeconds(toNs)}, which was alive and reachable`,
   entries,
 });
 

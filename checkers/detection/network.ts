@@ -7,9 +7,9 @@ import { fieldOf } from '../availability/marks.ts';
 
 /** A slow frame takes up to this many times the highest latency. */
 const slowFactor = 10;
-/** Connections break at random, so several heartbeats in a row may be lost. */
+/** The most heartbeats in a row that are assumed lost when connections break at random. */
 const heartbeatsLostMax = 3;
-/** Two round trips to connect and resume, before the next heartbeat can be sent. */
+/** The frames that a reconnection takes: two round trips, to connect and to resume. */
 const reconnectFrames = 4;
 
 /**
@@ -18,6 +18,8 @@ const reconnectFrames = 4;
  */
 export function silenceMsMax(marks: readonly Entry[], heartbeatMs: number): number | undefined {
   const setUp = marks.find(({ process, f }) => process === phaseProcess && f === 'set-up');
+  // The field `toxiproxy` describes the network. In a simulation it is a text that names the range
+  // of latencies, and the slow frames and connection losses if there are any.
   const conditions = setUp && fieldOf(setUp, 'toxiproxy');
   if (typeof conditions !== 'string') return undefined;
   const latencyMsMax = /latency [\d.]+–([\d.]+) ms/.exec(conditions)?.[1];

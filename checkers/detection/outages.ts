@@ -29,7 +29,8 @@ export function outagesIn(marks: readonly Entry[]): Outages {
   const dead: Outage[] = [];
   const silent: Outage[] = [];
   for (const { f, timeNs } of marks.filter(({ process }) => process === phaseProcess)) {
-    // Nodes start at different times, and a node that exited unexpectedly may stay silent.
+    // Any node may be silent before the load, because nodes start at different times. After an
+    // unexpected exit, any node is treated as possibly silent for the whole run.
     if (f === 'load') silent.push({ fromNs: 0, toNs: timeNs });
     if (f === nodeExited) silent.push({ fromNs: 0, toNs: Number.POSITIVE_INFINITY });
   }
@@ -37,6 +38,7 @@ export function outagesIn(marks: readonly Entry[]): Outages {
     if (harmless.has(family)) continue;
     const { invoke, completion } = start;
     const period = { fromNs: invoke.timeNs, toNs: healedNs };
+    // The state of each node that the fault hit. Without it, any node may have been silent.
     const states = completion?.type === 'ok' ? evidence.after : undefined;
     if (states === undefined) silent.push(period);
     for (const [node, state] of Object.entries(states ?? {})) {
@@ -48,7 +50,10 @@ export function outagesIn(marks: readonly Entry[]): Outages {
   return { dead, silent };
 }
 
-/** Any healing may start dead nodes, so their death is certain only until the first one. */
+/**
+ * Returns the time of the first healing after a fault's start: any nemesis's `stop`, or any phase
+ * mark other than an exit. Each may restart dead nodes, so their death is certain only until then.
+ */
 function healingAfter(started: Entry, marks: readonly Entry[]): number {
   const healing = marks.find(
     ({ index, process, f, type }) =>

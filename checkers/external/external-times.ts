@@ -81,6 +81,10 @@ function vacuityOf(timed: readonly Transaction[]): Pick<Judgement, 'vacuous'> {
   return hasData ? {} : { vacuous: 'no write was acknowledged or read' };
 }
 
+/**
+ * Reports a transaction whose timestamp is not above that of `after`, the transaction with the
+ * highest timestamp among those acknowledged before it began.
+ */
 function timestampInversion({ operation, time, after }: Transaction): Finding[] {
   if (after === undefined || time! > after.time!) return [];
   return [

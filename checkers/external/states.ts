@@ -53,6 +53,10 @@ function ofKey<Value>(all: Map<string, Value>, key: string, make: () => Value): 
   return value;
 }
 
+/**
+ * Replays one key's events in timestamp order, and reports the first read that nothing explains.
+ * `untimedWrites` are the key's writes without a response, by value.
+ */
 function wrongStateOf(
   key: string,
   events: readonly Event[],
@@ -61,6 +65,7 @@ function wrongStateOf(
   const inOrder = events.toSorted(
     (a, b) => a.time - b.time || stages.indexOf(a.stage) - stages.indexOf(b.stage),
   );
+  // The values that the key has had and lost. An untimed write cannot happen a second time.
   const replaced = new Set<unknown>();
   let value: unknown = null;
   // The last time at which the key is known to have had `value`.
@@ -69,6 +74,8 @@ function wrongStateOf(
   for (const event of inOrder) {
     if (event.value !== value) {
       const source = event.stage === 'write' ? event.transaction : untimedWrites.get(event.value);
+      // A read of a new value needs an untimed write that fits in before it: after the old value
+      // was last seen, and after all transactions acknowledged before that write began.
       const mayHaveHappened =
         source !== undefined &&
         event.time > knownAt &&

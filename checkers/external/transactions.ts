@@ -22,6 +22,9 @@ export function transactionsOf(operations: readonly Operation[]): readonly Trans
   const acknowledged = possible
     .filter(({ outcome }) => outcome === 'ok')
     .toSorted((a, b) => a.completeIndex! - b.completeIndex!);
+  // Sweep both lists together. `next` is the index of the first in `acknowledged` that had not
+  // completed at the current invocation, and `latest` has the highest timestamp among those before
+  // it.
   let next = 0;
   let latest: Transaction | undefined;
   return possible.map((operation) => {

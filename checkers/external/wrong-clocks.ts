@@ -31,5 +31,8 @@ export function clocksWrongTogether(
   return undefined;
 }
 
-/** A clock that runs too fast or too slow may accumulate any error. */
+/**
+ * Returns the error that a clock fault causes. A fault without an offset changes the clock's rate,
+ * and may accumulate any error.
+ */
 const errorMsOf = (start: Entry): number => Math.abs(numberIn(start, 'offsetMs') ?? Infinity);

@@ -69,7 +69,10 @@ interface Hold {
   readonly fromNs: number;
   /** When it requested the release or acquired the lock again, or when its lease ended. */
   readonly untilNs: number;
-  /** Until when its session is known to have lasted, if that is earlier. */
+  /**
+   * Until when it held the lock even if locks end with sessions. That is `untilNs` if its release
+   * succeeded. Otherwise the session may have ended at once, and the hold has no certain length.
+   */
   readonly surelyUntilNs: number;
   readonly token: number | undefined;
 }
@@ -85,6 +88,8 @@ function judge(
   endsWith: 'release' | 'session' | undefined,
 ): Judgement {
   const holds = holdsIn(operations, lease).toSorted((a, b) => a.fromNs - b.fromNs);
+  // `certain` overlaps are violations however the lock ends. `possible` ones are violations only if
+  // it ends by release alone, and leave the verdict undecided if `endsWith` is not set.
   const certain = overlaps(holds, (hold) => hold.surelyUntilNs);
   const possible = endsWith === 'session' ? certain : overlaps(holds, (hold) => hold.untilNs);
   const findings = [
@@ -111,6 +116,7 @@ function judgeTokens(operations: readonly Operation[], lease: Lease): Judgement 
     : { findings, figures };
 }
 
+/** Returns a hold for each successful `acquire`. */
 function holdsIn(operations: readonly Operation[], { leaseNs, reliesUntilRelease }: Lease): Hold[] {
   const next = nextByClient(operations);
   return operations.flatMap((acquire) => {
@@ -120,6 +126,8 @@ function holdsIn(operations: readonly Operation[], { leaseNs, reliesUntilRelease
       throw unreadable(acquire, output, 'true or a fencing token', acquire.completeIndex);
     const end = next.get(acquire);
     const isReleased = end?.f === 'release' && end.outcome === 'ok';
+    // The lease lasts as long as the client reported in its release. Without a report it lasts
+    // `leaseNs`, unless the client relied on the lock until the release.
     const reliedMs = isReleased && typeof end.output === 'number' ? end.output : undefined;
     const leaseMayEnd = !(isReleased && reliesUntilRelease);
     const reliedNs = reliedMs === undefined ? undefined : reliedMs * nsPerMs;
@@ -147,20 +155,24 @@ function nextByClient(operations: readonly Operation[]): ReadonlyMap<Operation, 
   return next;
 }
 
-/** `holds` are ordered by their start; `endOf` returns the end of each. */
+/**
+ * Reports each hold that begins before an earlier one has ended. `holds` are ordered by their
+ * start, and `endOf` returns the end of each.
+ */
 function overlaps(holds: readonly Hold[], endOf: (hold: Hold) => number): Finding[] {
   const findings: Finding[] = [];
-  let longest: Hold | undefined;
+  let lastToEnd: Hold | undefined;
   for (const hold of holds) {
-    const isHeld = longest !== undefined && hold.fromNs < endOf(longest);
-    if (longest !== undefined && isHeld && hold.fromNs <= endOf(hold)) {
-      const first = longest.acquire;
+    const isHeld = lastToEnd !== undefined && hold.fromNs < endOf(lastToEnd);
+    // A hold whose lease was over before it was granted overlaps nothing.
+    if (lastToEnd !== undefined && isHeld && hold.fromNs <= endOf(hold)) {
+      const first = lastToEnd.acquire;
       const second = hold.acquire;
       const summary = `clients ${first.process} and ${second.process} held the lock at the same time`;
-      const periods = [longest, hold].map((each) => periodOf(each, endOf(each)));
+      const periods = [lastToEnd, hold].map((each) => periodOf(each, endOf(each)));
       findings.push(violation('held-by-two', summary, [first, second], { periods }));
     }
-    if (longest === undefined || endOf(hold) > endOf(longest)) longest = hold;
+    if (lastToEnd === undefined || endOf(hold) > endOf(lastToEnd)) lastToEnd = hold;
   }
   return findings;
 }
@@ -199,6 +211,9 @@ const staleWrites = (operations: readonly Operation[]): Finding[] =>
     },
   );
 
+/**
+ * Only this many stale writes get an explanation, because each needs a search of all operations.
+ */
 const storiesMax = 5;
 
 /** Tells when the two tokens were granted, relative to the stale write. */
@@ -240,10 +255,16 @@ function outOfOrder(
   const byEnd = uses.toSorted((a, b) => a.operation.returnNs - b.operation.returnNs);
   const found: { readonly newest: TokenUse; readonly stale: TokenUse }[] = [];
   let newest: TokenUse | undefined;
-  let seen = 0;
+  let endedCount = 0;
+  // For each use as a candidate, find the highest token among the uses that ended before it began.
   for (const stale of byStart) {
-    for (; (byEnd[seen]?.operation.returnNs ?? Infinity) < stale.operation.callNs; seen++)
-      if (newest === undefined || byEnd[seen]!.token > newest.token) newest = byEnd[seen];
+    for (
+      ;
+      (byEnd[endedCount]?.operation.returnNs ?? Infinity) < stale.operation.callNs;
+      endedCount++
+    )
+      if (newest === undefined || byEnd[endedCount]!.token > newest.token)
+        newest = byEnd[endedCount];
     if (newest !== undefined && isStale(stale.token, newest.token)) found.push({ newest, stale });
   }
   return found;

@@ -7,6 +7,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 export interface Cursor {
   /** No consumer group can move it, so each poll continues where the previous one stopped. */
   readonly isAlone: boolean;
+  /** Its first poll began at the start of the log. */
   readonly isFromStart: boolean;
 }
 
@@ -20,9 +21,10 @@ export interface Consumers {
   advance(operation: Operation, isResponseLost: boolean): void;
 }
 
+/** `consumersAlone` means that there are no consumer groups: each process reads from the start. */
 export function trackConsumers(consumersAlone: boolean): Consumers {
   const cursors = new Map<ProcessId, Cursor | undefined>();
-  const previous = new Map<ProcessId, string>();
+  const previousFunction = new Map<ProcessId, string>();
   const cursorOf = (process: ProcessId): Cursor | undefined => {
     if (!cursors.has(process))
       cursors.set(process, { isAlone: consumersAlone, isFromStart: consumersAlone });
@@ -35,16 +37,18 @@ export function trackConsumers(consumersAlone: boolean): Consumers {
     const cursor = cursorOf(process);
     // Jepsen asks for the partitions only before its final polls, which seek to the beginning.
     const isFromStart =
-      previous.get(process) === 'debug-topic-partitions' || fields(input)['from'] === 'beginning';
+      previousFunction.get(process) === 'debug-topic-partitions' ||
+      fields(input)['from'] === 'beginning';
     if (f === 'assign' && outcome === 'ok') return { isAlone: true, isFromStart };
     if (f === 'assign' || f === 'subscribe' || f === 'crash')
       return { isAlone: false, isFromStart: false };
     if (!isResponseLost) return cursor;
+    // A failed operation has consumed unknown records, but cannot move the position any further.
     return cursor && outcome === 'fail' ? { ...cursor, isFromStart: false } : undefined;
   }
   return {
     cursorAt({ process, f, key, input }) {
-      // The argument of a poll of one key may say where to read.
+      // The argument of a poll of one key may say where to read, so that poll starts a new cursor.
       const maySeek =
         f === 'poll' && (input ?? null) !== null && (key !== undefined || !Array.isArray(input));
       if (maySeek && !consumersAlone) cursors.delete(process);
@@ -52,7 +56,7 @@ export function trackConsumers(consumersAlone: boolean): Consumers {
     },
     advance(operation, isResponseLost) {
       cursors.set(operation.process, cursorAfter(operation, isResponseLost));
-      previous.set(operation.process, operation.f);
+      previousFunction.set(operation.process, operation.f);
     },
   };
 }

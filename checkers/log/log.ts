@@ -47,7 +47,7 @@ function judge(
   operations: readonly Operation[],
   consumersAlone: boolean,
   meter: Meter,
-  finalReads: number | undefined,
+  finalReadsIndex: number | undefined,
 ): Judgement {
   const byKey = logsIn(operations, consumersAlone);
   const polls = [...byKey.values()].flatMap((each) => each.polls);
@@ -63,9 +63,12 @@ function judge(
       .length,
   };
   const findings = [...byKey].flatMap(([key, log]) => {
+    // Four checks for each key: one record per offset, increasing offsets, records lost from the
+    // end of the log, and records that consumers skipped.
     const misplaced = placesOf(key, log);
     const unordered = disorderOf(key, log);
-    const truncated = finalReads === undefined ? [] : lostTail(key, log, finalReads, meter);
+    const truncated =
+      finalReadsIndex === undefined ? [] : lostTail(key, log, finalReadsIndex, meter);
     // Both are keyed by offset, so a missing record is reported only once.
     const missing = new Map([...truncated, ...passedOver(key, log, meter)]);
     return misplaced.concat(unordered, ...missing.values());

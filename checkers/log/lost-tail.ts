@@ -25,13 +25,15 @@ export function lostTail(
   finalReads: number,
   meter: Meter,
 ): ReadonlyMap<number, Finding> {
-  const polled = new Set(
+  const polledAtEnd = new Set(
     polls
       .filter(({ operation }) => operation.invokeIndex > finalReads)
       .flatMap(({ records }) => records.map(({ value }) => JSON.stringify(value))),
   );
   const acknowledged = sends.filter(({ offset }) => offset !== undefined) as Acknowledged[];
   const lost = new Map<number, Finding>();
+  // For each sign that the log ended at an offset, the records acknowledged at or beyond that
+  // offset before then are lost.
   for (const { offset: end, operation, why } of [
     ...endsRead(polls, finalReads),
     ...overwrites(sends),
@@ -40,7 +42,7 @@ export function lostTail(
       meter.step();
       return send.offset >= end && send.operation.completeIndex! < operation.invokeIndex;
     });
-    if (beyond.some(({ value }) => polled.has(JSON.stringify(value)))) continue;
+    if (beyond.some(({ value }) => polledAtEnd.has(JSON.stringify(value)))) continue;
     for (const { operation: send, offset, value } of beyond) {
       const summary = `the record ${shown(value)} at offset ${offset} of ${shown(key)} was acknowledged, but ${why}`;
       lost.set(offset, violation('lost-record', summary, [send, operation]));
@@ -58,13 +60,17 @@ interface End {
   readonly why: string;
 }
 
+/**
+ * Returns the ends that final polls reached. Only a cursor, a consumer's unbroken run of polls,
+ * that began at the start of the log counts.
+ */
 function endsRead(polls: readonly Poll[], finalReads: number): End[] {
-  const next = new Map<Cursor, number>();
+  const nextOffsetByCursor = new Map<Cursor, number>();
   return polls.flatMap(({ operation, cursor, isToEnd, records }) => {
     if (!cursor?.isFromStart) return [];
     const last = records.at(-1)?.offset;
-    const offset = last === undefined ? (next.get(cursor) ?? -Infinity) : last + 1;
-    next.set(cursor, offset);
+    const offset = last === undefined ? (nextOffsetByCursor.get(cursor) ?? -Infinity) : last + 1;
+    nextOffsetByCursor.set(cursor, offset);
     if (!isToEnd || operation.invokeIndex < finalReads) return [];
     const why =
       offset === -Infinity
@@ -83,6 +89,8 @@ function overwrites(sends: readonly Send[]): End[] {
     .filter(({ offset }) => offset !== undefined)
     .toSorted((a, b) => a.operation.completeIndex! - b.operation.completeIndex!);
   const values = new Set<string>();
+  // `highest` is the highest offset acknowledged before the current send began, and `next` the
+  // index of the first send in `returned` that it does not cover yet.
   let highest = -Infinity;
   let next = 0;
   return sends.flatMap(({ operation, offset, value }) => {

@@ -32,13 +32,19 @@ export function disorderOf(key: string, { sends, polls }: LogOfKey): Finding[] {
       ),
     ),
   );
-  // A consumer that had to reconnect restarts from the beginning.
-  const start = polls.flatMap(({ records }) => records).reduce(lowest, Number.POSITIVE_INFINITY);
+  // A consumer that had to reconnect restarts from the beginning, so going back to the lowest
+  // polled offset is allowed.
+  const lowestOffset = polls
+    .flatMap(({ records }) => records)
+    .reduce(lowest, Number.POSITIVE_INFINITY);
+  // A cursor is a consumer's unbroken run of polls. It is alone if no consumer group can move it.
   const alone = polls.filter(({ cursor }) => cursor?.isAlone);
   const betweenPolls = [...Map.groupBy(alone, ({ cursor }) => cursor).values()].flatMap(
     (ofCursor) =>
       nonIncreasingPairs(ofCursor.flatMap(endsOf))
-        .filter(([before, after]) => before.operation !== after.operation && after.offset > start)
+        .filter(
+          ([before, after]) => before.operation !== after.operation && after.offset > lowestOffset,
+        )
         .map(([before, after]) =>
           violation(
             'consumer-went-back',
@@ -55,6 +61,7 @@ interface OffsetUse {
   readonly operation: Operation;
 }
 
+/** Returns the offsets of a poll's first and last record. */
 const endsOf = ({ operation, records }: Poll): OffsetUse[] =>
   [records[0], records.at(-1)].flatMap((record) =>
     record === undefined ? [] : [{ offset: record.offset, operation }],

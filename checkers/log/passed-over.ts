@@ -20,18 +20,22 @@ export function passedOver(
   { sends, polls, firstLostAnswer }: LogOfKey,
   meter: Meter,
 ): ReadonlyMap<number, Finding> {
+  // By offset: the first poll that returned it, and the send that was acknowledged with it.
   const polled = new Map<number, Operation>();
   for (const { operation, records } of polls)
     for (const { offset } of records) if (!polled.has(offset)) polled.set(offset, operation);
   const acknowledged = new Map<number, Operation>();
   for (const { operation, offset } of sends)
     if (offset !== undefined) acknowledged.set(offset, operation);
-  const known = [...new Set([...polled.keys(), ...acknowledged.keys()])].toSorted((a, b) => a - b);
-  const unpolled = known.filter((offset) => !polled.has(offset));
+  const usedOffsets = [...new Set([...polled.keys(), ...acknowledged.keys()])].toSorted(
+    (a, b) => a - b,
+  );
+  const unpolled = usedOffsets.filter((offset) => !polled.has(offset));
   const findings = new Map<number, Finding>();
   for (const { after, before, operation, isShared } of gapsIn(polls)) {
+    // Another member of the group may have got these records in a response that was lost.
     if (isShared && firstLostAnswer < operation.completeIndex!) continue;
-    const expected = isShared ? unpolled : known;
+    const expected = isShared ? unpolled : usedOffsets;
     for (let i = firstAbove(expected, after); i < expected.length && expected[i]! < before; i++) {
       meter.step();
       const offset = expected[i]!;
@@ -55,11 +59,18 @@ interface Gap {
   readonly isShared: boolean;
 }
 
+/**
+ * Returns the jumps in offsets within each poll, and between consecutive polls of one cursor (a
+ * consumer's unbroken run of polls).
+ */
 function gapsIn(polls: readonly Poll[]): Gap[] {
   const gaps: Gap[] = [];
-  const positions = new Map<Cursor, number>();
+  const lastOffsetByCursor = new Map<Cursor, number>();
   for (const { operation, cursor, records } of polls) {
-    let after = cursor && (positions.get(cursor) ?? (cursor.isFromStart ? -Infinity : undefined));
+    // The offset that the consumer polled last; undefined if its position is unknown.
+    let after =
+      cursor && (lastOffsetByCursor.get(cursor) ?? (cursor.isFromStart ? -Infinity : undefined));
+    // Only the gap before a poll's first record can be shared with a consumer group.
     let isShared = !cursor?.isAlone;
     for (const { offset } of records) {
       if (after !== undefined && offset > after + 1)
@@ -67,7 +78,7 @@ function gapsIn(polls: readonly Poll[]): Gap[] {
       after = offset;
       isShared = false;
     }
-    if (cursor && after !== undefined) positions.set(cursor, after);
+    if (cursor && after !== undefined) lastOffsetByCursor.set(cursor, after);
   }
   return gaps;
 }

@@ -6,14 +6,19 @@ import { beganAfter, violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import type { LogOfKey, Poll, PolledRecord, Send } from './records.ts';
 
-/** A value that was sent more than once may have more than one offset. */
+/**
+ * Returns the violations of one key. Only a value that was sent more than once may have more than
+ * one offset.
+ */
 export function placesOf(key: string, { sends, polls }: LogOfKey): Finding[] {
   const sent = new Map<string, Send[]>();
   for (const send of sends) {
     addTo(sent, JSON.stringify(send.value), send);
   }
+  // The first occurrence of each offset, and of each value.
   const atOffset = new Map<number, Occurrence>();
   const ofValue = new Map<string, Occurrence>();
+  // The keys ensure that each problem is reported only once.
   const findings = new Map<string, Finding>();
   for (const seen of occurrences(sends, polls)) {
     const { name, offset, operation } = seen;
@@ -31,6 +36,7 @@ export function placesOf(key: string, { sends, polls }: LogOfKey): Finding[] {
   return [...findings.values()];
 }
 
+/** A value at an offset, according to an acknowledged send or a poll. */
 interface Occurrence {
   /** The value's JSON. */
   readonly name: string;

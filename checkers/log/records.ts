@@ -45,9 +45,9 @@ export function logsIn(
 ): ReadonlyMap<string, LogOfKey> {
   const byKey = new Map<string, LogOfKey>();
   const logOf = (key: string): LogOfKey => {
-    const known = byKey.get(key) ?? { sends: [], polls: [], firstLostAnswer: Infinity };
-    byKey.set(key, known);
-    return known;
+    const log = byKey.get(key) ?? { sends: [], polls: [], firstLostAnswer: Infinity };
+    byKey.set(key, log);
+    return log;
   };
   const consumers = trackConsumers(consumersAlone);
   for (const operation of operations) {
@@ -61,7 +61,8 @@ export function logsIn(
           const isToEnd = operation.input === 'to-end' || records.length === 0;
           logOf(polled).polls.push({ operation, key: polled, cursor, isToEnd, records });
         }
-      // Kafka does not rewind a consumer whose transaction aborts.
+      // A poll of unknown outcome may have consumed records. So may a poll in a failed transaction,
+      // because Kafka does not rewind a consumer whose transaction aborts.
       else if (outcome === 'info' || isCalls(operation.input)) {
         isResponseLost = true;
         logOf(key).firstLostAnswer = Math.min(logOf(key).firstLostAnswer, invokeIndex);
@@ -69,7 +70,7 @@ export function logsIn(
     }
     consumers.advance(operation, isResponseLost);
   }
-  // A poll without a key may have consumed records of any.
+  // A poll without a key is filed under '', and may have consumed records of any key.
   const ofAnyKey = byKey.get('')?.firstLostAnswer ?? Infinity;
   for (const log of byKey.values()) log.firstLostAnswer = Math.min(log.firstLostAnswer, ofAnyKey);
   return byKey;
@@ -91,12 +92,16 @@ function callsIn(operation: Operation): Call[] {
   );
 }
 
+/** Whether the value is a transaction in Jepsen's notation. */
 const isCalls = (value: unknown): value is [string, unknown, unknown][] =>
   Array.isArray(value) &&
   value.length > 0 &&
   value.every((each) => Array.isArray(each) && (each[0] === 'send' || each[0] === 'poll'));
 
-/** An acknowledged send returns `[offset, record]`, its offset alone, or neither. */
+/**
+ * Normalises the result of an acknowledged send to `[offset, record]`. The send may have returned
+ * that pair, its offset alone, or neither, in which case the offset is null.
+ */
 function withValue(operation: Operation): unknown {
   const { input, output, completeIndex } = operation;
   if (output === null || output === undefined || Number.isSafeInteger(output))

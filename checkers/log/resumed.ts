@@ -1,7 +1,9 @@
 /**
- * Checks consumers that resume at a committed offset. Clients commit only what they have polled, so
- * an offset that lies beyond a record which no poll has reached was never committed, and the
- * consumer skips that record. One more than the committed offset skips nothing, and is allowed.
+ * Checks consumers of a Kafka-style log that resume at a committed offset.
+ *
+ * Clients commit only what they have polled. So if the system lists a committed offset beyond a
+ * record that no poll has reached, no client committed it, and the consumer skips that record. An
+ * offset that is one more than the highest polled one skips nothing, and is allowed.
  */
 import { fields } from '../../src/core/data/fields.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
@@ -34,10 +36,14 @@ export function resumedTooFar(
   return [...found.values()];
 }
 
+/**
+ * Returns a finding if an acknowledged record lies between the highest offset that was polled
+ * before `assign` ended and the offset that `assign` returned.
+ */
 function skipOf(
   assign: Operation,
   key: string,
-  listed: number,
+  committedOffset: number,
   { sends, polls }: LogOfKey,
   meter: Meter,
 ): Finding | undefined {
@@ -46,16 +52,16 @@ function skipOf(
     meter.step();
     if (operation.invokeIndex > assign.completeIndex!) break;
     for (const { offset } of records) highest = Math.max(highest, offset);
-    if (highest >= listed - 1) return undefined;
+    if (highest >= committedOffset - 1) return undefined;
   }
   const skipped = sends.find(
-    ({ offset }) => offset !== undefined && offset > highest && offset < listed,
+    ({ offset }) => offset !== undefined && offset > highest && offset < committedOffset,
   );
   if (skipped === undefined) return undefined;
   const polled = highest === -Infinity ? 'any record' : `beyond offset ${highest}`;
   return violation(
     'offset-never-committed',
-    `the committed offset of ${shown(key)} was listed as ${listed}, but no client had polled ${polled}; client ${assign.process} would skip the record at offset ${skipped.offset}`,
+    `the committed offset of ${shown(key)} was listed as ${committedOffset}, but no client had polled ${polled}; client ${assign.process} would skip the record at offset ${skipped.offset}`,
     [assign, skipped.operation],
   );
 }

@@ -9,9 +9,12 @@ import { violation } from '../claims/findings.ts';
 import { shown } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 
+/** What one read of several keys saw. */
 export interface Appearances {
   readonly operation: Operation;
+  /** The keys whose write it saw. */
   readonly there: readonly string[];
+  /** The keys that it read as null, so before their write. */
   readonly missing: readonly string[];
 }
 
@@ -36,6 +39,7 @@ export function appearancesIn(operations: readonly Operation[]): {
     if (operation.outcome !== 'ok') continue;
     const accesses = accessesIn(operation, operation.output);
     const writtenKeys = new Set(accesses.filter(({ kind }) => kind === 'w').map(({ key }) => key));
+    // The reads that can be judged: of keys written at most once, and not by this transaction.
     const seen = accesses.filter(
       ({ key }) => !writtenKeys.has(key) && isWrittenOnce(writes.get(key)),
     );

@@ -25,6 +25,7 @@ export const longFork: Claim = {
     `${counted(readsBetweenWrites, 'read')} between writes agree on their order`,
 };
 
+/** An ordering of two keys' writes: `read` saw the write of `older`, but not that of `newer`. */
 interface FirstSeen {
   readonly older: string;
   readonly newer: string;

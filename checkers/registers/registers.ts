@@ -36,6 +36,7 @@ export interface Step extends Effect {
   readonly follows: Step | undefined;
 }
 
+/** What one operation observed and wrote. An `Atom` is a value that compares with `===`. */
 interface Effect {
   readonly operation: Operation;
   readonly key: ObjectKey;
@@ -60,22 +61,23 @@ export function registersOf(operations: readonly Operation[], initial: Atom): Re
   const raw = operations.map(effectOf);
   const writers = writersOf(raw);
   const findings: Finding[] = [];
-  const seen = new Set<string>();
+  const observedNames = new Set<string>();
   for (const step of raw) {
     if (step.observed === undefined || step.operation.outcome !== 'ok') continue;
     const { finding, names } = originOf(step, initial, writers);
-    if (finding === undefined) for (const name of names) seen.add(name);
+    if (finding === undefined) for (const name of names) observedNames.add(name);
     else findings.push(finding);
   }
+  // The invocation indexes of the operations whose observed value has no write.
   const unexplained = new Set(findings.map(({ entries }) => entries[0]));
   const ambiguous = ambiguousKeys(initial, writers);
-  const known = raw
+  const usable = raw
     .filter(({ key }) => !ambiguous.has(key))
-    .filter((effect) => happened(effect, seen))
+    .filter((effect) => happened(effect, observedNames))
     .map((effect) =>
       unexplained.has(effect.operation.invokeIndex) ? withoutObservation(effect) : effect,
     );
-  return { steps: inSessions(known), findings, ambiguous };
+  return { steps: inSessions(usable), findings, ambiguous };
 }
 
 /**
@@ -92,19 +94,23 @@ export function observesWrites(steps: readonly Step[]): boolean {
   );
 }
 
+/** Returns a string that identifies a value of a key, for use in sets and maps. */
 export const nameOf = (key: ObjectKey, value: Atom): string => JSON.stringify([key ?? null, value]);
 
+/** Assigns each effect to a session, and links it to the step that it follows. */
 function inSessions(effects: readonly Effect[]): Step[] {
-  const last = new Map(effects.map((effect) => [effect.operation.process, effect]));
-  const latest = new Map<ProcessId, Step>();
+  const finalEffectOf = new Map(effects.map((effect) => [effect.operation.process, effect]));
+  const previousStepOf = new Map<ProcessId, Step>();
   let sessions = 0;
   return effects.map((effect) => {
     const { process, outcome } = effect.operation;
-    const follows = latest.get(process);
-    const isApart = outcome === 'info' && last.get(process) !== effect;
+    const follows = previousStepOf.get(process);
+    // A write of unknown outcome may take effect after the process's later steps, so it gets a new
+    // session and none of them follows it.
+    const isApart = outcome === 'info' && finalEffectOf.get(process) !== effect;
     const session = isApart ? undefined : follows?.session;
     const step = { ...effect, session: session ?? sessions++, follows };
-    if (!isApart) latest.set(process, step);
+    if (!isApart) previousStepOf.set(process, step);
     return step;
   });
 }
@@ -131,6 +137,7 @@ function fromTo(operation: Operation): readonly [unknown, unknown] {
   throw unreadable(operation, input, '[from, to]');
 }
 
+/** The writes of each value, by `nameOf`. */
 type Writers = ReadonlyMap<string, readonly Effect[]>;
 
 /** Includes failed writes: a read of their values is worth reporting. */
@@ -156,6 +163,7 @@ function ambiguousKeys(initial: Atom, writers: Writers): ReadonlySet<ObjectKey> 
   return keys;
 }
 
+/** Whether the effect is known to have happened. `seen` names the values that were observed. */
 function happened(
   { operation, key, observed, written }: Effect,
   seen: ReadonlySet<string>,
@@ -183,6 +191,7 @@ interface Origin {
 function originOf(step: Effect, initial: Atom, writers: Writers): Origin {
   const { operation } = step;
   const names = new Set<string>();
+  // The compare-and-sets of unknown outcome that the trace has passed through.
   const swaps: Operation[] = [];
   for (let value: Atom = step.observed!; value !== initial;) {
     const name = nameOf(step.key, value);
@@ -199,6 +208,7 @@ function originOf(step: Effect, initial: Atom, writers: Writers): Origin {
     }
     if (names.has(name)) return { names, finding: circular(step.observed!, [operation, ...swaps]) };
     names.add(name);
+    // Go on only if the single possible writer is such a compare-and-set.
     const isSwap = only.operation.outcome === 'info' && only.observed !== undefined;
     if (others.length > 0 || !isSwap) break;
     swaps.push(only.operation);
@@ -207,6 +217,7 @@ function originOf(step: Effect, initial: Atom, writers: Writers): Origin {
   return { names };
 }
 
+/** Says why none of the writes of a value can explain that it was read. */
 const whyNot = (writers: readonly Effect[], read: Operation): string =>
   writers.some(mayHaveHappened) ||
   beganAfter(

@@ -11,7 +11,7 @@ import { listAnswered, unreadable } from '../claims/values.ts';
 
 export type Row = readonly [name: string, value: unknown];
 
-/** From a row up to but excluding another. */
+/** A range of row names that includes `from` and excludes `to`. */
 export type Range = readonly [from: string, to: string];
 
 export const answers: Claim = {
@@ -39,6 +39,7 @@ function vacuityOf(
   return hasRows || readsFollowWrite(operations) ? {} : { vacuous: noWriteToRead };
 }
 
+/** Reports the first row of a scan that is out of range, repeated or out of order. */
 function strayRow(scan: Operation): Finding[] {
   const [from, to] = rangeOf(scan);
   const wrongRow = (type: string, problem: string): Finding[] => [

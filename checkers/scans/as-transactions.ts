@@ -10,11 +10,15 @@ import { rangeOf, rowsOf, rowWritten } from './answers.ts';
 
 export type Step = readonly ['r' | 'w', row: string, value: unknown];
 
-/** The same entries, of clients only. A row that a scan did not find is null in it. */
+/**
+ * Returns the clients' entries as `txn` entries, with the same indexes. A scan reads each row in
+ * its range that appears anywhere in the history, and reads null for one that it did not find.
+ */
 export function asTransactions(history: History): History {
   const operations = [...eachOperation(history)];
   const names = operations.flatMap((operation) => rowsIn(operation).map(([name]) => name));
   const rows = [...new Set(names)].toSorted();
+  // The steps of each operation, under the history indexes of its invocation and its completion.
   const stepsOf = new Map<number, readonly Step[]>();
   for (const operation of operations) {
     const { f, invokeIndex, completeIndex = invokeIndex } = operation;

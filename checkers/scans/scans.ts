@@ -33,6 +33,7 @@ export function scansFrom(options: Readonly<Record<string, unknown>>): NamedChec
     description: 'scans of a range are sorted and complete, and show one moment',
     spec: { checker: name, options: { consistency } },
     async check(input, budget, found) {
+      // Step 1: check each result by itself. `found` receives results before the check has ended.
       const shape = await claimChecker(answers).check(input, budget, found);
       if (shape.verdict.verdict === 'unknown') return shape;
       const combined = (result: CheckResult): CheckResult => {
@@ -42,11 +43,14 @@ export function scansFrom(options: Readonly<Record<string, unknown>>): NamedChec
           ? { ...result, checker: name, summary: `${shape.summary}; ${result.summary}` }
           : { ...result, checker: name };
       };
+      // Step 2: check isolation.
       const asRegisters = { ...input, history: asTransactions(input.history) };
       const result = await isolation.check(asRegisters, budget, (soFar) =>
         found?.(combined(soFar)),
       );
       if (result.verdict.verdict !== 'invalid') return combined(result);
+      // Step 3: if a single row explains the anomaly, lead with that simpler finding. It replaces
+      // `cyclic-versions`, the isolation checker's report of a row that is not linearizable.
       const stale = await staleRows(asRegisters, budget);
       if (stale[0]?.kind !== 'safety')
         return combined({ ...result, findings: [...result.findings, ...stale] });

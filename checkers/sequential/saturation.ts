@@ -19,8 +19,12 @@ import { addTo } from '../claims/groups.ts';
 import type { Meter } from '../meter.ts';
 import type { ObjectKey, Step } from '../registers/registers.ts';
 
-/** The order that follows from all rules; a cycle proves that there is no sequential order. */
+/**
+ * Applies the rules until they yield nothing new, and returns the resulting order of the steps (the
+ * reads and writes). A cycle proves that there is no sequential order.
+ */
 export function saturatedOrderOf(steps: readonly Step[], meter: Meter): CausalOrder | Circle {
+  // For each step, the steps that were derived to precede it.
   const derived = new Map<Step, Step[]>();
   for (;;) {
     const order = causalOrderOf(steps, meter, (step) => derived.get(step) ?? []);
@@ -46,9 +50,11 @@ function followingFrom(steps: readonly Step[], order: CausalOrder, meter: Meter)
     if (before !== after && !order.isBefore(before, after)) fresh.push({ before, after });
   };
   for (const step of steps) {
+    // Rule 1: a write that precedes this read also precedes the write that it returned.
     const source = order.sourceOf(step);
     if (source !== undefined)
       for (const write of newestWrites(step, writes, order)) addOrder(write, source);
+    // Rule 2: this write follows all reads of the initial value, and of the writes before it.
     if (step.written === undefined) continue;
     for (const reader of readers.initial.get(step.key) ?? []) addOrder(reader, step);
     for (const write of newestWrites(step, writes, order))

@@ -1,9 +1,10 @@
 /**
- * The search for a sequential order: depth first over the positions of all sessions, with a memo of
- * the positions that are dead ends.
+ * Searches for a sequential order of steps (the reads and writes of registers). A session is the
+ * sequence of one process's steps. A state of the search is the position in each session. The
+ * search is depth first, and remembers the states that it has visited.
  *
  * Reads of the current value are applied immediately, because they change nothing. A write must
- * wait until all its readers have observed the version that it overwrites, because unique values
+ * wait until all readers of the version that it overwrites have been applied, because unique values
  * never come back.
  */
 import type { CausalOrder } from '../causal/causal-order.ts';
@@ -11,6 +12,7 @@ import type { Meter } from '../meter.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import { nameOf, type ObjectKey, type Step } from '../registers/registers.ts';
 
+/** `furthest` is the most steps that were ordered in any state. `witness` is the complete order. */
 export type OrderOutcome =
   | { readonly kind: 'found'; readonly furthest: number; readonly witness: readonly Step[] }
   /** The limit on visited positions was reached. */
@@ -18,7 +20,7 @@ export type OrderOutcome =
   /** `stuck`: the next step of each session at the position with the most ordered steps. */
   | { readonly kind: 'none'; readonly furthest: number; readonly stuck: readonly Step[] };
 
-/** The memo's limit: a position takes a few hundred bytes. */
+/** The search gives up after this many states, each of which takes a few hundred bytes to keep. */
 const visitedMax = 200_000;
 
 /**
@@ -33,6 +35,8 @@ export function searchOrder(
 ): OrderOutcome {
   const state = new SearchState(steps, initial, order);
   const visited = new Set<string>();
+  // The stack of the search. A frame has the steps still to try from its state, and in `mark` the
+  // number of steps that were ordered before the choice that led to it.
   const frames: { readonly mark: number; readonly choices: Step[] }[] = [];
   let furthest = -1;
   let stuck: readonly Step[] = [];
@@ -47,7 +51,9 @@ export function searchOrder(
     const isNew = !visited.has(stateKey);
     visited.add(stateKey);
     if (visited.size > visitedMax) return { kind: 'cut-off', furthest };
+    // A state that was visited before is a dead end, so it gets no choices.
     frames.push({ mark, choices: isNew ? state.next().filter((step) => state.allows(step)) : [] });
+    // Take the next untried choice, undoing frames until one has some left.
     for (;;) {
       meter.step();
       const frame = frames.at(-1);
@@ -73,7 +79,9 @@ class SearchState {
   readonly #initial: Atom;
   readonly #order: CausalOrder;
   readonly #values = new Map<ObjectKey, Atom>();
+  /** For each value (by `nameOf`), how many steps that observe it are not ordered yet. */
   readonly #observers = new Map<string, number>();
+  /** The order so far. `before` is the register's previous value, for undoing the step. */
   readonly #taken: { readonly step: Step; readonly before: Atom }[] = [];
 
   constructor(steps: readonly Step[], initial: Atom, order: CausalOrder) {
@@ -103,11 +111,13 @@ class SearchState {
       .toSorted((a, b) => b.operation.invokeIndex - a.operation.invokeIndex);
   }
 
+  /** Whether the step can come next in the order. */
   allows(step: Step): boolean {
     const { key, observed, written } = step;
     if (!this.#hasAllPredecessors(step)) return false;
     const value = this.#valueOf(key);
     if (observed !== undefined && observed !== value) return false;
+    // A write needs all readers of the current value to be done, except a compare-and-set itself.
     const selfCount = observed === undefined ? 0 : 1;
     return written === undefined || (this.#observers.get(nameOf(key, value)) ?? 0) === selfCount;
   }
@@ -129,6 +139,7 @@ class SearchState {
       }
   }
 
+  /** Undoes steps until only `mark` of them are ordered. */
   backTo(mark: number): void {
     while (this.#taken.length > mark) {
       const { step, before } = this.#taken.pop()!;

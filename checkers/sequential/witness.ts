@@ -5,13 +5,14 @@ import type { Atom } from '../linearizability/models/values.ts';
 import type { ObjectKey, Step } from '../registers/registers.ts';
 
 /**
- * Whether it has all the steps, each once and after the one that it follows, and explains all
- * observations of registers with the initial value `initial`.
+ * Whether `order` has all the `steps` (reads and writes), each once and after the one that it
+ * follows, and explains all observations of registers with the initial value `initial`.
  */
 export function isWitness(order: readonly Step[], steps: readonly Step[], initial: Atom): boolean {
   const taken = new Set<Step>();
   const values = new Map<ObjectKey, Atom>();
-  const isNext = (step: Step): boolean => {
+  // Applies the step to the registers, and returns whether it was allowed at this point.
+  const applyStep = (step: Step): boolean => {
     const { key, follows, observed, written } = step;
     const isInOrder = !taken.has(step) && (follows === undefined || taken.has(follows));
     const value = values.has(key) ? values.get(key) : initial;
@@ -19,5 +20,5 @@ export function isWitness(order: readonly Step[], steps: readonly Step[], initia
     if (written !== undefined) values.set(key, written);
     return isInOrder && (observed === undefined || observed === value);
   };
-  return order.every(isNext) && steps.every((step) => taken.has(step));
+  return order.every(applyStep) && steps.every((step) => taken.has(step));
 }

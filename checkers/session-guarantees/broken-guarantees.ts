@@ -11,7 +11,9 @@ import type { Guarantee } from './guarantees.ts';
 import type { Precedence } from './precedences.ts';
 
 /**
- * A finding for each violated set of claimed guarantees, smallest sets first and without supersets.
+ * Returns a finding for each violated set of promised guarantees, smallest sets first and without
+ * supersets. A precedence says that one version is older than another, and `by` names the guarantee
+ * that implies it. A set is violated if its precedences, with those that hold anyway, form a cycle.
  */
 export function findingsOf(
   precedences: readonly Precedence[],
@@ -36,7 +38,10 @@ export function findingsOf(
   return findings;
 }
 
-/** The empty set first: compare-and-sets alone may contradict each other. */
+/**
+ * Returns all subsets, smallest first. The bits of `choice` select the members. The empty set is
+ * included, because compare-and-sets alone may contradict each other.
+ */
 const subsetsOf = <T>(all: readonly T[]): (readonly T[])[] =>
   Array.from({ length: 2 ** all.length }, (_, choice) =>
     all.filter((_, bit) => (choice >> bit) % 2 === 1),
@@ -54,6 +59,7 @@ function findingOf(kept: readonly Guarantee[], cycle: readonly Precedence[]): Fi
   const operations = [...evidence].toSorted((a, b) => b.invokeIndex - a.invokeIndex);
   const claim = `no order of versions explains ${name}`;
   const proof = descriptions.join(', ');
+  // A short proof fits into the summary. A longer one goes into the finding's explanation.
   return descriptions.length <= 2
     ? violation(type, `${claim}: ${proof}`, operations)
     : withStory(violation(type, claim, operations), asSentence(proof));

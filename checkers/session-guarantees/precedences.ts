@@ -34,9 +34,11 @@ export function precedencesOf(steps: readonly Step[], initial: Atom, meter: Mete
   const sessions = new Map<number, SessionMemory>();
   for (const step of steps) {
     meter.step();
-    const known = sessions.get((step.follows ?? step).session) ?? emptyMemory();
+    const inherited = sessions.get((step.follows ?? step).session) ?? emptyMemory();
+    // A write of unknown outcome has a session to itself, because it may take effect late. It gets
+    // a copy of its process's memory, so that the process's later steps do not depend on it.
     const isApart = step.follows !== undefined && step.follows.session !== step.session;
-    const memory = isApart ? { ...known, writes: [...known.writes] } : known;
+    const memory = isApart ? { ...inherited, writes: [...inherited.writes] } : inherited;
     sessions.set(step.session, memory);
     precedences.push(...facts(step, initial));
     if (step.observed !== undefined && step.operation.outcome === 'ok')
@@ -46,6 +48,7 @@ export function precedencesOf(steps: readonly Step[], initial: Atom, meter: Mete
   return precedences;
 }
 
+/** What a session has read and written so far. */
 interface SessionMemory {
   lastObserved: { readonly value: Atom; readonly operation: Operation } | undefined;
   /** A helper after all observations so far. */
@@ -84,6 +87,7 @@ function facts({ operation, observed, written }: Step, initial: Atom): Precedenc
   return [first, { older: observed, newer: written, evidence, description }];
 }
 
+/** Returns the orderings that a read of `value` implies, and records the read in `memory`. */
 function observe(memory: SessionMemory, { operation }: Step, value: Atom): Precedence[] {
   const { process } = operation;
   const precedences: Precedence[] = readYourWrites(memory.writes, operation, value);
@@ -107,7 +111,7 @@ function observe(memory: SessionMemory, { operation }: Step, value: Atom): Prece
   return precedences;
 }
 
-/** All of the session's own writes except the one that is read are older than it. */
+/** Orders all of the session's own writes, except the one that was read, before the value read. */
 function readYourWrites(
   writes: readonly OwnWrite[],
   operation: Operation,
@@ -115,6 +119,7 @@ function readYourWrites(
 ): Precedence[] {
   const by = 'read-your-writes';
   const readIndex = writes.findIndex((each) => each.value === value);
+  // One edge from a helper covers all earlier writes. Each later write needs its own edge.
   const before = readIndex < 0 ? writes.at(-1) : writes[readIndex - 1];
   const after = readIndex < 0 ? [] : writes.slice(readIndex + 1);
   const thenRead = `and then read ${describeAtom(value)}`;
@@ -140,6 +145,7 @@ function readYourWrites(
   ];
 }
 
+/** Returns the orderings that a write of `value` implies, and records the write in `memory`. */
 function write(memory: SessionMemory, { operation }: Step, value: Atom): Precedence[] {
   const { process } = operation;
   const { writes, observations } = memory;

@@ -28,18 +28,18 @@ export function elementsOf(operations: readonly Operation[]): Elements {
   for (const operation of operations) {
     if (operation.f !== 'add') continue;
     const element = atom(operation.input);
-    const known = elements.get(element) ?? { element };
-    elements.set(element, known);
+    const record = elements.get(element) ?? { element };
+    elements.set(element, record);
     if (operation.outcome === 'fail') {
-      known.failed ??= operation;
+      record.failed ??= operation;
       continue;
     }
-    known.added ??= operation;
+    record.added ??= operation;
     if (
       operation.outcome === 'ok' &&
-      !(known.acknowledged && completedBefore(known.acknowledged, operation))
+      !(record.acknowledged && completedBefore(record.acknowledged, operation))
     )
-      known.acknowledged = operation;
+      record.acknowledged = operation;
   }
   return elements;
 }
@@ -49,12 +49,17 @@ const completedBefore = (a: Operation, b: Operation): boolean =>
 
 export interface SetRead {
   readonly operation: Operation;
+  /** The history index of the read's completion. */
   readonly answeredAt: number;
   readonly elements: ReadonlySet<Atom>;
+  /** The elements that it returned more than once. */
   readonly twice: readonly Atom[];
 }
 
-/** In other tools' histories null is the empty set, because Go writes an empty slice so. */
+/**
+ * Returns the successful reads. In other tools' histories, which have no phases, null is the empty
+ * set, because Go encodes an empty slice as null.
+ */
 export const readsOf = (operations: readonly Operation[], { hasPhases }: Ending): SetRead[] =>
   operations
     .filter(({ f, outcome }) => f === 'read' && outcome === 'ok')

@@ -46,8 +46,9 @@ export function fatesOf(
 }
 
 /**
- * Only for elements that were known before the first final read: an add of unknown outcome may take
- * effect between two of them.
+ * Reclassifies a stable element as `partial` if some final read lacks it, and otherwise returns
+ * undefined. This applies only to elements that were known before the first final read, because an
+ * add of unknown outcome may take effect between two final reads.
  */
 function partialFate(
   { element, kind, known, late }: Fate,
@@ -69,6 +70,10 @@ function partialFate(
 const msBetween = (known: Operation, late: Operation): number =>
   Math.round((late.callNs - known.returnNs) / nsPerMs);
 
+/**
+ * Classifies one element. It is lost if a read lacks it after it was known, and no read that ended
+ * after that one began has it.
+ */
 function fateOf(
   { element, acknowledged }: Element,
   reads: readonly SetRead[],
@@ -77,18 +82,24 @@ function fateOf(
   meter: Meter,
 ): Fate {
   const known = earlier(acknowledged, firstSeen.get(element));
-  const seen = lastSeen.get(element);
+  const lastReadWith = lastSeen.get(element);
   if (known === undefined) return { element, kind: 'never-read', staleMs: 0 };
   const late = lastLate(element, known, reads, meter);
   if (late === undefined)
-    return { element, kind: seen === undefined ? 'never-read' : 'stable', known, staleMs: 0 };
-  const isBack = seen !== undefined && seen.completeIndex! > late.invokeIndex;
+    return {
+      element,
+      kind: lastReadWith === undefined ? 'never-read' : 'stable',
+      known,
+      staleMs: 0,
+    };
+  const isBack = lastReadWith !== undefined && lastReadWith.completeIndex! > late.invokeIndex;
   const staleMs = msBetween(known, late);
   if (isBack) return { element, kind: 'stable', known, late, staleMs };
-  const since = Math.max(known.completeIndex!, seen?.completeIndex ?? 0);
+  // The element is lost. Find the first read that began after it was last known to be there.
+  const since = Math.max(known.completeIndex!, lastReadWith?.completeIndex ?? 0);
   const first = reads[firstWhere(0, reads.length, (i) => reads[i]!.operation.invokeIndex > since)];
   const firstMissed = first?.operation ?? late;
-  return { element, kind: 'lost', known, late, staleMs, lastSeen: seen, firstMissed };
+  return { element, kind: 'lost', known, late, staleMs, lastSeen: lastReadWith, firstMissed };
 }
 
 /** Returns the last read that began after the element was known and lacks it. */
@@ -116,6 +127,7 @@ const firstReadOfEach = (reads: readonly SetRead[]): ReadByElement =>
 const lastReadOfEach = (reads: readonly SetRead[]): ReadByElement =>
   readByElement(reads.toSorted((a, b) => a.answeredAt - b.answeredAt));
 
+/** Maps each element to the last read in the list that has it. */
 function readByElement(reads: readonly SetRead[]): ReadByElement {
   const seen = new Map<Atom, Operation>();
   for (const { operation, elements } of reads)

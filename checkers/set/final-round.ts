@@ -30,6 +30,7 @@ export function finalRoundOf(
   return {
     reads: reads.filter(({ operation }) => finalReads.has(operation)),
     isRecorded: true,
+    // If the run waited for the nodes to agree, the checker `converged` judges a node that lags.
     provesLoss: !ending.awaitsAgreement,
   };
 }

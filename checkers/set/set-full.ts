@@ -82,11 +82,14 @@ function judge(
   const elements = elementsOf(operations);
   const reads = readsOf(operations, ending);
   const round = finalRoundOf(operations, reads, ending);
-  // A run starts its final reads once the cluster has settled, which may be within `staleMsMax`.
+  // A run starts its final reads once the cluster has settled, which may be sooner than
+  // `staleMsMax` after an add. So even a final read may be that stale.
   const toleratedMs = staleIsViolation && ending.hasPhases ? staleMsMax : 0;
   const fates = fatesOf(elements, reads, { reads: round.reads, toleratedMs }, meter);
+  // An element is `partial` if some final reads have it and others do not.
   const withKind = (kind: Fate['kind']) => fates.filter((fate) => fate.kind === kind);
   const missing = [...withKind('lost'), ...withKind('partial')];
+  // An eventual set may still deliver any element, unless the history has marked final reads.
   const mayBeLate = eventual && !(round.isRecorded && round.reads.length > 0);
   const isLost = ({ kind }: Fate) =>
     !mayBeLate && (kind === 'lost' || (kind === 'partial' && round.provesLoss));
@@ -153,6 +156,7 @@ function survivingRivals(fates: readonly Fate[]): Map<Fate, Fate | undefined> {
   return rivals;
 }
 
+/** How many elements before and after a lost one are searched for a concurrent add. */
 const neighbours = 10;
 
 const provedBy = (known: Operation): string =>

@@ -37,6 +37,7 @@ function judge(operations: readonly Operation[], _meter: Meter, ending: Ending):
   if (last === undefined) return { findings: [], figures, vacuous: 'no read succeeded' };
   const expected = [...elements.values()].filter((each) => mustBeIn(each, last));
   const lost = expected.filter(({ element }) => !last.elements.has(element));
+  // Elements that are in the set although the outcome of their add is unknown.
   const recovered = [...elements.values()].filter(
     ({ element, added, acknowledged }) =>
       added !== undefined && acknowledged === undefined && last.elements.has(element),

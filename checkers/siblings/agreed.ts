@@ -5,7 +5,7 @@ import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { compare } from '../converged/compare.ts';
 import { finalReadsIn, lastAnswers } from '../converged/last-answers.ts';
 
-/** By key, the invocation of a last read for which every node returned the same result. */
+/** For each key on which all nodes agree, the history index of the invocation of one last read. */
 export type AgreedReads = ReadonlyMap<Key | undefined, number>;
 
 /** A history without nodes is treated as that of a single service. */
@@ -20,6 +20,7 @@ export function agreedReads({ history: { entries }, nodes }: CheckInput): Agreed
     finalReadsIn(entries),
     (entry) => nodeOf.get(entry) ?? (all.length === 0 ? service : undefined),
   );
+  // Every node must have responded, with the same values in any order.
   const agreed = reads.filter(
     ({ answers }) =>
       answers.length >= Math.max(1, all.length) && compare(answers, true) === 'alike',

@@ -67,6 +67,7 @@ function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Met
     const vacuous = `${describeAtom(ambiguous)} was written twice, so reads cannot be matched to writes`;
     return { findings: [], figures, vacuous };
   }
+  // The key's final read, if all nodes agreed on it.
   const last = answers.find(({ operation }) => operation.invokeIndex === agreed.get(operation.key));
   const findings = [
     ...answers.flatMap(unwrittenIn),
@@ -124,13 +125,16 @@ function checkFinalValues(
   meter: Meter,
 ): Finding[] {
   const replaced = replacedBy(acknowledged, meter);
+  // An acknowledged write replaced these values, so they must be gone.
   const resurrected = last.writes.filter((write) => replaced.has(write));
   const survives = (write: Write) => last.writes.includes(write);
+  // A deletion counts if it was acknowledged, or if nothing that it would have removed is left.
   const deletions = writes.filter(
     (write) =>
       write.value === undefined &&
       (write.operation.outcome === 'ok' || ![...replacedBy([write], meter).keys()].some(survives)),
   );
+  // Any other acknowledged value must be present, or replaced by a present value or a deletion.
   const explained = replacedBy([...last.writes, ...deletions], meter);
   const lost = acknowledged.filter(
     (write) => write.value !== undefined && !survives(write) && !explained.has(write),

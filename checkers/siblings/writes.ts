@@ -34,8 +34,8 @@ export interface KeyHistory {
 export const siblingFunctions = ['read', 'write', 'blind-write', 'delete'] as const;
 
 /**
- * A write replaces the values in the last successful read of its process. Any other read provides
- * no context for a write, so it is ignored.
+ * Parses one key's operations. A write replaces the values in the last successful read of its
+ * process. A blind write replaces nothing, and reads that did not succeed are ignored.
  */
 export function historyOfKey(operations: readonly Operation[]): KeyHistory {
   const writes = operations.filter(mayHaveWritten).map((operation): Write => ({

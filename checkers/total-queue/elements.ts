@@ -22,9 +22,9 @@ export function elementsIn(operations: readonly Operation[]): ReadonlyMap<Atom, 
   const elements = new Map<Atom, QueueElement>();
   const elementFor = (value: unknown): QueueElement => {
     const element = atom(value);
-    const known = elements.get(element) ?? fresh(element);
-    elements.set(element, known);
-    return known;
+    const record = elements.get(element) ?? fresh(element);
+    elements.set(element, record);
+    return record;
   };
   for (const operation of operations) {
     if (operation.f === 'enqueue') {

@@ -26,21 +26,28 @@ export function missingFrom(
   operations: readonly Operation[],
   elements: readonly QueueElement[],
 ): Missing | undefined {
+  // The acknowledged enqueues that no dequeue or drain ever matched, in order of completion.
   const surplus = elements
     .flatMap(({ acknowledged, taken }) => acknowledged.toSorted(byCompletion).slice(taken.length))
     .toSorted(byCompletion);
+  // This and the following positions are history indexes.
   const acknowledgedAt = surplus.map(({ completeIndex }) => completeIndex!);
-  const unknown = operations.filter(({ f, outcome }) => f !== 'enqueue' && outcome === 'info');
-  const dequeuesAt = unknown.filter(({ f }) => f === 'dequeue').map((each) => each.invokeIndex);
-  const drain = unknown.find(({ f }) => f === 'drain')?.invokeIndex ?? Infinity;
+  const unknownRemovals = operations.filter(
+    ({ f, outcome }) => f !== 'enqueue' && outcome === 'info',
+  );
+  const dequeuesAt = unknownRemovals
+    .filter(({ f }) => f === 'dequeue')
+    .map((each) => each.invokeIndex);
+  const firstUnknownDrainAt =
+    unknownRemovals.find(({ f }) => f === 'drain')?.invokeIndex ?? Infinity;
   let worst: Missing | undefined;
   for (const empty of sightingsOfEmpty(operations)) {
     const ended = empty.completeIndex!;
-    const count = countBelow(acknowledgedAt, empty.invokeIndex);
-    const takers = drain < ended ? Infinity : countBelow(dequeuesAt, ended);
-    const lost = count - takers;
+    const missingCount = countBelow(acknowledgedAt, empty.invokeIndex);
+    const removableCount = firstUnknownDrainAt < ended ? Infinity : countBelow(dequeuesAt, ended);
+    const lost = missingCount - removableCount;
     if (worst === undefined || lost > worst.lost || worst.lost <= 0)
-      worst = { empty, enqueues: surplus.slice(0, count), lost };
+      worst = { empty, enqueues: surplus.slice(0, missingCount), lost };
   }
   return worst;
 }

@@ -90,11 +90,16 @@ function vacuityOf(
     : { vacuous: 'no dequeue returned an element' };
 }
 
+/** Whether some enqueue began before every operation that returned the element had ended. */
 const wasPut = (taken: readonly Operation[], put: readonly Operation[]): boolean =>
   put.some((enqueue) => taken.every(({ completeIndex }) => enqueue.invokeIndex < completeIndex!));
 
-/** If dequeues of unknown outcome removed some of the elements, it is unknown which. */
+/**
+ * Reports the lost elements. It names all missing ones, and says "at least" if dequeues of unknown
+ * outcome may have removed some of them, because it is unknown which.
+ */
 function lostFinding({ empty, enqueues, lost }: Missing, acknowledged: number): Finding {
+  // Each element's first enqueue. The list is reversed because a Map keeps the last value of a key.
   const firsts = new Map(enqueues.toReversed().map((each) => [atom(each.input), each]));
   const are = lost === 1 ? 'is' : 'are';
   const atLeast = lost === firsts.size ? '' : 'at least ';
@@ -122,14 +127,20 @@ function unexpected({ element, taken, put, failed }: QueueElement): Finding {
   ]);
 }
 
-/** The moment at which an element had been returned more often than its enqueues had started. */
+/**
+ * Describes the first moment at which the element had been returned more often than enqueues of it
+ * had begun. Returns undefined if there was none.
+ */
 function duplicationOf({ element, taken, put }: QueueElement) {
   const takes = taken.toSorted((a, b) => a.completeIndex! - b.completeIndex!);
-  const nth = takes.findIndex(
+  // The i-th return needs an i-th enqueue that began before it. `unexpected` covers the first.
+  const surplusIndex = takes.findIndex(
     ({ completeIndex }, i) => i > 0 && !(put[i] && put[i].invokeIndex < completeIndex!),
   );
-  if (put.length === 0 || nth < 0) return undefined;
-  const putsUntil = put.filter(({ invokeIndex }) => invokeIndex < takes[nth]!.completeIndex!);
-  const summary = `element ${describeAtom(element)} had come out ${nth + 1} times when it had been put in ${putsUntil.length} times at most`;
+  if (put.length === 0 || surplusIndex < 0) return undefined;
+  const putsUntil = put.filter(
+    ({ invokeIndex }) => invokeIndex < takes[surplusIndex]!.completeIndex!,
+  );
+  const summary = `element ${describeAtom(element)} had come out ${surplusIndex + 1} times when it had been put in ${putsUntil.length} times at most`;
   return { summary, evidence: [...takes, ...put] };
 }

@@ -8,7 +8,10 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { type KnownEvents, type WatchEvent, writtenEvents } from './events.ts';
 
-/** A finding for each event that contradicts another, or that was never written. */
+/**
+ * Returns a finding for each event that contradicts another, or that was never written. `seen` are
+ * the events that watches received, and `known` has the first event of each revision and key.
+ */
 export function disagreements(
   operations: readonly Operation[],
   seen: readonly WatchEvent[],

@@ -59,25 +59,29 @@ function requestOf(operation: Operation): WatchRequest {
   return { operation, watch: String(watch), from: (from as number | null) ?? undefined };
 }
 
-/** The requests are in the order of their invocations. */
+/** Splits the requests of one watch, which are in invocation order, into stretches. */
 function stretchesOfOne(requests: readonly WatchRequest[]): Stretch[] {
   const stretches: Stretch[] = [];
+  // The stretch that the next response may continue, if any.
   let current: Stretch | undefined;
   // Whether a lost response has made the watch's position unknown.
   let isPositionLost = false;
+  // The history index at which the last of the earlier requests ended.
   let latestEnd = -1;
   for (const [i, { operation, watch, from }] of requests.entries()) {
-    const end = operation.completeIndex ?? Infinity;
-    const next = requests[i + 1]?.operation.invokeIndex ?? Infinity;
+    const endIndex = operation.completeIndex ?? Infinity;
+    const nextInvokeIndex = requests[i + 1]?.operation.invokeIndex ?? Infinity;
     // Whether no other request of this watch overlaps this one.
-    const isAlone = latestEnd < operation.invokeIndex && end < next;
-    latestEnd = Math.max(latestEnd, end);
+    const isAlone = latestEnd < operation.invokeIndex && endIndex < nextInvokeIndex;
+    latestEnd = Math.max(latestEnd, endIndex);
+    // A request that names its first revision fixes the position again, as does a compaction.
     if (isAlone && from !== undefined) isPositionLost = false;
     if (operation.outcome === 'info') isPositionLost = true;
     if (operation.outcome === 'info') continue;
     const events = eventsOf(operation);
     const compacted = compactedIn(operation.output);
     if (compacted !== undefined && isAlone) isPositionLost = false;
+    // A plain response at a known position continues the stretch. Any other begins a new one.
     if (isAlone && !isPositionLost && from === undefined && compacted === undefined && current) {
       current.events.push(...events);
       continue;

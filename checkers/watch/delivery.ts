@@ -50,6 +50,10 @@ interface Judged {
   readonly findings: readonly Finding[];
 }
 
+/**
+ * Finds watches that got no event although a write that they cover had been acknowledged more than
+ * `boundSeconds` before their request. The value of an acknowledged write is its revision.
+ */
 function judge(entries: Iterable<Entry>, boundSeconds: number): Judged {
   const invocations = new Map<ProcessId, Entry>();
   const written: Entry[] = [];

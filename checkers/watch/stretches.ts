@@ -32,7 +32,10 @@ export function disorderIn({ watch, from, events }: Stretch): Finding[] {
   });
 }
 
-/** Every known event between its beginning and its last one must be present. */
+/**
+ * Reports each event that the stretch lacks between its first and its last revision. `known` has
+ * the events from acknowledged writes and from all watches.
+ */
 export function gapsIn(stretch: Stretch, known: KnownEvents, meter: Meter): Finding[] {
   const { watch, from, events } = stretch;
   const [first] = events;

@@ -31,10 +31,10 @@ function judge(operations: readonly Operation[], meter: Meter): Judgement {
   const stretches = stretchesOf(operations);
   const events = stretches.flatMap((stretch) => stretch.events);
   const known = knownEvents(operations, events);
-  const starts = earlyStarts(stretches);
+  const earlyStartsNote = earlyStarts(stretches);
   const disorder = stretches
     .flatMap((stretch) => disorderIn(stretch))
-    .map((each) => (each.type === 'event-before-start' ? withStory(each, starts) : each));
+    .map((each) => (each.type === 'event-before-start' ? withStory(each, earlyStartsNote) : each));
   const gaps = stretches.flatMap((stretch) => gapsIn(stretch, known, meter));
   // Events out of order also leave gaps, so gaps are listed first only if they far outnumber them.
   const isMostlyGaps = gaps.length > 10 * disorder.length;
@@ -51,7 +51,10 @@ function judge(operations: readonly Operation[], meter: Meter): Judgement {
     : { findings, figures };
 }
 
-/** Distinguishes a start that is always off by one from a node that is sometimes behind. */
+/**
+ * Returns a sentence on how often, and how far, watches began before the requested revision. It
+ * helps to tell a start that is always off by one from a node that is sometimes behind.
+ */
 function earlyStarts(stretches: ReturnType<typeof stretchesOf>): string {
   const leads = stretches.flatMap(({ from, events: [first] }) =>
     from === undefined || first === undefined ? [] : [from - first.revision],

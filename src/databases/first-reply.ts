@@ -15,6 +15,7 @@ export function firstReply(
   context: StatusContext,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
+    // The context decides how to connect, because the network may be a simulated one.
     const socket = surroundingsOf(context).connect({ host, port }).setEncoding('latin1');
     addAbortSignal(context.signal, socket);
     let reply = '';
@@ -22,7 +23,7 @@ export function firstReply(
       reply += chunk;
       if (!isComplete(reply)) return;
       resolve(reply);
-      // A reset would put an error in the server's log at every check.
+      // Close gracefully, because a reset would put an error in the server's log at every check.
       socket.end();
     });
     socket.on('error', reject);

@@ -1,6 +1,7 @@
 /**
- * Handles the `init` option of the SQL roles: lists its files, hashes them for the template cache,
- * and mounts them in containers.
+ * Handles the `init` option of the SQL roles, the files that set up an empty database. This module
+ * lists them, mounts them in containers, and hashes them. The hash is part of the cache key of a
+ * template, an initialised data folder that runs reuse.
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -28,10 +29,14 @@ export const initFiles = (init: Init): readonly string[] =>
     throw usageError(`the init file ${nameOf(path)} must end in .sql, .sql.gz or .sh`);
   });
 
-/** Covers every file in a folder, because scripts may include or load the others. */
+/**
+ * Hashes the names and contents of the files. It covers every file in a folder, because scripts may
+ * include or load the others.
+ */
 export function initDigest(init: Init): string {
   const hash = createHash('sha256');
   for (const path of pathsOf(init)) {
+    // For a plain file, the empty name makes `join` return the path itself.
     const names = isFolder(path) ? readdirSync(path, { recursive: true, encoding: 'utf8' }) : [''];
     for (const name of names.toSorted()) {
       if (!isFile(join(path, name))) continue;
@@ -47,9 +52,11 @@ export function initDigest(init: Init): string {
  * file can read them. Otherwise every edit of a shared env file would require a new template.
  */
 export function initVariables(init: Init, variables: ServiceVariables | undefined): InitVariables {
-  const reads = (path: string): boolean =>
+  // A shell script can read variables, and so can psql's commands `\getenv` and `\set`.
+  const mayReadVariables = (path: string): boolean =>
     path.endsWith('.sh') || ['\\getenv ', '\\set '].some((word) => sqlOf(path).includes(word));
-  if (variables === undefined || !initFiles(init).some(reads)) return {};
+  if (variables === undefined || !initFiles(init).some(mayReadVariables)) return {};
+  // Keep the secrets among them out of logs and reports.
   redactor().addVariables(variables.values, 'project');
   return { variables: variables.values, variableFiles: initDigest(variables.files) };
 }
@@ -65,7 +72,10 @@ export interface InitVariables {
   readonly variableFiles?: string;
 }
 
-/** For `container.files`. The images run files in the order of their names. */
+/**
+ * Returns the host's paths by their paths in the container. The images run files in the order of
+ * their names, so single files get a numbered prefix.
+ */
 export function initMounts(init: Init): Readonly<Record<string, string>> {
   const folder = '/docker-entrypoint-initdb.d';
   const paths = pathsOf(init);

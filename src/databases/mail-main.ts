@@ -26,11 +26,13 @@ const smtp = new SMTPServer({
     stream.on('end', () => void store(Buffer.concat(chunks), envelope).then(() => reply(), reply));
   },
 });
-// Faults and probes reset connections, which the library reports as errors of the server.
+// Faults and probes reset connections, which the library reports as errors of the server. Ignore
+// those, and fail only if the server could not listen.
 smtp.on('error', (error: Error) => {
   if (!smtp.server.listening) throw error;
 });
 
+// The second port sends the stored messages as one JSON array. SMTP starts once this port listens.
 createServer((socket) => {
   const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
   socket

@@ -18,6 +18,10 @@ export interface MailMessage {
 
 const silenceMsMax = 30_000;
 
+/**
+ * Fetches all messages from the node `name`. Its `messages` port sends them as a JSON array that
+ * ends with a newline, so a response without one was cut off.
+ */
 export async function messagesAt(
   name: string,
   { url, others: { messages } }: NodeAddress,

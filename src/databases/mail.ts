@@ -16,20 +16,22 @@ export interface MailOptions {
 /** An SMTP server that accepts any login and message. `nodes.NAME.messages()` returns them. */
 export function mail(options: MailOptions = {}): RoleDefinition {
   checkOptions('mail', options, ['port']);
-  const client = portOf('mail', options.port ?? 1025);
-  const messages = client === 8025 ? 8026 : 8025;
+  const smtpPort = portOf('mail', options.port ?? 1025);
+  const messagesPort = smtpPort === 8025 ? 8026 : 8025;
+  // The server is `mail-main`, as .ts or .js like this file. In a container it is mounted as .mts
+  // or .mjs, which makes it an ES module without a package.json.
   const extension = extname(import.meta.url);
   const program = fileURLToPath(new URL(`./mail-main${extension}`, import.meta.url));
   const inContainer = `/dsp-mail/main.m${extension.slice(1)}`;
   return {
     mailSink: true,
-    ports: { client, others: { messages } },
+    ports: { client: smtpPort, others: { messages: messagesPort } },
     probe: { greets: true, ask: 'NOOP\r\n' },
     faults: 'links',
     dataFolder: '/data',
     command: ({ runtime, listenHost, dataFolder }) => [
       ...(traitsOf(runtime).usesImages ? ['node', inContainer] : [process.execPath, program]),
-      ...[listenHost, client, messages, dataFolder].map(String),
+      ...[listenHost, smtpPort, messagesPort, dataFolder].map(String),
     ],
     container: () => ({
       files: {
@@ -41,7 +43,10 @@ export function mail(options: MailOptions = {}): RoleDefinition {
   };
 }
 
-/** The packages and their dependencies, wherever the package manager has put them. */
+/**
+ * Returns the mounts, as pairs of container path and host path, for the packages and all their
+ * dependencies, wherever the package manager has put them.
+ */
 function packageMounts(names: readonly string[], importer: string): [string, string][] {
   return names.flatMap((name): [string, string][] => {
     const manifest = realpathSync(findPackageJSON(name, importer)!);

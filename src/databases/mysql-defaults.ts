@@ -1,5 +1,6 @@
 /**
- * Gives the installed MySQL or MariaDB those defaults of an image that can change a verdict.
+ * Outside Docker, the installed MySQL or MariaDB stands in for the image that a role names. This
+ * module gives it those defaults of the image that can change a verdict.
  *
  * For example, two transactions read a balance of 10 under REPEATABLE READ, and each writes 11.
  * MySQL commits both, so an update is lost. MariaDB from 11.6 on rejects the second, which would
@@ -11,6 +12,7 @@ import type { Settings } from './options.ts';
 export interface StandIn {
   /** The image's defaults, followed by the given settings. */
   readonly settings: Settings;
+  /** Says which server stands in for the image, for the user. */
   readonly note: string;
 }
 
@@ -22,8 +24,9 @@ export function standInFor(image: string, server: string, requested: Settings): 
       .toString();
   const isMariadb = /mariadb/.test(image);
   const tag = tagOf(image);
-  // The collation stays the character set's default. Any other would clash with that of a table
-  // that names only its character set.
+  // Use the requested character set, or else the one that the requested collation begins with, or
+  // else the image's default. `uca…` collations name no character set. The default collation is not
+  // imitated: it would clash with that of a table that names only its character set.
   const characterSet =
     valueOf(/character.set.server$/) ??
     /^(?!uca)\w+?(?=_)/.exec(valueOf(/collation.server$/) ?? '')?.[0] ??
@@ -49,20 +52,25 @@ export function standInFor(image: string, server: string, requested: Settings): 
   };
 }
 
-/** MariaDB refuses these, and its defaults are equivalent or close. */
+/** Matches settings that are dropped for MariaDB. It refuses them, and its defaults are close. */
 const onlyInMysql =
   /^(mysql.native.password|authentication.policy|(skip.)?mysqlx)|=utf8mb4_0900_ai_ci$/;
 
-/** The setting was added to several release series at once. */
+/**
+ * Whether the server has `innodb_snapshot_isolation`. MariaDB added it to several release series at
+ * once, so the version is compared with the first release of its own series that has it.
+ */
 function hasSnapshotIsolation(server: string): boolean {
   const [name, version = ''] = server.split(' ');
-  const first = ['10.6.18', '10.11.8', '11.0.6', '11.1.5', '11.2.4'].find((each) =>
+  const firstInSeries = ['10.6.18', '10.11.8', '11.0.6', '11.1.5', '11.2.4'].find((each) =>
     version.startsWith(each.replace(/\d+$/, '')),
   );
-  return name === 'MariaDB' && isAtLeast(version, (first ?? '11.4.2').split('.').map(Number));
+  return (
+    name === 'MariaDB' && isAtLeast(version, (firstInSeries ?? '11.4.2').split('.').map(Number))
+  );
 }
 
-/** A missing part counts as the newest, as in the tags `11` and `latest`. */
+/** Compares versions. A missing part counts as the newest, as in the tags `11` and `latest`. */
 function isAtLeast(version: string, least: readonly number[]): boolean {
   const parts = /^\d+(\.\d+)*/.exec(version)?.[0].split('.') ?? [];
   const differences = least.map((part, index) => Number(parts[index] ?? Infinity) - part);

@@ -18,14 +18,16 @@ export function findMysql(image = ''): string {
 }
 
 /**
- * Returns a folder for PATH whose clients connect to the server that is being set up. The host's
- * my.cnf would send an init script's `mysql` to the host's own server.
+ * Writes a wrapper script for each client program into `scratch`, and returns that folder for PATH.
+ * The wrappers connect to the server that is being set up. Without them, the host's my.cnf would
+ * send an init script's `mysql` to the host's own server.
  */
 export function wrapClients(server: string, scratch: string): string {
   const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
   const flags = ['--no-defaults', '--protocol=socket', `--socket=${scratch}/socket`];
   for (const suffix of ['', 'admin', 'dump', 'import']) {
     const names = [suffix === '' ? 'mariadb' : `mariadb-${suffix}`, `mysql${suffix}`];
+    // The main client is required, and the others are optional.
     const client = suffix === '' ? toolOf(server, names) : findTool(server, names);
     if (client === undefined) continue;
     const script = `#!/bin/sh\nexec ${[client, ...flags].map(quoted).join(' ')} "$@"\n`;
@@ -40,6 +42,7 @@ function findTool(server: string, names: readonly string[]): string | undefined 
   return [...beside, ...names.flatMap(installedPaths)][0];
 }
 
+/** Like `findTool`, but throws if the tool is not installed. */
 export function toolOf(server: string, names: readonly string[]): string {
   const tool = findTool(server, names);
   if (tool !== undefined) return tool;

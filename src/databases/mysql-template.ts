@@ -17,9 +17,11 @@ import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } fr
 export interface Accounts {
   readonly rootPassword: string;
   readonly database: string | undefined;
+  /** An account besides root. */
   readonly other?: { readonly user: string; readonly password: string };
 }
 
+/** Everything that determines the contents of a template. */
 interface Content extends InitVariables {
   readonly accounts: Accounts;
   readonly settings: Settings;
@@ -27,6 +29,10 @@ interface Content extends InitVariables {
   readonly isSimulated?: boolean;
 }
 
+/**
+ * Returns the template's path, and builds it unless it is cached. `server` is the path of the
+ * program. `confine` returns a command prefix that isolates init files from the user's databases.
+ */
 export async function mysqlTemplate(
   server: string,
   content: Content,
@@ -40,6 +46,7 @@ export async function mysqlTemplate(
     using scratch = scratchFolder();
     const command = serverCommand(server, content.settings, dataFolder, scratch.path);
     const inScratch = { signal, workingFolder: scratch.path };
+    // Step 1: create the system tables.
     const { ok, output } = await runTool(
       version.includes('MariaDB')
         ? mariadbInstall(server, content.settings, dataFolder, scratch.path)
@@ -47,6 +54,7 @@ export async function mysqlTemplate(
       inScratch,
     );
     if (!ok) throw failure(output);
+    // Step 2: start the server on a socket only, create the accounts and run the init files.
     const environment = variablesOf(content.accounts);
     const setup = { signal, environment, path: [wrapClients(server, scratch.path)] };
     const running = {
@@ -121,12 +129,16 @@ function mariadbInstall(
   ];
 }
 
+/** Returns the error for a server that did not start. A rejected setting is the user's mistake. */
 const failure = (output: string): Error =>
   (/unknown (variable|option|suffix)|while setting value/i.test(errorIn(output))
     ? usageError
     : environmentError)(`MySQL did not start: ${errorIn(output)}`);
 
-/** Just before the simulator's first day, or `NOW()` in `init` would lie decades in the future. */
+/**
+ * A client flag that sets the session's time to a minute before 2000-01-01, where the simulator's
+ * clock starts. Otherwise rows that `init` stamps with `NOW()` would lie decades in the future.
+ */
 const simulatedDate = '--init-command=SET timestamp = 946684740';
 
 async function populate(

@@ -36,6 +36,7 @@ export function mysql(given: MysqlOptions = {}): RoleDefinition {
   return mysqlService(given, undefined);
 }
 
+/** Like `mysql`, with the variables of a Compose service, which its init files may read. */
 export function mysqlService(
   given: MysqlOptions,
   variables: ServiceVariables | undefined,
@@ -46,6 +47,8 @@ export function mysqlService(
   const accounts = accountsOf(given);
   const { rootPassword, database, other = { user: 'root', password: rootPassword } } = accounts;
   const port = portOf('mysql', settingsOf(given, {})['port'] ?? 3306);
+  // For the simulator, which steps the real server: its threads take turns in virtual time. The
+  // variable makes it also emulate the cycle counter, which the server reads.
   const stepped = {
     protocol: 'mysql',
     secrets: [rootPassword, other.password ?? ''],
@@ -59,10 +62,12 @@ export function mysqlService(
     probe: 'mysql',
     readyMade: true,
     dataFolder: '/var/lib/mysql',
+    // Outside Docker, nodes run the installed server on a copy of a template, a cached data folder.
     ...fromTemplate(given, stepped, async ({ isSimulated, signal, confine, ...run }) => {
       const server = findMysql(isSimulated ? 'mariadb' : given.image);
       const version = shortVersion(await versionOf(server, signal), 'MySQL');
       if (isSimulated) refuseUnsimulated(server, version);
+      // Imitate the image's defaults, except in the replay of a plan from an older version.
       const standIn =
         run.followsImages === false ? undefined : standInFor(image, version, run.settings);
       run.note?.(standIn?.note ?? `${version} stands in for ${image}`);
@@ -97,7 +102,10 @@ export function mysqlService(
   };
 }
 
-/** The simulator cannot step MySQL: it spins during startup, and uses `ppoll` and POSIX timers. */
+/**
+ * Throws unless the simulator can run the server. It can run only MariaDB, because MySQL spins
+ * during startup, and uses `ppoll` and POSIX timers.
+ */
 function refuseUnsimulated(server: string, version: string): void {
   if (!version.startsWith('MariaDB'))
     throw environmentError(
@@ -112,6 +120,7 @@ function refuseUnsimulated(server: string, version: string): void {
  */
 const smallFiles = { 'loose-innodb-log-file-size': '8M', 'innodb-buffer-pool-size': '32M' };
 
+/** Flags for a server in the simulator. */
 const steppedFlags = [
   // With native AIO, the kernel would do work between the server's turns.
   '--innodb-use-native-aio=0',

@@ -65,6 +65,7 @@ const isSettings = (value: unknown): value is Settings =>
 
 const settingsShape = 'an object of strings and numbers';
 
+/** For each option: what it must be, in words for the error, and the test of a value. */
 const rules = {
   image: ['the name of an image', isText],
   init: ['a path or a list of paths', (value) => [value].flat().every(isText)],

@@ -1,4 +1,9 @@
-/** Starts PostgreSQL as a process of this host: not as root, and so that a kill leaves nothing. */
+/**
+ * Starts PostgreSQL as a process of this host. PostgreSQL refuses to run as root, so it runs as
+ * another user in a user namespace. Where there are no namespaces, root switches users by setuid,
+ * and any other user runs it directly. The wrappers also ensure that a kill leaves no shared memory
+ * behind.
+ */
 import { otherUser, otherUserId } from '../core/host/other-user.ts';
 import type { ServerNode } from '../core/seams/role.ts';
 import { flagsOf } from './postgres-template.ts';
@@ -9,6 +14,7 @@ export function asProcess(
   dataFolder: string,
   server: readonly string[],
 ): string[] {
+  // `prefix` is the command that switches the user by this method.
   const { method, prefix } = otherUser();
   // The default, POSIX shared memory, would stay in /dev/shm after a kill.
   const withMemory = (type: string) => [
@@ -16,6 +22,7 @@ export function asProcess(
     ...flagsOf({ dynamic_shared_memory_type: type }),
   ];
   if (method === 'namespace') {
+    // `outer` mounts the data folder. `inner` switches the user, in new IPC and PID namespaces.
     const outer = ['unshare', '--mount', 'sh', '-c', inNamespaces, 'sh', dataFolder];
     const inner = [...prefix, '--ipc', '--pid', '--kill-child'];
     return [...outer, node.temporaryFolder, ...inner, ...withMemory('sysv')];
@@ -26,8 +33,9 @@ export function asProcess(
 }
 
 /**
- * The namespaces' processes and System V shared memory end with the server. Its user cannot enter
- * other users' folders as root can, so the data folder is mounted at a path that it can reach.
+ * A script that mounts the data folder ($1) at `db` in the temporary folder ($2), and runs the
+ * remaining arguments on it. The server's user cannot enter other users' folders as root can, so it
+ * needs a path that it can reach. Its processes and System V memory end with its namespaces.
  */
 const inNamespaces = `set -e
 rm -f "$1/postmaster.pid"
@@ -37,9 +45,13 @@ mount --bind "$1" db
 shift 2
 exec "$@" -D db`;
 
+/** A script that gives the data folder ($0) to the other user, and runs its arguments. */
 const changeOwner = `chown -R ${otherUserId}:${otherUserId} "$0" && exec "$@"`;
 
 /**
+ * A script that runs its arguments on the data folder ($0), and marks the server's shared memory
+ * for removal in the background.
+ *
  * The server always creates one System V segment, and writes its id into line 7 of the pid file.
  * Once that is marked for removal, the kernel frees it with the server's last process. The subshell
  * must exit with 0: it becomes the server's child, and any other status counts as a crash.

@@ -6,12 +6,16 @@ import { installedPaths } from '../core/host/installed.ts';
 import { type Extension, postgresMajorOf } from '../compose/project/images.ts';
 import { runTool, shortVersion, versionOf } from './setup.ts';
 
-/** The path of a server with the extension. The version in the image's tag is preferred. */
+/**
+ * Returns the path of a server that has `extension`, if one is needed. A server with the major
+ * version of the image's tag is preferred.
+ */
 export async function findPostgres(
   image: string | undefined,
   extension: Extension | undefined,
   signal: AbortSignal,
 ): Promise<string> {
+  // The version is taken from the path, as in `/usr/lib/postgresql/15/bin/postgres`.
   const isWanted = (path: string): boolean =>
     Number(/(\d+)(\.\d+)?\/bin\/postgres$/.exec(path)?.[1]) === postgresMajorOf(image);
   const servers = installedPaths('postgres')

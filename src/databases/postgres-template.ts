@@ -22,6 +22,7 @@ export interface Account {
   readonly database: string;
 }
 
+/** Everything that determines the contents of a template. */
 interface Content extends InitVariables {
   readonly script?: ImageScript | undefined;
   readonly account: Account;
@@ -44,6 +45,10 @@ async function localeOfHost(signal: AbortSignal): Promise<string> {
   return /^en_US\.utf-?8$/im.exec(output)?.[0] ?? 'C.UTF-8';
 }
 
+/**
+ * Returns the template's path, and builds it unless it is cached. `server` is the path of the
+ * program. `confine` returns a command prefix that isolates init files from the user's databases.
+ */
 export async function postgresTemplate(
   server: string,
   content: Content,
@@ -67,18 +72,20 @@ export async function postgresTemplate(
       TZ: 'UTC',
     };
     const setup = { signal, environment, path: [dirname(server)] };
-    const clock = content.isSimulated ? await simulatedDate(scratch.path) : [];
+    const clockVariables = content.isSimulated ? await simulatedDate(scratch.path) : [];
     mkdirSync(dataFolder, { mode: 0o700 });
+    // PostgreSQL refuses root, so another user may have to own the folder during the setup.
     giveToOtherUser(dataFolder);
     await initdb(content, locale, dataFolder, { ...setup, workingFolder: scratch.path });
-    await populate(content, scratch.path, { ...setup, prefix }, clock);
+    await populate(content, scratch.path, { ...setup, prefix }, clockVariables);
     takeFromOtherUser(dataFolder);
   });
 }
 
 /**
- * Variables under which the server's date is just before the simulator's, or rows that `init`
- * stamps with `now()` would lie decades in the future. The link has a path without spaces.
+ * Returns variables that preload the simulator's library, which sets the server's date to just
+ * before the simulator's. Otherwise rows that `init` stamps with `now()` would lie decades in the
+ * future. The library is linked into the working folder, because LD_PRELOAD splits at spaces.
  */
 async function simulatedDate(workingFolder: string): Promise<readonly string[]> {
   symlinkSync((await steppingTools()).library, join(workingFolder, 'library.so'));
@@ -95,7 +102,11 @@ export const variablesOf = ({ user, password, database }: Account): Environment 
 export const flagsOf = (settings: Settings): readonly string[] =>
   Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 
-/** initdb refuses root, and a user id without a name. */
+/**
+ * Returns a command prefix that switches to another user, or an empty one if the current user will
+ * do. PostgreSQL refuses root and a user id without a name. A confined program (one with a
+ * `prefix`) runs as root in its namespace, so it must switch too.
+ */
 function asAcceptedUser({ prefix = [] }: Setup): readonly string[] {
   const isNamed = hasPasswdEntry();
   if (!isNamed && otherUser().method === 'none')
@@ -134,7 +145,7 @@ async function initdb(
     '--encoding=UTF8',
     `--locale=${locale}`,
     '--no-sync',
-    // Each simulated run copies the template.
+    // Keep the WAL small, because each simulated run copies the template.
     ...(isSimulated ? ['--wal-segsize=1'] : []),
   ];
   const { ok, output } = await runTool([...asAcceptedUser(setup), 'initdb', ...flags], setup);
@@ -142,14 +153,15 @@ async function initdb(
   appendFileSync(join(dataFolder, 'pg_hba.conf'), `host all all all ${method}\n`);
 }
 
+/** Starts the server on a socket only, creates the database, and runs the init files. */
 async function populate(
   content: Content,
   socketFolder: string,
   setup: Setup,
-  variables: readonly string[],
+  serverVariables: readonly string[],
 ): Promise<void> {
   const { account, init, script } = content;
-  // The user's rules may not admit this client.
+  // Ignore the user's own `hba_file`, whose access rules may not admit the setup's client.
   const { hba_file: _, ...settings } = content.settings;
   const overrides = {
     listen_addresses: '',
@@ -164,7 +176,7 @@ async function populate(
       'env',
       '-C',
       socketFolder,
-      ...variables,
+      ...serverVariables,
       'postgres',
       ...flags,
     ],

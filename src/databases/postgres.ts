@@ -44,6 +44,7 @@ export interface PostgresService {
   readonly script?: ImageScript;
 }
 
+/** Like `postgres`, with the additional options of a Compose service. */
 export function postgresService(
   given: PostgresOptions,
   { variables, extension, script }: PostgresService,
@@ -53,6 +54,7 @@ export function postgresService(
   const account: Account = { user, password, database };
   const port = portOf('postgres', settingsOf(given, {})['port'] ?? 5432);
   const flush = (address: Address) => flushPostgres(address, account);
+  // For the simulator, which steps the real server: its processes take turns in virtual time.
   const stepped = {
     protocol: 'postgresql',
     secrets: [password],
@@ -67,6 +69,7 @@ export function postgresService(
     // As in the official image. After SIGTERM it would wait until all its clients have left.
     stopSignal: 'SIGINT',
     dataFolder: '/var/lib/postgresql/data',
+    // Outside Docker, nodes run the installed server on a copy of a template, a cached data folder.
     ...fromTemplate(given, stepped, async ({ settings, isSimulated, signal, confine, note }) => {
       const server = await findPostgres(given.image, extension, signal);
       if (isSimulated) refuseUnsteppable(server);
@@ -126,13 +129,17 @@ async function acceptsSessions(
   { user, database }: Account,
   context: StatusContext,
 ): Promise<void> {
+  // Four bytes for the length, the protocol version 3.0, and the parameters.
   const message = Buffer.from(`\0\0\0\0\0\x03\0\0user\0${user}\0database\0${database}\0\0`);
   message.writeInt32BE(message.length);
+  // An ErrorResponse begins with `E` and ends with two zero bytes. Any other reply means ready.
   const isComplete = (reply: string): boolean => !reply.startsWith('E') || reply.endsWith('\0\0');
   const reply = await firstReply(address, message, isComplete, context);
+  // After the type byte and the length come fields: `C` is the SQLSTATE, and `M` the message.
   const fields = reply.slice(5).split('\0');
   if (fields.includes(`C${cannotConnectNow}`))
     throw new Error(fields.find((field) => field.startsWith('M'))?.slice(1));
 }
 
+/** The SQLSTATE of a server that is starting, recovering or shutting down. */
 const cannotConnectNow = '57P03';

@@ -1,4 +1,7 @@
-/** `redis()`: a ready-made role with one Redis or Valkey server. It needs no template. */
+/**
+ * `redis()`: a ready-made role with one Redis or Valkey server. Each node starts with an empty data
+ * folder.
+ */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { environmentError, messageOf, usageError } from '../core/errors.ts';
@@ -22,15 +25,17 @@ export interface RedisOptions extends StockOptions {
 /** The installed Redis or Valkey, or the official image under Docker. It is empty in each run. */
 export function redis(given: RedisOptions = {}): RoleDefinition {
   checkOptions('redis', given, ['image', 'settings', 'arguments']);
+  // As for `redis-server`, a first argument that is not a flag is the configuration file.
   const [first = '--', ...rest] = given.arguments ?? [];
   const file = first.startsWith('--') ? undefined : resolve(first);
-  const argumentsFor = (options: OptionValues, fileAt = file): readonly string[] => [
-    ...(fileAt === undefined ? (given.arguments ?? []) : [fileAt, ...rest]),
+  const argumentsFor = (options: OptionValues, configPath = file): readonly string[] => [
+    ...(configPath === undefined ? (given.arguments ?? []) : [configPath, ...rest]),
     ...flagsOf(settingsOf(given, options)),
   ];
   const configured = [...directivesIn(file), ...argumentsFor({})];
   const port = portOf('redis', valueOf('--port', configured) ?? 6379);
   const password = valueOf('--requirepass', configured);
+  // `prepare` replaces this with the installed server's name and version.
   let version = 'Redis';
   return {
     image: given.image ?? 'redis:8',
@@ -38,6 +43,7 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
     probe: 'redis',
     readyMade: true,
     dataFolder: '/data',
+    // For the simulator, which steps the real server: its threads take turns in virtual time.
     stepped: {
       protocol: 'redis',
       secrets: [password ?? ''],
@@ -69,6 +75,7 @@ export function redis(given: RedisOptions = {}): RoleDefinition {
   };
 }
 
+/** Settings that override the user's outside Docker. */
 const fixedSettings = {
   // As in the images. Protected mode would refuse clients from other addresses.
   'protected-mode': 'no',
@@ -79,9 +86,15 @@ const fixedSettings = {
   unixsocket: '',
 };
 
-/** jemalloc's background thread cannot be stepped, and I/O threads spin while they wait. */
+/**
+ * Settings for the simulator. It cannot step jemalloc's background thread, and I/O threads spin
+ * while they wait.
+ */
 const steppedSettings = { 'jemalloc-bg-thread': 'no', 'io-threads': 1 };
-/** With more arenas, the figures in INFO would depend on the number of processors. */
+/**
+ * Gives jemalloc one arena in the simulator. Otherwise the figures in INFO would depend on the
+ * number of processors.
+ */
 const oneArena = { MALLOC_CONF: 'narenas:1', JE_MALLOC_CONF: 'narenas:1' };
 
 const fileInContainer = '/etc/dsp-redis.conf';
@@ -114,13 +127,17 @@ function findRedis(image = ''): string {
   );
 }
 
-/** While the server reads its data from disk, it replies to commands with `-LOADING`. */
+/**
+ * Sends PING, and throws if the server is not ready. While it reads its data from disk, it replies
+ * to commands with `-LOADING`.
+ */
 async function hasLoaded(
   address: Address,
   password: string | undefined,
   context: StatusContext,
 ): Promise<void> {
   const commands = [...(password ? [['AUTH', password]] : []), ['PING']];
+  // In Redis's protocol, a command is an array of length-prefixed strings.
   const bulk = (word: string): string => `$${Buffer.byteLength(word)}\r\n${word}\r\n`;
   const request = commands.map((words) => `*${words.length}\r\n${words.map(bulk).join('')}`);
   const isComplete = (reply: string): boolean => reply.split('\r\n').length > commands.length;

@@ -1,4 +1,7 @@
-/** Runs the programs that build a template: a server's tools, and the server itself for a while. */
+/**
+ * Runs the programs that build a template, a database's cached initial data folder: the server's
+ * tools, and the server itself for a while.
+ */
 import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { delimiter } from 'node:path';
@@ -15,7 +18,7 @@ export interface Setup {
   /** Folders that go before those of PATH. */
   readonly path?: readonly string[];
   readonly workingFolder?: string;
-  /** A command prefix that isolates the program; see `Confine`. */
+  /** A command prefix that isolates the program from the user's own databases. */
   readonly prefix?: readonly string[];
 }
 
@@ -50,7 +53,7 @@ export async function runTool(
 
 const versions = new Map<string, string>();
 
-/** The output of `--version`. It is cached, because a campaign needs it before each run. */
+/** Returns the output of `--version`. It is cached, because a series of runs needs it for each. */
 export async function versionOf(program: string, signal: AbortSignal): Promise<string> {
   const key = `${statSync(program).mtimeMs} ${program}`;
   if (versions.has(key)) return versions.get(key)!;
@@ -63,6 +66,7 @@ export async function versionOf(program: string, signal: AbortSignal): Promise<s
 /** `PostgreSQL 15.14`, from the output of `--version`. */
 export function shortVersion(output: string, otherwise: string): string {
   const name = /PostgreSQL|MariaDB|Valkey/.exec(output)?.[0] ?? otherwise;
+  // The number follows `(PostgreSQL) `, Redis's `v=` or MySQL's `Ver `.
   const number = /(?:\) |v=|Ver )(\d[\w.]*)/.exec(output)?.[1];
   return number === undefined ? name : `${name} ${number}`;
 }
@@ -95,8 +99,8 @@ export async function withServer(
   const { child, ended } = start(command, setup);
   try {
     for (let polls = 0; !(await server.isReady()); polls++) {
-      const early = await Promise.race([ended, sleep(pollMs)]);
-      if (early !== undefined) throw server.failure(early.output);
+      const earlyExit = await Promise.race([ended, sleep(pollMs)]);
+      if (earlyExit !== undefined) throw server.failure(earlyExit.output);
       if (polls === pollsMax)
         throw environmentError('the database accepted no connection while it was being set up');
     }
@@ -116,6 +120,7 @@ export async function withServer(
 export function errorIn(output: string): string {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   const line = lines.find((each) => /\b(ERROR|FATAL|PANIC|error:)/.test(each)) ?? lines.at(-1);
+  // Strip the timestamp and severity that MySQL and PostgreSQL put before the message.
   const message = line?.replace(/^.*?(\[ERROR\]( \[[\w-]+\])*|FATAL:) +/, '');
   return shortened(message ?? 'no output', 500);
 }
@@ -125,11 +130,19 @@ const pollsMax = 2400;
 const shutdownMsMax = 60_000;
 const outputLengthMax = 65_536;
 
-/** Runs the server until stdin closes. That also happens if dsp is killed, so none is left. */
+/**
+ * A script that runs its arguments, and sends the signal $0 to its process group when stdin closes.
+ * Stdin also closes if dsp is killed, so no server is left behind. The background reader gets stdin
+ * as descriptor 3, because a background job's own stdin is /dev/null.
+ */
 const untilStdinCloses = `exec 3<&0
 { read -r _ <&3; kill -s "$0" 0; } >/dev/null 2>&1 &
 exec "$@" </dev/null 3<&-`;
 
+/**
+ * Spawns the command in a process group of its own, without the shell's database connection
+ * variables, and collects the end of its output.
+ */
 function start(command: readonly string[], setup: Setup) {
   const { environment, path = [], workingFolder, prefix = [] } = setup;
   const [file, ...args] = [...prefix, ...command];

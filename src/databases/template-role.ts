@@ -12,6 +12,7 @@ import { initFiles } from './init-files.ts';
 import { settingsOf, type Settings, type SqlOptions } from './options.ts';
 
 export interface Prepared {
+  /** The path of the template. */
   readonly template: string;
   /** `PostgreSQL 15.14`. */
   readonly version: string;
@@ -30,12 +31,18 @@ export interface Preparation extends PrepareContext {
   readonly isSimulated: boolean;
 }
 
+/**
+ * Returns those parts of a role's definition. `prepare` builds the template before a run, except
+ * under Docker, where the image initialises itself. `stepped` says how the simulator runs the
+ * server.
+ */
 export function fromTemplate(
   roleOptions: SqlOptions,
   stepped: Omit<SteppedServer, 'prepared'>,
   prepare: (preparation: Preparation) => Promise<Prepared>,
 ): Required<Pick<RoleDefinition, 'prepare' | 'command' | 'stepped'>> {
-  // One definition serves all runs of a campaign, whose options may give different settings.
+  // What was prepared, by runtime and settings. One definition serves a whole series of runs, whose
+  // options may give different settings.
   const byKey = new Map<string, Prepared>();
   const keyOf = (runtime: RuntimeName, options: OptionValues): string =>
     JSON.stringify([runtime, settingsOf(roleOptions, options)]);
@@ -48,6 +55,7 @@ export function fromTemplate(
     stepped: { ...stepped, prepared: (options) => preparedFor('sim', options) },
     async prepare(context) {
       const { runtime, options } = context;
+      // Called only to throw early if a path is wrong.
       initFiles(roleOptions.init);
       const settings = settingsOf(roleOptions, options);
       const { usesImages, isVirtual } = traitsOf(runtime);
@@ -58,6 +66,7 @@ export function fromTemplate(
     command(node) {
       if (traitsOf(node.runtime).usesImages) return [];
       const prepared = preparedFor(node.runtime, node.options);
+      // The simulator copies the template itself.
       if (traitsOf(node.runtime).isVirtual) return prepared.command(node, node.dataFolder);
       const copy = join(node.dataFolder, 'db');
       return ['sh', '-c', copyOnce, 'sh', prepared.template, copy, ...prepared.command(node, copy)];
@@ -66,9 +75,12 @@ export function fromTemplate(
 }
 
 /**
- * The node copies the template itself, because its disk may be mounted late or emptied between
- * starts. The rename makes the copy atomic under a kill. A disk that can lose power is served
- * through FUSE and drops what was not synced; on other disks a thousand fsyncs only cost time.
+ * A script that copies the template ($1) to $2 unless that exists, and then runs the remaining
+ * arguments. If `DSP_SNAPSHOT` names a saved data folder, it copies that instead.
+ *
+ * The node makes the copy itself, because its disk may be mounted late or emptied between starts.
+ * The rename makes the copy atomic under a kill. The copy is synced only on FUSE, which serves the
+ * disks that can lose power and drop unsynced data. Elsewhere a thousand fsyncs only cost time.
  */
 const copyOnce = `set -e
 template=\${DSP_SNAPSHOT:-$1} copy=$2
