@@ -3,7 +3,7 @@ import { checkHistory } from '../check-history.ts';
 import { makeChecker } from '../registry.ts';
 
 /** The findings for snapshots of one group of registers; each has a timestamp and the values. */
-async function found(...read: readonly (readonly [number, readonly (number | null)[]])[]) {
+async function found(...read: readonly (readonly [number, readonly unknown[]])[]) {
   const entries = read.flatMap(([time, values]) =>
     (['invoke', 'ok'] as const).map((type) => ({
       process: 0,
@@ -31,6 +31,14 @@ describe('snapshots', () => {
 
   test('of the same time are the same', async () => {
     expect(await found([50, [7, 7]], [60, [8, 8]], [50, [8, 8]])).toEqual([
+      'unrepeatable-snapshot',
+    ]);
+  });
+
+  test('of the same time are compared whole, however long their values are', async () => {
+    const prefix = 'x'.repeat(100);
+    expect(await found([50, [`${prefix}1`]], [50, [`${prefix}1`]])).toEqual([]);
+    expect(await found([50, [`${prefix}1`]], [50, [`${prefix}2`]])).toEqual([
       'unrepeatable-snapshot',
     ]);
   });

@@ -74,7 +74,8 @@ const tornSnapshot = ({ operation, time, values }: Snapshot): Finding =>
 
 /** Compares snapshots that all have the same timestamp. */
 function changedSnapshot([first, ...others]: readonly Snapshot[]): Finding[] {
-  const other = others.find(({ values }) => shown(values) !== shown(first!.values));
+  const expected = JSON.stringify(first!.values);
+  const other = others.find(({ values }) => JSON.stringify(values) !== expected);
   return other === undefined
     ? []
     : [
