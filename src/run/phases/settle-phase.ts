@@ -15,16 +15,17 @@ interface Recovery {
 }
 
 /**
- * Waits until the cluster has been settled for long enough. False if that cannot happen in time, if
- * no client works that could read, or if the run is interrupted.
+ * Waits until the cluster has been settled for long enough, and resolves to whether the final reads
+ * can follow. They cannot if it did not settle in time, if no client has recovered, or if the run
+ * is interrupted. `rules.x` is off in plans of older versions, which must replay unchanged.
  */
 export async function settleAfterHealing(run: ActiveRun, recovery: Recovery): Promise<boolean> {
   const { plan, rules, resolved, cluster, interpreter, clients, observations, signal } = run;
   const { deadlineNs, isResponding, hadRecoverPhase } = recovery;
   const { recoveryBoundSeconds: boundSeconds, quietSeconds, concurrency: threads } = plan;
   const recovered = observations.threadsWithOk(threads);
-  // A connection that could not be opened has no node in the history.
-  const failedAt = Object.fromEntries(
+  // The history names no node for a connection that could not be opened, so the mark does.
+  const nodesOfFailedThreads = Object.fromEntries(
     [...clients.lastNodes].filter(([thread]) => !recovered.has(thread)),
   );
   interpreter.markPhase('settle', {
@@ -33,19 +34,20 @@ export async function settleAfterHealing(run: ActiveRun, recovery: Recovery): Pr
     ...(hadRecoverPhase && {
       recoveredThreads: recovered.size,
       threads,
-      ...(recovered.size < threads ? { failedAt } : {}),
+      ...(recovered.size < threads ? { failedAt: nodesOfFailedThreads } : {}),
     }),
   });
 
   // A status may be lost, so it is retried once the bound is near. Earlier, a retry would only make
-  // each poll wait longer for a silent node.
+  // each poll wait longer for a silent node. Simulations retry under all rules.
   const retries = run.isVirtual || rules.statusRetries;
   const retryFromNs = retries ? deadlineNs - (boundSeconds * nsPerSecond) / 2 : Infinity;
   const quiet = { quietSeconds, deadlineNs, retryFromNs };
   const unsettled = await waitForQuiet(cluster, resolved.system, quiet, signal);
   if (unsettled !== undefined) interpreter.note(notSettled, unsettled);
 
-  // A service that has sold out refuses every trial, and can still be read.
+  // The load may have used up what the service offers, such as its stock. It then refuses every
+  // write, so no client recovers, but it can still be read.
   const mayBeSoldOut = rules.alwaysInspects && resolved.workload.refusalsMayLast === true;
   const isReadable = recovered.size > 0 || (mayBeSoldOut && isResponding);
   return unsettled === undefined && isReadable && !signal.aborted;

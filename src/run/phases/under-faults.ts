@@ -5,8 +5,9 @@
  * Healing always follows the load, whatever happened in it. An interrupted run ends there: its
  * history is judged for safety, but not for liveness.
  *
- * Keep the `await`s as they are: see `phases.ts`. Where plans of older rules take another path, the
- * file of that phase decides, unless the difference is an `await` here.
+ * Recorded simulations must replay exactly, which has two consequences here. Adding or removing an
+ * `await` can reorder a simulation, so a step that does not apply is skipped without one. And each
+ * `rules.x` is a switch that is off in plans from versions that did not have that step (ADR 21).
  */
 import { undeclaredPort } from '../../../checkers/availability/failover.ts';
 import { nsPerSecond } from '../../core/time.ts';
@@ -41,7 +42,9 @@ export async function testUnderFaults(
     await heal(run);
   }
   await cluster.ledger?.undoAll();
-  if (signal.aborted || plan.schedule?.calm === false || load.hasStopped()) return;
+  // A shrunk schedule may ask to end after healing, if its failure needs no later phase.
+  const endsAfterHealing = plan.schedule?.calm === false;
+  if (signal.aborted || endsAfterHealing || load.hasStopped()) return;
 
   // The recovery bound starts only once the nodes are back.
   if (cluster.nodes.supervision) await cluster.nodes.supervision.restartCrashed();
@@ -53,8 +56,8 @@ export async function testUnderFaults(
   const recovery = { deadlineNs, isResponding, hadRecoverPhase: !load.includesRecovery };
   const isSettled = !signal.aborted && (await settleAfterHealing(run, recovery));
   if (!isSettled) {
-    // Final reads would prove nothing, because the state may still change. Inspections poll, and
-    // may need none of the nodes that are down.
+    // Final reads would prove nothing, because the state may still change. The user's invariants are
+    // still checked: they retry until the bound, and may need none of the nodes that are down.
     if (rules.alwaysInspects && actions && !signal.aborted) await actions.inspector.afterHealing();
     return;
   }
