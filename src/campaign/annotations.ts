@@ -1,6 +1,9 @@
 /**
  * A campaign's annotations for GitHub Actions: one for each of the first runs that are not valid,
- * or a single one if all are valid. With a policy, one for each kind of failure that fails it.
+ * or a single one if all are valid.
+ *
+ * With `--known` or `--fail-on`, the summary has a `gate`, which lists the fingerprints (kinds of
+ * failure) that fail the command. There is then one annotation for each of those instead.
  */
 import { command } from '../report/text/annotations.ts';
 import { verdictWords } from '../report/text/judged-run.ts';
@@ -14,6 +17,7 @@ import type { CampaignSummary } from './summary.ts';
  */
 const failuresMax = 9;
 
+/** Returns the lines to print, each a workflow command such as `::error`. */
 export const campaignAnnotations = (summary: CampaignSummary): string[] => [
   ...failureAnnotations(summary),
   ...(summary.warnings ?? []).map((group) =>
@@ -31,6 +35,7 @@ const groupAnnotation = (level: 'error' | 'warning', group: FailureGroup): strin
 function failureAnnotations(summary: CampaignSummary): string[] {
   const { failures, failuresBeyond, gate } = summary;
   const title = `dsp: ${summary.verdict}: campaign from seed ${summary.seed}`;
+  // An `unreached` fingerprint stands for an assertion that should hold in some run, but never did.
   const unreached = gate?.failing.filter((each) => verdictIn(each) === 'unreached') ?? [];
   if (summary.verdict === 'valid' && unreached.length > 0)
     return [command('error', 'dsp: assertions that no run satisfied', unreached.join('; '))];
@@ -40,6 +45,7 @@ function failureAnnotations(summary: CampaignSummary): string[] {
     return summary.groups
       .filter(({ fingerprint }) => gate.failing.includes(fingerprint))
       .map((group) => groupAnnotation('error', group));
+  // `failuresBeyond` counts the failed runs that the summary does not list.
   const omitted = failures.length + failuresBeyond - failuresMax;
   return [
     ...failures

@@ -57,10 +57,11 @@ export function findCampaign(wanted: string, outFolder: string): string {
   );
 }
 
+/** Whether `wanted` is the folder's whole name, or the seed at its end. */
 const matchesName = (folder: string, wanted: string): boolean =>
   basename(folder) === wanted || basename(folder).endsWith(`-${wanted}`);
 
-/** The oldest first, because names begin with the time. */
+/** Lists the folders of all campaigns. The oldest is first, because names begin with the time. */
 function allCampaigns(outFolder: string): string[] {
   const parent = campaignsIn(outFolder);
   if (!existsSync(parent)) return [];

@@ -1,4 +1,8 @@
-/** The schemas of `campaign.json` and of the lines of `rows.jsonl`. */
+/**
+ * The schemas of `campaign.json` and of the lines of `rows.jsonl`. The fields are documented on the
+ * types `Campaign`, `Variation` and `Row`. A string argument says what was expected, for the error
+ * message.
+ */
 import { z } from 'zod';
 import { coverageSchema } from '../runtimes/coverage/totals.ts';
 import { checksSchema, planSchema, stabilitySchema } from '../store/plan-schema.ts';
@@ -26,6 +30,7 @@ const positive = z.int('a whole number above 0').min(1, 'a whole number above 0'
 
 const textLists = z.array(texts, 'a list of lists of strings');
 
+/** For each option's name, the values that a seed may draw. */
 const choices = z.record(z.string(), texts, 'an object of lists of strings');
 
 const variationSchema = object({
@@ -68,7 +73,11 @@ export const campaignSchema: z.ZodType<Campaign> = object({
   goals: z.array(object(assertionFields), 'a list').exactOptional(),
 });
 
-const kinds = z.array(object({ fingerprint: text, summary: text }), 'a list of objects');
+/** A list of `FailureKind`. */
+const failureKindsSchema = z.array(
+  object({ fingerprint: text, summary: text }),
+  'a list of objects',
+);
 
 export const rowSchema: z.ZodType<Row> = object({
   ...verdictFields,
@@ -76,8 +85,8 @@ export const rowSchema: z.ZodType<Row> = object({
   seed: text,
   checker: text.exactOptional(),
   finding: findingName.exactOptional(),
-  failureKinds: kinds.exactOptional(),
-  warnings: kinds.exactOptional(),
+  failureKinds: failureKindsSchema.exactOptional(),
+  warnings: failureKindsSchema.exactOptional(),
   counts: countsSchema.exactOptional(),
   goals: goalsSchema.exactOptional(),
   coverage: coverageSchema.exactOptional(),

@@ -68,7 +68,10 @@ export const runsInMatrix = ({ cells, seeds }: Matrix): number => cells.length *
 
 /**
  * The run numbers of this shard: every cell with the first seed, then with the second, so that an
- * interrupted campaign has results for every cell. Each cell's runs are distributed round-robin
+ * interrupted campaign has results for every cell. So a run's number is `seed index * number of
+ * cells + cell index`.
+ *
+ * Shards are assigned in another order, cell by cell. That distributes each cell's runs round-robin
  * over the shards, so that the slow cells are shared evenly.
  */
 export function* runNumbers({ cells, seeds, shard }: Matrix): Generator<number, void> {
@@ -77,6 +80,7 @@ export function* runNumbers({ cells, seeds, shard }: Matrix): Generator<number, 
       if (isInShard(cellIndex * seeds.count + seed, shard)) yield seed * cells.length + cellIndex;
 }
 
+/** Returns the cell and the plan of the run with this number. */
 export function plannedRun({ cells, seeds }: Matrix, run: number): PlannedRun {
   const cell = cells[run % cells.length]!;
   const seed = seedOfRun(seeds.first, Math.floor(run / cells.length) + 1);
@@ -90,12 +94,13 @@ export function plannedRun({ cells, seeds }: Matrix, run: number): PlannedRun {
  */
 export function easedRun({ cell, plan }: PlannedRun): PlannedRun | undefined {
   const { timeLimitSeconds, stability, nemeses: cellNemeses } = cell.plan;
+  // `place`, the cell's index in the matrix, is absent in the selftest, whose runs are never eased.
   const { place, nemeses: pairs } = cell.variation ?? {};
   const isMix = plan.nemeses.length > 2 && pairs !== undefined;
-  const fewest = plan.nemeses.length > cellNemeses.length ? cellNemeses : plan.nemeses;
-  const nemeses = isMix ? seededRandom(plan.seed).fork('eased').pick(pairs) : fewest;
-  const isSame = plan.timeLimitSeconds === timeLimitSeconds && plan.stability === stability;
-  if (place === undefined || (isSame && nemeses === plan.nemeses)) return undefined;
+  const withoutAdded = plan.nemeses.length > cellNemeses.length ? cellNemeses : plan.nemeses;
+  const nemeses = isMix ? seededRandom(plan.seed).fork('eased').pick(pairs) : withoutAdded;
+  const hasCellTiming = plan.timeLimitSeconds === timeLimitSeconds && plan.stability === stability;
+  if (place === undefined || (hasCellTiming && nemeses === plan.nemeses)) return undefined;
   return { cell, plan: withNemeses({ ...plan, timeLimitSeconds, stability }, nemeses) };
 }
 
@@ -110,6 +115,8 @@ export function runNumberOf(
 ): number | undefined {
   const { first, count } = seeds;
   const cellIndex = cells.findIndex(({ name }) => name === cell);
+  // `seedOfRun` gives the first seed itself, then counts on from a numeric seed (`7`, `8`) or
+  // appends the ordinal to any other (`a`, `a-2`). Try each form, and verify it.
   const ordinal = [1, Number(seed) - Number(first) + 1, Number(seed.slice(first.length + 1))].find(
     (each) => Number.isInteger(each) && each >= 1 && seedOfRun(first, each) === seed,
   );

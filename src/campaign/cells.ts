@@ -1,6 +1,9 @@
 /**
- * Builds the cells of a matrix: each system with each of its workloads and each nemesis. All of
- * them are checked before anything starts.
+ * Builds the cells of a campaign's matrix: each system with each of its workloads and each nemesis.
+ * All of them are checked before anything starts.
+ *
+ * A family is one kind of fault, such as `partition`, and a mix is a list of families that are
+ * active together. A cell has a plan, and a variation: the settings that each seed may draw anew.
  */
 import type { Settings } from '../config/settings.ts';
 import { usageError } from '../core/errors.ts';
@@ -44,8 +47,9 @@ export interface MatrixEntries {
 export const allNemeses = 'all';
 
 /**
- * Throws a usage error for the first invalid cell. Duplicate entries count once. Without `isFree`,
- * no setting varies with the seed.
+ * Returns the cells, and throws a usage error for the first invalid one. Duplicate entries count
+ * once. `isFree` says whether the user has left a setting open. Without it, no setting varies with
+ * the seed.
  */
 export function cellsOf(
   settings: Settings,
@@ -54,18 +58,23 @@ export function cellsOf(
   isFree?: IsFree,
 ): Cell[] {
   const { workloadIs, usualOptions = {}, without = [] } = entries;
+  // Step 1: make each cell's plan, and note the families that its system and workload support.
   const entryPlans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
-    const known = definitions.systems[system];
-    const kind = known ? kindOf(known) : 'server';
+    const systemDefinition = definitions.systems[system];
+    const kind = systemDefinition ? kindOf(systemDefinition) : 'server';
     // Custom nemeses run the user's commands, which are not written for the built-in systems.
     const isBuiltIn = Object.hasOwn(builtIn.systems, system);
     const custom = isBuiltIn ? [] : Object.values(definitions.nemeses ?? {});
     return workloads.flatMap((workload) => {
       const workloadDefinition = definitions.workloads[workload];
-      const families = familiesOf(settings.runtime, kind, known, workloadDefinition, custom).filter(
-        (family) => !without.includes(family),
-      );
+      const families = familiesOf(
+        settings.runtime,
+        kind,
+        systemDefinition,
+        workloadDefinition,
+        custom,
+      ).filter((family) => !without.includes(family));
       const planOf = (nemeses: readonly string[], defaults = usualOptions): Plan => {
         const cellSettings = { ...settings, system, workload, nemeses };
         return makePlan(
@@ -76,16 +85,24 @@ export function cellsOf(
       const plans = entries.nemeses
         .flatMap((mix) => mixesOf(mix, families, workloadIs !== undefined, definitions))
         .map((mix) => planOf(mix));
+      // A system with bounds for calm periods gets one more cell, without faults, to test them.
       const isAll = entries.nemeses.some((mix) => mix.includes(allNemeses));
       const lacksCalm = plans.every(({ nemeses }) => nemeses.length > 0);
-      if (isAll && lacksCalm && workloadIs !== undefined && hasCalmBounds(plans[0], known))
+      if (
+        isAll &&
+        lacksCalm &&
+        workloadIs !== undefined &&
+        hasCalmBounds(plans[0], systemDefinition)
+      )
         plans.push(planOf([], { ...usualOptions, 'sim.conditions': 'calm' }));
       return plans.map((plan) => ({ plan, families }));
     });
   });
+  // Step 2: add the variations. A mix that the user spelled out is never replaced by a pair.
   const explicitMixes = new Set(entries.nemeses.map((mix) => mix.join()));
   const cells = entryPlans.map(({ plan, families }, place): Cell => {
     const name = runName(plan);
+    // A sweep or an exploration chooses its own load as it goes, so it has nothing to vary.
     if (isFree === undefined || !modeTraitsOf(plan).hasPlannedLoad) return { name, plan };
     const base = variationOf(plan, isFree, definitions);
     const pairs = explicitMixes.has(plan.nemeses.join()) ? [] : pairsFor(plan.nemeses, families);
@@ -101,6 +118,7 @@ export function cellsOf(
           definitions,
         ),
       };
+    // The selftest varies less: only a large mix may be replaced by a pair.
     const isMix = plan.nemeses.length > 2 && pairs.length > 0;
     return { name, plan, variation: isMix ? { nemeses: pairs, ...base } : base };
   });
@@ -134,6 +152,10 @@ function hasCalmBounds(plan: Plan | undefined, system: System | undefined): bool
 /** No planted bug needs these families, so the selftest runs them only in mixes. */
 const onlyInMixes = new Set(['vanish', 'late-message', 'failpoint']);
 
+/**
+ * Expands one entry of `--nemesis` into mixes. `all` becomes each of the `possible` families alone,
+ * and then all together. Any other entry is one mix.
+ */
 function mixesOf(
   mix: readonly string[],
   possible: readonly string[],
@@ -142,6 +164,7 @@ function mixesOf(
 ): readonly (readonly string[])[] {
   if (!mix.includes(allNemeses)) {
     const families = mix.filter((family) => family !== 'none');
+    // `nemesisOf` is called only because it throws for an unknown name.
     for (const family of families)
       if (family !== sweepName) nemesisOf(family, ['none', allNemeses, sweepName], definitions);
     return [families];

@@ -29,28 +29,32 @@ interface BriefCheck extends Pick<
   readonly findings?: readonly BriefFinding[];
 }
 
-interface Judged extends VerdictFields, Pick<VerdictFile, 'error'> {
+/** The parts of a run's verdict that fingerprints are made from. */
+interface JudgedRun extends VerdictFields, Pick<VerdictFile, 'error'> {
   readonly checks: readonly BriefCheck[];
 }
 
 /**
- * Every kind of failure in a run, not only the most severe, so a known one cannot hide a new one.
+ * Lists every kind of failure in a run, not only the most severe, so that a known one cannot hide a
+ * new one.
  */
-export function failureKindsOf(run: Judged): FailureKind[] {
+export function failureKindsOf(run: JudgedRun): FailureKind[] {
   if (run.verdict === 'valid') return [];
   if (run.verdict === 'error') return [kindFromWords(run)];
   const kinds = run.checks
     .filter((check) => !isIgnored(run, check))
     .flatMap((check) => kindsOfCheck(check, run));
+  // If no check accounts for the run's verdict, the verdict itself becomes a kind.
   if (!kinds.some(({ fingerprint }) => verdictIn(fingerprint) === run.verdict))
     kinds.unshift(kindFromWords(run));
+  // The run also had an error, although that did not decide its verdict.
   if (run.error !== undefined)
     kinds.push(kindFromWords({ ...run, verdict: 'error', summary: run.error }));
   return distinct(kinds);
 }
 
 /** The warnings of a run, which it may have with any verdict. */
-export const warningsOf = ({ checks }: Pick<Judged, 'checks'>): FailureKind[] =>
+export const warningsOf = ({ checks }: Pick<JudgedRun, 'checks'>): FailureKind[] =>
   distinct(
     checks.flatMap(({ checker, findings = [] }) =>
       findings
@@ -87,6 +91,7 @@ export function kindFromWords(
   );
 }
 
+/** The first word of a fingerprint: a verdict, `warning` or `unreached`. */
 export const verdictIn = (fingerprint: string): string => fingerprint.split(' ', 1)[0]!;
 
 /** Whether a fingerprint is an error. A crashed check counts as one, because it tested nothing. */
@@ -98,17 +103,23 @@ export const isError = (fingerprint: string): boolean =>
  */
 export function aliasesOf({ fingerprint, summary }: FailureKind): string[] {
   const [untitled, type = ''] = typesWithTitles.exec(fingerprint) ?? [];
+  // Without such a title, the only older form is the fingerprint without `afterCrash`.
   if (untitled === undefined)
     return fingerprint.endsWith(afterCrash) ? [fingerprint.slice(0, -afterCrash.length)] : [];
+  // Earlier versions gave `not-linearizable` no title, and took the others' from the summary.
   const former = normalFingerprint(`${untitled} ${titleFromSummary(type, summary)}`);
   return type === 'not-linearizable' ? [untitled] : [former];
 }
 
+/**
+ * Matches a fingerprint up to its title, for the finding types whose titles have changed between
+ * versions. The group is the type.
+ */
 const typesWithTitles = /^invalid .+? (not-linearizable|log-pattern|unexpected-exit|leak)(?= )/;
 
 /**
- * Marks unavailability that follows a crash, so that excusing it does not excuse a server that
- * hangs.
+ * The suffix of the fingerprint of unavailability in a run where a node crashed. It keeps that
+ * apart from a server that hangs, so that listing one in `--known` does not excuse the other.
  */
 const afterCrash = ' after a crash';
 
@@ -122,15 +133,19 @@ export const titled = (kind: FailureKind): FailureKind =>
       )
     : kind;
 
+/** Collapses white space and escapes invisible characters, so that the text is one line. */
 export const normalFingerprint = (text: string): string =>
   visibleLine(text.trim().replaceAll(/\s+/g, ' '));
 
-export function kindsOfCheck(check: BriefCheck, run: Pick<Judged, 'checks'>): FailureKind[] {
+/** The kinds of failure of one check: one for each violation, or else one for its verdict. */
+export function kindsOfCheck(check: BriefCheck, run: Pick<JudgedRun, 'checks'>): FailureKind[] {
   const { checker, verdict, summary, findings = [] } = check;
   if (verdict.verdict === 'valid') return [];
   const violations = findings.filter(({ kind }) => kind !== 'note');
   if (verdict.verdict === 'unknown' || violations.length === 0)
     return [kindFromWords({ ...verdict, checker, summary })];
+  // A check that found a violation but did not finish leaves a note. That becomes an `unknown`
+  // kind, so that excusing the violation does not pass the unchecked rest of the history.
   const unfinished = findings.filter(({ type }) => type === unfinishedCheck);
   return [
     ...violations.map((finding) => kindOfFinding(checker, finding, run)),
@@ -138,11 +153,14 @@ export function kindsOfCheck(check: BriefCheck, run: Pick<Judged, 'checks'>): Fa
   ];
 }
 
-/** `run` is undefined for a finding that is reported while the load is still running. */
+/**
+ * The kind of failure of one violation. `run` is undefined for a finding that is reported while the
+ * load is still running.
+ */
 export function kindOfFinding(
   checker: string,
   finding: Omit<BriefFinding, 'kind'>,
-  run?: Pick<Judged, 'checks'>,
+  run?: Pick<JudgedRun, 'checks'>,
 ): FailureKind {
   const hasCrash = ({ findings = [] }: BriefCheck) =>
     findings.some(({ type }) => type === 'unexpected-exit' || type === 'restarted-exit');

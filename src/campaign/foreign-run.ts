@@ -14,7 +14,10 @@ import { readVerdict } from '../store/read-run.ts';
 import { writeVerdict } from '../store/run-folder.ts';
 import type { Row } from './row.ts';
 
-/** `path` is relative to the run's folder. */
+/**
+ * Whether a path, relative to the run's folder, may be copied: a `.json`, `.jsonl`, `.log`,
+ * `.times` or `hosts` file at most four folders deep. No part may begin with a dot.
+ */
 export const isDataFile = (path: string): boolean =>
   /^([\w-]+\/){0,4}([\w-][\w.-]*\.(json|jsonl|log|times)|hosts)$/.test(path);
 
@@ -26,6 +29,8 @@ export const dataFilesIn = (folder: string, below = ''): string[] =>
     return entry.isFile() && isDataFile(path) ? [path] : [];
   });
 
+/** `runs/<name of the test>/<name of the run>`. It cannot lead out of the campaign's folder. */
+const runFolderPattern = /^runs\/[^./\\][^/\\]*\/\w[\w.-]*$/;
 /**
  * Creates the run's folder, and resolves with the row to record. `fill` writes the data files into
  * the path that it receives. On failure the folder is removed.
@@ -36,8 +41,9 @@ export async function adoptRun(
   fill: (path: string) => Promise<void> | void,
 ): Promise<Row> {
   const requested = row.folder ?? '';
-  if (!/^runs\/[^./\\][^/\\]*\/\w[\w.-]*$/.test(requested))
+  if (!runFolderPattern.test(requested))
     throw dataError(`${shown(requested)} is not the name of a run's folder`);
+  // If the name is taken, append `.2`, `.3` and so on.
   let folder = requested;
   for (let copy = 2; existsSync(join(campaignFolder, folder)); copy++)
     folder = `${requested}.${copy}`;

@@ -1,6 +1,10 @@
 /**
- * The gate decides whether a command passes under `--known` and `--fail-on`. It applies the policy
- * to all runs, and lists which failures are new, known, or no longer occur.
+ * The gate decides whether a command passes under `--known` and `--fail-on`, which together are the
+ * policy. It applies the policy to all runs, and lists which failures are new, known, or no longer
+ * occur.
+ *
+ * A fingerprint is a line of text that identifies a kind of failure, and a `--known` file lists
+ * those to excuse. An alias is a broader fingerprint that an earlier version gave the same failure.
  */
 import type { Assertion } from '../core/model/assertions.ts';
 import { type FailureKind, isError } from './fingerprint.ts';
@@ -20,20 +24,28 @@ export interface Gate {
   readonly gone: readonly string[];
   /** Lines of `--known` that matched only through an older, broader alias; absent if none did. */
   readonly inexact?: readonly string[];
-  /** A sweep stopped at a violation, so its other steps are untested. */
+  /**
+   * A sweep, which tests one fault after another, stopped at a violation, so its other steps are
+   * untested.
+   */
   readonly stoppedEarly?: true;
 }
 
 export interface OpenGate {
   add(run: GroupedRun): void;
-  /** Missing runs are never excused, so the gate passes only if `isComplete`. */
+  /**
+   * `isComplete` says that all planned runs finished; without that, the gate fails. `unmet` are the
+   * assertions that should hold in some run, but never did.
+   */
   result(groups: readonly FailureGroup[], isComplete: boolean, unmet?: readonly Assertion[]): Gate;
 }
 
 /** Evaluates each run and not each group, because an alias may match only some runs of a group. */
 export function openGate(policy: Policy): OpenGate {
+  // Fingerprints that fail the command, and those that no line of `--known` matches.
   const failing = new Set<string>();
   const unlisted = new Set<string>();
+  // Lines of `--known` that matched a failure, and those that matched one only through an alias.
   const used = new Set<KnownLine>();
   const inexact = new Set<KnownLine>();
   const displayLines = (lines: readonly KnownLine[]) => [...new Set(lines.map(displayLine))];
@@ -52,6 +64,7 @@ export function openGate(policy: Policy): OpenGate {
       stoppedEarly ||= hasUnfinishedSteps(run);
     },
     result(groups, isComplete, unmet = []) {
+      // An unmet assertion counts only if the policy mentions it, in `--fail-on` or in `--known`.
       const unreached = [...new Set(unmet.map(goalFingerprint))]
         .map((fingerprint) => ({ fingerprint, summary: '' }))
         .filter((kind) => fails(kind, policy) || linesFor(kind, policy).length > 0);
@@ -73,7 +86,9 @@ export function openGate(policy: Policy): OpenGate {
 }
 
 /**
- * Keeps the whole line for a log pattern, where what looks like a comment may be in the message.
+ * The text to show for a line of `--known`, normally without its comment. For a log pattern it is
+ * the whole line (the last reading), because what looks like a comment may be part of the logged
+ * message.
  */
 const displayLine = ({ fingerprint, readings }: KnownLine): string =>
   fingerprint.includes(' log-pattern') ? readings.at(-1)! : fingerprint;

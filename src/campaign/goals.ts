@@ -15,12 +15,17 @@ export interface GoalsSummary {
 /** Bounds the memory in case messages contain values, which makes each one distinct. */
 const goalsMax = 10_000;
 
-/** `declared` are the assertions in the source code. They count even if no run reports them. */
+/**
+ * Creates a collector for the goals that runs report. `declared` are the assertions in the source
+ * code, which count even if no run reports them.
+ */
 export function openGoals(declared: readonly Assertion[] = []) {
   const goals = new Map<string, Goal>();
   const add = (reported: readonly Goal[] = []): void => {
     for (const goal of reported) {
       const existing = goals.get(assertionKey(goal));
+      // A new goal is added while there is room. A known one is replaced only by a report that met
+      // it.
       if (existing === undefined ? goals.size < goalsMax : goal.isMet)
         goals.set(assertionKey(goal), goal);
     }
@@ -41,5 +46,6 @@ const withoutOutcome = ({ kind, message, place }: Goal): Assertion => ({
   ...present({ place }),
 });
 
+/** The line that names an unmet goal in the gate's output and in a `--known` file. */
 export const goalFingerprint = ({ kind, message }: Assertion): string =>
   normalFingerprint(`unreached ${kind} ${messageTitle(message) || '_'}`);

@@ -1,4 +1,7 @@
-/** Groups failed runs by fingerprint. A run with several kinds of failure is in several groups. */
+/**
+ * Groups failed runs by fingerprint, the line of text that identifies a kind of failure. A run with
+ * several kinds of failure is in several groups.
+ */
 import { present } from '../core/data/present.ts';
 import { kindFromWords, titled, verdictIn, type FailureKind } from './fingerprint.ts';
 import type { Row } from './row.ts';
@@ -32,12 +35,15 @@ export const kindsOfRun = (run: GroupedRun): readonly FailureKind[] => [
 function failuresOf(run: GroupedRun): readonly FailureKind[] {
   if (run.verdict === 'valid') return [];
   const kinds = run.failureKinds?.filter((kind) => !isSweepStop(kind, run)) ?? [];
+  // A run that crashed, or a row of an earlier version, lists no kinds, so derive one from its
+  // verdict.
   return kinds.length > 0 ? kinds.map(titled) : [kindFromWords(run)];
 }
 
 /**
- * Whether a kind only says that a sweep stopped at a violation. That is not a separate failure, but
- * it fails any gate, because steps remain untested.
+ * Whether a kind only says that a sweep, which tests one fault after another, stopped at a
+ * violation. That is not a separate failure. But the command fails even if `--known` excuses the
+ * violation, because steps remain untested.
  */
 export const isSweepStop = (
   { fingerprint }: FailureKind,

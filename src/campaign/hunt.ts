@@ -1,6 +1,7 @@
 /**
  * Searches for one planted bug under one nemesis: tries one seed after the other until a checker
- * reports a finding that identifies the bug.
+ * reports a finding that identifies the bug. A planted bug is a deliberate defect in a built-in
+ * system, which `dsp selftest` must find.
  */
 import { replayCommand } from '../run/plan/replay.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
@@ -19,6 +20,7 @@ export interface HuntResult {
   readonly runs: number;
   /** The CPU time of the worker processes, excluding nodes that run as separate processes. */
   readonly cpuSeconds: number;
+  /** The number of runs that crashed, hung or had the verdict `error`. */
   readonly errors: number;
   /** Findings of invalid runs that do not identify the bug. */
   readonly foundOtherwise: readonly string[];
@@ -57,12 +59,13 @@ export async function hunt(
     if (outcome.how !== 'judged') continue;
     progress.cpuSeconds += outcome.cpuSeconds;
     const names = namesIn(outcome.verdict);
-    const as = names.filter((name) => bug.shows.as.includes(name));
-    if (as.length > 0)
+    // `bug.shows.as` lists the finding types and checkers by which this bug is expected to show.
+    const identifying = names.filter((name) => bug.shows.as.includes(name));
+    if (identifying.length > 0)
       return {
         ...progress,
         found: true,
-        as,
+        as: identifying,
         foundOtherwise: [...otherFindings],
         seed: plan.seed,
         replay: replayCommand(plan),

@@ -19,6 +19,7 @@ export const campaignJunit = (summary: CampaignSummary, folder: string): string 
     ...failingWarnings(summary),
   ]);
 
+/** A suite for the warnings that fail the gate, which applies `--known` and `--fail-on`. */
 const failingWarnings = ({ gate, seed, warnings = [] }: CampaignSummary): Suite[] =>
   optionalSuite(
     'warnings',
@@ -59,7 +60,10 @@ function suiteOf(cell: CellSummary, summary: CampaignSummary, folder: string): S
   };
 }
 
-/** A cell without any run has proved nothing, so it does not pass. */
+/**
+ * The test case for a cell's valid runs. It is an error if some planned runs did not finish, so
+ * that a cell without any run does not pass.
+ */
 const caseOfAll = ({ runs, planned, valid, cpuSeconds, confidence }: CellSummary): Case => ({
   name: `${valid} of ${runs} runs`,
   seconds: cpuSeconds,
@@ -69,7 +73,10 @@ const caseOfAll = ({ runs, planned, valid, cpuSeconds, confidence }: CellSummary
   text: confidence ?? '',
 });
 
-/** Named by the fingerprint, so that a CI can follow a failure from one campaign to the next. */
+/**
+ * The test case for one kind of failure. It is named by the fingerprint, so that a CI can follow a
+ * failure from one campaign to the next.
+ */
 function caseOf(group: FailureGroup, failures: readonly Row[], gate: Gate | undefined): Case {
   const { fingerprint, smallest } = group;
   const rows = failures.filter((row) =>
@@ -77,12 +84,13 @@ function caseOf(group: FailureGroup, failures: readonly Row[], gate: Gate | unde
   );
   const verdict = verdictIn(fingerprint);
   const typical = rows.find((row) => row.verdict === verdict);
-  const failed = verdict === 'invalid' ? 'failure' : 'error';
+  const failedOutcome = verdict === 'invalid' ? 'failure' : 'error';
+  // A failure that the gate lets pass is a passed case, unless it left steps of a sweep untested.
   const isExcused = gate?.failing.includes(fingerprint) === false && !rows.some(hasUnfinishedSteps);
   return {
     name: isExcused ? `excused: ${fingerprint}` : fingerprint,
     seconds: rows.reduce((sum, row) => sum + row.wallSeconds, 0),
-    outcome: isExcused ? 'passed' : failed,
+    outcome: isExcused ? 'passed' : failedOutcome,
     type: typical === undefined ? verdict : verdictWords(typical),
     message: smallest.summary,
     text: [

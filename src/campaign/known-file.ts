@@ -1,4 +1,7 @@
-/** Reads a `--known` file: one fingerprint on each line, with optional `#` comments. */
+/**
+ * Reads a `--known` file, which lists the failures that should not fail a command. Each line has
+ * one fingerprint (the text that identifies a kind of failure), and optionally a `#` comment.
+ */
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../core/text/decode-text.ts';
 import { messageOf, usageError } from '../core/errors.ts';
@@ -16,6 +19,7 @@ export interface KnownLine {
    * older one for a log line may, so each ` #` is read both as text and as the start of a comment.
    */
   readonly readings: readonly string[];
+  /** A message for the user, if the line excuses more than one kind of failure. */
   readonly warning?: string;
 }
 
@@ -26,8 +30,9 @@ export function readKnownFile(path: string): KnownLine[] {
   return linesOf(path).flatMap((line, index) => {
     const text = normalFingerprint(line);
     if (text === '' || text.startsWith('#')) return [];
-    const cuts = Array.from(text.matchAll(/ #/g), (match) => text.slice(0, match.index));
-    const [fingerprint = text] = cuts;
+    // The line up to each ` #`. The shortest is the line without its comment.
+    const prefixes = Array.from(text.matchAll(/ #/g), (match) => text.slice(0, match.index));
+    const [fingerprint = text] = prefixes;
     const where = `--known: ${path}:${index + 1}`;
     if (isError(fingerprint))
       throw usageError(`${where}: an error cannot be excused`, 'remove the line');
@@ -37,7 +42,7 @@ export function readKnownFile(path: string): KnownLine[] {
         'one on each line, such as: invalid linearizable not-linearizable stale read',
       );
     // A line that contains a secret must also match the redacted fingerprint.
-    const readings = [...cuts, text].flatMap((each) => [each, redactTitle(each, secrets)]);
+    const readings = [...prefixes, text].flatMap((each) => [each, redactTitle(each, secrets)]);
     const known = { fingerprint, readings: [...new Set(readings)] };
     const covered = tooBroad.find(([pattern]) => pattern.test(fingerprint))?.[1];
     if (covered === undefined) return [known];
@@ -46,6 +51,7 @@ export function readKnownFile(path: string): KnownLine[] {
   });
 }
 
+/** Fingerprints that match many kinds of failure, each with what it would excuse. */
 const tooBroad: readonly (readonly [RegExp, string])[] = [
   [/^invalid \S+ unexpected-exit exit code _$/, 'all crashes with an exit code, also new ones'],
   [/^invalid \S+ unexpected-exit SIG\w+$/, 'all crashes with this signal, also new ones'],

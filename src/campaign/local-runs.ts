@@ -10,6 +10,7 @@ import { workThrough } from './pool.ts';
 import type { RowSource } from './run-campaign.ts';
 import { memoryMegabytesOf } from './runtime.ts';
 
+/** Returns a source of rows that executes the campaign's missing runs on this many workers. */
 export const localRuns =
   (workers: number): RowSource =>
   ({ campaign, missing, record, noMore, ...options }) => {
@@ -23,6 +24,10 @@ export const localRuns =
     return workThrough(missing, perform, { workers, open, signal: noMore, stopNow });
   };
 
+/**
+ * Opens a worker with enough memory for every cell. Only simulated nodes run inside the worker, so
+ * only they need it to count coverage.
+ */
 export const openWorkerFor = ({ cells, coverage }: Campaign): Worker =>
   openWorker({
     countsCoverage: coverage === true && traitsOf(cells[0]!.plan.runtime).isVirtual,

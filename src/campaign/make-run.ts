@@ -19,6 +19,7 @@ import { campaignFiles } from './campaign-folder.ts';
 import { rounded, rowOf, type Row } from './row.ts';
 
 export interface MakeRunOptions extends Pick<Campaign, 'keep' | 'runSecondsMax' | 'coverage'> {
+  /** The campaign's folder. */
   readonly folder: string;
   /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
   readonly signal: AbortSignal;
@@ -64,10 +65,12 @@ async function runOnce(
     secondsMax,
     ...(keep === 'none' ? {} : { outFolder: join(folder, campaignFiles.runs) }),
   };
+  // A real run, or one whose folder is kept in any case, executes once, with a folder.
   if (!traitsOf(plan.runtime).isVirtual || keep === 'all') {
     const outcome = await worker.run({ ...inFolder, coverage }, signal, options.onNote);
     return await applyKeep(rowOf(run, outcome), outcome, options);
   }
+  // Otherwise simulate it in memory, and repeat it with a folder only if it failed.
   const outcome = await worker.run({ mode: 'simulate', plan, secondsMax, coverage }, signal);
   const row = rowOf(run, outcome);
   if (row === undefined || row.verdict === 'valid' || outcome.how !== 'judged') return row;
@@ -99,8 +102,8 @@ async function applyKeep(
 }
 
 /**
- * A check that ran out of time depends on the host, not on the seed, so it does not count as a
- * difference.
+ * Whether two runs of one plan have different verdicts. A check that ran out of time depends on the
+ * host, not on the seed, so that does not count as a difference.
  */
 const differs = (a: Judged, b: Judged): boolean =>
   verdictWords(a.verdict) !== verdictWords(b.verdict) &&

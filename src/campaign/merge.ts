@@ -25,7 +25,8 @@ export interface Merge {
 export function openMerge(paths: readonly string[]): Merge {
   const folders = [...new Set(paths.flatMap(campaignsAt))];
   const { shard: _, ...campaign } = readCampaign(folders[0]!);
-  const invalid = new Set<number>();
+  // The numbers of the runs that are invalid in any shard.
+  const invalidRuns = new Set<number>();
   for (const folder of folders) {
     const difference = differenceOf(campaign, readCampaign(folder));
     if (difference !== undefined)
@@ -34,7 +35,7 @@ export function openMerge(paths: readonly string[]): Merge {
         'all shards need the same flags, except for --shard',
       );
     for (const { run, row } of storedRows(folder, campaign))
-      if (row.verdict === 'invalid') invalid.add(run);
+      if (row.verdict === 'invalid') invalidRuns.add(run);
   }
   const source: RowSource = async (work) => {
     const taken = openRunSet(campaign);
@@ -43,7 +44,7 @@ export function openMerge(paths: readonly string[]): Merge {
       for (const { run, row } of storedRows(folder, campaign)) {
         if (work.noMore.aborted) return;
         // A shard that ran twice may have passed once, which must not hide its violation.
-        if (invalid.has(run) && row.verdict !== 'invalid') continue;
+        if (invalidRuns.has(run) && row.verdict !== 'invalid') continue;
         if (!taken.add(run)) continue;
         work.record(await withCopiedFolder(withOwnReplay(row, campaign, run), folder, work));
       }
@@ -51,7 +52,10 @@ export function openMerge(paths: readonly string[]): Merge {
   return { campaign, folders, source };
 }
 
-/** Deep enough to reach `artifacts/shard-1/results/campaigns/NAME`. */
+/**
+ * How many folders deep to search for campaigns: enough for
+ * `artifacts/shard-1/results/campaigns/NAME`.
+ */
 const depthMax = 4;
 
 function campaignsAt(path: string): string[] {
@@ -73,6 +77,7 @@ function campaignsBelow(folder: string, depth: number): string[] {
     .toSorted();
 }
 
+/** Names the first aspect in which two campaigns differ; undefined if there is none. */
 function differenceOf(one: Campaign, other: Campaign): string | undefined {
   const a = aspectsOf(one);
   const b = aspectsOf(other);
@@ -99,6 +104,10 @@ const aspectsOf = ({ dsp, seeds, cells, coverage }: Campaign): Record<string, un
   ),
 });
 
+/**
+ * Copies a run's folder from its shard into the merged campaign. If that fails, the row is returned
+ * without a folder.
+ */
 async function withCopiedFolder(row: Row, shard: string, work: Work): Promise<Row> {
   if (row.folder === undefined) return row;
   const from = join(realpathSync(shard), row.folder);

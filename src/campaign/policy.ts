@@ -1,6 +1,7 @@
 /**
- * `--known` and `--fail-on`: which kinds of failure fail a command. A policy decides the exit
- * status and never changes a verdict.
+ * `--known` and `--fail-on`: which kinds of failure fail a command. `--known` names a file of
+ * fingerprints (lines that each identify a kind of failure) to excuse, and `--fail-on` lists the
+ * verdicts that count. A policy decides the exit status and never changes a verdict.
  */
 import { usageError } from '../core/errors.ts';
 import { shown } from '../core/text/shown.ts';
@@ -50,13 +51,18 @@ export function linesFor(kind: FailureKind, { known }: Policy): KnownLine[] {
   return known.filter(({ readings }) => readings.some((reading) => names.has(reading)));
 }
 
-/** Whether a failure fails the command. Without a policy, everything except a warning does. */
+/**
+ * Whether a failure fails the command. Without a policy, everything except a warning does. With
+ * one, an error always does, and another failure does if `--fail-on` has its verdict and `--known`
+ * does not list it.
+ */
 export const fails = (kind: FailureKind, policy: Policy | undefined): boolean =>
   policy === undefined
     ? !isWarningKind(kind)
     : isError(kind.fingerprint) ||
       (policy.failOn.includes(verdictIn(kind.fingerprint)) && linesFor(kind, policy).length === 0);
 
+/** Applies the policy to a run's `junit.xml`: which checks pass anyway, and which warnings fail. */
 export const junitGate = (policy: Policy | undefined): JunitGate => ({
   isExcused: (check, run) =>
     policy !== undefined &&
@@ -64,5 +70,6 @@ export const junitGate = (policy: Policy | undefined): JunitGate => ({
   failingWarnings: (run) => warningsOf(run).filter((kind) => fails(kind, policy)),
 });
 
+/** Whether a run fails the command. A sweep that stopped before its last step always does. */
 export const runFails = (run: GroupedRun, policy: Policy | undefined): boolean =>
   hasUnfinishedSteps(run) || kindsOfRun(run).some((kind) => fails(kind, policy));

@@ -5,7 +5,10 @@ import { decodeText } from '../core/text/decode-text.ts';
 import type { HuntResult } from './hunt.ts';
 import type { Selftest } from './selftest.ts';
 
-/** Moves the recorded searches to the front, each starting with its seed. */
+/**
+ * Gives each hunt (the search for one bug under one nemesis) its recorded seed, which it tries
+ * first. Among the hunts of one bug, those with a seed move to the front.
+ */
 export function withRecordedSeeds(selftest: Selftest, path: string): Selftest {
   const seeds = readSeeds(path);
   const hunts = Array.from(selftest.hunts, (hunt) => ({
@@ -32,6 +35,7 @@ export function recordSeeds(path: string, results: readonly HuntResult[]): void 
   withUsageError(() => writeFileSync(path, lines.toSorted().join('')));
 }
 
+/** Maps `SYSTEM BUG NEMESIS` to the seed. A missing file counts as empty. */
 function readSeeds(path: string): Map<string, string> {
   const text = existsSync(path) ? withUsageError(() => decodeText(readFileSync(path))) : '';
   const seeds = new Map<string, string>();

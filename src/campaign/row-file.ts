@@ -34,6 +34,7 @@ export function dropIncompleteRow(folder: string): void {
   const path = join(folder, campaignFiles.rows);
   if (!existsSync(path)) return;
   let end = 0;
+  // The pieces hold only whole lines, so their total length is where the last whole line ends.
   for (const piece of piecesOfFile(path)) end += piece.length;
   if (end < statSync(path).size) truncateSync(path, end);
 }
@@ -63,7 +64,8 @@ export function* storedRows(folder: string, campaign: Campaign): Generator<Store
   let offset = 0;
   for (const piece of piecesOfFile(path)) {
     for (let start = 0, end; (end = piece.indexOf('\n', start)) >= 0; start = end + 1) {
-      const location = `${path}:${(line += 1)}`;
+      line += 1;
+      const location = `${path}:${line}`;
       const row = checkedRow(
         parseJson(piece.toString('utf8', start, end), anything, location),
         location,

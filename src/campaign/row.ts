@@ -38,15 +38,18 @@ export interface Row extends Pick<
   readonly memoryMegabytes?: number;
   /** The path of the run's folder, relative to the campaign's. */
   readonly folder?: string;
-  /** True if the original run proved nothing, and this is the row of its `easedRun`. */
+  /**
+   * True if the original run proved nothing, and this is the row of a retry with milder settings
+   * (`easedRun`).
+   */
   readonly isEased?: boolean;
   /** The command that repeats this run. */
   readonly replay: string;
 }
 
 /**
- * Undefined for a run that was stopped early, unless its recorded history is invalid: a violation
- * is always reported.
+ * Builds the row for a worker's outcome. Returns undefined for a run that was stopped early, unless
+ * its recorded history is invalid: a violation is always reported.
  */
 export function rowOf({ cell, plan }: PlannedRun, outcome: TaskOutcome): Row | undefined {
   const base = {
@@ -100,6 +103,7 @@ function verdictFields({ verdict, kind, reason, errorCode }: BriefVerdict) {
 
 function failureFields(run: BriefVerdict): Pick<Row, 'checker' | 'finding' | 'failureKinds'> {
   if (run.verdict === 'valid') return {};
+  // The checks whose verdict is the run's.
   const failed = run.checks.filter(
     ({ verdict }) => verdict.verdict !== 'valid' && describeVerdict(verdict) === verdictWords(run),
   );

@@ -1,6 +1,6 @@
 /**
  * Runs a campaign: gets the missing rows from a source (local workers, a queue or merged shards),
- * and writes the summary.
+ * and writes the summary. A row is the result of one run, and a line of `rows.jsonl`.
  *
  * A row is written as soon as it arrives, so an interruption loses only the runs in progress. Once
  * all rows are there they are sorted, so the results do not depend on the source.
@@ -65,13 +65,15 @@ export async function runCampaign(
   let tally = openTally(campaign, policy);
   let lastRun = -1;
   let isSorted = true;
-  const count = (run: number, row: Row): void => {
+  const countRow = (run: number, row: Row): void => {
     tally.add(row);
     isSorted &&= run > lastRun;
     lastRun = run;
   };
+  // A resumed campaign already has rows. Count those first.
   dropIncompleteRow(folder);
-  for (const { run, row } of rowsToShow(folder, campaign)) if (finished.add(run)) count(run, row);
+  for (const { run, row } of rowsToShow(folder, campaign))
+    if (finished.add(run)) countRow(run, row);
   const earlier = tally.total();
   options.onTally(earlier);
   const stopEarly = new AbortController();
@@ -90,13 +92,14 @@ export async function runCampaign(
       if (run === undefined || !finished.add(run)) return;
       appendRow(folder, row);
       if (files !== undefined) coverage?.addRun(run, files);
-      count(run, row);
+      countRow(run, row);
       options.onTally(tally.total());
       options.onRow(row);
       if (options.stopAtFirst && runFails(row, policy)) stopEarly.abort();
     },
   });
   tidyRuns(join(folder, campaignFiles.runs));
+  // The summary depends on the order of the rows, so count them again after sorting.
   if (!isSorted && tally.total().runs === earlier.planned) {
     sortRows(folder, campaign);
     tally = openTally(campaign, policy);
@@ -124,7 +127,7 @@ function* rowsToShow(folder: string, campaign: Campaign): Generator<StoredRow, v
  */
 function tidyRuns(runs: string): void {
   rmSync(join(runs, 'latest'), { force: true });
-  for (const folder of [...kindsIn(runs).map((kind) => join(runs, kind)), runs]) {
+  for (const folder of [...namesIn(runs).map((kind) => join(runs, kind)), runs]) {
     try {
       rmdirSync(folder);
     } catch {
@@ -133,7 +136,7 @@ function tidyRuns(runs: string): void {
   }
 }
 
-function kindsIn(runs: string): string[] {
+function namesIn(runs: string): string[] {
   try {
     return readdirSync(runs);
   } catch {

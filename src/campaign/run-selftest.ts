@@ -1,6 +1,9 @@
 /**
  * Executes a selftest on a pool of workers, and summarizes which planted bugs were found and which
  * runs of correct systems failed. It leaves no files.
+ *
+ * A hunt is the search for one planted bug under one nemesis. `right` refers to the campaign of
+ * correct systems, in which every run must be valid.
  */
 import { openWorker, type Worker } from './workers/worker.ts';
 import { plannedRuns, type PlannedRun } from './campaign.ts';
@@ -51,7 +54,10 @@ type Work =
   | { readonly kind: 'hunt'; readonly hunts: readonly Hunt[] }
   | { readonly kind: 'right'; readonly run: PlannedRun };
 
-/** Searches come first, because each of them is a single piece of work and may take long. */
+/**
+ * Yields the pieces of work. Hunts come first, because each may take long. With `stopAtFirst`, all
+ * hunts of one bug are one piece, so that the rest can be skipped once one finds it.
+ */
 function* workOf({ hunts, right }: Selftest, stopAtFirst: boolean): Generator<Work> {
   const groups = Map.groupBy(hunts, (each) => (stopAtFirst ? bugOf(each) : each));
   for (const group of groups.values()) yield { kind: 'hunt', hunts: group };

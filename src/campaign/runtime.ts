@@ -12,8 +12,8 @@ export const workersFor = (plan: Pick<Plan, 'runtime'>): number =>
   traitsOf(plan.runtime).isVirtual ? availableParallelism() : 1;
 
 /**
- * The time limit of a run: twice its planned duration, the time limit of a check, and some time to
- * start and to drain a backlog.
+ * The wall-clock limit of a run: twice its planned duration, the time limit of a check, and some
+ * time to start. Real processes get extra time to start slowly and to work off a backlog.
  */
 export const runSecondsMaxOf = (plan: Plan): number =>
   Math.ceil(

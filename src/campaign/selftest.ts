@@ -1,7 +1,8 @@
 /**
- * Plans `dsp selftest`, which tests the harness itself. It searches for every planted bug under
- * each nemesis that should expose it, and runs every correct system under each nemesis and the mix
- * of all. This module selects the runs; `run-selftest.ts` executes them.
+ * Plans `dsp selftest`, which tests the harness itself. It searches for every planted bug (a
+ * deliberate defect in a built-in system) under each nemesis that should expose it, and runs every
+ * correct system under each nemesis and the mix of all. This module selects the runs;
+ * `run-selftest.ts` executes them.
  */
 import { seedOfRun, type Settings } from '../config/settings.ts';
 import { patternNamed, patternNames } from '../../nodes/patterns/registry.ts';
@@ -51,7 +52,10 @@ export interface SelftestSize {
   readonly seeds: number;
   /** The number of seeds for each correct system and nemesis; 0 for none. */
   readonly rightSeeds: number;
-  /** The workload of every run; by default that of the pattern. */
+  /**
+   * The workload of every run; by default that of the bug's pattern (the design, such as a lock,
+   * that the system implements).
+   */
   readonly workload?: string;
   /** Which settings may vary with the seed; by default none. */
   readonly isFree?: IsFree;
@@ -106,6 +110,7 @@ function canRun(system: System, settings: Settings, definitions: Definitions): b
 const selectedBugs = ({ bugs }: System, settings: Settings): readonly BugInfo[] =>
   settings.bugs.length === 0 ? bugs : bugs.filter(({ id }) => settings.bugs.includes(id));
 
+/** One hunt for each selected bug and each combination of fault families that should expose it. */
 function huntsIn(
   system: System,
   settings: Settings,
@@ -113,13 +118,14 @@ function huntsIn(
   definitions: Definitions,
 ): Hunt[] {
   return selectedBugs(system, settings).flatMap((bug) =>
-    triggerNemeses(bug.shows, settings.runtime).map((together, _, all) => {
+    triggerNemeses(bug.shows, settings.runtime).map((families, _, combinations) => {
+      // The workload, options and fault duration that the bug needs in order to show.
       const trigger = triggerSettings([bug.id], settings.runtime)!;
       const huntSettings = {
         ...settings,
         system: system.name,
         workload: workload ?? trigger.workload,
-        nemeses: together,
+        nemeses: families,
         bugs: [bug.id],
         stability: {
           ...settings.stability,
@@ -128,18 +134,19 @@ function huntsIn(
       };
       const options = withDefaultOptions(huntSettings, trigger.option, definitions);
       const plan = makePlan({ ...huntSettings, options }, definitions);
-      const others = all.flat().filter((family) => !together.includes(family));
+      // A seed may add one family from the bug's other combinations.
+      const others = combinations.flat().filter((family) => !families.includes(family));
       const variation =
         isFree === undefined
           ? {}
           : {
               ...variationOf(plan, isFree, definitions),
-              nemeses: others.map((other) => together.concat(other)),
+              nemeses: others.map((other) => families.concat(other)),
             };
       return {
         system: system.name,
         bug,
-        nemesis: together.join('+'),
+        nemesis: families.join('+'),
         plan,
         variation,
         seedsMax: seeds,
@@ -158,6 +165,7 @@ const leftOutOf = (system: System, settings: Settings): LeftOut[] =>
       why: `${settings.runtime} cannot do ${shows.under.join(', ')}`,
     }));
 
+/** The plans that a hunt tries, in order: the recorded seed, and then the numbered ones. */
 export function* plansOfHunt({ plan, seedsMax, variation, recordedSeed }: Hunt): Generator<Plan> {
   if (recordedSeed !== undefined) yield variedPlan({ ...plan, seed: recordedSeed }, variation);
   for (let ordinal = 1; ordinal <= seedsMax; ordinal++) {
@@ -193,6 +201,7 @@ function correctSystemsCampaign(
       definitions,
       isFree,
     );
+    // A pattern with its own options needs its own cells, so their names get a suffix.
     return pattern.options === undefined
       ? cells
       : Array.from(cells, (cell) => ({ ...cell, name: `${cell.name}-${name}` }));

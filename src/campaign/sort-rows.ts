@@ -28,6 +28,7 @@ export function sortRows(folder: string, campaign: Campaign): void {
     fs.writeFileSync(sorted.file, line);
   }
   fs.fsyncSync(sorted.file);
+  // Duplicate and unplanned rows were not copied, so the sizes differ if there are any.
   if (fs.fstatSync(sorted.file).size === fs.statSync(path).size) fs.renameSync(sorted.path, path);
 }
 

@@ -38,7 +38,7 @@ export interface CampaignSummary extends Counts {
   readonly goals?: GoalsSummary;
   /** Only with `--coverage`. */
   readonly coverage?: CoverageSummary;
-  /** Only with `--known` or `--fail-on`. */
+  /** Whether the command passes, and why. Only with `--known` or `--fail-on`. */
   readonly gate?: Gate;
 }
 
@@ -101,6 +101,7 @@ export function openTally(campaign: Campaign, policy?: Policy): Tally {
       const all = total();
       const goalSummary = goals.summary();
       const complete = all.runs === all.planned;
+      // A campaign with missing runs is never valid.
       const { verdict, errorCode } =
         complete || worst.verdict !== 'valid' ? worst : { verdict: 'unknown' as const };
       return {
@@ -155,8 +156,8 @@ const sum = (a: Counts, b: Counts): typeof zeroCounts => ({
 });
 
 /**
- * The order of the exit statuses: a violation takes precedence over everything else, and a failed
- * run over an unknown verdict.
+ * Ranks a verdict; higher is worse. A violation takes precedence over an error, and an error over
+ * an unknown verdict, as for the exit status. Errors are ranked by their code.
  */
 const severity = ({ verdict, errorCode }: Pick<Row, 'verdict' | 'errorCode'>): number =>
   ['valid', 'unknown', 'usage', 'environment', 'harness', 'invalid'].indexOf(

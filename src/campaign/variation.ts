@@ -51,7 +51,9 @@ export interface DrawnWorkload extends Required<Pick<Plan, 'workload' | 'options
 export function variedPlan(plan: Plan, variation: Variation = {}): Plan {
   const { place, workloads = [] } = variation;
   const seedRandom = seededRandom(plan.seed).fork('settings');
+  // `random` differs between the cells of a seed, while `seedRandom` is the same for all of them.
   const random = place === undefined ? seedRandom : seedRandom.fork(`cell/${place}`);
+  /** Keeps the default with probability `keepChance`, and otherwise picks one of `others`. */
   const draw = <T>(
     setting: string,
     defaultValue: T,
@@ -68,6 +70,7 @@ export function variedPlan(plan: Plan, variation: Variation = {}): Plan {
       const value = draw<string | undefined>(`option/${name}`, undefined, values, keepChance);
       return value === undefined ? [] : [[name, value] as const];
     });
+  // The seed picks an offset, and consecutive cells take consecutive workloads from there.
   const rotation = seedRandom.fork('workload').integer(0, 2 ** 20) + (place ?? 0);
   const {
     load,
@@ -78,7 +81,9 @@ export function variedPlan(plan: Plan, variation: Variation = {}): Plan {
   const nemeses = draw('nemeses', plan.nemeses, variation.nemeses);
   const stability = draw('stability', plan.stability, variation.stability);
   const { briefSeconds = Infinity } = variation;
-  // Under many families at once, a short run has too few successes to prove anything.
+  // Nine in ten runs get the short time limit, if one fault and one calm period fit into it. A run
+  // with more than two families does not, because it would have too few successes to prove
+  // anything.
   const cycleSeconds = stability.faultSeconds[1] + stability.calmSeconds[1];
   const fits = cycleSeconds <= briefSeconds && nemeses.length <= 2;
   const isBrief = briefSeconds < plan.timeLimitSeconds && fits && random.fork('brief').chance(0.9);
@@ -114,7 +119,10 @@ export function withNemeses(plan: Plan, nemeses: readonly string[]): Plan {
 
 const nodeCounts = [3, 4, 5, 6, 7];
 
-/** Some bugs appear at the moment of a change, others only after seconds without one. */
+/**
+ * The durations to draw from: rapid changes, and long faults. Some bugs appear at the moment of a
+ * change, others only after seconds without one.
+ */
 const stabilities: readonly Stability[] = [
   { faultSeconds: [0.1, 2], calmSeconds: [0.05, 1] },
   { faultSeconds: [10, 20], calmSeconds: [1, 3] },
@@ -131,8 +139,8 @@ export type IsFree = (setting: string) => boolean;
  */
 export function variationOf(plan: Plan, isFree: IsFree, definitions: Definitions): Variation {
   const options = Object.entries(definitions.systems[plan.system]?.varied ?? {});
-  const free = options.filter(([name]) => !Object.hasOwn(plan.options, name));
-  const isTimed = triggerSettings(plan.bugs, plan.runtime)?.faultSeconds !== undefined;
+  const freeOptions = options.filter(([name]) => !Object.hasOwn(plan.options, name));
+  const bugsFixFaultSeconds = triggerSettings(plan.bugs, plan.runtime)?.faultSeconds !== undefined;
   const variesNodes = isFree('nodes') && followsNodes(plan);
   return {
     ...(variesNodes && {
@@ -141,8 +149,10 @@ export function variationOf(plan: Plan, isFree: IsFree, definitions: Definitions
     ...(variesNodes &&
       isFree('concurrency') &&
       clientsFollowNodes(plan) && { clientsPerNode: plan.concurrency / plan.nodes }),
-    ...(!isTimed && isFree('faultSeconds') && isFree('calmSeconds') && { stability: stabilities }),
-    ...(free.length > 0 && { options: Object.fromEntries(free) }),
+    ...(!bugsFixFaultSeconds &&
+      isFree('faultSeconds') &&
+      isFree('calmSeconds') && { stability: stabilities }),
+    ...(freeOptions.length > 0 && { options: Object.fromEntries(freeOptions) }),
   };
 }
 
@@ -153,7 +163,10 @@ export function variationOf(plan: Plan, isFree: IsFree, definitions: Definitions
 const clientsFollowNodes = (plan: Plan): boolean =>
   plan.roles?.every(({ servesClients, count }) => !servesClients || count === 'nodes') ?? true;
 
-/** Options such as named groups of nodes may require a certain number of nodes. */
+/**
+ * Whether the plan is valid with this number of nodes. Options such as named groups of nodes may
+ * require a certain number.
+ */
 function isPossible(plan: Plan, nodes: number, definitions: Definitions): boolean {
   const { format: _, version: __, ...settings } = plan;
   try {

@@ -1,7 +1,7 @@
 /**
- * Extends a cell's variation (`variation.ts`) with what only campaigns draw, and the selftest does
- * not: the workload, options that make rare code paths common, the shape of the load, and a second
- * family of faults.
+ * Extends a cell's variation, the settings that each seed draws (`variation.ts`), with what only
+ * campaigns draw, and the selftest does not: the workload, options that make rare code paths
+ * common, the shape of the load, and a second family of faults.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { byWeight } from '../../nemeses/pairs.ts';
@@ -26,6 +26,7 @@ export interface Widening {
    * and a `configured` one only if the system's `variedWorkloads` lists it.
    */
   readonly workloadIs: 'default' | 'configured' | 'chosen';
+  /** Whether a seed may shorten the time limit to `briefSeconds`. */
   readonly mayBeBrief: boolean;
   /** Default options. Those of a family that the plan lacks apply if a seed adds that family. */
   readonly usualOptions: Plan['options'];
@@ -33,13 +34,21 @@ export interface Widening {
   readonly pairs: readonly (readonly string[])[];
 }
 
-/** Three short runs with different settings find more than one long run. */
+/**
+ * The shortened time limit. Three short runs with different settings find more than one long run.
+ */
 const briefSeconds = 10;
 
-/** With fewer operations, many workloads have too few successes to prove anything. */
+/**
+ * A default workload varies only if a run has this many operations. With fewer, many workloads have
+ * too few successes to prove anything.
+ */
 const operationsMin = 500;
 
-/** A shorter load ends before its first phase without writes. */
+/**
+ * The least time limit for which read-only phases are drawn. A shorter load ends before its first
+ * one.
+ */
 const readOnlySecondsMin = 8;
 
 export function wideVariation(
@@ -50,12 +59,16 @@ export function wideVariation(
 ): Variation {
   const { system } = resolvePlan(plan, definitions);
   const rare = Object.entries(system.rarePaths ?? {});
+  // Options that the plan sets are not drawn.
   const free = rare.filter(([name]) => !Object.hasOwn(plan.options, name));
+  // The options of a fault family are named `FAMILY.OPTION`.
   const familyOptions = Object.entries(usualOptions).filter(([name]) => name.includes('.'));
   const options = { ...Object.fromEntries(familyOptions), ...plan.options };
   const cellWorkload = drawnWorkload({ ...plan, options }, definitions);
   const isListed = system.variedWorkloads?.includes(plan.workload) === true;
   const operations = plan.timeLimitSeconds * (plan.rateOpsPerSec || Infinity);
+  // The workload varies if a third-party server lists it as varied (`usesEnv` means dsp's own demo
+  // programs), or if it is only the default and the run is long enough.
   const mayVaryWorkload =
     workloadIs !== 'chosen' &&
     ((isListed && !usesEnv(system)) || (workloadIs === 'default' && operations >= operationsMin));
@@ -85,6 +98,8 @@ function otherWorkloads(plan: Plan, definitions: Definitions): DrawnWorkload[] {
       .filter((pattern) => pattern.system === plan.system),
     ...variedWorkloads.map((workload) => ({ workload, options: {} })),
   ];
+  // Skip a workload that needs an option which the plan already sets, or that does not suit the
+  // plan.
   const plans = wanted.flatMap(({ workload, options = {} }) =>
     Object.keys(options).some((name) => Object.hasOwn(plan.options, name))
       ? []
@@ -97,8 +112,9 @@ function otherWorkloads(plan: Plan, definitions: Definitions): DrawnWorkload[] {
 }
 
 /**
- * Undefined if the workload does not suit the plan's nemeses or options. It keeps the options of
- * families that the plan lacks, because a seed may add one.
+ * Returns the plan with another workload and its `added` options, or undefined if that does not
+ * suit the plan's nemeses or options. It keeps the options of families that the plan lacks, because
+ * a seed may add one.
  */
 function planWith(
   plan: Plan,
@@ -126,9 +142,11 @@ function missesDisks({ workload, nemeses }: ResolvedPlan): boolean {
   return onlyReads && nemeses.some(({ needs }) => needs.some((need) => need.startsWith('disks.')));
 }
 
+/** Describes the plan's workload for `variedPlan`, with the options that may be drawn with it. */
 function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
   const resolved = resolvePlan(plan, definitions);
   const { valueBytesMax } = resolved.system;
+  // The load options to try: large values of up to 128 KiB, and phases without writes.
   const values = {
     ...(valueBytesMax && { [valueBytes]: [String(Math.min(valueBytesMax, 2 ** 17))] }),
     ...(plan.timeLimitSeconds >= readOnlySecondsMin && { [readOnlyPhases]: ['true'] }),
@@ -146,6 +164,7 @@ function drawnWorkload(plan: Plan, definitions: Definitions): DrawnWorkload {
   return { workload, options, checks: checks!, load: Object.fromEntries(load), undrawn };
 }
 
+/** Whether the drawn options would give the workload other checks than the plan has. */
 function changesChecks(
   plan: Plan,
   { system, workload }: ResolvedPlan,

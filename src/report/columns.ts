@@ -12,6 +12,8 @@ export function packColumn(numbers: Iterable<number>): string {
   for (const number of numbers) {
     if (!Number.isInteger(number) || Math.abs(number) > 2 ** 51)
       throw new RangeError(`${number} does not fit a column`);
+    // Zigzag maps 0, -1, 1, -2 … to 0, 1, 2, 3 …. A varint has seven bits in each byte, lowest
+    // first, and adds 128 to every byte but the last. Bit operators would cut numbers to 32 bits.
     let zigzag = number < 0 ? -2 * number - 1 : 2 * number;
     for (; zigzag >= 128; zigzag = Math.floor(zigzag / 128)) bytes.push((zigzag % 128) + 128);
     bytes.push(zigzag);
@@ -50,6 +52,7 @@ export function running(numbers: Float64Array): Float64Array {
 }
 
 function toBase64(bytes: readonly number[]): string {
+  // Convert in chunks, because a call takes only a limited number of arguments.
   const chunk = 8192;
   let binary = '';
   for (let i = 0; i < bytes.length; i += chunk)

@@ -1,6 +1,10 @@
 /**
  * Converts the details of a `not-linearizable` finding into the form that the page draws. Lists are
  * bounded, and omitted items are counted.
+ *
+ * The `blocked` operation is the one that no order can explain. A partial is an order of operations
+ * that is legal until it gets stuck. The finding names operations by the history index of their
+ * invocation, and the drawn form by `place`, an index into its own `operations`.
  */
 import type {
   CounterexampleOperation,
@@ -55,7 +59,10 @@ export function drawnCounterexample(
   };
 }
 
-/** Prefers the times from the report's history, which are synthetic if the file had none. */
+/**
+ * Converts one operation. It prefers the times from the report's history, because those are made up
+ * if the history file had none. `placeOf` gives an index into `shown`, the report's operations.
+ */
 function drawnOperation(
   {
     invokeIndex,
@@ -69,19 +76,19 @@ function drawnOperation(
   { shown, placeOf }: ShownOperations,
 ): DrawnOperation {
   const operation = placeOf(invokeIndex) ?? -1;
-  const known = shown[operation];
+  const inReport = shown[operation];
   return {
     operation,
     process: textOfLine(String(process), 40),
-    callNs: known?.callNs ?? callNs,
-    returnNs: returnNs === undefined ? undefined : (known?.endNs ?? returnNs),
+    callNs: inReport?.callNs ?? callNs,
+    returnNs: returnNs === undefined ? undefined : (inReport?.endNs ?? returnNs),
     outcome,
     description: textOfLine(description, 160),
     supporting: supporting === true,
   };
 }
 
-/** Verdicts of dsp 0.1 do not include the reason. */
+/** The reason shown for a stuck operation in verdicts of dsp 0.1, which include none. */
 const unexplained = 'cannot take effect here';
 
 function drawnPartial(

@@ -6,7 +6,10 @@ import { textOfLine } from './text-table.ts';
 const columnsMax = 3;
 const rowsMax = 400;
 const callersMax = 2;
-/** Longer than any logged statement, so that the `WHERE` at its end is never cut off. */
+/**
+ * The limit for a string. It is longer than any logged statement, so that the `WHERE` at the end is
+ * never cut off.
+ */
 const charsMax = 100_000;
 
 export function drawnInterleaving({ interleaving }: Finding): Interleaving | undefined {
@@ -18,6 +21,7 @@ export function drawnInterleaving({ interleaving }: Finding): Interleaving | und
   };
 }
 
+/** Puts every string of a row on one line, and shortens its list of callers. */
 const drawnRow = (row: InterleavingRow): InterleavingRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => [

@@ -23,11 +23,16 @@ export function drawnPeriods(
   return { periods: drawn, periodsLeftOut: periods.length - drawn.length };
 }
 
-/** Scales the times to the report's history, whose times are synthetic if the file had none. */
+/**
+ * Converts one period. If the history file had no times, the report has made some up, which differ
+ * from the checker's. A period begins when its operation completes, so the ratio of those two times
+ * converts between the scales.
+ */
 function drawnPeriod(
   { invokeIndex, process, description, fromNs, untilNs }: Period,
   { shown, placeOf }: ShownOperations,
 ): DrawnPeriod {
+  // The operation's index in `shown`, the report's operations; -1 if it is not among them.
   const operation = placeOf(invokeIndex) ?? -1;
   const scale = fromNs > 0 ? (shown[operation]?.endNs ?? fromNs) / fromNs : 1;
   return {

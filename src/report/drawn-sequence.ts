@@ -1,5 +1,7 @@
 /**
- * Builds the sequence diagram of a finding about actions, and picks the log lines to show below it.
+ * Builds the sequence diagram of a finding about actions (calls of the user's service), and picks
+ * the log lines to show below it. Each client or node has a lane, and each step is a message or an
+ * event.
  */
 import type { SequenceStep } from '../core/findings/sequence.ts';
 import type { Finding } from '../core/findings/verdict.ts';
@@ -23,8 +25,8 @@ export function drawnSequence(
   const hosts = [...new Set(shown.flatMap(({ from, to }) => [from, to]))].filter(
     (host) => host !== undefined,
   );
-  // Lanes are ordered as requests reach them. A reply names its sender first, so for all other
-  // steps the receiver is taken first.
+  // Order the lanes: clients first, then hosts as requests reach them, then the rest. A reply goes
+  // the opposite way to its request, so for the rest the receiver is taken before the sender.
   const requestHosts = shown
     .filter(({ kind }) => kind === 'request')
     .flatMap(({ from, to }) => [from, to]);
@@ -57,6 +59,7 @@ const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnStep => (
   stressed: step.stressed === true,
 });
 
+/** A node's role is its name without the number: `worker-2` gives `worker`. */
 const roleName = (node: string): string => node.replace(/-\d+$/, '');
 
 /** Drops the leading boilerplate fields of a JSON log line, to leave room for its message. */
@@ -87,10 +90,12 @@ function relevantLogLines(
   const faultsUs = steps
     .filter(({ kind, timeUs }) => (kind === 'lost' || kind === 'fault') && timeUs >= startUs)
     .map(({ timeUs }) => timeUs);
+  // The moments around which logs are read: the first three faults, and the end of the actions.
   const momentsUs = [...faultsUs.slice(0, 3), endUs];
   const isInPeriod = ({ timeUs }: LogLine): boolean =>
     (timeUs >= startUs && timeUs <= endUs) ||
     momentsUs.some((us) => timeUs >= us && timeUs <= us + logDelayUs);
+  // An action's label ends with its id.
   const ids = new Set(actionSteps.map(({ action }) => action.split(' ').at(-1)));
   const hasId = ({ text }: LogLine): boolean =>
     (text.match(wholeNumbers) ?? []).some((number) => ids.has(number));

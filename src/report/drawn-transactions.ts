@@ -7,6 +7,7 @@ import type { ShownOperations } from './shown-operations.ts';
 import { textOfLine } from './text-table.ts';
 
 const transactionsMax = 40;
+/** The limit for a transaction's micro-operations, its single reads and writes. */
 const microsMax = 30;
 
 /** Returns undefined if the finding is not an isolation anomaly. */
@@ -15,6 +16,7 @@ export function drawnTransactions(
   shown: ShownOperations,
 ): DrawnTransactions | undefined {
   const found = (details ?? {}) as Readonly<Record<string, unknown>>;
+  // The steps of a cycle. Each is a dependency from its transaction to that of the next step.
   const steps = stepsIn(found['shortProof'] ?? found['steps']);
   if (steps !== undefined)
     return drawn(

@@ -14,7 +14,10 @@ export type FindingEvidence =
   | ({ readonly shape: 'transactions' } & DrawnTransactions)
   | ({ readonly shape: 'periods' } & DrawnPeriods);
 
-/** A `LinearizabilityCounterexample` that refers to operations by their index in the columns. */
+/**
+ * The operations that show a history is not linearizable, with the longest legal orders of them
+ * (`partials`). It is a `LinearizabilityCounterexample`, prepared for drawing.
+ */
 export interface DrawnCounterexample {
   readonly model: string;
   readonly key: string | undefined;
@@ -27,7 +30,9 @@ export interface DrawnCounterexample {
   readonly exhaustive: boolean;
   /** The index in `operations` of the one that cannot return. */
   readonly blocked: number;
-  /** False if the budget ended before all operations were known to be necessary. */
+  /**
+   * False if the check's time ran out before it could show that every operation here is necessary.
+   */
   readonly smallest: boolean;
   readonly operationsLeftOut: number;
 }

@@ -6,6 +6,10 @@ import { fields } from '../core/data/fields.ts';
 import type { FaultEffect } from './node-model.ts';
 import { textOfFact, textOfLine } from './text-table.ts';
 
+/**
+ * Describes what a fault did to each node: its effect, else the node's new state, else the raw
+ * value.
+ */
 export const effectsOf = (value: unknown): FaultEffect[] =>
   Object.entries(effectsIn(value)).map(([node, effect]) => ({
     node: textOfLine(node, 40),
@@ -18,6 +22,7 @@ export const effectsOf = (value: unknown): FaultEffect[] =>
 export function cutOf(value: unknown): string {
   const cut = [...new Set(evidenceOf(value).cut)];
   if (cut.length === 0) return '';
+  // Use the recorded sides, or else try to derive groups from the cut links.
   const sides = sidesOf(value) ?? groupsAmong(namesIn(fields(value)['order']), cut);
   return textOfLine(sides ? sidesText(sides) : `cut ${cut.join(' ')}`, 120);
 }
@@ -26,8 +31,11 @@ export function cutOf(value: unknown): string {
 export function struckAmong(nodes: readonly string[], value: unknown): string[] {
   const { evidence } = fields(value);
   const { after, versions, cut = [], links = [], sides } = evidenceOf(value);
+  // A link is written `n1→n2`.
   const ends = [...cut, ...links].flatMap((link) => link.split('→'));
+  // A fault that cuts off one leader after another has a list as evidence, with an item for each.
   const leaders = Array.isArray(evidence) ? evidence.map((term) => fields(term)['leader']) : [];
+  // If the fault records sides, only the first counts. Otherwise take every node that it names.
   const affected = sides?.[0] ?? [...Object.keys(after ?? versions ?? {}), ...ends, ...leaders];
   return nodes.filter((node) => affected.includes(node));
 }

@@ -35,6 +35,7 @@ export function faultsOf(
 }
 
 function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFault {
+  // `next` is the operation that undid the fault, and `miss` says why the fault hit nothing.
   const { start, next, miss } = fault;
   const request = start.invoke.value;
   const result = start.completion?.value;
@@ -63,6 +64,7 @@ function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFa
 /** A short label from the fault's common fields, such as `halves, blackhole` or `leader, n2`. */
 function labelOf(request: unknown, result: unknown): string {
   const values = fields({ ...fields(request), ...fields(result), ...evidenceOf(result) });
+  // Only a succession, which cuts off one leader after another, has `termsMs`.
   if (Array.isArray(values['termsMs'])) return successionLabel(values['evidence']);
   const aim = aimOf({ ...fields(request), ...fields(result) });
   const named = [aim, values['mode'], values['node']].filter(
@@ -80,6 +82,9 @@ function successionLabel(terms: unknown): string {
 
 const evidenceLengthMax = 600;
 
+/**
+ * Flattens an entry's value and its nested `evidence` into named facts. `prefix` begins each name.
+ */
 function factsOf(value: unknown, prefix: string): Fact[] {
   if (value === undefined || value === null) return [];
   const named = { ...fields(value), ...fields(fields(value)['evidence']) };

@@ -30,6 +30,7 @@ export interface JudgedFile {
   /** Problems of the file, as findings. */
   readonly notes: readonly Finding[];
   /** The options of the check, by name. */
+  /** The command that checks the file again. */
   readonly asked: Readonly<Record<string, string | boolean | readonly string[]>>;
   readonly recheck: string;
   readonly versions: Readonly<Record<string, string>>;
@@ -43,6 +44,7 @@ export function makeFileReport(file: JudgedFile): Report {
   const count = entryCount(history);
   const survey = surveyOf(
     clock === 'time' ? eachEntry(history) : withTimes(history),
+    // An operation has two entries, so this estimates their number.
     { range, operations: count / 2 },
     namedEntries(judged),
   );
@@ -102,6 +104,7 @@ function outlineOf(history: History) {
   for (const { index, timeNs, process } of eachEntry(history)) {
     if (isClient(process)) clients.add(process);
     if (Number.isNaN(first) && process !== phaseProcess) first = timeNs;
+    // `isNumbered` stays true only if the file has no times.
     // For histories without times, the readers number the entries instead.
     isNumbered &&= timeNs === index;
     last = timeNs;

@@ -47,6 +47,7 @@ export interface FindingContext {
   readonly startedAt?: string | undefined;
   /** Absent without recorded messages. */
   readonly spaceTime: SpaceTimeSources | undefined;
+  /** What the simulator did at random, without a nemesis, such as connection resets. */
   readonly injected?: Injected | undefined;
   readonly logs?: LogsAround | undefined;
 }
@@ -96,6 +97,8 @@ function toReportFinding(
       .map((entry) => context.operations.placeOf(entry))
       .filter((index) => index !== undefined),
   );
+  // A finding of `dsp explore` has a trial: the order of statements that failed. That is shown
+  // instead of its details.
   const trial = shownTrial(finding);
   const evidence: FindingEvidence =
     checker === 'explore' ? { shape: 'none' } : evidenceOf(finding, context);
@@ -128,6 +131,10 @@ function toReportFinding(
   };
 }
 
+/**
+ * Extra rows for the finding's overview picture: the period of a stall, or else the moments of its
+ * clues (hints at the cause).
+ */
 function storyMoments({ type, details, clues = [] }: Finding): StoryMoment[] {
   const { fromNs, toNs } = fields(details);
   if (type === 'stall' && typeof fromNs === 'number' && typeof toNs === 'number')
@@ -146,8 +153,8 @@ function storyMoments({ type, details, clues = [] }: Finding): StoryMoment[] {
 }
 
 /**
- * The times and events that the space-time diagram centres on. Supporting operations may be much
- * older, so they are left out.
+ * The times and events that the space-time diagram centres on. A counterexample's supporting
+ * operations, which only show where a value came from, may be much older, so they are left out.
  */
 function momentsOf(
   finding: Finding,
@@ -172,6 +179,7 @@ function momentsOf(
   return { momentsUs, events };
 }
 
+/** Picks the first drawable shape that the finding's details have, with JSON as the last resort. */
 function evidenceOf(finding: Finding, context: FindingContext): FindingEvidence {
   const counterexample = counterexampleOf(finding);
   if (counterexample !== undefined)

@@ -16,6 +16,7 @@ export interface ClientSpan {
 
 export interface Lanes {
   readonly lanes: readonly ReportLane[];
+  /** Maps a process to an index in `lanes`. */
   readonly laneOf: ReadonlyMap<number, number>;
 }
 
@@ -24,15 +25,19 @@ export interface Lanes {
  * any free or new one.
  */
 export function assignLanes(spans: readonly ClientSpan[], concurrency: number): Lanes {
+  // `freeUs` is when a lane's last process ends.
   const lanes: { processes: number[]; freeUs: number }[] = [];
   const laneOf = new Map<number, number>();
   for (const span of spans.toSorted((a, b) => a.startUs - b.startUs || a.process - b.process)) {
     const preferred = concurrency > 0 ? span.process % concurrency : lanes.length;
+    // Create the lanes up to the preferred one. With a concurrency of 0 (unknown), none is
+    // preferred.
     while (lanes.length <= preferred && lanes.length < concurrency)
       lanes.push({ processes: [], freeUs: Number.NEGATIVE_INFINITY });
     const isFree = (lane: number) => (lanes[lane]?.freeUs ?? Infinity) <= span.startUs;
     const found = isFree(preferred) ? preferred : lanes.findIndex((_, lane) => isFree(lane));
-    const lane = found === -1 ? lanes.push({ processes: [], freeUs: 0 }) - 1 : found;
+    if (found === -1) lanes.push({ processes: [], freeUs: 0 });
+    const lane = found === -1 ? lanes.length - 1 : found;
     lanes[lane]!.processes.push(span.process);
     lanes[lane]!.freeUs = span.endUs;
     laneOf.set(span.process, lane);

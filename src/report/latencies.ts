@@ -6,6 +6,7 @@ import type { LatencyFigures } from './model.ts';
 
 /** Latencies in microseconds. */
 export class Latencies {
+  /** How often each rounded latency occurred. */
   readonly #counts = new Map<number, number>();
   #total = 0;
   #max = 0;
@@ -23,13 +24,17 @@ export class Latencies {
     const sorted = [...this.#counts].toSorted(([a], [b]) => a - b);
     const rank = (percent: number) => {
       let left = Math.ceil((percent / 100) * this.#total);
-      return sorted.find(([, count]) => (left -= count) <= 0)![0];
+      for (const [latencyUs, count] of sorted) {
+        left -= count;
+        if (left <= 0) return latencyUs;
+      }
+      return sorted.at(-1)![0];
     };
     return { p50: rank(50), p95: rank(95), p99: rank(99), max: toOneDecimal(this.#max) };
   }
 }
 
-/** A latency below a tenth of a microsecond counts as 0. */
+/** Rounds to three significant digits, but never finer than a tenth of a microsecond. */
 function toThreeDigits(latencyUs: number): number {
   const step = 10 ** Math.max(-1, Math.floor(Math.log10(latencyUs)) - 2);
   return toOneDecimal(Math.round(latencyUs / step) * step);

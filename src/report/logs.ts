@@ -12,6 +12,7 @@ import { textOfLine } from './text-table.ts';
 /** Returns all nodes' lines around the earliest and the latest of these times, sorted by time. */
 export type LogsAround = (momentsUs: readonly number[]) => LogLine[];
 
+/** A line that is further than this from the requested time is not shown. */
 const distanceNsMax = 5e9;
 
 /** Logs are opened lazily, on the first call of the result. An unreadable log adds a notice. */
@@ -38,9 +39,11 @@ export function logsOf(
     const endsNs = [...sorted.slice(0, 1), ...sorted.slice(-1)].map((us) => originNs + us * 1000);
     return files
       .flatMap(({ path }) => {
+        // The second and third parts of a log's path are its node and its file name.
         const [, node = '', file = ''] = path.split('/');
         if (!logFiles.includes(file)) return [];
         const lines = endsNs.flatMap((atNs) => linesAt(path, atNs));
+        // The two reads may overlap. A line's `end`, its offset in the file, identifies it.
         return Array.from(new Map(lines.map((line) => [line.end, line])).values(), (line) => ({
           timeUs: toUs(line.timeNs - originNs),
           node: textOfLine(node, 40),

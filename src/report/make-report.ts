@@ -1,5 +1,6 @@
 /**
- * Computes the report value of a run from its folder. Pure: the same folder gives the same value.
+ * Computes the report value of a run (all data that its page shows, see `model.ts`) from its
+ * folder. Pure: the same folder gives the same value.
  */
 import { binFlagOf } from '../core/text/bin-flag.ts';
 import { describeClients, describeCluster } from '../core/model/cluster-size.ts';
@@ -32,6 +33,8 @@ export function makeReport(run: RunOnDisk): Report {
   const range = rangeOf(verdict);
   const phases = phasesOf(run, range);
   const expected = { range, operations: verdict.counts.operations };
+  // One pass over the history. `survey.marks` are the entries of nemeses and phases, while `marks`
+  // below are the nodes' events for the timeline.
   const survey = surveyOf(shownEntries(run), expected, namedEntries(verdict));
   const { operations, functions, series } = survey;
   const roles = rolesOf(plan);
@@ -40,6 +43,7 @@ export function makeReport(run: RunOnDisk): Report {
   const originNs = history?.header.originNs ?? 0;
   const { columns, lanes } = operationColumns(operations.shown, plan.concurrency);
   const { marks, count: markCount } = marksOf(run.trace, survey.marks, originNs);
+  // Leaders are drawn only in the pictures of findings.
   const elections = verdict.findings.length > 0 ? run.trace.of(...leaderEvents) : [];
   return redactReport({
     format: 'dsp-report',
@@ -89,10 +93,14 @@ export function makeReport(run: RunOnDisk): Report {
   });
 }
 
-/** An exploration's page is built from its verdict alone, so its history is not read. */
+/**
+ * The history entries to show. The page of `dsp explore`, which has no client load, is built from
+ * its verdict alone, so its history is not read.
+ */
 const shownEntries = ({ plan, history }: RunOnDisk): Iterable<Entry> =>
   modeTraitsOf(plan).hasClientLoad ? (history?.entries ?? []) : [];
 
+/** A step of a sweep, with its strings bounded and made safe to display. */
 function reportStep(step: StepResult): StepResult {
   const strings = Object.entries(step).flatMap(([name, value]) =>
     typeof value === 'string' ? [[name, textOfLine(value, 2000)] as const] : [],
@@ -208,6 +216,7 @@ function scheduleText({ operations, calm }: Schedule): string {
 
 const count = (n: number): string => n.toLocaleString('en');
 
+/** One sentence for each limit of the report that this run exceeds. */
 function limitNotices(
   { verdict, messages }: RunOnDisk,
   { count: all, shown }: ShownOperations,

@@ -27,13 +27,16 @@ export function marksOf(
 ): { marks: readonly Mark[]; count: number } {
   const marks = entries.flatMap(runMarkOf);
   let count = marks.length;
-  for (const event of trace.of(...eventsShownIn('timeline')))
-    if (count++ < marksMax) marks.push(markOf(event, originNs));
+  for (const event of trace.of(...eventsShownIn('timeline'))) {
+    if (count < marksMax) marks.push(markOf(event, originNs));
+    count++;
+  }
   return { marks: marks.toSorted((a, b) => a.timeUs - b.timeUs).slice(0, marksMax), count };
 }
 
 /**
  * Converts a trace event. Its remaining fields become the description: `generation 4, reason "…"`.
+ * With `timestampOriginUs`, timestamps in it are shown as times of the run.
  */
 export function markOf(traced: Traced, originNs: number, timestampOriginUs?: number): Mark {
   const { node, number: _, timeNs, event, ...details } = traced;

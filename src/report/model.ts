@@ -36,7 +36,9 @@ export interface Report {
   /** The command that shrinks an invalid run. */
   readonly shrink: string | undefined;
   readonly counts: RunCounts;
+  /** Only for a sweep, a run that tests one fault after another: the result of each step. */
   readonly sweep?: readonly StepResult[];
+  /** Only for a run of `dsp explore`. */
   readonly exploration?: ShownExploration | undefined;
   /**
    * The range of the time axes: from just before the first operation or fault to the last entry.
@@ -188,6 +190,7 @@ export interface ReportCheck {
   /** `invalid (safety)`. */
   readonly description: string;
   readonly summary: string;
+  /** True if the check found nothing in the history that it could judge. */
   readonly judgedNothing: boolean;
   readonly figures: readonly Fact[];
 }
@@ -202,7 +205,10 @@ export interface ReportFinding {
   readonly summary: string;
   /** The sentences under the summary. */
   readonly story: readonly string[];
-  /** Extra rows for its picture: the moments of its clues, or the period of a stall. */
+  /**
+   * Extra rows for its picture: the moments of its clues (hints at the cause), or the period of a
+   * stall.
+   */
   readonly moments: readonly StoryMoment[];
   readonly logs: readonly LogLine[];
   /** Present if its operations have timestamps; see `src/core/text/timestamps.ts`. */
@@ -216,7 +222,11 @@ export interface ReportFinding {
   readonly evidence: FindingEvidence;
   /** Only for a finding about actions. */
   readonly sequence?: DrawnSequence | undefined;
+  /** The database statements behind it. */
   readonly interleaving?: Interleaving | undefined;
+  /**
+   * Only for a finding of `dsp explore`: the trial, one forced order of statements, that failed.
+   */
   readonly trial?: ShownTrial | undefined;
   /** The messages around it; absent if the run has none, or none close to it. */
   readonly spaceTime: SpaceTime | undefined;

@@ -12,7 +12,8 @@ export function operationColumns(
   operations: readonly ShownOperation[],
   concurrency: number,
 ): { columns: OperationColumns; lanes: readonly ReportLane[] } {
-  const { place, texts } = textTable();
+  // `intern` adds a string to `texts` if it is new, and returns its index.
+  const { place: intern, texts } = textTable();
   const { lanes, laneOf } = assignLanes(clientSpansOf(operations), concurrency);
   const column = (valueOf: (operation: ShownOperation) => number) =>
     packColumn(operations.map(valueOf));
@@ -28,12 +29,12 @@ export function operationColumns(
     ),
     processes: column((each) => Number(each.process)),
     lanes: column((each) => laneOf.get(Number(each.process))!),
-    functions: column((each) => place(textOfLine(each.f, 80))),
+    functions: column((each) => intern(textOfLine(each.f, 80))),
     outcomes: column((each) => outcomeCodes[each.outcome]),
-    keys: column((each) => (each.key === undefined ? 0 : place(textOfLine(String(each.key), 80)))),
-    nodes: column((each) => place(textOfLine(each.node ?? '', 80))),
-    inputs: column((each) => place(textOfValue(each.input ?? undefined))),
-    results: column((each) => place(resultOf(each))),
+    keys: column((each) => (each.key === undefined ? 0 : intern(textOfLine(String(each.key), 80)))),
+    nodes: column((each) => intern(textOfLine(each.node ?? '', 80))),
+    inputs: column((each) => intern(textOfValue(each.input ?? undefined))),
+    results: column((each) => intern(resultOf(each))),
     texts,
   };
   return { columns, lanes };
@@ -42,6 +43,7 @@ export function operationColumns(
 const resultOf = ({ outcome, output, error }: ShownOperation): string =>
   outcome === 'ok' ? textOfValue(output) : textOfLine(error ?? '', 160);
 
+/** For each client process, the time from its first call to the end of its last operation. */
 function clientSpansOf(operations: readonly ShownOperation[]): ClientSpan[] {
   const spans = new Map<number, { process: number; startUs: number; endUs: number }>();
   for (const { process: name, callNs, endNs } of operations) {

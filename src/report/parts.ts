@@ -35,6 +35,7 @@ export const reportCheck = (check: CheckResult): ReportCheck => ({
   ],
 });
 
+/** Whether a check found nothing to judge. `judged` counts the things that it checked. */
 function hasJudgedNothing({ checker, verdict, summary, judged }: CheckResult): boolean {
   if (verdict.verdict === 'unknown') return verdict.reason === 'vacuous';
   if (verdict.verdict !== 'valid') return false;

@@ -32,6 +32,7 @@ export interface RunOnDisk {
   readonly trace: Trace;
   /** Absent if the runtime does not see messages. */
   readonly messages: readonly Message[] | undefined;
+  /** What the simulator did at random, without a nemesis, such as connection resets. */
   readonly injected?: Injected | undefined;
   readonly logs: LogsAround;
   readonly files: readonly ReportFile[];
@@ -53,7 +54,10 @@ export async function readRun(folder: string): Promise<RunOnDisk> {
   return { folder, plan, verdict, history, trace, messages, injected, logs, files, notices };
 }
 
-/** Finds in the run's log, the only record of this, which local server ran instead of an image. */
+/**
+ * Returns a notice for each local server that ran instead of a container image. Only the run's log
+ * records that.
+ */
 async function standInsOf(folder: string): Promise<string[]> {
   const log = await readFile(join(folder, runFiles.log), 'utf8').catch(() => '');
   const lines = Array.from(
@@ -80,6 +84,7 @@ function historyOf(folder: string, notices: string[]): RecordedHistory | undefin
 
 function traceOf(folder: string, plan: Plan, notices: string[]): Trace {
   const label = 'The trace of the nodes';
+  // `remains` reads the traces that the nodes left on disk.
   const { remains } = readTraces(folder, plan, (torn) => noteDamage(label, torn, notices));
   return { of: (...names) => untilDamage(remains!.of(...names), label, notices) };
 }

@@ -14,6 +14,7 @@ export function redactReport(report: Report): Report {
     ...(sweep && { sweep }),
     ...(exploration && { exploration }),
   });
+  // An option may be a secret too, which its name indicates.
   const plan = report.plan.map(({ name, value }) => ({
     name,
     value: name.startsWith('options.')

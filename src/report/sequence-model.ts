@@ -22,7 +22,10 @@ export interface DrawnStep {
   readonly text: string;
   /** The source location that sent the request. */
   readonly place: string;
+  /** The label of the action (a call of the user's service) that the step belongs to. */
   readonly action: string;
+  /** True if no time is shown for it. */
   readonly untimed: boolean;
+  /** True if it is highlighted. */
   readonly stressed: boolean;
 }

@@ -10,9 +10,11 @@ import type { TimeRange } from './time-model.ts';
 
 const bucketsMax = 240;
 const bucketsMin = 30;
-/** An average. With fewer operations in a bucket, its percentiles would be noise. */
+/**
+ * The least average number of operations in a bucket. With fewer, its percentiles would be noise.
+ */
 const operationsPerBucketMin = 15;
-/** Widths that are easy to read. */
+/** Bucket widths that are easy to read: 1, 2 or 5 times a power of ten, from 10 ms up. */
 const bucketWidthsUs = [1, 2, 5].flatMap((n) => [1e4, 1e5, 1e6, 1e7, 1e8, 1e9].map((s) => n * s));
 
 /** The narrowest round width that does not produce too many buckets. */
@@ -47,6 +49,7 @@ export class SeriesOverTime {
   }
 
   series(): Series {
+    // Operations per second, to one decimal: 1e7 is ten times the microseconds in a second.
     const perSec = (outcome: 'ok' | 'fail' | 'info') =>
       this.#buckets.map((bucket) => Math.round(bucket[outcome] / (this.#bucketUs / 1e7)) / 10);
     const figures = this.#buckets.map(({ latencies }) => latencies.figures());

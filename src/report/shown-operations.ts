@@ -71,6 +71,7 @@ export class OperationSample {
   shown(): ShownOperations {
     const referenced = this.#referenced.atMost(this.#max);
     const room = this.#max - referenced.length;
+    // Failed and unknown operations get half of the room, or all that the `ok` ones leave.
     const notOk = this.#notOk.atMost(Math.max(Math.ceil(room / 2), room - this.#ok.length));
     const ok = this.#ok.atMost(room - notOk.length);
     const shown = [referenced, notOk, ok].flat().toSorted((a, b) => a.invokeIndex - b.invokeIndex);
@@ -95,7 +96,8 @@ class ThinningSample {
   }
 
   add(operation: ShownOperation): void {
-    if (this.#added++ % this.#every !== 0) return;
+    const position = this.#added++;
+    if (position % this.#every !== 0) return;
     this.#kept.push(operation);
     if (this.#kept.length < 2 * this.#max) return;
     this.#kept = this.#kept.filter((_, i) => i % 2 === 0);

@@ -6,9 +6,12 @@
  */
 import { shortened, visibleLine } from '../core/text/visible-text.ts';
 
+/** The default limit for one value, and the limit for all strings of the table together. */
 const lengthMax = 160;
 const lengthSumMax = 6_000_000;
+/** How many elements from the end of a shortened list are still shown. */
 const tailLength = 3;
+/** Replaces every new string once the table is full. */
 const omittedMarker = '… (in history.jsonl)';
 
 export interface TextTable {
@@ -44,7 +47,7 @@ export function textOfValue(value: unknown, max = lengthMax): string {
   const text = visibleLine(JSON.stringify(bounded));
   if (text.length <= max || !Array.isArray(value) || value.length <= tailLength)
     return shortened(text, max);
-  // The newest elements of a list are at its end.
+  // Show the end of a list too, without its opening bracket, because the newest elements are there.
   const tail = ` ${visibleLine(JSON.stringify(value.slice(-tailLength))).slice(1)}`;
   return tail.length > max / 2 ? shortened(text, max) : shortened(text, max - tail.length) + tail;
 }

@@ -9,10 +9,14 @@ import { scan } from './scan.ts';
 
 const indexIn = (outFolder: string): string => join(outFolder, 'index.html');
 
+/** Lists the folder's runs and campaigns, with the existing page as a cache. Writes nothing. */
 export const readOverview = (outFolder: string): Overview =>
   scan(outFolder, overviewIn(existingPage(indexIn(outFolder)) ?? ''));
 
-/** Never overwrites an `index.html` that dsp did not write, because `--out` may name any folder. */
+/**
+ * Updates `index.html` atomically. It never overwrites one that dsp did not write, because `--out`
+ * may name any folder.
+ */
 export function writeIndex(outFolder: string): void {
   const path = indexIn(outFolder);
   const previous = existingPage(path);

@@ -10,11 +10,13 @@ import { visibleLine } from '../../core/text/visible-text.ts';
 import { jsonForHtml } from '../../report/render.ts';
 import { overviewVersion, type Overview } from './model.ts';
 
+/** The start of every page, by which dsp recognises a file that it may overwrite. */
 export const pageStart =
   '<!doctype html>\n<!-- dsp-index: dsp replaces this file after each run -->';
 
 export function pageOf(overview: Overview): string {
-  // Invisible characters occur only inside strings, where the backslash of an escape is doubled.
+  // `visibleLine` shows invisible characters as escapes. They occur only inside JSON strings, so
+  // the backslash of each escape must be doubled.
   const data = jsonForHtml(overview).replaceAll(/[^ -~]+/g, (text) =>
     visibleLine(text).replaceAll('\\', '\\\\'),
   );
@@ -28,6 +30,7 @@ export function pageOf(overview: Overview): string {
 export function overviewIn(page: string): Overview | undefined {
   const start = /data-digest="([^"]*)">/.exec(page);
   if (start === null) return undefined;
+  // The JSON has `<` escaped, so the next one begins the closing tag.
   const data = page.slice(start.index + start[0].length, page.indexOf('<', start.index));
   return start[1] === digest(data) ? (JSON.parse(data) as Overview) : undefined;
 }

@@ -10,7 +10,8 @@ export function scan(outFolder: string, cache: Overview | undefined): Overview {
   const subfolders = (folder: string): string[] =>
     foldersIn(join(outFolder, folder)).map((name) => join(folder, name));
   /**
-   * Lists the folders that contain the first of `files`, reusing unchanged entries of `previous`.
+   * Makes an entry for each folder that contains the first of `files`. The sizes and times of all
+   * `files` are the folder's stamp. If that is unchanged, the entry of `previous` is reused.
    */
   function listed<T extends Listed>(
     folders: readonly string[],
@@ -35,6 +36,7 @@ export function scan(outFolder: string, cache: Overview | undefined): Overview {
     return all.toSorted((a, b) => (basename(a.folder) < basename(b.folder) ? -1 : 1));
   }
   const campaigns = subfolders('campaigns');
+  // A run's folder is two levels below a root: `<name of the test>/<time and seed>`.
   const roots = ['.', ...campaigns.map((folder) => join(folder, campaignFiles.runs))];
   return {
     runs: listed(
@@ -72,6 +74,7 @@ function stampOf(path: string): string {
   }
 }
 
+/** The start time from a folder's name: `20250131T120000…` gives `2025-01-31 12:00:00`. */
 function startOf(folder: string): string {
   const parts = /^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)/.exec(basename(folder));
   return parts === null ? '' : `${parts.slice(1, 4).join('-')} ${parts.slice(4).join(':')}`;

@@ -30,12 +30,14 @@ export type TlsFiles = Readonly<Partial<Record<'ca' | 'cert' | 'key', string>>>;
 export function queueAddress(text: string, password?: string, files: TlsFiles = {}): QueueAddress {
   const url = URL.parse(text.trim());
   if (url === null || !/^rediss?:$/.test(url.protocol) || url.hostname === '') throw notUrl();
+  // Only a database number may follow the host.
   if (!/^(\/\d{0,5})?$/.test(url.pathname) || url.search !== '' || url.hash !== '') throw notUrl();
+  // Remove the brackets of an IPv6 address.
   const host = url.hostname.replace(/^\[(.*)\]$/, '$1');
   const hasTls = url.protocol === 'rediss:';
-  const [file] = Object.keys(files);
-  if (!hasTls && file !== undefined)
-    throw usageError(`--queue-${file} needs TLS`, 'begin the URL with rediss://');
+  const [tlsFileKind] = Object.keys(files);
+  if (!hasTls && tlsFileKind !== undefined)
+    throw usageError(`--queue-${tlsFileKind} needs TLS`, 'begin the URL with rediss://');
   const login = present({
     username: decoded(url.username) || undefined,
     password: decoded(url.password) || password || undefined,
@@ -43,18 +45,18 @@ export function queueAddress(text: string, password?: string, files: TlsFiles = 
   });
   // redis-cli reads `redis://WORD@host` as a password, so the word must not be shown as a name.
   if (login.username !== undefined && login.password === undefined)
-    throw usageError('--queue names a user, but no password', `${form}, or DSP_QUEUE_PASSWORD`);
+    throw usageError('--queue names a user, but no password', `${urlForm}, or DSP_QUEUE_PASSWORD`);
   url.password = '';
   const port = Number(url.port || 6379);
   const db = Number(url.pathname.slice(1));
   return { shown: url.href, options: { host, port, db, ...login } };
 }
 
-const form = 'redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]';
+const urlForm = 'redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]';
 
 const notUrl = (): Error =>
   usageError(
-    `--queue must be a URL like ${form}, or rediss:// for TLS`,
+    `--queue must be a URL like ${urlForm}, or rediss:// for TLS`,
     'a password with characters such as / # ? % can be given in DSP_QUEUE_PASSWORD',
   );
 

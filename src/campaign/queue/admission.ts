@@ -38,6 +38,10 @@ export async function admit(json: string, trust: Trust): Promise<Offer> {
   return { ...offer, campaign };
 }
 
+/**
+ * Throws a usage error that names the first entry in which two maps differ. `kind` precedes the
+ * name in the message.
+ */
 function requireSame(local: Offer['files'], wanted: Offer['files'], kind: string): void {
   const name = Object.keys({ ...wanted, ...local }).find((each) => local[each] !== wanted[each]);
   if (name === undefined) return;
@@ -57,10 +61,12 @@ async function checkCell({ plan, variation = {} }: Cell): Promise<void> {
     const concurrency = nodes * (variation.clientsPerNode ?? 1);
     checked({ ...plan, nodes, concurrency }, planSchema, 'the campaign');
   }
+  // `varied` and `rarePaths` hold the options that a system lets a campaign draw.
   for (const name of Object.keys(variation.options ?? {}))
     if (!Object.hasOwn({ ...system.varied, ...system.rarePaths }, name))
       throw usageError(`its ${system.name} does not vary the option ${name}`);
   for (const { load, workload, options: workloadOptions, checks } of variation.workloads ?? []) {
+    // Check each workload with the last value of each load option that a seed may draw.
     const largest = Object.entries(load).map(([name, values]) => [name, values.at(-1) ?? '']);
     const options = { ...workloadOptions, ...Object.fromEntries(largest) };
     checkPlan(withNemeses({ ...plan, workload, checks, options }, plan.nemeses), definitions);

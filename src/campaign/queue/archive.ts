@@ -12,6 +12,7 @@ import { dataFilesIn, isDataFile } from '../foreign-run.ts';
 import { dataError } from '../../core/errors.ts';
 import { shown } from '../../core/text/shown.ts';
 
+/** `packedMegabytes` limits the compressed archive, and `megabytes` the uncompressed one. */
 export const archiveLimits = { packedMegabytes: 32, megabytes: 512, files: 2000 };
 
 /** Rejects with a data error that names the limit which the folder exceeds. */
@@ -44,7 +45,8 @@ export async function unpackFolder(
       const { name, type } = entry.header;
       if (type !== 'file' || !isDataFile(name))
         throw dataError(`${shown(name)} is not a data file of a run`);
-      if ((files += 1) > limits.files) throw tooMany(limits.files);
+      files += 1;
+      if (files > limits.files) throw tooMany(limits.files);
       const path = join(folder, name);
       mkdirSync(dirname(path), { recursive: true });
       await pipeline(entry, createWriteStream(path, { flags: 'wx' }));
@@ -57,6 +59,7 @@ export async function unpackFolder(
 
 const tooMany = (files: number): Error => dataError(`it has more than ${files} files`);
 
+/** A stream that passes its data on, and fails beyond the limit. `suffix` ends the message. */
 function sizeLimit(megabytes: number, suffix: string): Transform {
   let bytes = 0;
   return new Transform({

@@ -11,6 +11,7 @@ export interface Backlog {
   /** The next batch, or undefined if none is left. `openBatches` is how many are open at a time. */
   take(openBatches: number): Batch | undefined;
   done(run: number, seconds: number): void;
+  /** Requeues runs that were handed out but not executed. */
   giveBack(runs: Batch): void;
   /**
    * Requeues a run of a failed batch as a batch of one, so that a run which kills its workers
@@ -24,8 +25,10 @@ export interface Backlog {
  */
 const batchSeconds = 2;
 
+/** `missing` yields the numbers of the runs without a row, and `count` is how many there are. */
 export function openBacklog(missing: Iterator<number>, count: number): Backlog {
   const requeued: number[] = [];
+  // The isolated runs that wait for a batch, and all isolated runs that are not done.
   const requeuedAlone: number[] = [];
   const isolated = new Set<number>();
   let left = count;
@@ -35,7 +38,8 @@ export function openBacklog(missing: Iterator<number>, count: number): Backlog {
     left: () => left,
     take(openBatches) {
       if (requeuedAlone.length > 0) return [requeuedAlone.shift()!];
-      // Batches shrink towards the end, so that all workers finish together.
+      // A batch has at least one run, and only one until a duration is known. Batches shrink
+      // towards the end, so that all workers finish together.
       const size = Math.min(
         batchRunsMax,
         batchSeconds / (runSeconds ?? Infinity),

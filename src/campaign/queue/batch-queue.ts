@@ -1,5 +1,6 @@
 /**
- * The coordinator's side of one offer (see `offers.ts`): its BullMQ queue, and the batches in it.
+ * The coordinator's side of one offer, a campaign that is published for workers (`offers.ts`): its
+ * BullMQ queue, and the batches of runs in it.
  */
 import { Queue, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -30,7 +31,9 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
   const stallChecker = new Worker(id, null, workerOptions(redis, offer.lostSeconds));
   queue.on('error', onError);
   stallChecker.on('error', onError).startStalledCheckTimer().catch(onError);
-  const timer = setInterval(() => void renew(redis, id).catch(onError), offerSeconds * 100);
+  // Renew the offer ten times in each of its lifetimes.
+  const renewalMs = (offerSeconds * 1000) / 10;
+  const timer = setInterval(() => void renew(redis, id).catch(onError), renewalMs);
   const open = new Map<string, Batch>();
   let added = 0;
   return {
@@ -44,6 +47,7 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
     async active() {
       const counts = await queue.getJobCounts('waiting', 'active', 'completed', 'failed');
       const jobs = Object.values(counts).reduce((sum, count) => sum + count, 0);
+      // If a job or the offer itself is missing, the server has lost data.
       return jobs >= open.size && (await isOffered(redis, id)) ? counts['active'] : undefined;
     },
     finished: () => finishedJobs(queue, redis),
@@ -59,6 +63,7 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
   };
 }
 
+/** The fields of a job's Redis hash in which BullMQ stores its result. */
 const resultFields = ['returnvalue', 'failedReason'];
 
 /**
@@ -66,6 +71,7 @@ const resultFields = ['returnvalue', 'failedReason'];
  * parse results of any size.
  */
 async function finishedJobs(queue: Queue, redis: Redis): Promise<Map<string, BatchResult>> {
+  // The ids of the oldest 200 jobs in each of the two states.
   const jobs = await queue.getRanges(['completed', 'failed'], 0, 199, true);
   const sizeOf = async (job: string): Promise<number> => {
     const sizes = resultFields.map((field) => redis.hstrlen(queue.toKey(job), field));
@@ -80,7 +86,11 @@ async function finishedJobs(queue: Queue, redis: Redis): Promise<Map<string, Bat
   };
   const sizes = await Promise.all(jobs.map(sizeOf));
   let bytes = 0;
-  const fitting = jobs.filter((_, i) => (bytes += sizes[i]!) <= messageBytesMax || i === 0);
+  const fitting = jobs.filter((_, i) => {
+    bytes += sizes[i]!;
+    // The first job is always taken, so that an oversized result cannot block the queue.
+    return bytes <= messageBytesMax || i === 0;
+  });
   const results = await Promise.all(fitting.map((job, i) => resultOf(job, sizes[i]!)));
   return new Map(fitting.map((job, i) => [job, results[i]!]));
 }

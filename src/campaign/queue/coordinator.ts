@@ -23,6 +23,7 @@ import { pause, unlessAborted } from './waiting.ts';
 
 export interface CoordinatorOptions {
   readonly server: QueueServer;
+  /** How long a worker may be silent before its batches go to others. */
   readonly lostSeconds: number;
   /** How long the campaign waits while no worker has a batch. */
   readonly idleSeconds: number;
@@ -40,7 +41,9 @@ const pollMs = 100;
 const spareBatches = 16;
 
 /**
- * Rejects with an environment error if the server is unreachable or no worker joins for too long.
+ * Publishes the campaign as an offer, which workers discover in Redis, and records rows until no
+ * run is left. Rejects with an environment error if the server is unreachable or no worker joins
+ * for too long.
  */
 export async function coordinate(work: Work, options: CoordinatorOptions): Promise<void> {
   const { server, lostSeconds } = options;
@@ -51,13 +54,17 @@ export async function coordinate(work: Work, options: CoordinatorOptions): Promi
   const backlog = openBacklog(work.missing, work.missingCount);
   const files = await userFiles(campaign);
   const offer: Offer = { build: buildOfDsp(), files, campaign, lostSeconds };
+  // The prefix of this campaign's offer ids. It is the same after a restart.
   const owner = hash('sha256', `${hostname()} ${resolve(work.folder)}`).slice(0, 16);
   try {
     // Withdraw the offers of a killed coordinator of this campaign. Otherwise workers would keep
     // serving them until they expire.
     for (const id of await abortable(currentOffers(redis)))
       if (id.startsWith(owner)) await abortable(withdraw(redis, id));
+    // Workers serve the oldest offer first. The server's clock is the one that all coordinators
+    // share.
     const [seconds, microseconds] = await abortable(redis.time());
+    // Each iteration uses a new offer and queue. There is a second one only after a loss of data.
     while (backlog.left() > 0) {
       const id = `${owner}-${randomBytes(6).toString('hex')}`;
       await abortable(publish(redis, id, offer, Number(seconds) + Number(microseconds) / 1e6));
@@ -75,7 +82,10 @@ export async function coordinate(work: Work, options: CoordinatorOptions): Promi
   }
 }
 
-/** Resolves when all runs have rows, or the queue has lost data. */
+/**
+ * Keeps the queue filled and receives its results. Resolves when all runs have rows, or the queue
+ * has lost data.
+ */
 async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Promise<void> {
   const { work, backlog, server, abortable } = coordinator;
   const receive = openReceiver(work, backlog, (name) =>
@@ -86,7 +96,8 @@ async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Pr
     const active = await abortable(queue.active());
     if (active === undefined) return;
     work.onActive(active);
-    // Finished batches count as open, so workers wait for a coordinator that falls behind.
+    // Keep one waiting batch for each active one, plus the spare ones. Finished batches count as
+    // open until they are received, so workers wait for a coordinator that falls behind.
     const batches = nextBatches(backlog, queue.open.size, 2 * active + spareBatches);
     // If a broken connection loses the jobs, the next `active()` reports that as lost data.
     await abortable(queue.add(batches).catch(server.onError));
@@ -102,16 +113,23 @@ async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Pr
   }
 }
 
+/** Takes batches from the backlog until `wanted` are open, or none is left. */
 function nextBatches(backlog: Backlog, open: number, wanted: number): Batch[] {
   const batches: Batch[] = [];
-  for (let batch; open + batches.length < wanted && (batch = backlog.take(wanted));)
+  while (open + batches.length < wanted) {
+    const batch = backlog.take(wanted);
+    if (batch === undefined) break;
     batches.push(batch);
+  }
   return batches;
 }
 
 const idleNoteSeconds = 5;
 
-/** Returns a callback that notes when no worker is active, and throws after `idleSeconds`. */
+/**
+ * Returns a callback for each poll. When no worker has been active for `idleNoteSeconds`, it prints
+ * one note. After `idleSeconds` it throws.
+ */
 function idleWatch(id: string, coordinator: Coordinator): (isIdle: boolean) => Promise<void> {
   const { server, idleSeconds, work, abortable } = coordinator;
   let sinceMs: number | undefined;

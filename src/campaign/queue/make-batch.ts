@@ -24,7 +24,7 @@ export interface BatchOptions {
   readonly stopNow: AbortSignal;
 }
 
-/** A batch that is slower than expected ends early, so that other workers can share the rest. */
+/** After this time no further run of a batch starts, so that other workers can share the rest. */
 const batchMsMax = 5000;
 
 export async function* makeBatch(
@@ -50,6 +50,10 @@ export async function* makeBatch(
   }
 }
 
+/**
+ * Uploads the run's folder, if it has one, and removes it from `scratch`. A folder that cannot be
+ * packed stays on this machine.
+ */
 async function withArchive(row: Row, scratch: string, options: BatchOptions): Promise<MadeRun> {
   if (row.folder === undefined) return { row };
   const path = join(scratch, row.folder);
@@ -69,6 +73,7 @@ async function withArchive(row: Row, scratch: string, options: BatchOptions): Pr
   return { row, archive: await options.upload(archive) };
 }
 
+/** Copies a folder, and returns the words that say what became of it. */
 function keepLocally(from: string, to: string): string {
   try {
     cpSync(from, to, { recursive: true });

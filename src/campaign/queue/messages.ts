@@ -15,9 +15,12 @@ export const lostSecondsMax = 3600;
 
 /** A campaign that a coordinator has published for workers. */
 export interface Offer {
-  /** See `buildOfDsp`. The only field that all versions must be able to read. */
+  /**
+   * Identifies the coordinator's dsp code (`buildOfDsp`). The only field that all versions must be
+   * able to read.
+   */
   readonly build: string;
-  /** See `userFiles`. */
+  /** The digests of the user's files and the versions of their packages (`userFiles`). */
   readonly files: Readonly<Record<string, string>>;
   readonly campaign: Campaign;
   /** How long a worker may be silent before its batches go to others. */
@@ -39,6 +42,7 @@ export function checkedBatch(data: unknown, campaign: Campaign): Batch {
   return checked(data, z.array(run, 'a list').max(batchRunsMax, 'a shorter list'), 'the batch');
 }
 
+/** A run that a worker has finished. */
 export interface MadeRun {
   readonly row: Row;
   /** The name under which the run's folder was uploaded. */

@@ -20,7 +20,10 @@ export const queueOptions = (redis: Redis): QueueOptions => ({
   skipVersionCheck: true,
 });
 
-/** BullMQ hands a batch out again when its lock has expired, and fails it the second time. */
+/**
+ * A batch's lock expires after `lostSeconds`, and BullMQ checks five times in that period. It hands
+ * the batch out again after the first expiry, and fails it after the second.
+ */
 export const workerOptions = (redis: Redis, lostSeconds: number): WorkerOptions => ({
   ...queueOptions(redis),
   lockDuration: lostSeconds * 1000,
@@ -29,9 +32,12 @@ export const workerOptions = (redis: Redis, lostSeconds: number): WorkerOptions 
   runRetryDelay: 1000,
 });
 
+/** An offer expires this long after its last renewal. */
 export const offerSeconds = 60;
 
-/** Workers serve the offer with the lowest rank first. */
+/**
+ * Stores an offer, and adds it to the sorted set of offers. Workers serve the lowest `rank` first.
+ */
 export async function publish(redis: Redis, id: string, offer: Offer, rank: number): Promise<void> {
   await redis.set(keyOf(id, 'offer'), JSON.stringify(offer), 'EX', offerSeconds);
   await redis.zadd(offersKey, rank, id);
@@ -51,6 +57,7 @@ export const offerText = (redis: Redis, id: string): Promise<string> =>
 export async function currentOffers(redis: Redis): Promise<string[]> {
   const current: string[] = [];
   for (const id of await redis.zrange(offersKey, 0, 999)) {
+    // An id becomes part of a pattern for deleting keys, so skip any that dsp would not make.
     if (!/^[\da-f]+-[\da-f]+$/.test(id)) continue;
     if (await isOffered(redis, id)) current.push(id);
     else await withdraw(redis, id);
@@ -58,7 +65,10 @@ export async function currentOffers(redis: Redis): Promise<string[]> {
   return current;
 }
 
-/** The id is removed last, so that another dsp completes an interrupted removal. */
+/**
+ * Deletes an offer and all its keys. The id is removed last, so that another dsp completes an
+ * interrupted removal.
+ */
 export async function withdraw(redis: Redis, id: string): Promise<void> {
   await redis.unlink(keyOf(id, 'offer'));
   const pages: AsyncIterable<string[]> = redis.scanStream({ match: keyOf(id, '*'), count: 1000 });

@@ -27,6 +27,10 @@ export function openReceiver(
     work.record(row);
     backlog.done(run, row.wallSeconds);
   };
+  /**
+   * Handles a failed batch. Each run is requeued alone (`isolate`). One that has already failed
+   * alone gets an error row.
+   */
   const fail = (batch: Batch, why: string): void => {
     const message = shortened(why, 500);
     onNote(`a batch failed: ${message}`);
@@ -41,7 +45,8 @@ export function openReceiver(
     try {
       return await adoptRun(work.folder, row, (path) => unpackFolder(bytes, path));
     } catch (thrown) {
-      // Only a simulated run is sure to reproduce its violation, so only that is requeued.
+      // A simulated run is sure to reproduce its violation, so it is repeated once to get a folder.
+      // Any other run keeps its row, without the folder.
       if (traitsOf(plannedRun(campaign, run).plan.runtime).isVirtual && backlog.isolate(run))
         return undefined;
       onNote(`the folder of ${row.cell} seed ${row.seed} is left out: ${messageOf(thrown)}`);

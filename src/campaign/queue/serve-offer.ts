@@ -1,5 +1,8 @@
 /**
- * The queue worker's side of one campaign: executes the batches from BullMQ until the offer ends.
+ * The queue worker's side of one offer, a campaign that a coordinator has published in Redis:
+ * executes the batches from BullMQ until the offer ends.
+ *
+ * `QueueWorker` is BullMQ's consumer of jobs. `Worker` is a local child process that executes runs.
  */
 import { addAbortListener, setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -29,8 +32,10 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
   const { server, name } = options;
   const { redis, onError } = server;
   const { campaign } = offer;
+  // `offerEnded` aborts when the offer is gone, and `broken` when this machine cannot continue.
   const offerEnded = new AbortController();
   const broken = new AbortController();
+  // `stopNow` kills the runs in progress. `signal` lets them end, and starts no others.
   const stopNow = AbortSignal.any([options.stopNow, server.failed, offerEnded.signal]);
   const signal = AbortSignal.any([options.signal, stopNow, broken.signal]);
   setMaxListeners(0, stopNow, signal);
@@ -74,13 +79,16 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
   }
   const isWithdrawn = offerEnded.signal.aborted;
   await closeQueueWorker(jobs, pool, server, () => offerEnded.abort());
-  // BullMQ's last commands may have created keys again.
+  // Delete the offer's keys once more, because BullMQ's last commands may have created some again.
   if (isWithdrawn) await briefly(withdraw(redis, id));
   broken.signal.throwIfAborted();
   return runs;
 }
 
-/** Closes the BullMQ worker. Its own graceful close would hang while the server is unreachable. */
+/**
+ * Waits for the runs in progress and closes the BullMQ worker, whose own graceful close would hang
+ * while the server is unreachable. In that case `giveUp` is called to end the runs.
+ */
 async function closeQueueWorker(
   jobs: QueueWorker,
   pool: Pool,
@@ -91,8 +99,8 @@ async function closeQueueWorker(
   const timer = setInterval(() => redis.status !== 'ready' && giveUp(), offerPollMs);
   await pool.idle();
   clearInterval(timer);
-  // The results are sent in this turn of the event loop, so the ping follows them on the
-  // connection.
+  // BullMQ sends the last results in this turn of the event loop. A ping in the next turn follows
+  // them on the connection, so its reply shows that they have arrived.
   await nextTurn();
   if (redis.status === 'ready') await briefly(redis.ping());
   await briefly(jobs.close(true));

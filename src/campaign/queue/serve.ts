@@ -45,6 +45,10 @@ export async function serve(options: QueueWorkerOptions): Promise<void> {
   onProgress(`no campaign for ${idleSeconds} s: done`);
 }
 
+/**
+ * Returns the first offer (published campaign) that this worker may serve. The id of any that it
+ * may not is added to `refused`, and the reason is sent to that coordinator.
+ */
 async function nextOffer(
   refused: Set<string>,
   { server: { redis }, name, trust, onNote }: QueueWorkerOptions,

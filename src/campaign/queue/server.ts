@@ -10,6 +10,7 @@ import { unlessAborted } from './waiting.ts';
 
 export interface QueueServer extends Disposable {
   readonly redis: Redis;
+  /** The server's URL without its password, for messages. */
   readonly shown: string;
   /**
    * Aborts with an environment error if the server stays unreachable or keeps refusing commands.
@@ -20,6 +21,7 @@ export interface QueueServer extends Disposable {
 }
 
 export interface ServerOptions {
+  /** How long the server may be unreachable before `failed` aborts; undefined for no limit. */
   readonly awaySecondsMax: number | undefined;
   readonly onNote: (line: string) => void;
 }
@@ -56,6 +58,7 @@ export async function connect(address: QueueAddress, options: ServerOptions): Pr
   return monitorConnection(redis, shown, options);
 }
 
+/** Throws if the reply to `INFO` shows a server that dsp cannot use. */
 function checkServer(info: string, onNote: ServerOptions['onNote']): void {
   const field = (name: string): string => new RegExp(`^${name}:(.*)`, 'm').exec(info)?.[1] ?? '';
   const version = field('redis_version');
@@ -95,6 +98,7 @@ function monitorConnection(redis: Redis, shown: string, options: ServerOptions):
   return { redis, shown, failed: failed.signal, onError, [Symbol.dispose]: close };
 }
 
+/** Redis errors that a retry does not cure. Too many clients is an `ERR` too, but it may pass. */
 const permanentErrors =
   /\b(ERR|OOM|NOPERM|NOAUTH|WRONGPASS|WRONGTYPE|MISCONF) (?!max number of clients)/;
 
@@ -113,10 +117,11 @@ const hints: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * The error has no `cause`, because that holds the failed command, which may be AUTH with the
- * password.
+ * Builds the error for a server that cannot be used, with a hint. It has no `cause`, because that
+ * holds the failed command, which may be AUTH with the password.
  */
 function unusableError(shown: string, thrown: unknown): DspError {
+  // Reduce an OpenSSL error to its reason, and cut off any arguments or script of a command.
   const why = rootCauseOf(thrown)
     .replace(/^.*:SSL routines:[^:]*:([^:]+):.*/s, 'TLS: $1')
     .replace(/(,? with args| script: |\n).*/s, '');

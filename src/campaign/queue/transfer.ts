@@ -1,6 +1,8 @@
 /**
- * Transfers a run's archive through a separate Redis key, because BullMQ would copy a job's result
- * into its event stream. It is uploaded in small pieces, so that lock renewals are not blocked.
+ * Transfers the archive of a run's folder from a queue worker to the coordinator. It uses a
+ * separate Redis key, because BullMQ would copy a job's result into its event stream. It is
+ * uploaded in small pieces, so that BullMQ's lock renewals on the same connection are not blocked.
+ * `id` identifies the published campaign.
  */
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
@@ -22,7 +24,10 @@ export async function upload(redis: Redis, id: string, archive: Buffer): Promise
   return name;
 }
 
-/** Also deletes the archive from the server. A missing or oversized one is returned truncated. */
+/**
+ * Reads an archive and deletes it from the server. A missing one is returned empty, and an
+ * oversized one truncated.
+ */
 export async function download(redis: Redis, id: string, name: string): Promise<Buffer> {
   const key = keyOf(id, `archive:${name}`);
   const archive = await redis.getrangeBuffer(key, 0, archiveLimits.packedMegabytes * 2 ** 20);

@@ -32,6 +32,8 @@ export async function userFiles({ cells }: Campaign): Promise<Record<string, str
     const config = realpathSync(definitions.file);
     configFolder = dirname(config);
     entryFiles.add(config);
+    // Of the files that the commands name, take scripts anywhere, and others only inside the
+    // project.
     for (const path of commandWords(plan, definitions).flatMap(asFile))
       if (
         isScript(path) ||
@@ -48,6 +50,10 @@ export async function userFiles({ cells }: Campaign): Promise<Record<string, str
   return found;
 }
 
+/**
+ * Matches the folder of the innermost package that contains a path. The group is the package's
+ * name.
+ */
 const inPackage = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/;
 const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path);
 
@@ -62,6 +68,8 @@ function commandWords(plan: Plan, { systems }: Definitions): string[] {
   const spec = { ...plan, system, topology: topologyOf(plan) };
   const wordsOf = (node: NodeId, version: Version): string[] => {
     try {
+      // `trialPlacement` makes dummy values, for building the command of a node that does not
+      // exist.
       const placement = trialPlacement(spec, node, plan.runtime as RuntimeName, scratch.path);
       const { command = [] } = launchSpec(spec, node, placement, version);
       const { workingFolder = '.' } = roleAt(spec, node);
@@ -74,16 +82,22 @@ function commandWords(plan: Plan, { systems }: Definitions): string[] {
       return [];
     }
   };
+  // The first node stands for its role. `next` is the version that the role is upgraded to.
   return spec.topology.roles.flatMap(({ nodes: [first] }) =>
     wordsOf(first!, 'current').concat(wordsOf(first!, 'next')),
   );
 }
 
+/** The word's real path in a list, or an empty list if it is not a file or is Node.js itself. */
 function asFile(word: string): string[] {
   const isFile = !isNodeJs(word) && existsSync(word) && statSync(word).isFile();
   return isFile ? [realpathSync(word)] : [];
 }
 
+/**
+ * Adds all files that the scripts import, directly or not. A bundler finds them, and its output is
+ * discarded. Imports inside packages are not followed.
+ */
 async function withImports(files: ReadonlySet<string>): Promise<Set<string>> {
   const all = new Set(files);
   const input = [...files].filter((path) => isScript(path) && !inPackage.test(path));
@@ -99,6 +113,8 @@ async function withImports(files: ReadonlySet<string>): Promise<Set<string>> {
       async resolveId(id, importer, { kind }) {
         if (importer === undefined) return null;
         const path = (await this.resolve(id, importer, { kind, skipSelf: true }))?.id ?? '';
+        // Returning false marks the import as external. Returning its path makes the bundler follow
+        // it.
         if (!isAbsolute(path) || !existsSync(path) || isDspFile(path)) return false;
         all.add(path);
         return isScript(path) && !inPackage.test(path) && path;

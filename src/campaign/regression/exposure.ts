@@ -1,7 +1,8 @@
 /**
- * Measures how often the variations of a recorded failure recreated its conditions. A passing run
- * is evidence of a fix only if it did. The conditions are that each of the failure's fault families
- * hit its operations or, if it had no faults, that its operations overlapped.
+ * Measures how often the variations of a recorded failure (runs with a similar load and other
+ * timing) recreated its conditions. A passing run is evidence of a fix only if it did. The
+ * conditions are that each of the failure's fault families hit its operations or, if it had no
+ * faults, that its operations overlapped.
  */
 import { lostRepliesIn } from '../../core/faults/lost-replies.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
@@ -24,20 +25,27 @@ interface Span {
 interface Condition {
   /** The start of a sentence that a count completes: `kill hit pay` 6 times. */
   readonly text: string;
+  /** How often the condition must occur, in all runs together. */
   readonly needed: number;
+  /** Counts its occurrences in one run. `calls` are the relevant operations, sorted by start. */
   readonly countIn: (calls: readonly Span[], history: PlayedHistory) => number;
 }
 
 /**
- * If one lost reply in six triggers the bug, 30 of them miss it in fewer than 1 of 200 searches.
+ * How often a momentary event, such as a lost reply or an overlap, must occur. If one lost reply in
+ * six triggers the bug, 30 of them miss it in fewer than 1 of 200 searches.
  */
 const momentsNeeded = 30;
-/** Fewer lasting faults are needed, because each affects many operations and takes seconds. */
+/**
+ * How often a lasting fault must hit. Fewer are needed, because each affects many operations and
+ * takes seconds.
+ */
 const faultsNeeded = 6;
 
 export class Exposure {
   /** The functions that the schedule calls. If there are none, any operation counts. */
   readonly #names: ReadonlySet<string>;
+  /** Those of the functions that succeeded at least once. Each of them must. */
   readonly #succeeded = new Set<string>();
   readonly #counts: Map<Condition, number>;
 
@@ -90,6 +98,7 @@ const hitBy = (family: string, subject: string): Condition => ({
     ).length,
 });
 
+/** The periods in which a family's faults were in effect. A lost reply is a single moment. */
 function effectsOf(family: string, { header, entries }: PlayedHistory): Span[] {
   const marks = entries.filter(({ process }) => isNemesis(process));
   if (family === 'lost-reply')

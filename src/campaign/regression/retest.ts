@@ -15,15 +15,18 @@ import { type Played, type Retested, search } from './search.ts';
 import { variations } from './variations.ts';
 
 /**
- * These fit generated tests without options, which time out after 60 s if simulated, else 120 s or
- * more.
+ * The defaults of the search. Their budgets fit generated tests that pass no options, which time
+ * out after 60 s if simulated, and otherwise after 120 s or more.
  */
 const defaults = {
   simulated: { rounds: 3, budgetSeconds: 50 },
   real: { rounds: 1, budgetSeconds: 120 },
 };
 
-/** Rejects if a run fails without a verdict, or the signal aborts. */
+/**
+ * Decides whether the plan's failure still occurs. Rejects if a run fails without a verdict, or the
+ * signal aborts.
+ */
 export async function retest(
   plan: Plan,
   options: ReplayOptions,
@@ -56,6 +59,7 @@ export async function retest(
     const message = `the plan's run could not be judged: ${verdict.summary}`;
     return { outcome: 'inconclusive', message };
   }
+  // A sweep chooses its own load and has no schedule to vary, so it is repeated with other seeds.
   if (modeNameOf(plan) === 'sweep' && mayVary) {
     const hasTime = () => performance.now() - startMs < budgetSeconds * 1000;
     for (let round = 1; round <= rounds && hasTime(); round++) {
@@ -75,6 +79,7 @@ export async function retest(
     play,
     elapsedSeconds: () => (performance.now() - startMs) / 1000,
   });
+  // If everything passed, report the plan's own run, with the search's message.
   const bothPass = result.outcome === 'passed' && verdict.verdict === 'valid';
   return bothPass ? { ...result, plan, verdict } : result;
 }

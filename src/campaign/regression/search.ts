@@ -17,7 +17,9 @@ export interface Played {
 }
 
 export interface SearchOptions {
+  /** The type of the finding to search for; undefined for any violation. */
   readonly finding: string | undefined;
+  /** The least number of rounds before a pass. */
   readonly rounds: number;
   readonly budgetSeconds: number;
   readonly variations: (round: number) => readonly Plan[];
@@ -41,19 +43,23 @@ const extraRounds = 9;
 
 export async function search(recorded: ScheduledPlan, options: SearchOptions): Promise<Retested> {
   const { finding, rounds, budgetSeconds, elapsedSeconds } = options;
+  // Counts how often the valid runs recreated the conditions of the failure.
   const exposure = new Exposure(recorded);
+  // The first valid run.
   let passed: Decided | undefined;
   let runs = 0;
   let longestSeconds = 0;
-  let otherFailure = '';
-  let unjudged = '';
-  let timeout = '';
-  for (let round = 0; round < rounds + extraRounds && timeout === ''; round++) {
+  // Remarks for the final message, each about its first occurrence; empty if there was none.
+  let otherFailureRemark = '';
+  let unjudgedRemark = '';
+  let timeoutRemark = '';
+  for (let round = 0; round < rounds + extraRounds && timeoutRemark === ''; round++) {
     if (round >= rounds && passed !== undefined && exposure.missing().length === 0) break;
     for (const plan of options.variations(round)) {
       const startSeconds = elapsedSeconds();
+      // Stop if another run as long as the longest would exceed the budget.
       if (startSeconds + longestSeconds > budgetSeconds) {
-        timeout = `; the budget of ${budgetSeconds} s ran out (raise budgetSeconds and the test's timeout)`;
+        timeoutRemark = `; the budget of ${budgetSeconds} s ran out (raise budgetSeconds and the test's timeout)`;
         break;
       }
       const { verdict, history } = await options.play(plan);
@@ -66,8 +72,9 @@ export async function search(recorded: ScheduledPlan, options: SearchOptions): P
       const why = whyUnjudged(plan, verdict);
       // Another violation, such as a crash, may hide this one, so such a run never counts.
       if (verdict.verdict === 'invalid')
-        otherFailure ||= `; variation ${runs} failed in another way: ${verdict.summary}`;
-      else if (why !== undefined) unjudged ||= `; variation ${runs} could not be judged: ${why}`;
+        otherFailureRemark ||= `; variation ${runs} failed in another way: ${verdict.summary}`;
+      else if (why !== undefined)
+        unjudgedRemark ||= `; variation ${runs} could not be judged: ${why}`;
       else if (history !== undefined) {
         exposure.add(history);
         passed ??= { outcome: 'passed', plan, verdict };
@@ -75,7 +82,7 @@ export async function search(recorded: ScheduledPlan, options: SearchOptions): P
     }
   }
   const missing = passed === undefined ? ['none was valid'] : exposure.missing();
-  const remarks = otherFailure + (missing.length > 0 ? unjudged : '') + timeout;
+  const remarks = otherFailureRemark + (missing.length > 0 ? unjudgedRemark : '') + timeoutRemark;
   const report = (facts: readonly string[]): string =>
     visibleLine(`in ${runs} variation${runs === 1 ? '' : 's'}, ${facts.join(', ')}${remarks}`);
   return passed !== undefined && missing.length === 0
@@ -86,13 +93,18 @@ export async function search(recorded: ScheduledPlan, options: SearchOptions): P
       };
 }
 
-/** Titles are not compared, because renaming an invariant must not make its test pass. */
+/**
+ * Whether the run has a violation of the wanted type. Titles are not compared, because renaming an
+ * invariant must not make its test pass.
+ */
 const hasFinding = ({ verdict, findings }: BriefVerdict, wanted: string | undefined): boolean =>
   verdict === 'invalid' &&
   findings.some(({ kind, type }) => kind !== 'note' && type === (wanted ?? type));
 
+/** Says why a run without a violation proves nothing; undefined if it counts. */
 function whyUnjudged(plan: Plan, { verdict, summary, checks }: BriefVerdict): string | undefined {
   if (verdict === 'unknown') return summary;
+  // This schedule omits recovery and final reads, so some checks are expected to lack input.
   if (plan.schedule?.calm === false) return undefined;
   // A run of a schedule is valid even if a check of its workload had nothing to judge.
   return checks.find(

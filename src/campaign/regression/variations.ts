@@ -1,7 +1,8 @@
 /**
- * Generates the plans for one round of `search.ts`. There are two kinds: a long run, which gives
- * the faults many chances to hit, and retimed copies of the schedule, which keep an order of events
- * that a long run rarely recreates.
+ * Generates the plans for one round of `search.ts`, which looks for a recorded failure whose own
+ * schedule no longer fails. There are two kinds: a long run, which gives the faults many chances to
+ * hit, and retimed copies of the schedule, which keep an order of events that a long run rarely
+ * recreates.
  */
 import { secondsOf } from '../../core/generator/scheduled.ts';
 import type { Key } from '../../core/history/entry.ts';
@@ -17,14 +18,18 @@ import { type ScheduledPlan, withOperations } from '../shrink/scheduled-plan.ts'
 import { repeated } from './repeated.ts';
 
 /**
- * More copies are affordable with built-in nodes: a run takes milliseconds, against a second with a
- * service.
+ * The number of retimed copies for a short, simulated schedule of a built-in system. Such a run
+ * takes milliseconds, against a second with a user's service, which gets one copy.
  */
 const cheapCopies = 20;
+/** A schedule of at most this many operations counts as short. */
 const shortLengthMax = 100;
+/** The least duration of a load that is generated from the seed. */
 const drawnSeconds = 20;
+/** The number of actions in a generated load without faults, and the highest rate of actions. */
 const drawnActions = 90;
 const drawnActionsPerSecond = 30;
+/** The simulator's option for random connection resets, and the rate that it is raised to. */
 const resetsOption = 'sim.losses-per-hour';
 const resetsPerHour = 36_000;
 /** Lets delayed clients finish their schedule. */
@@ -43,6 +48,7 @@ export function variations(plan: ScheduledPlan, resolved: ResolvedPlan, round: n
   // A new seed draws new network conditions, so even rounds pin the recorded ones.
   const options = { ...(isVirtual && round % 2 === 0 && conditionOptions(plan)), ...plan.options };
   const base = { ...plan, options };
+  // Only a workload of actions (calls of the user's service) has `openRun`.
   const hasActions = resolved.workload.openRun !== undefined;
   const long = hasActions
     ? longRunsOfActions(base, keysOf(plan, resolved), random)
@@ -55,17 +61,25 @@ export function variations(plan: ScheduledPlan, resolved: ResolvedPlan, round: n
   return [...long, ...copies].map(seeded);
 }
 
+/**
+ * The long runs for a workload of actions: the schedule's own actions repeated, a generated load,
+ * or both.
+ */
 function longRunsOfActions(plan: ScheduledPlan, keys: readonly Key[], random: Random): Plan[] {
   const { operations } = plan.schedule;
   const canRepeat = operations.length <= shortLengthMax && !operations.every(isFault);
   const repeats = canRepeat ? [withLoad(plan, repeated(plan, keys, random))] : [];
   const rateOpsPerSec = Math.min(plan.rateOpsPerSec || Infinity, drawnActionsPerSecond);
-  const mix = { ...withGeneratedLoad(plan), rateOpsPerSec };
-  if (operations.some(isFault)) return repeats.length > 0 ? repeats : [mix];
-  // The race may be between the clients' trial operations after the load, which no schedule lists.
-  const needsMix = plan.concurrency > 1 || repeats.length === 0;
+  const generated = { ...withGeneratedLoad(plan), rateOpsPerSec };
+  if (operations.some(isFault)) return repeats.length > 0 ? repeats : [generated];
+  // Without faults, the race may be between the operations with which all clients test recovery
+  // after the load. No schedule lists those, so several clients also get a generated load.
+  const needsGenerated = plan.concurrency > 1 || repeats.length === 0;
   const timeLimitSeconds = Math.ceil(drawnActions / rateOpsPerSec);
-  return [...(needsMix ? [{ ...mix, timeLimitSeconds }] : []), ...repeats.map(withMoreResets)];
+  return [
+    ...(needsGenerated ? [{ ...generated, timeLimitSeconds }] : []),
+    ...repeats.map(withMoreResets),
+  ];
 }
 
 /** Without a nemesis, the cause may be a random connection reset, so make those more frequent. */
@@ -75,6 +89,7 @@ function withMoreResets(plan: Plan): Plan {
   return { ...plan, options: { ...plan.options, [resetsOption]: String(resetsPerHour) } };
 }
 
+/** The simulated network and disk conditions of the plan's seed, as explicit options. */
 function conditionOptions({ options, seed }: Plan): Plan['options'] {
   const conditions = conditionsOf(options, seed);
   return {
@@ -124,6 +139,7 @@ function retimed(operations: readonly ScheduledOperation[], random: Random): Sch
 
 /** The keys that a workload of actions uses, in the order of their first use. */
 function keysOf(plan: Plan, resolved: ResolvedPlan): Key[] {
+  // Step through the workload's generator with a single client that is always free.
   const context = { timeNs: 0, threads: [0], free: [0], processOf: () => 0, threadOf: () => 0 };
   const keys = new Set<Key>();
   let step = resolved.workload.generator(workloadContext(plan, resolved, 'load')).step(context);

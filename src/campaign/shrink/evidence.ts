@@ -14,28 +14,33 @@ export interface Evidence {
    */
   readonly timesNs: readonly number[];
   readonly keys: ReadonlySet<Key>;
-  /** True if the failure shows only after the load, when `once` and `invariants` are checked. */
+  /**
+   * True if the failure shows only in the inspection after the load, which checks the user's `once`
+   * rules and `invariants`.
+   */
   readonly isInspected?: boolean;
 }
 
-const traced = z.object({ events: z.array(z.object({ timeNs: z.number() })) });
+/** The details of a finding that lists events from the nodes' traces. */
+const tracedDetailsSchema = z.object({ events: z.array(z.object({ timeNs: z.number() })) });
 
-/** Uses the finding whose operations end first. */
+/** Returns the evidence of one of the findings: the one whose operations end first. */
 export function evidenceOf(findings: readonly Finding[], history: RecordedHistory): Evidence {
   const [finding] = findings.toSorted((a, b) => lastEntryOf(a) - lastEntryOf(b));
   const indexes = new Set(finding?.entries);
-  const events = traced.safeParse(finding?.details).data?.events ?? [];
+  const events = tracedDetailsSchema.safeParse(finding?.details).data?.events ?? [];
   const timesNs = events.map(({ timeNs }) => timeNs - history.header.originNs);
   const keys = new Set<Key>();
-  let loadNs = 0;
+  let loadStartNs = 0;
   for (const { index, process, f, key, timeNs } of history.entries) {
-    if (process === phaseProcess && f === 'load') loadNs = timeNs;
+    if (process === phaseProcess && f === 'load') loadStartNs = timeNs;
     if (!indexes.has(index)) continue;
     timesNs.push(timeNs);
     if (key !== undefined) keys.add(key);
   }
-  const inLoad = timesNs.map((ns) => Math.max(0, ns - loadNs)).toSorted((a, b) => a - b);
+  const inLoad = timesNs.map((ns) => Math.max(0, ns - loadStartNs)).toSorted((a, b) => a - b);
   const { type = '' } = finding ?? {};
+  // Of the findings about actions, only a failed assertion occurs during the load itself.
   const isInspected = actionFindings.has(type) && type !== 'assertion-failed';
   return { timesNs: inLoad, keys, ...(isInspected && { isInspected }) };
 }

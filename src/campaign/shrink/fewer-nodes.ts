@@ -57,7 +57,10 @@ export function withNodes(plan: ScheduledPlan, kept: readonly number[]): Schedul
   };
 }
 
-/** The new name of each node. A removed node gets that of the first node of its role. */
+/**
+ * Maps the old name of each node in a role that shrinks to its new name. A removed node gets that
+ * of the first node of its role.
+ */
 type Renames = ReadonlyMap<unknown, { readonly name: string; readonly isRemoved: boolean }>;
 
 function renamesOf(plan: ScheduledPlan, smaller: ScheduledPlan, kept: readonly number[]): Renames {
@@ -74,24 +77,26 @@ function renamesOf(plan: ScheduledPlan, smaller: ScheduledPlan, kept: readonly n
   );
 }
 
+/** Whether this is a nemesis option, `FAMILY.target` or `FAMILY.groups`, that names such a node. */
 const namesNodes = ([name, value]: readonly [string, string], renamed: Renames): boolean =>
   /\.(?:target|groups)$/.test(name) && value.split(/[,/]/).some((word) => renamed.has(word.trim()));
 
 /**
- * Thread t uses node t modulo the number of nodes that serve clients, so each thread gets the next
- * number that belongs to its node.
+ * Returns the new number of each client thread, indexed by its old number. Thread t uses node t
+ * modulo the number of nodes that serve clients, so each thread gets the next unused number that
+ * belongs to its node.
  */
 function threadsOn(plan: ScheduledPlan, smaller: ScheduledPlan, renamed: Renames): number[] {
-  const ids = clientNodes(topologyOf(plan));
-  const kept: readonly string[] = clientNodes(topologyOf(smaller));
-  const next = kept.map((_, index) => index);
+  const oldNodes = clientNodes(topologyOf(plan));
+  const newNodes: readonly string[] = clientNodes(topologyOf(smaller));
+  const nextThreadOfNode = newNodes.map((_, index) => index);
   return Array.from({ length: plan.concurrency }, (_, thread) => {
-    const node = ids[thread % ids.length]!;
+    const node = oldNodes[thread % oldNodes.length]!;
     const { name = node, isRemoved = false } = renamed.get(node) ?? {};
-    const index = isRemoved ? -1 : kept.indexOf(name);
-    const nodeIndex = index < 0 ? thread % kept.length : index;
-    const number = next[nodeIndex]!;
-    next[nodeIndex] = number + kept.length;
+    const index = isRemoved ? -1 : newNodes.indexOf(name);
+    const nodeIndex = index < 0 ? thread % newNodes.length : index;
+    const number = nextThreadOfNode[nodeIndex]!;
+    nextThreadOfNode[nodeIndex] = number + newNodes.length;
     return number;
   });
 }

@@ -1,13 +1,15 @@
 /**
- * Guesses small failing runs before the systematic search starts. A guess is the few seconds around
- * the failure's evidence, moved to the start of the load. A right guess skips the most expensive
- * candidates of the search, which are nearly as long as the original.
+ * Guesses small failing runs before the shrinker's systematic search starts. A guess is the few
+ * seconds around the failure's evidence (the times and keys of its finding), moved to the start of
+ * the load. A right guess skips the most expensive candidates of the search, which are nearly as
+ * long as the original.
  */
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { nsPerSecond } from '../../core/time.ts';
 import type { Evidence } from './evidence.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
+/** How much of the load a guess keeps on each side of the evidence. */
 const marginNs = 0.3 * nsPerSecond;
 /** Extra time after the evidence, because some failures show late, as when a lock is released. */
 const aftermathNs = 5 * nsPerSecond;
@@ -20,20 +22,25 @@ export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[
   const inLoad = timesNs.filter((ns) => ns <= (operations.at(-1)?.atNs ?? 0));
   const [firstNs] = inLoad;
   if (firstNs === undefined) return [];
+  // Step 1: choose the window. It opens at the last fault that started before the evidence.
   const cause = faults.findLast(({ f, atNs }) => f === 'start' && atNs <= firstNs);
-  // Keep recovery and final reads (`calm`) if the failure showed only there, long after its fault.
+  // Keep recovery and final reads (`calm`) if the failure showed only there: in the inspection,
+  // which checks invariants after the load, or in evidence later than the last operation.
   const calm = plan.schedule.calm && (isInspected || inLoad.length < timesNs.length);
   const healed = faults.find(({ f, atNs }) => f === 'stop' && atNs > firstNs);
-  // An invariant's finding names many actions, of which the first few usually suffice.
-  const afterNs = isInspected ? firstNs + marginNs : (healed?.atNs ?? firstNs);
-  const lastNs = calm ? afterNs : inLoad.at(-1)!;
+  // The window closes at the last evidence. With `calm`, it closes when the fault is healed or, for
+  // an inspection, soon after the first evidence: an invariant's finding names many actions, of
+  // which the first few usually suffice.
+  const calmEndNs = isInspected ? firstNs + marginNs : (healed?.atNs ?? firstNs);
+  const lastNs = calm ? calmEndNs : inLoad.at(-1)!;
   const fromNs = Math.max(0, (cause?.atNs ?? firstNs) - marginNs);
   const window = between(operations, fromNs, lastNs + marginNs);
+  // Step 2: narrow the window to the evidence's keys, and then to its very operations.
   const evidenceTimes = new Set(timesNs.map((ns) => ns - fromNs));
   const onSameKeys = window.filter(
     ({ key }) => key === undefined || keys.size === 0 || keys.has(key),
   );
-  // The last operation keeps the load going until the nodes have traced the evidence.
+  // The last operation is kept so that the load goes on until the nodes have traced the evidence.
   const evidenceOnly = onSameKeys.filter(
     (each) => isFault(each) || evidenceTimes.has(each.atNs) || each === onSameKeys.at(-1),
   );
@@ -44,6 +51,8 @@ export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[
     schedule: { calm, operations: kept },
   });
   const later = isInspected ? beforeLaterFaults(operations, lastNs) : [];
+  // Step 3: sort by size, and drop each guess that is not smaller than the next one or the plan.
+  // The guesses about later faults come after the two smallest.
   return [
     evidenceOnly,
     onSameKeys,
@@ -76,6 +85,7 @@ function beforeLaterFaults(
   });
 }
 
+/** About how many client operations `thinned` keeps. */
 const thinnedTo = 40;
 
 /**

@@ -38,7 +38,10 @@ export const endSooner: Pass = {
   },
 };
 
-/** The node of a removed thread may still be a member of the cluster. */
+/**
+ * Removes all operations of a client thread or of a nemesis. A removed thread's node stays in the
+ * cluster.
+ */
 export const fewerThreads: Pass = {
   name: 'fewer-threads',
   description: 'leaves out all that a client thread, or a nemesis, does',

@@ -8,6 +8,7 @@ import { secondsOf } from '../../core/generator/scheduled.ts';
 import { firstOf, type Pass } from './pass.ts';
 import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
 
+/** Closes the gaps in the thread numbers, if that lowers the number of clients. */
 export const closeRanks: Pass = {
   name: 'close-ranks',
   description: 'numbers the client threads anew, each staying with its node',
@@ -17,10 +18,13 @@ export const closeRanks: Pass = {
   },
 };
 
-/** A run may take longer than its schedule. */
+/** Added to the schedule's length to get the time limit, because delayed clients finish late. */
 const spareSeconds = 5;
 
-/** These changes should not affect the failure, but the result is verified anyway. */
+/**
+ * Drops idle nemeses with their options, and lowers the time limit. That should not affect the
+ * failure, but the result is verified anyway.
+ */
 export const tidyUp: Pass = {
   name: 'tidy-up',
   description: 'leaves out what the schedule does not need of the plan',
@@ -40,19 +44,19 @@ export function renumbered(plan: ScheduledPlan): ScheduledPlan {
   const used = [
     ...new Set(operations.flatMap(({ thread }) => (typeof thread === 'number' ? thread : []))),
   ];
-  const nodes = clientNodes(topologyOf(plan)).length;
-  const next = Array.from({ length: nodes }, (_, node) => node);
-  const numbers = new Map<unknown, number>();
+  const nodeCount = clientNodes(topologyOf(plan)).length;
+  const nextThreadOfNode = Array.from({ length: nodeCount }, (_, node) => node);
+  const newThreads = new Map<unknown, number>();
   for (const thread of used.toSorted((a, b) => a - b)) {
-    const node = thread % nodes;
-    numbers.set(thread, next[node]!);
-    next[node]! += nodes;
+    const node = thread % nodeCount;
+    newThreads.set(thread, nextThreadOfNode[node]!);
+    nextThreadOfNode[node]! += nodeCount;
   }
   const moved = (operation: ScheduledOperation): ScheduledOperation => ({
     ...operation,
-    thread: numbers.get(operation.thread) ?? operation.thread,
+    thread: newThreads.get(operation.thread) ?? operation.thread,
   });
-  const concurrency = Math.max(0, ...numbers.values()) + 1;
+  const concurrency = Math.max(0, ...newThreads.values()) + 1;
   return { ...withOperations(plan, operations.map(moved)), concurrency };
 }
 

@@ -29,9 +29,11 @@ export function failureOf(
 ): Failure | undefined {
   const finding = chosen ?? findings[0];
   if (verdict !== 'invalid' || finding === undefined || kind === undefined) return undefined;
-  // In older verdicts, crashes and log lines have no title that a new run could match.
+  // Older verdicts store no titles. That of `not-linearizable` can be derived from the summary, but
+  // for crashes and log lines there is none that a new run could match.
   const title = finding.type === 'not-linearizable' ? titleOf(finding) : (finding.title ?? '');
-  // With fewer concurrent operations, a contradiction often turns out to be a plain stale read.
+  // An `unclassified` violation of linearizability matches any title, unless the caller chose it.
+  // With fewer concurrent operations, it often turns out to be a plain stale read.
   const matchesAnyTitle = title === '' || (title === unclassified && chosen === undefined);
   return { kind, finding: finding.type, ...(matchesAnyTitle ? {} : { title }) };
 }
@@ -40,8 +42,9 @@ export const isFindingOf = ({ finding, title }: Failure, found: BriefFinding): b
   found.type === finding && (title === undefined || titleOf(found) === title);
 
 /**
- * Whether the run has this failure, possibly among others. A crash that was chosen from a run with
- * a safety violation may lose that violation.
+ * Whether the run has this failure, possibly among others. The verdict's kind must be the same too,
+ * with one exception. If a crash was chosen from a run that also had a safety violation, the
+ * smaller run may have only the crash, and so the crash's kind.
  */
 export const failsAs = (failure: Failure, { verdict, kind, findings }: Judged): boolean =>
   verdict === 'invalid' &&

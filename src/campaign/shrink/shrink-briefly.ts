@@ -16,6 +16,7 @@ import { failedRun, shrinkWith } from './shrink-run.ts';
 import { timeLimited } from './time-limit.ts';
 import { limited, type WorkLimit } from './work-limit.ts';
 
+/** The search's limit of work. A unit is about a millisecond of CPU for a built-in system. */
 const limit: WorkLimit = { unitsMax: 2500, cpuSecondsMax: 6 };
 /**
  * The time limit for everything. Only a very slow service or host reaches it before the work limit.
@@ -35,6 +36,7 @@ export async function shrinkBriefly(
   using scratch = temporaryFolder();
   await using worker = openWorker({ memoryMegabytes: plan.checkMemoryMegabytes });
   signal.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
+  // Wrap the worker in both limits. The `spent` signal of each aborts when it is reached.
   using timed = timeLimited(worker, failed, deadlineMs - performance.now());
   const searcher = limited(timed, limit);
   const shrunk = await shrinkWith(searcher, failed, {
@@ -44,6 +46,7 @@ export async function shrinkBriefly(
     onProgress: () => {},
   });
   if (shrunk?.isSmaller !== true) return undefined;
+  // Run the smallest plan once more, this time with a folder, to get its files.
   const secondsMax = Math.ceil((deadlineMs - performance.now()) / 1000);
   const outcome = await worker.run(
     { mode: 'run', plan: shrunk.smallest, outFolder: scratch.path, secondsMax },

@@ -1,4 +1,10 @@
-/** Reduces a recorded run that failed to the smallest plan with the same failure. */
+/**
+ * Reduces a recorded run that failed to the smallest plan with the same failure. A candidate is a
+ * smaller plan that is run to see whether it still fails.
+ *
+ * A run has one of three modes: a random load, a sweep (which tests one fault after another, in
+ * steps), or an exploration (which reorders the queries of a few requests, its subject).
+ */
 import { usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -128,16 +134,20 @@ export async function shrinkWith(
   { definitions, trials, signal, onProgress }: Omit<ShrinkRunOptions, 'stopNow' | 'budgetMs'>,
 ): Promise<Shrunk | undefined> {
   const { failure, start } = failed;
+  // Findings about what a run left behind are not shrunk.
   if (leftoverTypes.some((type) => type === failure.finding)) return undefined;
   const { system, workload } = checkPlan(start, definitions);
   const trialOptions = { worker, failure, trials, signal };
   const { isVirtual } = traitsOf(start.runtime);
-  // With a real database even a small run takes a second, so extra seeds go mostly to the guesses.
+  // Stepped roles are real programs, such as a database, inside a simulated run. With them even a
+  // small run takes a second, so extra seeds go mostly to the guesses.
   const isSlow = hasSteppedRoles(system);
-  // Every client runs trial operations after the load. Those of idle clients would race with each
-  // other, and the result would have twenty of them instead of two actions.
+  // In a workload of actions (it has `openRun`), every client tests recovery after the load, even
+  // one that the schedule leaves idle. Those operations would race with each other, and the result
+  // would have twenty of them instead of two actions. So idle clients are removed.
   const dropsIdleClients = isVirtual && workload.openRun !== undefined;
   const toRunnable = (plan: ScheduledPlan) => (dropsIdleClients ? renumbered(plan) : plan);
+  // Step 1: find a starting point that fails, either a guess or the original run.
   const failingGuess = isVirtual
     ? await firstFailingGuess(failed, toRunnable, isSlow, trialOptions)
     : undefined;
@@ -147,6 +157,7 @@ export async function shrinkWith(
     return signal.aborted
       ? { smallest: start, candidates: 0, isSmaller: false, isSmallest: false }
       : undefined;
+  // Step 2: search from there.
   const stillFails = async (candidate: ScheduledPlan, smallest: ScheduledPlan) => {
     const failing = await tryCandidate(toRunnable(candidate), requiredFailures, {
       ...trialOptions,
@@ -179,6 +190,7 @@ async function firstFailingGuess(
 ): Promise<ScheduledPlan | undefined> {
   for (const guess of guesses(start, evidence)) {
     if (trialOptions.signal.aborted) break;
+    // A slow system gets eight more seeds for a tiny guess, and one for any other.
     const isTiny = guess.schedule.operations.filter((each) => !isFault(each)).length <= 12;
     const seeds = isSlow && { seedsMore: isTiny ? 8 : 1 };
     const failing = await tryCandidate(toRunnable(guess), 'once', { ...trialOptions, ...seeds });

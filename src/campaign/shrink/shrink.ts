@@ -40,7 +40,10 @@ export const passes = (nodesMin: number): readonly Pass[] => [
 
 export interface ShrinkOptions {
   readonly nodesMin: number;
-  /** True if the load already ends at the evidence, so the first round skips `endSooner`. */
+  /**
+   * True if the load was already cut off just after the failure, so the first round skips
+   * `endSooner`.
+   */
   readonly isCut?: boolean;
   /**
    * Runs a candidate as often as necessary to decide. A candidate that is much smaller than the
@@ -80,6 +83,7 @@ export async function shrink(start: ScheduledPlan, options: ShrinkOptions): Prom
 
 class Search {
   readonly #options: ShrinkOptions;
+  /** The hashes of the plans that have already been run. */
   readonly #tried = new Set<string>();
   smallest: ScheduledPlan;
   candidates = 0;

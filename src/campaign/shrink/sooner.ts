@@ -34,16 +34,14 @@ export const shorterGaps: Pass = {
 export const rounderTimes: Pass = {
   name: 'rounder-times',
   description: 'rounds the times of all operations',
-  run: (plan, attempt) =>
-    firstOf(
-      plan,
-      [10, 1]
-        .map((ms) =>
-          withTimes(plan, ({ atNs }) => Math.round(atNs / (ms * nsPerMs)) * ms * nsPerMs),
-        )
-        .slice(0, isRound(plan, 10) ? 0 : isRound(plan, 1) ? 1 : 2),
-      attempt,
-    ),
+  run: (plan, attempt) => {
+    // Skip each unit that the times are already multiples of, and any finer one.
+    const unitsMs = isRound(plan, 10) ? [] : isRound(plan, 1) ? [10] : [10, 1];
+    const candidates = unitsMs.map((ms) =>
+      withTimes(plan, ({ atNs }) => Math.round(atNs / (ms * nsPerMs)) * ms * nsPerMs),
+    );
+    return firstOf(plan, candidates, attempt);
+  },
 };
 
 const isRound = ({ schedule }: ScheduledPlan, ms: number): boolean =>
@@ -53,6 +51,7 @@ const isRound = ({ schedule }: ScheduledPlan, ms: number): boolean =>
 const gapsOf = ({ schedule: { operations } }: ScheduledPlan): number[] =>
   operations.map(({ atNs }, index) => atNs - (operations[index - 1]?.atNs ?? 0));
 
+/** Two candidates with a shorter gap before the operation at `index`: the minimum, and half. */
 function withShorterGap(plan: ScheduledPlan, index: number): ScheduledPlan[] {
   const gapNs = gapsOf(plan)[index]!;
   const lengths = [shortenedGapMs * nsPerMs, Math.round(gapNs / 2)];

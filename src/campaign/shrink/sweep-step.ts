@@ -1,4 +1,7 @@
-/** Reduces a failed sweep to the step that failed. */
+/**
+ * Reduces a failed sweep to the step that failed. A sweep is a run that tests one fault after
+ * another. Its history has a mark, an entry of `phaseProcess`, at the start of each step.
+ */
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -23,6 +26,7 @@ export function asOrdinaryRun(
   step: string | undefined,
 ): { readonly plan: Plan; readonly entries: readonly Entry[] } {
   const { sweep: _, ...plan } = recorded;
+  // Collect the step's entries. Its first, the mark, becomes the mark that starts an ordinary load.
   const stepEntries: Entry[] = [];
   let planned: SweepMarks['sweep-planned'] | undefined;
   let isInStep = false;
@@ -39,6 +43,7 @@ export function asOrdinaryRun(
     isNemesis(process) ? process.slice('nemesis:'.length) : [],
   );
   const options = Object.entries(plan.options).filter(([key]) => !key.startsWith(`${sweepName}.`));
+  // Keep the operation timeout that the sweep used. The `give-up` step has its own.
   const timeoutMs = step === 'give-up' ? giveUp.giveUpMs : planned?.timeoutMs;
   const seconds =
     stepEntries.length === 0
@@ -57,22 +62,27 @@ export function asOrdinaryRun(
   };
 }
 
-/** A sweep varies its number of clients, so each action gets the first free thread of its node. */
+/**
+ * Renumbers the clients to as few threads as possible, because a sweep varies its number of
+ * clients. Each action gets the first free thread of its node. Thread t uses node t modulo the
+ * number of nodes.
+ */
 function onFewThreads(
   recorded: readonly Entry[],
   nodes: readonly NodeId[],
 ): { readonly entries: readonly Entry[]; readonly concurrency: number } {
-  const processes: (number | undefined)[] = [undefined];
+  // For each thread, the recorded process whose action is in progress; undefined if it is free.
+  const processOnThread: (number | undefined)[] = [undefined];
   const entries = recorded.map((entry) => {
     const { process, type, node } = entry;
     if (typeof process !== 'number') return entry;
-    let thread = processes.indexOf(process);
+    let thread = processOnThread.indexOf(process);
     if (thread < 0) {
       thread = Math.max(0, nodes.indexOf(node!));
-      while (processes[thread] !== undefined) thread += nodes.length;
+      while (processOnThread[thread] !== undefined) thread += nodes.length;
     }
-    processes[thread] = type === 'invoke' ? process : undefined;
+    processOnThread[thread] = type === 'invoke' ? process : undefined;
     return { ...entry, process: thread };
   });
-  return { entries, concurrency: processes.length };
+  return { entries, concurrency: processOnThread.length };
 }

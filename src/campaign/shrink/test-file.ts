@@ -24,8 +24,11 @@ export interface ShrunkFailure {
   readonly trials: number;
 }
 
+/** Returns the source text of the test. */
 export function testFile(found: ShrunkFailure): string {
   const { plan, finding, summary, replay, trials } = found;
+  // Only an exploration (`dsp explore`) is exhaustive. Of the other modes, a sweep has no planned
+  // load.
   const { isExhaustive, hasPlannedLoad } = modeTraitsOf(plan);
   if (isExhaustive) return explorationTest(found);
   const title = `${plan.system}, ${plan.workload}, ${plan.nemeses.join(' + ') || 'no faults'}: ${finding}`;

@@ -8,15 +8,22 @@ import type { Worker } from '../workers/worker.ts';
 import { failsAs, type Failure } from './same-failure.ts';
 import type { LimitedWorker } from './work-limit.ts';
 
-/** Recording the result, judging it and writing its report each start cold, like the first run. */
+/**
+ * The reserve allows for this many cold starts. Recording the result, judging it and writing its
+ * report each start cold, like the search's first run.
+ */
 const coldStarts = 3;
-/** A simulated result is replayed up to twice for its wire log; a real one may need retries. */
+/**
+ * The reserve also allows for this many runs of the result. A simulated one is replayed up to twice
+ * to log its messages, and a real one may need retries.
+ */
 const finalRuns = 3;
 
 /** Shares of the limit: the reserve until a candidate has failed, and the largest reserve. */
 const initialShare = 1 / 3;
 const shareMax = 1 / 2;
 
+/** Wraps a worker so that its `spent` signal aborts when only the reserve is left of `budgetMs`. */
 export function timeLimited(
   worker: Pick<Worker, 'run'>,
   { failure, start }: { readonly failure: Failure; readonly start: Plan },
@@ -26,6 +33,7 @@ export function timeLimited(
   const spent = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   let firstSeconds: number | undefined;
+  /** Sets the timer to abort `ms` before the deadline. */
   const reserve = (ms: number): void => {
     const leftMs = deadlineMs - Math.min(ms, budgetMs * shareMax) - performance.now();
     clearTimeout(timer);
@@ -40,6 +48,7 @@ export function timeLimited(
       firstSeconds ??= outcome.wallSeconds;
       // Every real run starts its processes, so its own time includes a cold start.
       const coldSeconds = task.mode === 'simulate' ? firstSeconds : outcome.wallSeconds;
+      // A candidate that fails is the new result, so the reserve is estimated from its duration.
       if (task.plan !== start && outcome.how === 'judged' && failsAs(failure, outcome.verdict))
         reserve((coldStarts * coldSeconds + finalRuns * outcome.wallSeconds) * 1000);
       return outcome;

@@ -18,9 +18,10 @@ import type { ScheduledPlan } from './scheduled-plan.ts';
 export interface Trials {
   readonly worker: Pick<Worker, 'run'>;
   readonly failure: Failure;
-  /** The number of trials for a candidate in runtimes other than the simulator. */
+  /** How often a candidate is run in runtimes other than the simulator. Each run is a trial. */
   readonly trials: number;
   readonly signal: AbortSignal;
+  /** The smallest failing plan so far, to measure how much a candidate removes. */
   readonly smallest?: ScheduledPlan;
   /** How many other seeds a simulated candidate may get [4]. */
   readonly seedsMore?: number;
@@ -55,6 +56,7 @@ export async function tryCandidate(
   const needed = simulated || often === 'once' ? 1 : Math.floor(trials / 2) + 1;
   let failures = 0;
   for (const [index, plan] of plans.entries()) {
+    // Give up if the remaining runs cannot bring enough failures.
     if (signal.aborted || failures + plans.length - index < needed) return undefined;
     const outcome = await worker.run({ mode, plan, secondsMax: secondsMax(plan) }, signal);
     if (outcome.how === 'judged' && failsAs(failure, outcome.verdict)) failures += 1;
@@ -76,6 +78,7 @@ const isWorthMoreSeeds = (candidate: ScheduledPlan, smallest: ScheduledPlan): bo
   );
 };
 
+/** Copies of the plan with the seeds `BASE~1`, `BASE~2` and so on, except for its own. */
 function otherSeeds(plan: ScheduledPlan, seedsMore: number): ScheduledPlan[] {
   const base = plan.seed.replace(seedSuffix, '');
   const seeds = Array.from({ length: seedsMore }, (_, n) => `${base}~${n + 1}`);
@@ -89,7 +92,10 @@ const seedSuffix = /~\d+$/;
 const finalReadsSeconds = 60;
 const graceSeconds = 60;
 
-/** A run that takes longer hangs, which is a different failure. */
+/**
+ * The time limit of a candidate's run: the sum of its phases. A run that takes longer hangs, which
+ * is a different failure.
+ */
 function secondsMax(plan: Plan): number {
   if (traitsOf(plan.runtime).isVirtual) return plan.checkBudgetSeconds + graceSeconds;
   return (

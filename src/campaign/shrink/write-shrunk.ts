@@ -16,6 +16,7 @@ import { testFile } from './test-file.ts';
 export interface WriteOptions {
   readonly definitions: Definitions;
   readonly outFolder: string;
+  /** How often the search ran each candidate in a runtime that is not deterministic. */
   readonly trials: number;
   /**
    * A `performance.now()` time. A run that passed is repeated only if another one fits before it.
@@ -33,8 +34,8 @@ export interface WrittenRun extends RunResult {
 }
 
 /**
- * If the run is not deterministic, it is repeated until it fails, up to a limit. Only the last
- * folder is kept.
+ * Runs the plan with a folder, and writes the test into it. If the run is not deterministic, it is
+ * repeated until it fails, up to a limit. Only the last folder is kept.
  */
 export async function writeShrunk(
   plan: Plan,
@@ -48,6 +49,7 @@ export async function writeShrunk(
   let result = await runOnce(plan, options);
   while (!failsAs(failure, result.verdict) && --runsLeft > 0) {
     const nowMs = performance.now();
+    // Assume that the next run takes as long as the last.
     if (nowMs + (nowMs - startedMs) > deadlineMs) break;
     startedMs = nowMs;
     rmSync(result.folder, { recursive: true, force: true });

@@ -13,6 +13,7 @@ import type { BriefVerdict, Performance, Task } from './task.ts';
 export interface Stops {
   /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
   readonly signal: AbortSignal;
+  /** When it aborts, the run ends at once, without being judged. */
   readonly stopNow: AbortSignal;
   readonly onWarning?: (line: string) => void;
 }
@@ -28,9 +29,11 @@ export async function perform(task: Task, stops: Stops): Promise<Performance> {
   const { verdict, folder, coverage } = await (task.mode === 'simulate'
     ? simulated(task, definitions, stops)
     : runInFolder(task, definitions, stops));
-  // Discard the coverage counts of a repeated run, so that they are not added to the next task's.
+  // V8's coverage counters keep running. If this task does not report them, reset them, so that its
+  // counts are not added to the next task's.
   if (task.coverage !== true) await takeCounts();
   const { user, system } = process.cpuUsage(before);
+  // The child processes of a simulated run are its real databases, whose CPU time counts too.
   const databaseSeconds =
     task.mode === 'simulate' ? childrenCpuSeconds() - childrenSecondsBefore : 0;
   return {

@@ -12,6 +12,7 @@ export async function taskCoverage(
   { systems }: Definitions,
   folder: string | undefined,
 ): Promise<FileCoverage[]> {
+  // Selects the source files that count as the system's code.
   const wanted = wantedOf(systems[plan.system]!);
   if (folder !== undefined) return runCoverage(recordedCounts(folder, wanted));
   return runCoverage(await simulatedCounts(wanted));

@@ -16,7 +16,9 @@ export interface Task {
    * used and removed after the run is judged.
    */
   readonly outFolder?: string;
-  /** Set by the worker; see `ClusterSpec`. */
+  /**
+   * The folder for snapshots that this worker's runs share (see `ClusterSpec`). The worker sets it.
+   */
   readonly snapshots?: string | undefined;
   /** Report the coverage of the nodes' code. Simulated nodes need a worker that counts it. */
   readonly coverage?: boolean;

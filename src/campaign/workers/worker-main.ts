@@ -13,6 +13,7 @@ import { interceptUncaughtErrors } from '../../run/clients/uncaught-errors.ts';
 import { perform } from './perform.ts';
 import type { FromWorker, Task, ToWorker } from './task.ts';
 
+// The parent reports the last line of this process's error output if it crashes.
 leaveLastWords();
 const ready = endWithParent().then(tuneForManyRuns);
 // Resources that a user's driver did not close may cause errors even between two runs.
@@ -48,9 +49,9 @@ async function handleTask(task: Task): Promise<void> {
 }
 
 /**
- * Entries and events live as long as their run, so V8 would start to allocate them in the old
- * generation, which costs 5 % of a campaign's time. The flag is set here because on the command
- * line it would be fatal in a later Node.js that does not know it.
+ * Turns off V8's pretenuring. History entries and events live as long as their run, so V8 would
+ * start to allocate them in the old generation, which costs 5 % of a campaign's time. The flag is
+ * set here because on the command line it would be fatal in a later Node.js that does not know it.
  */
 function tuneForManyRuns(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');

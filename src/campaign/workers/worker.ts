@@ -33,13 +33,14 @@ export interface WorkerOptions {
  * leaves no process behind.
  */
 export function openWorker(options: WorkerOptions): Worker {
-  let started: WorkerProcess | undefined;
+  let child: WorkerProcess | undefined;
   let disposed = false;
+  // A folder for the snapshots that this worker's runs share.
   const folder = snapshotFolder();
   let busy: { readonly task: Task; readonly outcome: Promise<TaskOutcome> } | undefined;
   const end = async () => {
-    const ending = started;
-    started = undefined;
+    const ending = child;
+    child = undefined;
     await ending?.end();
   };
   const work = async (
@@ -49,10 +50,11 @@ export function openWorker(options: WorkerOptions): Worker {
   ): Promise<TaskOutcome> => {
     const startMs = performance.now();
     // A process that ended between two tasks has not affected any run.
-    if (started?.process.connected === false) await end();
-    started ??= startProcess(options);
+    if (child?.process.connected === false) await end();
+    child ??= startProcess(options);
     const snapshots = folder.pathFor(task.plan);
-    const result = await sendTask(started, { ...task, snapshots }, signal, warn);
+    const result = await sendTask(child, { ...task, snapshots }, signal, warn);
+    // After a crash, a hang or an abandoned run, the process cannot be reused.
     if (result.how !== 'judged' && result.how !== 'failed') await end();
     return { ...result, wallSeconds: (performance.now() - startMs) / 1000 };
   };
@@ -69,7 +71,7 @@ export function openWorker(options: WorkerOptions): Worker {
     },
     async [Symbol.asyncDispose]() {
       disposed = true;
-      if (busy?.task.mode === 'run') await started?.stopNow(busy.outcome);
+      if (busy?.task.mode === 'run') await child?.stopNow(busy.outcome);
       await end();
       folder[Symbol.dispose]();
     },
@@ -82,7 +84,7 @@ const stopped = { how: 'stopped', message: 'it was stopped before it was judged'
 
 interface WorkerProcess extends Child {
   readonly send: (message: ToWorker) => void;
-  /** Gives a run a moment to stop its cluster. */
+  /** Asks the run to stop its cluster at once, and waits for `busy`, at most `stopMsMax`. */
   stopNow(busy: Promise<unknown>): Promise<void>;
 }
 
@@ -90,7 +92,8 @@ const stopMsMax = 15_000;
 
 function startProcess({ memoryMegabytes, countsCoverage }: WorkerOptions): WorkerProcess {
   const flags = [`--max-old-space-size=${memoryMegabytes}`];
-  // Code from the compile cache has no counters for its blocks.
+  // Counting coverage needs the compile cache off, because cached code has no counters for its
+  // blocks.
   const child = countsCoverage
     ? startChild(import.meta.url, 'covering-main', flags, 'ignore', {
         NODE_DISABLE_COMPILE_CACHE: '1',

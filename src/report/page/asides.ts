@@ -33,6 +33,7 @@ function otherKinds({ findings }: Report, leading: ReportFinding): HTMLElement[]
     );
 }
 
+/** The notable log lines from the nodes and the time of the finding's evidence. */
 function logs({ operations, report }: Context, finding: ReportFinding): HTMLElement[] {
   const { evidence, moments } = finding;
   const spans = [

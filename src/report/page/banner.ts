@@ -18,6 +18,7 @@ import { explorationRemarks } from './exploration.ts';
 
 export function banner(context: Context): HTMLElement {
   const { report } = context;
+  // The finding that the verdict's summary is about.
   const leading = leadingFinding(report);
   const { verdict, title } = report;
   const [headline, ...details] = headlineLines(verdict.summary, report);
@@ -42,6 +43,7 @@ export function banner(context: Context): HTMLElement {
       : el('p', {}, verdict.error),
     verdict.hint === undefined ? undefined : el('p', { class: 'hint' }, verdict.hint),
     ...unreadNotes(report).map((text) => el('p', { class: 'hint unread' }, `Note: ${text}`)),
+    // A finding has a `trial` only in a report of `dsp explore`, which lists its remarks instead.
     ...(leading === undefined
       ? []
       : story(context, leading, leading.trial ? undefined : asides(context, leading))),

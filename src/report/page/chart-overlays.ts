@@ -53,7 +53,10 @@ function clipToPlot(plot: uPlot, draw: (pen: CanvasRenderingContext2D) => void):
   plot.ctx.restore();
 }
 
-/** Frames the timeline's range, unless it is the whole run. */
+/**
+ * Frames `window`, the range that the timeline shows, and dims the rest. It draws nothing if that
+ * is the whole run.
+ */
 export function drawWindow(plot: uPlot, range: TimeRange, window: TimeRange, theme: Theme): void {
   if (window.startUs <= range.startUs && window.endUs >= range.endUs) return;
   const { ctx: pen } = plot;

@@ -60,6 +60,7 @@ const throughputData = (report: Report): uPlot.AlignedData => [
   [...report.series.infoPerSec],
 ];
 
+/** Latencies are points in the middle of their buckets, while throughput is drawn as steps. */
 const latencyData = (report: Report): uPlot.AlignedData => [
   times(report).map((second) => second + seconds(report.series.bucketUs) / 2),
   [...report.series.p50Us],
@@ -112,6 +113,7 @@ function latencyChart(context: Context, theme: Theme, width: number): uPlot.Opti
   };
 }
 
+/** The powers of ten in a range, as ticks. The 1e-9 absorbs rounding errors of the logarithm. */
 function powersOfTen(min: number, max: number): number[] {
   const first = Math.ceil(Math.log10(Math.max(min, 1)) - 1e-9);
   const last = Math.floor(Math.log10(Math.max(max, 1)) + 1e-9);
@@ -162,6 +164,7 @@ function commonOptions({ report, store }: Context, theme: Theme, width: number) 
       drawClear: [(plot: uPlot) => drawFaults(plot, report, theme)],
       drawAxes: [(plot: uPlot) => nameFaults(plot, report, theme)],
       draw: [(plot: uPlot) => drawWindow(plot, report.range, store.get().window, theme)],
+      // A drag selects a time range for the timeline. A selection under two pixels is only a click.
       setSelect: [
         (plot: uPlot) => {
           const { left, width: selectionWidth } = plot.select;

@@ -67,6 +67,7 @@ function summaryWithoutFirstFinding(
   findings: readonly ReportFinding[],
 ): string {
   const first = findings.find((finding) => finding.checker === checker);
+  // A summary such as `FIRST (and 3 more)` must still read as a sentence without its start.
   return first !== undefined && summary.startsWith(first.summary)
     ? summary
         .slice(first.summary.length)

@@ -37,6 +37,10 @@ export function describe({ operations }: Context, index: number): string[] {
   ];
 }
 
+/**
+ * Whether an operation passes the reader's filter. Functions and keys are compared by their index
+ * in the table of strings.
+ */
 export function passes({ operations }: Context, filter: Filter, index: number): boolean {
   const { outcome, functionPlace, keyPlace } = operations;
   if (!filter.outcomes[outcome[index] as 0 | 1 | 2]) return false;
@@ -74,6 +78,7 @@ export function zoomToFinding({ report, operations, store }: Context, finding: n
   if (window !== undefined) store.set({ window: within(window, report.range) });
 }
 
+/** The trace events that are a finding's evidence; empty if it has none, or none is selected. */
 export function eventsOf(report: Report, finding: number | undefined): readonly Mark[] {
   const evidence = report.findings[finding ?? -1]?.evidence;
   return evidence?.shape === 'events' ? evidence.events : [];

@@ -1,6 +1,9 @@
 /**
- * Renders the parts of the page that only an exploration has: the table that compares a trial with
- * its reference runs, the list of further findings, and the coverage table.
+ * Renders the parts of the page that only a run of `dsp explore` has: the table that compares a
+ * trial with its reference runs, the list of further findings, and the coverage table.
+ *
+ * A subject is the set of requests under test. A trial runs it with one forced order of statements
+ * or one fault, and the reference runs show its correct results.
  */
 import type { Report, ReportFinding } from '../model.ts';
 import { command } from './copy.ts';
@@ -32,6 +35,10 @@ export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[
   ];
 }
 
+/**
+ * Lists the violations and warnings besides the `leading` finding, and the remarks that the
+ * verdict's summary does not already contain.
+ */
 export function explorationRemarks(
   { exploration, findings, verdict }: Report,
   leading: ReportFinding | undefined,

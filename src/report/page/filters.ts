@@ -54,9 +54,16 @@ function outcomeBox(
   );
 }
 
-/** A longer dropdown would be unusable. The search box still finds the omitted values. */
+/**
+ * The most entries in a dropdown. A longer one would be unusable, and the search box still finds
+ * the omitted values.
+ */
 const choicesMax = 2000;
 
+/**
+ * A dropdown of the distinct values in a column; undefined if there are fewer than two. `stringIds`
+ * has an index in `operations.texts` for each operation, 0 for no value.
+ */
 function dropdown(
   { operations }: Context,
   name: string,

@@ -35,7 +35,10 @@ const rolesByType = new Map<string, readonly Part[]>([
   ['repeated-event', [wrong('has an event twice')]],
 ]);
 
-/** `rank` is the operation's position in the evidence, and `f` its function. */
+/**
+ * Returns an operation's role, if it has one. `rank` is its index in the finding's operations, and
+ * `f` its function.
+ */
 export function partIn(
   { type, checker }: Pick<ReportFinding, 'type' | 'checker'>,
   rank: number,
@@ -58,7 +61,10 @@ export function partOfTransaction(summary: string, name: string): Part | undefin
   return name === writer ? culprit(anomaly!) : undefined;
 }
 
-/** Of two operations that contradict each other, the checker blames the later one. */
+/**
+ * The roles of two operations that contradict each other. `blocked` is the later one, which the
+ * checker blames.
+ */
 export const contradiction = { blocked: wrong('impossible'), other: culprit('contradicted') };
 
 /**
@@ -70,6 +76,7 @@ export function leadersMatter(
   { summary, story, kind }: Pick<ReportFinding, 'summary' | 'story' | 'kind'>,
   leadershipCount: number,
 ): boolean {
+  // Sentences that only list the faults may name a leader as a target, so they are skipped.
   const text = [summary, ...story.filter((each) => !/^(Faults|No fault)/.test(each))].join(' ');
   const routine = /which (acted as the leader|followed)/;
   if (/\b(leaders?|led|elect\w+|generation|ballot|step down)\b/.test(text.replace(routine, '')))

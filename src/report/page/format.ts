@@ -19,6 +19,7 @@ export function duration(us: number): string {
 /** A moment of the run, in seconds; `stepUs` is the precision. */
 export function moment(us: number, stepUs = 1000): string {
   if (clock === 'entries') return `entry ${threeDigits(us / 1000)}`;
+  // As many decimals as tell two steps apart. The 1e-9 absorbs rounding errors of the logarithm.
   const decimals = Math.max(0, Math.min(6, Math.ceil(-Math.log10(stepUs / 1e6) - 1e-9)));
   return `${(us / 1e6).toFixed(decimals)} s`;
 }

@@ -9,14 +9,17 @@ import { duration, moment } from './format.ts';
 import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
+/** The least and the most rows shown at first for a run's load, and the number for a trial. */
 const rowsMin = 4;
 const rowsMax = 24;
 const trialRowsMax = 14;
+/** The height of the page that counts as its first screen. */
 const firstScreenPx = 900;
 
 /**
- * `source` says whether the statements come from a run's load or from a trial of an exploration. In
- * a trial, times only show how long dsp waited, and each statement's request is known.
+ * Builds the table. `source` says whether the statements come from a run's load or from a trial, in
+ * which `dsp explore` forced their order. In a trial, times only show how long dsp waited, and each
+ * statement's request is known.
  */
 export function interleavingTable(
   interleaving: Interleaving,
@@ -37,19 +40,23 @@ export function interleavingTable(
       class: `interleaving of-${source}`,
       'aria-label': `The statements of ${columns.join(' and ')}`,
     },
+    // A row's `place` is its location in the source code. If no row has one, say how to get them.
     source === 'trial' || rows.some(({ place }) => place !== undefined) ? undefined : sourceHint(),
     el('thead', {}, el('tr', {}, el('td'), ...heads)),
     body,
   );
+  /** Shows the `count` most relevant rows, and collapses the others. */
   const show = (count: number): void =>
     fill(body, ...withFolds(interleaving, withRequests(mainRows(rows, count), rows)));
   const isRanked = rows.some(({ relevance }) => relevance !== undefined);
   show(source === 'trial' ? trialRowsMax : isRanked ? rowsMax : Infinity);
   // Collapse rows until the table fits the first screen. Heights are known only once the table is
   // in the page, and a narrow window scrolls anyway.
-  if (source === 'load' && isRanked && innerWidth > 760)
+  const isWideWindow = innerWidth > 760;
+  if (source === 'load' && isRanked && isWideWindow)
     queueMicrotask(() => {
-      for (let count = rowsMax; count > rowsMin && overflowsFirstScreen(table);) show(--count);
+      for (let count = rowsMax - 1; count >= rowsMin && overflowsFirstScreen(table); count--)
+        show(count);
     });
   return table;
 }
@@ -87,11 +94,14 @@ function tableRows(
     timeNs === originNs
       ? moment(originNs / 1000)
       : `${timeNs < originNs ? '−' : '+'}${duration(Math.abs(timeNs - originNs) / 1000)}`;
+  // For each column, the connection of its last shown statement. A connection is named only when it
+  // changes.
   const lastConnections: (string | undefined)[] = [];
   const cellsOf = (row: InterleavingRow): HTMLElement[] => {
     const fullWidthClass = row.omitted === undefined ? 'interleaving-fault' : 'hint';
     if (row.column === undefined)
       return [el('td', { colspan: columns.length, class: fullWidthClass }, row.text)];
+    // Only a row without a `kind` is a statement.
     const isNewConnection =
       row.kind === undefined &&
       row.connection !== undefined &&
@@ -114,6 +124,7 @@ function withFolds(
   const lines = tableRows({ columns, rows }, shown);
   return lines.flatMap((line, start) => {
     line.hidden = !shown.has(rows[start]!);
+    // Only the first row of a hidden group gets a button.
     if (!line.hidden || lines[start - 1]?.hidden) return [line];
     const next = rows.findIndex((row, i) => i > start && shown.has(row));
     const end = next === -1 ? rows.length : next;

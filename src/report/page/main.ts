@@ -61,6 +61,7 @@ function showPage(report: Report): void {
   addEventListener('hashchange', () => openLinkedFinding(context));
 }
 
+/** The sections about the clients' load: totals, charts, timeline, operations and faults. */
 function loadParts(context: Context): (HTMLElement | undefined)[] {
   const { report } = context;
   const hasOperations = report.operations.count > 0;

@@ -47,6 +47,7 @@ function axisOf(spans: readonly Span[]) {
   const from = Math.min(...spans.map(({ fromUs }) => fromUs));
   const until = Math.max(...spans.map(({ untilUs }) => untilUs));
   const lengthUs = Math.max(1, until - from);
+  // The axis runs from 2 % to 98 % of the width, which leaves room for the outer labels.
   const x = (us: number): number => 2 + (96 * (us - from)) / lengthUs;
   return {
     bar: ({ fromUs, untilUs }: Span, name: string): SVGElement =>

@@ -20,8 +20,9 @@ export interface SceneRow extends TimeRange {
 }
 
 /**
- * The finding's events and operations, most important first. Supporting operations may be much
- * older, so they are omitted.
+ * Rows for the finding's events and operations, those with a role first. A role labels an operation
+ * as the one that saw the failure (`wrong`) or whose effect went wrong (`culprit`). Supporting
+ * operations only show where a value came from and may be much older, so they are omitted.
  */
 export function evidenceRows(context: Context, finding: ReportFinding): SceneRow[] {
   const { operations } = context;
@@ -71,7 +72,10 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
 
 const hasRole = ({ kind }: SceneRow): boolean => kind === 'wrong' || kind === 'culprit';
 
-/** For a lost element, the first operation is the read that lacks it; other reads have it. */
+/**
+ * Whether the finding is about an element that a set lost. Its first operation is then the read
+ * that lacks the element, and its other reads have it.
+ */
 const isLoss = ({ checker, type }: ReportFinding): boolean =>
   checker === 'set-full' && type === 'lost-element';
 
@@ -110,15 +114,21 @@ export const faultRows = ({ faults, leaders }: Report): SceneRow[] =>
       endUs: fault.endUs,
     }));
 
+/**
+ * A fault's label: the links that it cut, or else its effects on nodes, or else its meaning in
+ * words.
+ */
 function faultText(fault: ReportFault, hasLeaders: boolean): string {
   const { cut, effects = [], label } = fault;
   const effectTexts = [...new Set(effects.map(({ text }) => text))].map((text) => {
     const nodes = effects.filter((effect) => effect.text === text).map(({ node }) => node);
     return `${nodes.toSorted().join(' ')}: ${text}`;
   });
+  // For a cut in a run without leaders, an explanation that mentions the leader is dropped.
   const meanings = faultLegend([fault])
     .slice(0, 1)
     .filter((meaning) => hasLeaders || cut === undefined || !meaning.includes('leader'));
+  // A cut written as groups, `n1 n2 | n3`, needs no explanation.
   if (cut !== undefined) return cut.includes('|') ? cut : [...meanings, cut].join('; ');
   return effectTexts.join('; ') || (meanings[0] ?? label);
 }

@@ -70,6 +70,8 @@ function track({ text, kind, startUs, endUs }: SceneRow, from: number, to: numbe
   const bar = el('div', { class: 'scene-bar', role: 'img', 'aria-label': title });
   bar.style.marginLeft = `${from}%`;
   bar.style.width = `${to - from}%`;
+  // This spacer aligns the label with its bar. Its large shrink factor makes it give way to a long
+  // label.
   const indent = el('span');
   indent.style.flex = `0 10000 ${from}%`;
   const label = el('p', {}, indent, el('span', {}, text));

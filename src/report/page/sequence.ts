@@ -13,10 +13,12 @@ export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLEleme
   const originUs = (steps.find(({ action }) => action !== '') ?? steps[0]!).timeUs;
   const offsetText = (us: number): string =>
     `${us < originUs ? '−' : '+'}${duration(Math.abs(us - originUs))}`;
-  // The margins leave room for the names of the outer lanes.
+  // Lanes are spread from 5 % to 93 % of the width, which leaves room for the names of the outer
+  // ones.
   const x = (lane: number): number => 5 + (88 * lane) / Math.max(1, lanes.length - 1);
   const atLanes = (make: (name: string) => HTMLElement): HTMLElement[] =>
     lanes.map((name, lane) => positionAt(make(name), x(lane)));
+  // Each step fills three grid cells: its time, its arrow or note, and the code that sent it.
   const rows = steps.flatMap((step) => [
     el(
       'span',
@@ -27,6 +29,7 @@ export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLEleme
       'div',
       { class: `sequence-track action-${actions.indexOf(step.action)}` },
       ...atLanes(() => el('i')),
+      // A step that lacks a sender or a receiver (-1) is a note across all lanes.
       ...(step.from === -1 || step.to === -1
         ? [fullWidthNote(step)]
         : arrow(step, lanes, x, actions.length > 1)),
@@ -77,6 +80,8 @@ function arrow(
   });
   line.style.marginLeft = `${left}%`;
   line.style.width = `${from === to ? 3 : right - left}%`;
+  // This spacer aligns the label with its arrow. Its large shrink factor makes it give way to a
+  // long label.
   const indent = el('span');
   indent.style.flex = `0 10000 ${left + 1.5}%`;
   const labelText = namesAction && action !== '' ? `${action}: ${text}` : text;

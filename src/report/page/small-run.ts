@@ -33,7 +33,9 @@ export function showChosenRun(original: Report, showPage: (report: Report) => vo
 export function withSmallPicture(context: Context, banner: HTMLElement): HTMLElement {
   const frame = frameOf(context);
   const label = el('h2', { class: 'whole-run' }, `The original run: ${sizeOf(context.report)}`);
-  // Two stories above the statements would push them off the first screen.
+  // The frame goes before the original's first picture or table. If it has a table of statements,
+  // it goes before the original's story too, because two stories would push the table off the first
+  // screen.
   const anchorSelector = frame?.querySelector('.interleaving') ? '.story, .scene' : '.scene';
   if (frame !== undefined)
     banner
@@ -44,6 +46,10 @@ export function withSmallPicture(context: Context, banner: HTMLElement): HTMLEle
   return banner;
 }
 
+/**
+ * The frame with the small run's story; undefined without a small run that has the same type of
+ * finding.
+ */
 function frameOf(original: Context): HTMLElement | undefined {
   if (original.report.smallRun === undefined) return undefined;
   const { report, cluster, isSmallest } = original.report.smallRun;

@@ -1,6 +1,7 @@
 /**
- * Renders one cell of the interleaving table: a statement with its result and the code that sent
- * it, or an HTTP request or reply.
+ * Renders one cell of the interleaving table, which shows the database statements behind a finding:
+ * a statement with its result and the code that sent it, or an HTTP request or reply. Only the
+ * latter two have a `kind`.
  */
 import { shortened } from '../../core/text/visible-text.ts';
 import type { InterleavingRow } from '../../core/findings/statements.ts';
@@ -57,5 +58,6 @@ function textOf({ text, fullText = text, ...row }: InterleavingRow): Child[] {
 /** Sets the names of tables in bold, because a conflict is found by comparing them. */
 const withTables = (text: string): Child[] =>
   text
+    // The pattern has one group, so the odd pieces are the names of tables.
     .split(/(?<=\b(?:FROM|INTO|^UPDATE) )([\w."`]+)/i)
     .map((piece, i) => (i % 2 === 0 ? piece : el('b', {}, piece)));

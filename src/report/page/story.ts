@@ -15,6 +15,7 @@ import { trialParts } from './exploration.ts';
 export const leadingFinding = ({ verdict, findings }: Report): ReportFinding | undefined =>
   verdict.word === 'invalid' ? findings.find(({ kind }) => kind !== 'note') : undefined;
 
+/** The elements of the story. `aside` goes before the picture, but after a table of statements. */
 export function story(
   context: Context,
   finding: ReportFinding,
@@ -36,6 +37,7 @@ function picturesOf(context: Context, finding: ReportFinding): (HTMLElement | un
   const { sequence, interleaving } = finding;
   const overview = sequence === undefined ? scene(context, finding) : sequenceFigure(sequence);
   if (interleaving === undefined) return [overview];
+  // A finding of `dsp explore`, which has a trial, gets no overview.
   if (finding.trial) return [interleavingTable(interleaving, 'trial')];
   const summary = el('summary', {}, 'Requests, replies and logs');
   return [interleavingTable(interleaving), overview && el('details', {}, summary, overview)];

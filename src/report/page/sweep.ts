@@ -1,4 +1,8 @@
-/** The table of a sweep: dependency × fault. Selecting a step shows its findings and command. */
+/**
+ * The table of a sweep, a run that tests one fault after another. It has a row for each target and
+ * a column for each fault, and each cell is a step. Selecting a step shows its findings and
+ * command.
+ */
 import {
   figuresText,
   gridsOf,
@@ -37,6 +41,7 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       el('b', {}, `${stepSigns[step.outcome] ?? ''} ${outcomeText(step)}`),
       step.requests === undefined ? undefined : el('span', { class: 'hint' }, figuresText(step)),
     );
+  // The step without a fault comes first, as a grid of one cell.
   const calm = { faults: ['no fault'], rows: [{ target: 'calm', cells: steps.filter(isCalm) }] };
   return el(
     'section',

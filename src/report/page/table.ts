@@ -12,6 +12,7 @@ import type { State } from './state.ts';
 const rowHeight = 28;
 const viewHeight = rowHeight * 12;
 const columns = ['operation', 'at', 'client', 'node', 'key', 'call', 'result', 'latency'];
+const resultColumn = columns.indexOf('result');
 
 export function table(context: Context): HTMLElement {
   const { store } = context;
@@ -34,9 +35,10 @@ export function table(context: Context): HTMLElement {
     bringIntoView(scroller, rows, store.get().operation, draw);
   };
   store.follow((now, before) => {
-    const same =
+    const isSameSelection =
       now.scope === before.scope && now.filter === before.filter && now.finding === before.finding;
-    if (!same || (now.scope === 'view' && now.window !== before.window)) onNextFrame(refresh);
+    if (!isSameSelection || (now.scope === 'view' && now.window !== before.window))
+      onNextFrame(refresh);
     if (now.pointed !== before.pointed) onNextFrame(draw);
     if (now.operation !== before.operation)
       onNextFrame(() => bringIntoView(scroller, rows, now.operation, draw));
@@ -93,6 +95,7 @@ function drawRows(
   body: Element,
   rows: readonly number[],
 ): void {
+  // Draw a few rows beyond each edge of the view, so that scrolling shows no gap.
   const first = Math.max(0, Math.floor(scroller.scrollTop / rowHeight) - 4);
   const last = Math.min(rows.length, first + Math.ceil(viewHeight / rowHeight) + 10);
   const inFinding = findingOperations(context);
@@ -107,6 +110,7 @@ function findingOperations({ report, store }: Context): ReadonlySet<number> {
   return new Set(finding === undefined ? [] : report.findings[finding]!.operations);
 }
 
+/** Builds one row. `index` identifies the operation, and `row` is its position in the table. */
 function rowOf(
   context: Context,
   index: number,
@@ -145,7 +149,7 @@ function rowOf(
       click: () => chooseOperation(context, index),
     },
     ...cells.map((cell, i) =>
-      i === 6
+      i === resultColumn
         ? el(
             'span',
             { role: 'cell', title: cell },
@@ -163,7 +167,10 @@ function rowOf(
   return element;
 }
 
-/** An acknowledged write has no result to show besides the acknowledgement. */
+/**
+ * The text of the result column. It is empty if a successful operation only echoes its input, as an
+ * acknowledged write does.
+ */
 function resultOf({ operations: { text, outcome } }: Context, index: number): string {
   const result = text(index, 'results');
   return outcome[index] === 0 && result === text(index, 'inputs') ? '' : result;

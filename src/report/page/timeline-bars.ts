@@ -1,11 +1,11 @@
 /**
- * Draws operations as bars in their lanes. The outcome has a shape as well as a colour: `ok` is a
- * filled bar, `fail` an outlined one, `info` a hatched one, open at its end, because it may take
- * effect at any later time.
+ * Draws operations as bars in the timeline's lanes. The outcome has a shape as well as a colour:
+ * `ok` is a filled bar, `fail` an outlined one, `info` a hatched one, open at its end, because it
+ * may take effect at any later time. Outcomes are stored as 0, 1 and 2, in that order.
  *
- * Bars that are narrower than a pixel are combined per pixel: the darker a pixel, the larger the
- * share of it that was busy. Failed and unknown operations are drawn on top, so that they are
- * always visible.
+ * Bars that are too narrow to see are combined per pixel: the darker a pixel, the larger the share
+ * of it that was busy. Failed and unknown operations are drawn on top, so that they are always
+ * visible.
  */
 import type { Operations } from './operations.ts';
 import type { Ground } from './timeline-draw.ts';
@@ -43,6 +43,7 @@ interface BarStyle {
 }
 
 function barStyle({ pen, theme, geometry }: Ground): BarStyle {
+  // The tile of the hatching: diagonal lines that continue across its edges.
   const tile = document.createElement('canvas');
   tile.width = 5;
   tile.height = 5;
@@ -70,6 +71,7 @@ interface Lane {
 
 function drawLane(ground: Ground, operations: Operations, lane: Lane): void {
   const { geometry } = ground;
+  // For each pixel, how much of it the narrow `ok` bars cover. Each bar adds at least a quarter.
   const busy = new Float32Array(Math.ceil(geometry.width) + 1);
   const notOk: number[] = [];
   const first = firstEndingAfter(lane.indexes, operations.endUs, geometry.window.startUs);
@@ -87,7 +89,9 @@ function drawLane(ground: Ground, operations: Operations, lane: Lane): void {
   for (const index of notOk) drawBar(ground, operations, lane, index);
 }
 
-/** Adjacent pixels with about the same load are drawn as one rectangle. */
+/**
+ * Draws the combined narrow bars in four shades. Adjacent pixels of one shade are one rectangle.
+ */
 function drawBusy({ pen, theme }: Ground, busy: Float32Array, { top, style }: Lane): void {
   const alpha = pen.globalAlpha;
   pen.fillStyle = theme.ok;
@@ -161,6 +165,7 @@ function drawLabel(
   const left = Math.max(from, gutter) + 4;
   const room = from + width - left - 4;
   if (pen.measureText(label).width > room) return;
+  // Text on hatching needs a plain background.
   if (outcome[index] === 2) {
     pen.fillStyle = theme.surface;
     pen.fillRect(left - 2, top + 1, pen.measureText(label).width + 4, style.height - 2);
@@ -195,6 +200,7 @@ function drawMarker({ pen, theme, geometry }: Ground, operations: Operations, in
   pen.fill();
 }
 
+/** Redraws a selected or pointed operation with a frame in the accent colour. */
 function drawFrame(ground: Ground, operations: Operations, style: BarStyle, index: number): void {
   const { pen, theme, geometry } = ground;
   const top = geometry.lanesTop + operations.lane[index]! * geometry.laneHeight + 1;

@@ -1,6 +1,6 @@
 /**
  * Draws the timeline's background: time axis, phases, fault bands, trace events, lanes and their
- * names.
+ * names. `gutter` is the width of the column of names on the left.
  */
 import type { Report } from '../model.ts';
 import type { Mark } from '../time-model.ts';
@@ -9,6 +9,7 @@ import type { Theme } from './theme.ts';
 import type { Operations } from './operations.ts';
 import { clientsOf, type Geometry, gutter } from './timeline-geometry.ts';
 
+/** What every function that draws on the timeline needs. */
 export interface Ground {
   readonly pen: CanvasRenderingContext2D;
   readonly theme: Theme;
@@ -43,6 +44,7 @@ export function clipped({ pen, geometry }: Ground, draw: () => void): void {
 
 function drawLanes({ pen, theme, geometry }: Ground, operations: Operations): void {
   pen.textAlign = 'right';
+  // A label is 12 pixels high, so with lower lanes only every n-th has one.
   const labelEvery = Math.ceil(12 / geometry.laneHeight);
   for (const [lane, indexes] of operations.byLane.entries()) {
     const top = geometry.lanesTop + lane * geometry.laneHeight;
@@ -51,7 +53,8 @@ function drawLanes({ pen, theme, geometry }: Ground, operations: Operations): vo
     if (lane % labelEvery !== 0) continue;
     pen.fillStyle = theme.muted;
     const name = clientsOf(operations, indexes, geometry.window);
-    // A number that is cut short would name another client.
+    // If the name does not fit, drop the word `client`. Cutting it could shorten a number, which
+    // would name another client.
     const fits = pen.measureText(name).width <= gutter - 12;
     const label = fits ? name : name.replace('client ', '');
     pen.fillText(label, gutter - 8, top + geometry.laneHeight / 2, gutter - 12);
@@ -71,13 +74,13 @@ function drawRowNames({ pen, theme, geometry }: Ground): void {
 }
 
 function drawAxis({ pen, theme, geometry }: Ground): void {
-  const { stepUs, at: marks } = ticks(
+  const { stepUs, at: tickTimesUs } = ticks(
     geometry.window.startUs,
     geometry.window.endUs,
     (geometry.width - gutter) / 90,
   );
   pen.textAlign = 'center';
-  for (const us of marks) {
+  for (const us of tickTimesUs) {
     const x = Math.round(geometry.x(us));
     pen.fillStyle = theme.line;
     pen.fillRect(x, 18, 1, geometry.height - 18);
@@ -184,6 +187,7 @@ export function drawEvidence({ pen, theme, geometry }: Ground, events: readonly 
     pen.lineTo(x, geometry.height);
     pen.stroke();
     const label = `${node} ${event}`;
+    // Labels take turns on four lines, so that those of close events do not overlap.
     const y = geometry.lanesTop + 8 + (i % 4) * 14;
     const width = pen.measureText(label).width;
     const left = x + width + 12 > geometry.width ? x - width - 9 : x + 5;

@@ -26,11 +26,15 @@ export interface Geometry {
   readonly nodes: readonly string[];
   readonly nodesTop: number;
   readonly nodeHeight: number;
+  /** The top of the row of trace events; undefined if there are none. */
   readonly marksTop: number | undefined;
+  /** The top of the clients' lanes. */
   readonly lanesTop: number;
   readonly laneHeight: number;
+  /** The number of clients' lanes. */
   readonly lanes: number;
   readonly rowHeight: number;
+  /** Converts a time to an x position; `us` is the inverse. */
   readonly x: (us: number) => number;
   readonly us: (x: number) => number;
 }
@@ -46,8 +50,9 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
   const hasMarks = report.marks.some((mark) => mark.timeUs >= report.range.startUs);
   const lanesTop = marksRow + (hasMarks ? rowHeight : 0) + 6;
   const lanes = report.lanes.length;
+  // The lanes share about 420 pixels, but each is between 7 and 22 high.
   const laneHeight = Math.max(7, Math.min(22, Math.floor(420 / Math.max(1, lanes))));
-  const plot = Math.max(1, width - gutter - rightMargin);
+  const plotWidth = Math.max(1, width - gutter - rightMargin);
   const lengthUs = window.endUs - window.startUs;
   return {
     width,
@@ -64,8 +69,8 @@ export function geometry(report: Report, window: TimeRange, width: number): Geom
     laneHeight,
     lanes,
     rowHeight,
-    x: (us) => gutter + ((us - window.startUs) / lengthUs) * plot,
-    us: (x) => window.startUs + ((x - gutter) / plot) * lengthUs,
+    x: (us) => gutter + ((us - window.startUs) / lengthUs) * plotWidth,
+    us: (x) => window.startUs + ((x - gutter) / plotWidth) * lengthUs,
   };
 }
 
@@ -162,6 +167,7 @@ export function clientsOf(
   { startUs, endUs: untilUs }: TimeRange,
 ): string {
   const first = firstEndingAfter(lane, endUs, startUs);
+  // The position of the first operation that is called after the window.
   const next = firstEndingAfter(lane, callUs, untilUs);
   const clientAt = (position: number) =>
     process[lane[Math.max(0, Math.min(position, lane.length - 1))]!];

@@ -66,6 +66,7 @@ function onWheel(canvas: HTMLCanvasElement, input: TimelineInput, event: WheelEv
     input.show(panned(geometry.window, geometry.us(sideways) - geometry.us(0)));
   } else if (event.ctrlKey || event.metaKey || document.activeElement === canvas) {
     event.preventDefault();
+    // The delta is capped, so that one event zooms by a factor of about 1.6 at most.
     zoomAt(input, Math.exp(Math.max(-120, Math.min(120, event.deltaY)) * 0.004), event.offsetX);
   }
 }

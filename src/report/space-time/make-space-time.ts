@@ -17,10 +17,13 @@ import { outagesOf } from './outages.ts';
 import { isRoutine } from './routine.ts';
 import { evidenceWindow, nearest, touches } from './window.ts';
 
-/** About as many as a reader can follow. Routine messages have a separate limit of this size. */
+/**
+ * The most messages in a diagram: about as many as a reader can follow. Routine ones, such as
+ * heartbeats, have a separate limit of this size.
+ */
 export const messagesMax = 600;
 const eventsMax = 300;
-/** Includes the clients' line. */
+/** The most vertical lines in a diagram, including that of the clients. */
 export const lifelinesMax = 24;
 
 export interface SpaceTimeSources {
@@ -97,6 +100,10 @@ const toFlight = (message: Message): Flight => ({
 
 const moment = (us: number): TimeRange => ({ startUs: us, endUs: us });
 
+/**
+ * The events on nodes within the range: trace events, exits and violated assertions, and the
+ * effects of faults.
+ */
 function marksIn(range: TimeRange, { trace, marks, faults, originNs }: SpaceTimeSources): Mark[] {
   const isIn = (timeUs: number) => touches(moment(timeUs), range);
   return [
@@ -137,6 +144,7 @@ function drawnMessages(
     [from, to].every((host) => lifelines.includes(nameOf(host))),
   );
   for (const { message } of drawable) counts.set(message.kind, (counts.get(message.kind) ?? 0) + 1);
+  // Routine kinds last, then the most frequent first, then by name.
   const kinds = [...counts].toSorted(
     ([a, n], [b, m]) => Number(isRoutine(a)) - Number(isRoutine(b)) || m - n || (a < b ? -1 : 1),
   );
@@ -167,11 +175,14 @@ function drawnEvents(
 ): DrawnEvent[] {
   const evidenceKeys = new Set(evidence.map((mark) => JSON.stringify(mark)));
   const others = marks.filter((mark) => !evidenceKeys.has(JSON.stringify(mark)));
-  return [...evidence, ...others]
-    .map((mark, i): DrawnEvent => {
-      const lifeline = lifelines.indexOf(mark.node);
-      return Object.assign({ lifeline, evidence: i < evidence.length }, mark);
-    })
-    .filter(({ timeUs, lifeline }) => lifeline > 0 && touches(moment(timeUs), range))
-    .toSorted((a, b) => a.timeUs - b.timeUs);
+  return (
+    [...evidence, ...others]
+      .map((mark, i): DrawnEvent => {
+        const lifeline = lifelines.indexOf(mark.node);
+        return Object.assign({ lifeline, evidence: i < evidence.length }, mark);
+      })
+      // Line 0 is the clients', which has no events, and -1 is a node without a line.
+      .filter(({ timeUs, lifeline }) => lifeline > 0 && touches(moment(timeUs), range))
+      .toSorted((a, b) => a.timeUs - b.timeUs)
+  );
 }

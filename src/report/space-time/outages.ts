@@ -51,6 +51,10 @@ export function struckBy(entry: Entry): [node: string, how: Outage['how']][] {
   );
 }
 
+/**
+ * The state of each node that a nemesis recorded after it acted: a string, or an object with
+ * `state`.
+ */
 function statesAfter({ value }: Entry): [node: string, state: unknown][] {
   const { after = {} } = evidenceOf(value);
   return Object.entries(after).map(([node, reading]) => [

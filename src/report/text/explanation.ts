@@ -2,7 +2,10 @@
 import type { UnknownReason } from '../../core/findings/verdict.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
 
-/** The story of the leading finding, or what to do about an unknown verdict. */
+/**
+ * Returns the story of the leading finding, or what to do about an unknown verdict. Special causes
+ * come first, and then the general advice for the verdict's reason.
+ */
 export function explanationOf({
   verdict,
   reason,
@@ -12,12 +15,14 @@ export function explanationOf({
   exploration,
 }: VerdictFile): readonly string[] {
   if (verdict === 'invalid') return findings[0]?.story ?? [];
+  // A run of `dsp explore` may be out of budget either for its trials or for its check.
   if (exploration && reason === 'budget')
     return findings.some(({ type }) => type === 'trials-left')
       ? ['Next: raise --time-limit, or divide the work with --only or --shard.']
       : ['Next: raise --check-budget-seconds or --check-memory-megabytes.'];
   // The messages for these reasons already say what to do.
   if (exploration && (reason === 'undecided' || reason === 'vacuous')) return [];
+  // The `actions` check finds workloads whose calls fail too often to prove anything.
   const actions = checks.find(({ checker }) => checker === 'actions');
   if (actions?.verdict.verdict === 'unknown' && actions.verdict.reason === reason)
     return [
@@ -32,6 +37,7 @@ export function explanationOf({
     )
   )
     return ['Next: fix the assertion, and repeat the run.'];
+  // This summary gets no general advice.
   if (reason === 'undecided' && summary.includes('the sweep was cut off')) return [];
   const step = Object.entries(nextSteps).find(([name]) => name === reason)?.[1];
   return verdict === 'unknown' && step !== undefined ? [`Next: ${step}.`] : [];

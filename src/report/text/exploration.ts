@@ -1,6 +1,9 @@
 /**
  * Prepares the results of `dsp explore` for display. The terminal, the page and the CI files all
- * render these values. A subject is the request or pair of requests that was explored.
+ * render these values.
+ *
+ * A subject is the request or pair of requests that was explored. A trial runs it with one forced
+ * order of statements or one fault, and the reference runs show its correct results.
  */
 import { z } from 'zod';
 import { describeCoverage, plural } from '../../core/findings/explore.ts';
@@ -15,7 +18,9 @@ export interface ShownTrial {
   readonly subjects: readonly string[];
   /** The trial's results beside those of the reference runs, headings first. May be empty. */
   readonly table: readonly (readonly string[])[];
+  /** The number of rows that the table leaves out. */
   readonly omitted: number;
+  /** The line with which the user can ignore this finding, if it is harmless. */
   readonly ignoreLine: string | undefined;
   readonly replay: string | undefined;
 }
@@ -40,7 +45,8 @@ const detailsSchema = z.object({
     omitted: z.number(),
   }),
   ignoreLine: line.optional(),
-  // The run's folder may be untrusted, and users paste this command into a shell.
+  // Only a plain `dsp explore` command is kept, because the run's folder may be untrusted and users
+  // paste this into a shell.
   replay: line
     .refine((text) => text.startsWith('npx dsp explore ') && isPlainCommand(text))
     .optional()
@@ -67,7 +73,15 @@ export function shownTrial({ details }: Pick<Finding, 'details'>): ShownTrial | 
 export const gradeOf = (finding: Finding): 'violation' | 'warning' | 'note' =>
   finding.kind === 'note' ? (isWarning(finding) ? 'warning' : 'note') : 'violation';
 
-const results = ['violation', 'unknown', 'warning', 'not finished', 'not begun', 'passed'];
+/** The possible results of a subject, worst first. */
+const resultsWorstFirst = [
+  'violation',
+  'unknown',
+  'warning',
+  'not finished',
+  'not begun',
+  'passed',
+];
 
 export function shownExploration(verdict: VerdictFile): ShownExploration | undefined {
   if (verdict.exploration === undefined) return undefined;
@@ -84,24 +98,31 @@ export function shownExploration(verdict: VerdictFile): ShownExploration | undef
     ),
     ...notes.map((note) => `${labelOf(note)} ${note.title}`),
   ]);
-  // An inconclusive note without a subject applies to all, as does a checker without a result.
+  // A subject whose trials all ran without a finding has passed, unless the checker has no result
+  // or left an inconclusive note about all subjects. Such a note has an empty title, and so the key
+  // `unknown `.
   const isJudged =
     !resultKeys.has('unknown ') && (findings.length > 0 || check?.verdict.verdict === 'valid');
-  const finished = isJudged ? 'passed' : 'unknown';
+  const resultIfFinished = isJudged ? 'passed' : 'unknown';
   const subjects = coverage.map(({ subject, kind, tried, planned }) => ({
     id: textOfLine(subject),
     tried: `${tried} of ${plural(planned, kind === 'races' ? 'interleaving' : 'failure')}`,
     result:
-      results.find((result) => resultKeys.has(`${result} ${subject}`)) ??
-      (tried >= planned ? finished : tried > 0 ? 'not finished' : 'not begun'),
+      resultsWorstFirst.find((result) => resultKeys.has(`${result} ${subject}`)) ??
+      (tried >= planned ? resultIfFinished : tried > 0 ? 'not finished' : 'not begun'),
   }));
   return {
     tried: coverage.length === 0 ? undefined : describeCoverage(coverage, seconds),
-    subjects: subjects.toSorted((a, b) => results.indexOf(a.result) - results.indexOf(b.result)),
+    subjects: subjects.toSorted(
+      (a, b) => resultsWorstFirst.indexOf(a.result) - resultsWorstFirst.indexOf(b.result),
+    ),
     remarks: notes.map((note) => ({ name: labelOf(note), value: textOfLine(note.summary) })),
   };
 }
 
-/** Any other note of the checker is the cause of an unknown result. */
+/**
+ * A note's label: `left` for trials that did not run, `note` for something that was left out, and
+ * `unknown` for any other, which is the cause of an unknown result.
+ */
 const labelOf = ({ type }: Finding): string =>
   type === 'trials-left' ? 'left' : type.endsWith('-left-out') ? 'note' : 'unknown';

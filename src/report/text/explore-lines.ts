@@ -1,4 +1,8 @@
-/** An exploration as text: for the terminal, `summary.md` and `junit.xml`. */
+/**
+ * The results of `dsp explore` as text: for the terminal, `summary.md` and `junit.xml`. A subject
+ * is the requests that were explored, and a trial is one run of them with a forced order of
+ * statements or a fault.
+ */
 import type { Finding } from '../../core/findings/verdict.ts';
 import { lineLengthMax } from '../../core/text/sentences.ts';
 import type { VerdictFile } from '../../store/verdict-file.ts';
@@ -33,7 +37,9 @@ export function tableLines(rows: readonly (readonly string[])[], columns: number
     Math.max(...rows.map((row) => widthOf(spaced(row[i]!)))),
   );
   const room = Math.max(40, Number.isFinite(columns) ? columns : lineLengthMax);
-  for (let excess = widths.reduce((sum, width) => sum + width + 3, -1) - room; excess > 0; excess--)
+  // A line has an indent of two spaces, and three between its columns.
+  const tableWidth = widths.reduce((sum, width) => sum + width + 3, -1);
+  for (let excess = tableWidth - room; excess > 0; excess--)
     widths[widths.indexOf(Math.max(...widths))]!--;
   const padded = (text: string, i: number): string =>
     text + ' '.repeat(Math.max(0, widths[i]! - widthOf(text)));
@@ -48,6 +54,10 @@ export function tableLines(rows: readonly (readonly string[])[], columns: number
 /** Adds spaces after commas, so that JSON can wrap. */
 const spaced = (text: string): string => text.replaceAll(/,(?="\w+":|\{)/g, ', ');
 
+/**
+ * Wraps a cell to at most `cellLinesMax` lines. The surplus lines are joined into the last one,
+ * without their indents, and cut to the width.
+ */
 function cellLines(text: string, width: number): string[] {
   const lines = wrapAtWords(spaced(text), width);
   const last = lines
@@ -79,6 +89,8 @@ export function explorationLines(
     const [first = '', ...rest] = wrapAtWords(`  ${name.padEnd(10)} ${text}`, columns);
     return [first.replace(name, paint(colours[name as 'warning'] ?? 'dim', name)), ...rest];
   };
+  // The first finding of an invalid run is the headline, so only its trial is shown here. The
+  // others are listed below it.
   const others = reported(verdict);
   const leading = verdict.verdict === 'invalid' ? others.shift() : undefined;
   const ignoreLine = leading && shownTrial(leading)?.ignoreLine;

@@ -19,6 +19,7 @@ export const interleavingLines = (
 ): string[] => (verdict === 'invalid' ? statementLines(findings[0], columns) : []);
 
 /**
+ * Formats the `rowsMax` most relevant rows, after a legend. Each action has a lane with a letter.
  * Control characters are escaped here and not on output, because the escapes count for the width.
  */
 export function statementLines(
@@ -31,6 +32,7 @@ export function statementLines(
   if (shown.length === 0) return [];
   const width = Number.isFinite(columns) ? columns : lineLengthMax;
   const lanes = letters.slice(0, names.length);
+  // A caller that allows more rows than the default also has room for a legend of several lines.
   const isRoomy = rowsMax >= linesMax;
   const more = rowCount(rows) - shown.length;
   const legend = [
@@ -67,12 +69,15 @@ function rowText(row: InterleavingRow, width: number): string {
   );
   const failure = trouble && ` ✗ ${trouble}`;
   const outcome = `${result && ` → ${result}`}${failure}`;
+  // The brief note has only the first word of each part between semicolons.
   const briefNote = note && ` (${note.replaceAll(/(?<!;) [^;]*/g, '')})`;
+  // `src/db/orders.ts:12` becomes `orders.ts:12`.
   const file = source && `  ${source.replace(/^\S*\/(?=[^/]+:\d+$)/, '')}`;
   const whole = [`${note && ` (${note})`}${file}`, `${briefNote}${file}`]
     .map((end) => text + outcome + end)
     .find((line) => widthOf(line) <= width);
   if (whole !== undefined) return whole;
+  // It does not fit with its source location. Drop that, and abridge the statement if necessary.
   const room = width - widthOf(briefNote!);
   const brief = widthOf(text + outcome) <= room ? text : abridged(text);
   if (widthOf(brief + outcome) <= room) return brief + outcome + briefNote;
@@ -80,6 +85,8 @@ function rowText(row: InterleavingRow, width: number): string {
   // the statement may have done nothing.
   const isRoutine = /^(OK|[A-Z]+ [1-9]\d*|INSERT \d+: .*)$/.test(result!);
   const needed = failure || (isRoutine && !/ DO NOTHING/i.test(text) ? '' : outcome);
+  // The outcome gets the room that the statement leaves, but at least a fifth (half for a failure)
+  // or 12 columns.
   const end = cutToWidth(needed, Math.max(room - widthOf(brief), room / (trouble ? 2 : 5), 12));
   return `${cutBeforeWhere(brief, room - widthOf(end))}${end}${briefNote}`;
 }
@@ -91,7 +98,10 @@ const abridged = (text: string): string =>
     .replace(/^SELECT .*? FROM (?!\()/i, 'SELECT … FROM ')
     .replace(/^(INSERT INTO [^ (]+) ?\([^)]*\)/i, '$1 …');
 
-/** The `WHERE` is cut only if it needs more than half of the room. */
+/**
+ * Cuts a statement to `width`, before its `WHERE` if possible. The `WHERE` is cut only if it needs
+ * more than half of the room.
+ */
 function cutBeforeWhere(text: string, width: number): string {
   const whereIndex = text.search(/ WHERE |$/i);
   const head = cutToWidth(

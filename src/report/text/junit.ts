@@ -88,6 +88,7 @@ export const outcomes = {
 } as const;
 
 function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, gate?: JunitGate): Case {
+  // A check that does not apply to this run passes, if the other checks decided the verdict.
   const outcome = isIgnored(verdict, check) ? 'passed' : outcomes[check.verdict.verdict];
   const excused = outcome !== 'passed' && gate?.isExcused(check, verdict) === true;
   const findings = check.findings.flatMap((finding) =>

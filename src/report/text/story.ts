@@ -18,6 +18,8 @@ const listedMax = 40;
 export function storyOf(entries: readonly Entry[], originUs?: number): string[] {
   const load = entries.find(isMarkOf('load'));
   if (load === undefined) return [];
+  // Marks are the entries that start a phase or report an event such as a node's exit. Each heads a
+  // section.
   const marks = entries.filter(
     (entry) => entry.process === phaseProcess && entry.index >= load.index,
   );
@@ -36,6 +38,7 @@ export function storyOf(entries: readonly Entry[], originUs?: number): string[] 
     return { mark, rows };
   });
   const all = phases.flatMap(({ rows }) => rows);
+  // The last column is not padded.
   const widths = [0, 1, 2].map((column) => Math.max(...all.map((row) => row[column]!.length)));
   return phases.flatMap(({ mark, rows }) => {
     const title = `${secondsOf(mark.timeNs - load.timeNs)}  ${markText(mark)}`;

@@ -1,4 +1,7 @@
-/** The table of a sweep, for terminals and for Markdown. */
+/**
+ * The table of a sweep, for terminals and for Markdown. A sweep is a run that tests one fault after
+ * another. Each step is one fault on one target, except for the calm step, which has no fault.
+ */
 import {
   figuresText,
   gridsOf,
@@ -41,20 +44,25 @@ export function sweepLines(
     `  ${padded(cutToWidth(label, labelWidth), labelWidth)}   ${cells.join('')}`.trimEnd();
   const cellWidth =
     2 + Math.max(...steps.flatMap((step) => [step.fault, cellText(step)]).map(widthOf));
+  // Pad before painting, because colour codes must not count for the width.
   const cell = (text: string, colour: Parameters<Paint>[0]): string =>
     padded(text, cellWidth).replace(text, () => paint(colour, text));
-  const perLine = Math.max(1, Math.floor((width - labelWidth - 3) / cellWidth));
+  const cellsPerLine = Math.max(1, Math.floor((width - labelWidth - 3) / cellWidth));
+  /**
+   * The lines of a grid from the fault at index `from` on. Faults that do not fit the width
+   * continue in a further block.
+   */
   const gridLines = ({ faults, rows }: StepGrid, from = 0): string[] => {
     if (from >= faults.length) return [];
-    const head = faults.slice(from, from + perLine).map((fault) => cell(fault, 'dim'));
+    const head = faults.slice(from, from + cellsPerLine).map((fault) => cell(fault, 'dim'));
     const body = rows.flatMap(({ target, cells }) => {
-      const shown = cells.slice(from, from + perLine);
+      const shown = cells.slice(from, from + cellsPerLine);
       const cellTexts = shown.map((step) =>
         step ? cell(cellText(step), colourOf(step)) : cell('', 'dim'),
       );
       return shown.some((step) => step && step.outcome !== 'not-run') ? row(target, cellTexts) : [];
     });
-    const rest = gridLines({ faults, rows }, from + perLine);
+    const rest = gridLines({ faults, rows }, from + cellsPerLine);
     return body.length === 0 ? rest : ['', row('', head), ...body, ...rest];
   };
   const grids = gridsOf(steps).flatMap((grid) => gridLines(grid));

@@ -68,6 +68,7 @@ export function closingText(
       ...fieldLines(more, paint),
       `  ${paint('dim', `${totalsOf(verdict)} · report`)} ${report}`,
     ];
+  // The first command to offer: `dsp open` for a violation, and otherwise `dsp check`.
   const first =
     verdict.verdict === 'invalid'
       ? { look: verdict.recheck.replace(' check ', ' open ') }
@@ -83,6 +84,10 @@ export function closingText(
   ];
 }
 
+/**
+ * For a failed sweep (a run that tests one fault after another), the command that repeats only the
+ * failed step.
+ */
 function stepField({ verdict, sweep, findings, replay }: VerdictFile): Fields {
   const command = verdict === 'invalid' ? stepCommand(sweep, findings[0]) : undefined;
   return command === undefined || command === replay ? {} : { 'this step': command };
@@ -98,6 +103,7 @@ const notTriedLines = ({ sweep = [] }: VerdictFile, paint: Paint, columns: numbe
 const commandLines = (command: string | undefined, paint: Paint): string[] =>
   command === undefined ? [] : [`    ${paint('dim', command)}`];
 
+/** The notes that are shown even if the run is not valid. */
 const isAlwaysShown = ({ type }: Pick<Finding, 'type'>): boolean =>
   type === 'broken-requests' || type === 'message-figures';
 
@@ -109,6 +115,7 @@ const shortStory = (story: readonly string[]): string[] =>
 
 const aboutFaults = /^(Faults |The simulator had|Meanwhile the simulator)/;
 
+/** The verdict and its headline, then the given sentences, any tables, and the warnings. */
 function openingLines(
   { plan, verdict }: JudgedRun,
   paint: Paint,
@@ -148,6 +155,7 @@ function openingLines(
 }
 
 function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: number): string[] {
+  // With a limit of 0, `sampleFindings` picks a representative of each kind of warning.
   const all = sampleFindings(findings.filter(isWarning), 0);
   const more =
     all.length > notesMax ? [{ summary: `and ${all.length - notesMax} more in the report` }] : [];
@@ -161,7 +169,8 @@ function warningLines({ findings, sweep }: VerdictFile, paint: Paint, columns: n
 }
 
 /**
- * Without a nemesis the simulator may still inject faults, in which case the story mentions them.
+ * The text of the `faults` field for a run without a nemesis. The simulator may still have injected
+ * faults at random, in which case the story mentions them.
  */
 const noneText = (sentences: readonly string[]): string =>
   sentences.some((sentence) => /the simulator (had )?(reset|delayed)/i.test(sentence))
@@ -254,7 +263,10 @@ function judgedByLines(verdict: VerdictFile, paint: Paint, columns: number): str
   ];
 }
 
-/** Message statistics come first, because they are what users of `dsp maelstrom` want to see. */
+/**
+ * The first few notes. Message statistics come first, because they are what users of `dsp
+ * maelstrom` want to see.
+ */
 const noteLines = ({ findings }: VerdictFile, paint: Paint, columns: number): string[] =>
   findings
     .filter((finding) => !isWarning(finding) && !isUnreadNote(finding))

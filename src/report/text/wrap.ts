@@ -12,6 +12,7 @@ export function wrapAtWords(text: string, columns: number, indent = '    '): str
   return lines;
 }
 
+/** Characters that may take two columns in a terminal. */
 const wide = /[\u1100-\u115f\u2329\u232a\u2630-\u2637\u2e80-\u{10ffff}\p{Emoji_Presentation}]/gu;
 
 /** An upper bound of the terminal's columns: exact for ASCII, CJK and single emoji. */

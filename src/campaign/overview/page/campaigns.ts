@@ -20,7 +20,10 @@ function campaign(listed: ListedCampaign, index: number): HTMLElement {
   );
 }
 
-/** Focusable, so that a wide matrix can be scrolled with the keyboard. */
+/**
+ * A table with a row for each system and workload, and a column for each nemesis. It is focusable,
+ * so that a wide one can be scrolled with the keyboard.
+ */
 function matrix(cells: readonly MatrixCell[]): HTMLElement {
   const columns = distinct(cells.map(({ column }) => column));
   const rowOf = (name: string): Child[] => [

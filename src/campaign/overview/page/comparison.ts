@@ -5,6 +5,7 @@ import { distinct, nemesesOf, runLink, table } from './parts.ts';
 
 export interface Comparison {
   readonly dialog: HTMLElement;
+  /** Creates the checkbox that selects a run. Selecting a second run opens the dialog. */
   checkbox(run: ListedRun): HTMLElement;
 }
 
@@ -19,7 +20,10 @@ export function openComparison(): Comparison {
   }
   function toggle(run: ListedRun): void {
     if (first === run) return deselect();
-    if (first === undefined) return void (first = run);
+    if (first === undefined) {
+      first = run;
+      return;
+    }
     const close = el('button', { type: 'button', click: () => dialog.close() }, 'Close');
     const title = el('h2', {}, 'Side by side, with the differences marked');
     fill(dialog, el('header', {}, title, close), sideBySide([first, run]));
@@ -37,10 +41,12 @@ export function openComparison(): Comparison {
   };
 }
 
+/** A table with a row for each fact that either run has. Values that differ are marked. */
 function sideBySide(runs: readonly ListedRun[]): HTMLElement {
   const sides = runs.map(factsOf);
   const rows = distinct(sides.flatMap((side) => Object.keys(side))).flatMap((name) => {
     const values = sides.map((side) => String(side[name] ?? ''));
+    // `camelCase` becomes `camel case`.
     const label = name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
     const cells = values[0] === values[1] ? values : values.map((value) => el('mark', {}, value));
     return values.join('') === '' ? [] : [[label, ...cells]];

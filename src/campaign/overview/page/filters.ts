@@ -3,6 +3,7 @@ import { el } from '../../../report/page/dom.ts';
 import type { ListedRun } from '../model.ts';
 import { distinct, nemesesOf } from './parts.ts';
 
+/** For each filter, a run's values. The run matches if the selected value is among them. */
 const valuesByLabel: Readonly<Record<string, (run: ListedRun) => readonly string[]>> = {
   System: ({ system }) => [system],
   Nemesis: nemesesOf,
@@ -16,7 +17,7 @@ export function filters(
   runs: readonly ListedRun[],
   show: (found: readonly ListedRun[]) => void,
 ): HTMLElement {
-  const all = Object.entries(valuesByLabel).map(([label, valuesOf]) => {
+  const controls = Object.entries(valuesByLabel).map(([label, valuesOf]) => {
     const id = label.toLowerCase();
     const value = new URLSearchParams(location.search).get(id) ?? '';
     const field =
@@ -26,10 +27,11 @@ export function filters(
     field.value = value;
     return { label, valuesOf, field };
   });
+  /** Shows the matching runs, and returns the filters' values as a query for the URL. */
   function apply(): URLSearchParams {
     const query = new URLSearchParams();
     let found = runs;
-    for (const { field, valuesOf } of all) {
+    for (const { field, valuesOf } of controls) {
       const wanted = field.value.trim();
       if (wanted === '') continue;
       query.set(field.id, field.value);
@@ -42,7 +44,7 @@ export function filters(
   return el(
     'search',
     { input: () => history.replaceState(null, '', `?${apply().toString()}`) },
-    ...all.map(({ label, field }) => el('label', {}, label, field)),
+    ...controls.map(({ label, field }) => el('label', {}, label, field)),
   );
 }
 

@@ -21,6 +21,7 @@ export function runTable(
   ]);
 }
 
+/** A row for each fingerprint, which identifies a kind of failure and begins with its verdict. */
 export function groupTable(runs: readonly ListedRun[]): HTMLElement | undefined {
   const pairs = runs.flatMap((run) => run.fingerprints.map((name) => ({ name, run })));
   const groups = [...Map.groupBy(pairs, ({ name }) => name)].toSorted(

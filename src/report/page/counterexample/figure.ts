@@ -66,6 +66,7 @@ function createView(
   counterexample: DrawnCounterexample,
   { drawing, steps }: Containers,
 ) {
+  // `pointed` is an index in the counterexample's operations.
   const state = { chosen: 0, shown: 0, pointed: undefined as number | undefined };
   const drawn: { layout?: Layout; picture?: Picture } = {};
   const listeners: ((shown: number, chosen: number) => void)[] = [];
@@ -76,6 +77,7 @@ function createView(
     End: () => toEnd(),
   });
 
+  /** Shows the order with this index, without selecting it. */
   function show(order: number): void {
     state.shown = order;
     drawn.picture?.show(order, partsIn(counterexample, order));
@@ -96,24 +98,28 @@ function createView(
     for (const item of steps.querySelectorAll('[data-place]'))
       item.classList.toggle('lit', item.getAttribute('data-place') === String(state.pointed));
   }
+  /** Highlights an operation here and in the rest of the page; undefined clears that. */
   function point(index: number | undefined): void {
     state.pointed = index;
     const operation = counterexample.operations[index ?? -1]?.operation ?? -1;
     context.store.set({ pointed: operation === -1 ? [] : [operation] });
     highlight();
   }
+  /** Shows the longest order that includes the hovered operation, or the selected order again. */
   function preview(index: number | undefined): void {
     const order =
       index === undefined ? state.chosen : longestWith(counterexample, index, state.chosen);
     if ((order ?? state.chosen) !== state.shown) show(order ?? state.chosen);
     point(index);
   }
+  /** Selects an order, and makes the arrow keys follow it. */
   function choose(order: number): void {
     state.chosen = order;
     show(order);
     const itemsInOrder = walkOf(counterexample, order).map(itemAt);
     keys.follow(itemsInOrder, itemsInOrder[0], false);
   }
+  /** Handles a click on an operation: selects it, and the longest order that includes it. */
   function activate(index: number): void {
     choose(longestWith(counterexample, index, state.chosen) ?? state.chosen);
     select(index);
@@ -122,6 +128,7 @@ function createView(
     const { operation } = counterexample.operations[index]!;
     if (operation !== -1) chooseOperation(context, operation);
   }
+  /** Moves the focus and the view to the operation that blocks the selected order. */
   function toEnd(): void {
     show(state.chosen);
     keys.goTo(itemAt(blockedIn(counterexample, state.chosen)).key);
@@ -134,7 +141,8 @@ function createView(
     drawing.scrollLeft = bar.x + bar.width + namesWidth + 40 - drawing.clientWidth;
   }
   function draw(): void {
-    const first = drawn.layout === undefined && drawing.clientWidth > 0;
+    // The width is 0 until the drawing is in the page. The first real draw scrolls to the end.
+    const isFirstDraw = drawn.layout === undefined && drawing.clientWidth > 0;
     const hadFocus = keys.hasFocus();
     const layout = layOut(counterexample, Math.max(0, drawing.clientWidth - namesWidth - 30));
     drawn.picture = picture(context, counterexample, layout, activate);
@@ -145,7 +153,7 @@ function createView(
     show(state.chosen);
     const itemsInOrder = walkOf(counterexample, state.chosen).map(itemAt);
     keys.follow(itemsInOrder, itemAt(blockedIn(counterexample, state.chosen)), hadFocus);
-    if (first) scrollToEnd();
+    if (isFirstDraw) scrollToEnd();
   }
 
   new ResizeObserver(draw).observe(drawing);
@@ -160,6 +168,7 @@ function createView(
   };
 }
 
+/** The width of the column of client names, in pixels. */
 const namesWidth = 84;
 
 function previewOnHover(

@@ -4,6 +4,9 @@
  * Only the order of calls and returns decides linearizability, so time is not to scale: each call
  * and each return has its own column, in order, and columns are as wide as their labels and marks
  * need. Operation A is entirely left of operation B exactly if A returned before B was called.
+ *
+ * A partial linearization is a legal order of some operations. A mark shows where each of them
+ * takes effect. A step's `place` is an index in the counterexample's operations.
  */
 import type { DrawnCounterexample, DrawnOperation, DrawnPartial } from '../../evidence-model.ts';
 import type { Point } from '../point.ts';
@@ -66,14 +69,15 @@ export function layOut(
   widthMin: number,
 ): Layout {
   const { events, spans } = spansOf(operations);
-  const gaps = partials.map(({ steps }) => effectColumns(steps, spans));
+  const markColumns = partials.map(({ steps }) => effectColumns(steps, spans));
   const initialStateWidth = initial === undefined ? 0 : stateWidth(initial);
   const widths = columnWidths(
     operations,
     spans,
-    marksIn(partials, gaps),
+    marksIn(partials, markColumns),
     widthMin - initialStateWidth,
   );
+  // The x position of each column's left edge, and finally the right edge of the last.
   const edges = [initialStateWidth];
   for (const width of widths) edges.push(edges.at(-1)! + width);
   const rows = [...new Set(operations.map((operation) => operation.process))];
@@ -90,7 +94,7 @@ export function layOut(
       open,
     })),
     paths: partials.map(({ steps, stuck }, i) => ({
-      marks: markPositions(gaps[i]!, edges).map((x, step) => ({
+      marks: markPositions(markColumns[i]!, edges).map((x, step) => ({
         x,
         y: middle(steps[step]!.place),
       })),
@@ -131,8 +135,11 @@ function spansOf(operations: readonly DrawnOperation[]) {
  * before its predecessor.
  */
 function effectColumns(steps: DrawnPartial['steps'], spans: readonly Span[]): number[] {
-  let gap = 0;
-  return steps.map(({ place }) => (gap = Math.max(gap, spans[place]!.from)));
+  let column = 0;
+  return steps.map(({ place }) => {
+    column = Math.max(column, spans[place]!.from);
+    return column;
+  });
 }
 
 /**
@@ -140,6 +147,7 @@ function effectColumns(steps: DrawnPartial['steps'], spans: readonly Span[]): nu
  * them.
  */
 interface Marks {
+  /** The index of the column. */
   readonly gap: number;
   readonly count: number;
   readonly widthEach: number;
@@ -147,19 +155,20 @@ interface Marks {
 
 const marksIn = (
   partials: readonly DrawnPartial[],
-  gaps: readonly (readonly number[])[],
+  markColumns: readonly (readonly number[])[],
 ): Marks[] =>
   partials.flatMap(({ steps }, i) =>
-    [...new Set(gaps[i])].map((gap) => {
-      const inGap = steps.filter((_, step) => gaps[i]![step] === gap);
-      const widthEach = Math.max(markWidth, ...inGap.map(({ state }) => stateWidth(state)));
-      return { gap, count: inGap.length, widthEach };
+    [...new Set(markColumns[i])].map((gap) => {
+      const inColumn = steps.filter((_, step) => markColumns[i]![step] === gap);
+      const widthEach = Math.max(markWidth, ...inColumn.map(({ state }) => stateWidth(state)));
+      return { gap, count: inColumn.length, widthEach };
     }),
   );
 
 const stateWidth = (state: string): number =>
   Math.min(state.length, stateLettersMax) * letterWidth + statePadding;
 
+/** Widens the columns until the marks fit, then each operation's label, and then `widthMin`. */
 function columnWidths(
   operations: readonly DrawnOperation[],
   spans: readonly Span[],
@@ -183,10 +192,10 @@ function columnWidths(
 }
 
 /** Marks in the same column are placed next to each other, in order. */
-function markPositions(gaps: readonly number[], edges: readonly number[]): number[] {
-  return gaps.map((gap, step) => {
-    const marksInColumn = gaps.filter((each) => each === gap).length;
-    const before = gaps.slice(0, step).filter((each) => each === gap).length;
+function markPositions(markColumns: readonly number[], edges: readonly number[]): number[] {
+  return markColumns.map((gap, step) => {
+    const marksInColumn = markColumns.filter((each) => each === gap).length;
+    const before = markColumns.slice(0, step).filter((each) => each === gap).length;
     const left = edges[gap]!;
     const right = edges[gap + 1]!;
     return left + ((right - left) * (before + 1)) / (marksInColumn + 1);

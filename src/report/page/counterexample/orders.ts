@@ -1,6 +1,7 @@
 /**
  * Queries on the orders of a counterexample. An order is a partial linearization: a legal sequence
- * of operations that cannot be extended. `order` is an index in `partials`.
+ * of operations that cannot be extended. `order` is an index in `partials`, and `place` is an index
+ * in `operations`.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 

@@ -23,8 +23,10 @@ export function pathOf(
   height: number,
 ): DrawnPath {
   const { steps } = partials[order]!;
+  // Each number sits on the top edge of its operation's bar.
   const effects = marks.map(({ x, y }) => ({ x, y: axisHeight + y - barHeight / 2 - 2 }));
   const wall = { x: end.x, y: axisHeight + end.y };
+  // The initial state is shown only if no earlier steps of the order were omitted.
   const states = [
     ...(initial !== undefined && (steps[0]?.number ?? 1) === 1 ? [{ x: 0, state: initial }] : []),
     ...steps.map(({ state }, i) => ({ x: effects[i]!.x, state })),

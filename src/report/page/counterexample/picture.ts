@@ -1,6 +1,7 @@
 /**
- * Draws a counterexample as SVG, with a row of bars for each client. All orders are drawn once and
- * then shown or hidden, so that the element under the pointer is never replaced.
+ * Draws a counterexample to linearizability as SVG, with a row of bars for each client. An order is
+ * a legal sequence of some of its operations. All orders are drawn once and then shown or hidden,
+ * so that the element under the pointer is never replaced.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { type Context, describe } from '../context.ts';
@@ -114,6 +115,7 @@ function axis({ moments, height, width }: Layout): SVGElement[] {
       y2: axisHeight + height,
       class: 'tick',
     });
+    // A label that would pass the right edge goes to the left of its tick.
     const leftward = x + labelWidth > width + rightMargin;
     if (x - (leftward ? labelWidth : 0) < nextFreeX) return [tick];
     nextFreeX = x + labelWidth;
@@ -153,7 +155,7 @@ function barOf(
   );
 }
 
-/** A bar without a known end has a torn edge. */
+/** The SVG path of a bar. If its end is unknown (`open`), its right edge is a zigzag. */
 function outline(x: number, y: number, width: number, open: boolean): string {
   const right = x + width;
   const bottom = y + barHeight;

@@ -1,6 +1,7 @@
 /**
- * Describes an order in words: its steps with the state after each, and why it cannot continue;
- * each links to its operation.
+ * Describes an order (a legal sequence of some of a counterexample's operations) in words: its
+ * steps with the state after each, and why it cannot continue. Each links to its operation, whose
+ * index in the counterexample is `place`.
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { el } from '../dom.ts';
@@ -83,6 +84,8 @@ export function orderChoice(
 ): HTMLElement | undefined {
   if (partials.length <= 1) return undefined;
   const options = partials.map(({ steps, stuck }, order) => {
+    // The operation that blocks this order. If it is not the one that blocks the whole
+    // counterexample, the order ends earlier.
     const waitsFor = stuck[0]!.place;
     const name = `Order ${order + 1} (${steps.length})`;
     return el(

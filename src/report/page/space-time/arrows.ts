@@ -13,7 +13,7 @@ import { tellMessage } from './tell.ts';
 /** The number of distinct colours. Further kinds of messages share one. */
 const colours = 6;
 
-/** Routine messages have no colour. */
+/** The CSS class for a kind of message. Routine ones, such as heartbeats, get the shared colour. */
 export const colourOf = ({ kinds }: SpaceTime, kind: number): string =>
   `kind-${kinds[kind]!.routine ? colours : Math.min(kind, colours)}`;
 
@@ -33,6 +33,7 @@ export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): It
           names: ['message', end, colourOf(diagram, message.kind)],
           lines: tellMessage(diagram, message),
         },
+        // `reach` is an invisible, wider target for the pointer, and `way` is the visible line.
         svg('line', { ...ends, class: 'reach' }),
         svg('line', { ...ends, class: 'way' }),
         svg('path', { d: headOf(arrow), class: 'head' }),

@@ -23,7 +23,10 @@ const laneWidthMax = 136;
 const laneWidthMin = 16;
 const gap = 6;
 
-/** Lays out a bar for each operation that overlaps the drawn range. */
+/**
+ * Lays out a bar for each operation that overlaps the drawn range. `y` converts a time to pixels,
+ * and `left` is the left edge of the first lane.
+ */
 export function laneBars(
   calls: readonly Call[],
   range: TimeRange,

@@ -1,6 +1,6 @@
 /**
- * Draws the operations of the evidence as bars next to the clients' line, in the style of the
- * counterexample.
+ * Draws the operations of a finding as vertical bars in a space-time diagram, next to the clients'
+ * line. They have the style of the counterexample's bars.
  */
 import { chooseOperation, type Context } from '../context.ts';
 import { svg } from '../dom.ts';
@@ -32,6 +32,7 @@ export function callBars(context: Context, layout: Layout): Item[] {
       },
       svg('path', { d: outline(bar), class: 'box' }),
       svg('text', { x: x + 7, y: y + 14 }, description),
+      // The client's name needs a bar that is high enough for a second line.
       ...(bar.height >= 34
         ? [svg('text', { x: x + 7, y: y + 27, class: 'who' }, clientLabel)]
         : []),

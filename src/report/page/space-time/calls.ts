@@ -16,7 +16,10 @@ export interface Call {
   /** Its outcome is unknown, so it may take effect at any later time. */
   readonly open: boolean;
   readonly outcome: (typeof outcomeNames)[number];
-  /** The same roles as in the drawing of the counterexample. */
+  /**
+   * `blocked`: no legal order can include it. `supporting`: it only shows where a value came from.
+   * `evidence`: any other.
+   */
   readonly part: 'evidence' | 'supporting' | 'blocked';
 }
 

@@ -30,13 +30,15 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
     names,
     canvas,
   );
-  const shown = new Set(initialKinds(diagram));
+  // The indexes of the kinds of messages that are visible.
+  const shownKinds = new Set(initialKinds(diagram));
   let currentLayout: Layout | undefined;
   const keys = walk(scroller, {});
   const draw = () => {
-    const isShown = (kind: number) => shown.has(kind);
+    const isShown = (kind: number) => shownKinds.has(kind);
     const width = scroller.clientWidth - 2;
     const layout = layOut(diagram, calls, { widthMin: width, isShown });
+    // Remember the time in the middle of the view, to scroll back to it with the new layout.
     const middle = scroller.scrollTop + scroller.clientHeight / 2;
     const middleUs = currentLayout?.scale.us(middle - currentLayout.top);
     const hadFocus = keys.hasFocus();
@@ -44,6 +46,7 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
     fill(names, header(diagram, layout, context.report.roles));
     fill(canvas, drawing);
     keys.follow(items, initialFocusItem(items, calls, diagram), hadFocus);
+    // Until the figure is in the page, it has no width and cannot scroll.
     if (width <= 0) return;
     currentLayout = layout;
     scrollToTime(middleUs ?? evidenceUs(calls, diagram));
@@ -52,8 +55,8 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
     scroller.scrollTop = (currentLayout?.y(us) ?? 0) - scroller.clientHeight / 2;
   };
   const choose = (kind: number, isShown: boolean) => {
-    if (isShown) shown.add(kind);
-    else shown.delete(kind);
+    if (isShown) shownKinds.add(kind);
+    else shownKinds.delete(kind);
     draw();
   };
   new ResizeObserver(draw).observe(scroller);
@@ -74,7 +77,7 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
       ),
       el('p', { class: 'hint' }, caption),
     ),
-    kindChoice(diagram, (kind) => shown.has(kind), choose),
+    kindChoice(diagram, (kind) => shownKinds.has(kind), choose),
     scroller,
     legend(diagram, leadersIn(context.report, diagram).length > 0),
     ...remarks(diagram, calls).map((remark) => el('p', { class: 'hint' }, remark)),
@@ -99,8 +102,8 @@ function initialKinds({ kinds }: SpaceTime): number[] {
  */
 function evidenceUs(calls: readonly Call[], { events, range }: SpaceTime): number {
   const blocked = calls.find(({ part }) => part === 'blocked');
-  const currentLayout = events.findLast(({ evidence }) => evidence);
-  return blocked?.callUs ?? currentLayout?.timeUs ?? calls[0]?.callUs ?? range.startUs;
+  const lastEvidenceEvent = events.findLast(({ evidence }) => evidence);
+  return blocked?.callUs ?? lastEvidenceEvent?.timeUs ?? calls[0]?.callUs ?? range.startUs;
 }
 
 function initialFocusItem(items: readonly Item[], calls: readonly Call[], diagram: SpaceTime) {

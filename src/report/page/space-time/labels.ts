@@ -49,6 +49,7 @@ export function placeLabels(
 const lineHeight = 11;
 /** The distance from an arrow to the middle of its label. */
 const labelOffset = 7;
+/** Where a label may go: at a share of the arrow's length, above (1) or below (-1) it. */
 const anchors = [0.5, 0.3, 0.7].flatMap((share) => [
   { share, side: 1 },
   { share, side: -1 },
@@ -58,15 +59,17 @@ const anchors = [0.5, 0.3, 0.7].flatMap((share) => [
 export function spotsAlong({ x1, y1, x2, y2 }: Line, variants: readonly string[]): Spot[] {
   const length = Math.hypot(x2 - x1, y2 - y1);
   const forward = x2 >= x1;
+  // The angle is measured from left to right, so that the text is never upside down.
   const angle = Math.atan2((forward ? 1 : -1) * (y2 - y1), Math.abs(x2 - x1));
   return fittingVariants(variants, length - 26).flatMap((text) =>
     anchors.flatMap(({ share, side }) => {
-      const half = (text.length * letterWidth) / 2;
-      if (Math.min(share, 1 - share) * length < half + 10) return [];
+      const halfTextWidth = (text.length * letterWidth) / 2;
+      // Skip a position where the label would come within 10 pixels of an end of the arrow.
+      if (Math.min(share, 1 - share) * length < halfTextWidth + 10) return [];
       const x = x1 + share * (x2 - x1) + side * labelOffset * Math.sin(angle);
       const y = y1 + share * (y2 - y1) - side * labelOffset * Math.cos(angle);
-      const halfHeight = half * Math.abs(Math.sin(angle)) + lineHeight / 2;
-      const halfWidth = half * Math.cos(angle) + 4;
+      const halfHeight = halfTextWidth * Math.abs(Math.sin(angle)) + lineHeight / 2;
+      const halfWidth = halfTextWidth * Math.cos(angle) + 4;
       const box = {
         left: x - halfWidth,
         right: x + halfWidth,

@@ -26,8 +26,9 @@ export interface Layout {
   readonly y: (us: number) => number;
   /** The horizontal position of each lifeline. */
   readonly xs: readonly number[];
-  /** The left edge of each fault's strip. */
+  /** The left edge of the first fault's strip. */
   readonly stripsLeft: number;
+  /** The left edge of the first lane of operations. */
   readonly lanesLeft: number;
   readonly bars: readonly CallBar[];
   /** In the order of the messages; undefined for hidden ones. */
@@ -52,6 +53,8 @@ export interface Choices {
 export function layOut(diagram: SpaceTime, calls: readonly Call[], choices: Choices): Layout {
   const { range, messages, events, lifelines, faults } = diagram;
   const shown = messages.filter(({ kind }) => choices.isShown(kind));
+  // Time is not to scale. The scale keeps these moments apart, and each operation high enough for
+  // its label.
   const moments = [
     ...shown.flatMap(({ sentUs, arrivedUs }) => [sentUs, arrivedUs ?? sentUs]),
     ...events.map(({ timeUs }) => timeUs),
@@ -63,6 +66,7 @@ export function layOut(diagram: SpaceTime, calls: readonly Call[], choices: Choi
   }));
   const scale = elasticScale(range, moments, elasticity(diagram), labelHeights);
   const y = (us: number) => marginTop + scale.y(us);
+  // Horizontal positions, from left to right.
   const stripsLeft = axisWidth;
   const lanesLeft = stripsLeft + faults.length * stripWidth + (faults.length > 0 ? 6 : 0);
   const bottom = marginTop + scale.height;
@@ -98,7 +102,10 @@ const lostDrop = 14;
 /** The height of a typical message's arrow, so that arrows are neither flat nor steep. */
 const flightHeight = 30;
 
-/** The scale of time, based on the median duration of messages. */
+/**
+ * The parameters of the time scale: a message of median duration is `flightHeight` high, and the
+ * gap between two moments is kept between `gapMin` and `gapMax` pixels.
+ */
 function elasticity({ messages }: SpaceTime) {
   const latencies = messages
     .flatMap(({ sentUs, arrivedUs }) => (arrivedUs === null ? [] : [arrivedUs - sentUs]))

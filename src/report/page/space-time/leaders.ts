@@ -1,4 +1,7 @@
-/** A band on a node's line while it believed that it led. */
+/**
+ * Draws a band on a node's line in a space-time diagram while the node believed that it was the
+ * leader.
+ */
 import type { Report } from '../../model.ts';
 import type { Leadership } from '../../node-model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';

@@ -50,7 +50,10 @@ export function picture(context: Context, diagram: SpaceTime, layout: Layout): P
   return { drawing, items: items.toSorted((a, b) => a.at - b.at) };
 }
 
-/** Labels of the evidence are placed first, then those of lost messages, then the others. */
+/**
+ * Draws the labels that fit. Those of the evidence get their positions first, then those of other
+ * events, of lost messages, and of other messages.
+ */
 function labels(diagram: SpaceTime, layout: Layout): SVGElement[] {
   const all = [
     ...eventSpots(diagram, layout).map((spots, i) => ({

@@ -26,6 +26,7 @@ export interface Break {
 export interface Elasticity {
   /** The scale where time is neither stretched nor shortened. */
   readonly pixelsPerUs: number;
+  /** The least and the greatest height between two neighbouring knots, in pixels. */
   readonly gapMin: number;
   readonly gapMax: number;
 }
@@ -38,7 +39,10 @@ export interface Minimum extends TimeRange {
 /** Gaps that are shortened to less than this share of their height are marked. */
 const markedBelow = 0.4;
 
-/** Moments outside the range are ignored. */
+/**
+ * Builds the scale, with a knot at each moment and at both ends of the range. Moments outside the
+ * range are ignored.
+ */
 export function elasticScale(
   { startUs: firstUs, endUs: lastUs }: TimeRange,
   momentsUs: readonly number[],
@@ -53,6 +57,7 @@ export function elasticScale(
     .map((us, i) => Math.min(gapMax, Math.max(gapMin, (us - knots[i]!) * pixelsPerUs)));
   for (const { startUs, endUs, height } of minimums)
     widen(heights, knotIndex(knots, startUs), knotIndex(knots, endUs), height);
+  // The y position of each knot.
   const ys = [0];
   for (const height of heights) ys.push(ys.at(-1)! + height);
   return {
@@ -72,7 +77,10 @@ export function elasticScale(
 const knotIndex = (knots: readonly number[], us: number): number =>
   Math.max(0, firstWhere(0, knots.length, (at) => knots[at]! > us) - 1);
 
-/** Linear between knots, and constant before the first and after the last. */
+/**
+ * Maps `at` from one list of knots to the other. It is linear between knots, and constant before
+ * the first and after the last.
+ */
 function interpolated(from: readonly number[], to: readonly number[], at: number): number {
   const index = Math.min(knotIndex(from, at), from.length - 2);
   const before = from[index]!;
@@ -87,6 +95,8 @@ function interpolated(from: readonly number[], to: readonly number[], at: number
 export function ticksOf(scale: Scale, spacing: number): { us: number; y: number }[] {
   const ticks: { us: number; y: number }[] = [];
   for (let y = spacing / 2; y < scale.height; y += spacing) {
+    // Take the roundest time near this position. It is dropped in or next to a break, which has its
+    // own label.
     const us = roundest(scale.us(y - spacing * 0.3), scale.us(y + spacing * 0.3));
     const at = scale.y(us);
     const inBreak = scale.breaks.some(({ top, bottom }) => at > top - 7 && at < bottom + 7);

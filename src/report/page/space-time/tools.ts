@@ -35,6 +35,7 @@ export function legend(diagram: SpaceTime, hasLeaders: boolean): HTMLElement {
   const roles = new Map(
     events.flatMap(({ role }) => (role ? [[role.description, role.change]] : [])),
   );
+  // Each entry has whether its symbol occurs, its text, and the symbol's shapes.
   const entries: readonly (readonly [boolean, string, readonly SVGElement[]])[] = [
     [true, 'message', [line('way'), svg('path', { d: 'M26 12L18 6V12Z', class: 'head' })]],
     [

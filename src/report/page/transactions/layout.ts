@@ -83,7 +83,10 @@ export function isOf(micro: string, key: string): boolean {
   return operand === key || operand.startsWith(`${key} `);
 }
 
-/** If there are many micro-operations, those that a dependency refers to, in their order. */
+/**
+ * The lines of a transaction's box: its micro-operations (single reads and writes). If there are
+ * too many, those on the keys of its dependencies are preferred.
+ */
 function linesOf({ transactions, dependencies }: DrawnTransactions, index: number): Line[] {
   const { micros } = transactions[index]!;
   const all = micros.map((text, micro) => ({ text, micro }));
@@ -106,6 +109,7 @@ function boxWidth(
 ): number {
   const letters = [
     ...lines.flat().map(({ text }) => text.length),
+    // The heading has ten letters besides the name and the client's number.
     ...transactions.map(({ name, process }) => name.length + process.length + 10),
   ];
   return Math.min(boxWidths.max, Math.max(boxWidths.min, Math.max(...letters) * letterWidth + 24));
@@ -125,16 +129,19 @@ const labelWidthOf = (dependency: DrawnDependency): number =>
 
 type Size = Pick<Box, 'width' | 'height'>;
 
-/** The boxes of a row are centred on one line; a lower row with fewer boxes is centred. */
+/**
+ * The top left corner of each box in a ring. The boxes of a row are centred on one line, and a
+ * lower row with fewer boxes is centred below the upper one.
+ */
 function ringPositions(sizes: readonly Size[], columns: number, gap: number): Point[] {
   const width = sizes[0]!.width;
   const heights = [sizes.slice(0, columns), sizes.slice(columns)].map((row) =>
     Math.max(0, ...row.map(({ height }) => height)),
   );
-  const below = sizes.length - columns;
+  const lowerRowCount = sizes.length - columns;
   return sizes.map(({ height }, index) => {
     const row = index < columns ? 0 : 1;
-    const column = row === 0 ? index : sizes.length - 1 - index + (columns - below) / 2;
+    const column = row === 0 ? index : sizes.length - 1 - index + (columns - lowerRowCount) / 2;
     const top = margin + row * (heights[0]! + rowGap);
     return { x: margin + column * (width + gap), y: top + (heights[row]! - height) / 2 };
   });
@@ -164,8 +171,8 @@ function straightArrow(
     (other) => other.from === dependency.to && other.to === dependency.from,
   );
   const a = middleOf(from);
-  // (ux, uy) is the unit vector from the first centre to the second.
   const b = middleOf(to);
+  // (ux, uy) is the unit vector from the first centre to the second.
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const ux = (b.x - a.x) / length;
   const uy = (b.y - a.y) / length;
@@ -199,6 +206,7 @@ function borderPoint({ width, height }: Box, { x, y }: Point, ux: number, uy: nu
  * previous one.
  */
 function stackArrows(boxes: readonly Box[], all: readonly DrawnDependency[]): Arrow[] {
+  // The right edge of the outermost arrow's label so far.
   let outX = 0;
   return all.map((dependency) => {
     const from = boxes[dependency.from]!;

@@ -54,6 +54,7 @@ function boxOf(
 ): Item {
   const details = operation === -1 ? micros : describe(context, operation).slice(1);
   const sign = outcomeSigns[outcomeNames.indexOf(outcome)];
+  // How many letters of 7.3 pixels fit between the box's paddings.
   const letters = Math.floor((width - 20) / 7.3);
   return item(
     context.tooltip,
