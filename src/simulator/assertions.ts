@@ -1,6 +1,9 @@
 /**
- * Collects the assertions of simulated nodes and decides when their failpoints fire. The nodes run
- * in dsp's process, so `dsp-harness/assert` calls this module directly.
+ * Collects the assertions of simulated nodes and decides when their failpoints fire. A failpoint is
+ * a named point in a node's code at which dsp may inject a failure.
+ *
+ * Nodes report through a `Channel`. Simulated nodes run in dsp's process, so `dsp-harness/assert`
+ * calls this module directly.
  */
 import { type Channel, firstTimes, isFiring, simulatorSlot } from '../assert/protocol.ts';
 import type { NodeId } from '../core/model/ids.ts';
@@ -20,6 +23,8 @@ function currentChannel(): Channel | undefined {
   return process?.state === 'dead' ? undefined : process?.assertions;
 }
 
+// `dsp-harness/assert` finds its channel in this slot. All nodes share the slot, so the channel
+// forwards each call to the node that is running.
 simulatorSlot().channel = {
   isNew: (kind, message, condition) => currentChannel()?.isNew(kind, message, condition) === true,
   write: (line) => currentChannel()?.write(line),
@@ -34,17 +39,21 @@ export function simulatedAssertions(time: VirtualTime, topology: Topology): Simu
   const collector = new Collector();
   const isNew = firstTimes();
   const eligibleNodes = faultNodes(topology);
-  let fault: ActiveFailpoints | undefined;
+  let activeFailpoints: ActiveFailpoints | undefined;
+  /** The virtual time of the latest decision, and how many decisions were made at that time. */
   let moment = { atNs: -1, calls: 0 };
   /**
-   * The decision depends on the virtual time, not on a global call count, so removing an operation
-   * from a run does not change the other decisions.
+   * Decides whether a failpoint fires now, and records it if so. The decision depends on the
+   * virtual time, not on a global call count, so removing an operation from a run does not change
+   * the other decisions.
    */
   const fires = (node: NodeId, name: string): boolean => {
-    if (fault === undefined || !eligibleNodes.includes(node)) return false;
+    if (activeFailpoints === undefined || !eligibleNodes.includes(node)) return false;
     const atNs = Math.round(time.nowMs * nsPerMs);
     if (moment.atNs !== atNs) moment = { atNs, calls: 0 };
-    if (!isFiring(fault, name, `${node}/${atNs}/${moment.calls++}`)) return false;
+    const decisionKey = `${node}/${atNs}/${moment.calls}`;
+    moment.calls += 1;
+    if (!isFiring(activeFailpoints, name, decisionKey)) return false;
     collector.fired({ name, node, atNs });
     return true;
   };
@@ -55,11 +64,12 @@ export function simulatedAssertions(time: VirtualTime, topology: Topology): Simu
       fires: (name) => fires(node, name),
     }),
     listen: collector.listen,
+    // Assertions reach the collector at once, so there is nothing to flush.
     flush: () => collector.damaged,
-    activate: (failpoints) => void (fault = failpoints),
+    activate: (failpoints) => void (activeFailpoints = failpoints),
     firedCount: () => collector.firedCount,
     deactivate() {
-      fault = undefined;
+      activeFailpoints = undefined;
       return collector.takeFirings();
     },
   };

@@ -1,6 +1,6 @@
 /**
- * The conditions of a simulated run: the speed and reliability of its network and disks without any
- * fault by a nemesis.
+ * The conditions of a simulated run: the speed and reliability of its network and disks when no
+ * fault is injected. A frame is one message or one write on a simulated connection.
  *
  * They are drawn from the seed. Many bugs need a coincidence (two candidates at once, a response
  * that arrives after the next request), and which coincidences can happen depends on latencies.
@@ -38,15 +38,16 @@ export const quietConditions: Conditions = {
  * that also delays frames and loses connections.
  */
 export function drawConditions(seed: string): Conditions {
+  // The labels of the forks determine the drawn values, so changing one breaks replays.
   const random = seededRandom(seed).fork('weather');
-  const kind = random.fork('kind').fraction();
-  if (kind < 0.25) return quietConditions;
+  const roll = random.fork('kind').fraction();
+  if (roll < 0.25) return quietConditions;
   const slow = {
     ...quietConditions,
     ...slowNetwork(random.fork('network')),
     syncMs: round(logUniform(random.fork('disk'), 0.1, 10)),
   };
-  return kind < 0.75 ? slow : { ...slow, ...unreliableNetwork(random.fork('worse')) };
+  return roll < 0.75 ? slow : { ...slow, ...unreliableNetwork(random.fork('worse')) };
 }
 
 function slowNetwork(random: Random): Partial<NetworkConditions> {

@@ -13,10 +13,12 @@ export const isNodeJs = (program: string | undefined): boolean =>
  */
 export function programOf(spec: Launched, node: NodeId): string | undefined {
   try {
+    // `trialPlacement` is a dummy for the node's addresses and folders.
     return launchSpec(spec, node, trialPlacement(spec, node, 'sim', unwritable)).command?.[0];
   } catch {
     return 'node';
   }
 }
 
+/** The dummy folder. It cannot be created, so computing a command leaves no files behind. */
 const unwritable = '/dev/null/data';

@@ -1,4 +1,7 @@
-/** The simulator's options. They set conditions that are otherwise drawn from the seed. */
+/**
+ * Parses the simulator's `--option sim.…` values. Most set conditions (the speed and reliability of
+ * the network and disks) that are otherwise drawn from the seed.
+ */
 import { usageError } from '../core/errors.ts';
 import { drawConditions, quietConditions, type Conditions } from './conditions.ts';
 import type { Limits } from './nodejs/limits.ts';
@@ -67,6 +70,7 @@ export const holdShareOf = (options: Options): number =>
 export const fileDelayOf = ({ [fileDelayOption]: text }: Options): number | undefined =>
   text === undefined ? undefined : parseNumber(fileDelayOption, text, 60_000, 0);
 
+/** Reads an option that is a share from 0 to 1. Under calm conditions its default is 0. */
 function shareOf(name: string, options: Options, defaultShare: number): number {
   const text = options[name];
   if (text !== undefined) return parseNumber(name, text, 1, defaultShare);
@@ -75,6 +79,7 @@ function shareOf(name: string, options: Options, defaultShare: number): number {
     : defaultShare;
 }
 
+/** The limits on a program's CPU time and memory. A value below 1 is raised to 1. */
 export function limitsOf(options: Options): Limits {
   const optionValue = (name: string, example: number): number | undefined =>
     options[name] === undefined
@@ -114,6 +119,7 @@ function baseConditions(text: string | undefined, seed: string): Conditions {
 
 const latencyMsLimit = 60_000;
 
+/** Parses `MIN-MAX`, or one number for both. Anything else gives NaN, which fails the check. */
 function latencyOf(text: string | undefined): Partial<Conditions> {
   if (text === undefined) return {};
   const [, least, most = least] = /^(\d[\d.]*)(?:-(\d[\d.]*))?$/.exec(text) ?? [];
@@ -127,6 +133,7 @@ function latencyOf(text: string | undefined): Partial<Conditions> {
   return { latencyMsMin, latencyMsMax };
 }
 
+/** Parses a number from 0 to `max`. `example` is suggested in the error for an invalid value. */
 function parseNumber(name: string, text: string, max: number, example: number): number {
   const value = Number(text);
   if (text.trim() !== '' && value >= 0 && value <= max) return value;

@@ -1,4 +1,7 @@
-/** Stores the traces and logs of simulated nodes, in the run's folder or in memory. */
+/**
+ * Stores the output of simulated nodes, in the run's folder or in memory. A trace is the structured
+ * events that a node reports, and a log is its lines of text.
+ */
 import { appendFileSync, closeSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../core/model/ids.ts';
@@ -20,6 +23,7 @@ export function outputInFolder(
   nodes: readonly NodeId[],
   now: () => number,
 ): SimulationOutput {
+  // `stamp` records, in a file beside the log, when the log's new lines were written.
   const stamp = logStamper(now);
   const traces = new Map(nodes.map((node) => [node, openTrace(nodeFolder(runFolder, node))]));
   return {
@@ -60,6 +64,7 @@ export function outputInMemory(): OutputInMemory {
 
 const bufferCharsMax = 65_536;
 
+/** Opens a node's trace file for buffered appends. */
 function openTrace(folder: string) {
   mkdirSync(folder, { recursive: true });
   const file = openSync(join(folder, 'trace.jsonl'), 'a');

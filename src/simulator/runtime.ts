@@ -2,9 +2,13 @@
  * The `sim` runtime: the whole cluster in this process, under virtual time, with simulated network,
  * disks and clocks.
  *
- * Nodes run the same programs as in other runtimes, on a simulated Env. The same plan gives the
- * same history and traces, byte for byte, and idle time takes no real time. See [ADR
- * 10](docs/adr/0010-simulator.md).
+ * Nodes run the same programs as in other runtimes. There are three kinds:
+ * - dsp's own demo programs (`usesEnv`), which do all I/O through an interface called Env;
+ * - servers: unmodified Node.js programs, and real databases that are run step by step;
+ * - Node.js programs that communicate over standard input and output.
+ *
+ * The same plan gives the same history and traces, byte for byte, and idle time takes no real time.
+ * See [ADR 10](docs/adr/0010-simulator.md).
  */
 import { simulatedSystems, type SimulatedSystem } from '../../nodes/simulated-systems.ts';
 import { nodesAfter } from '../../nodes/kit/retries.ts';
@@ -44,6 +48,7 @@ export function notSimulated(system: System): string | undefined {
   if (usesEnv(system) && Object.hasOwn(simulatedSystems, system.name)) return undefined;
   const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
   for (const { name, nodes } of topology.roles) {
+    // A role with `stepped` is a database that the simulator can run step by step.
     if (system.roles[name]!.stepped !== undefined) continue;
     const program = programOf({ system, topology, seed: '', options: {} }, nodes[0]!);
     if (mayStartNodeJs(program)) continue;
@@ -57,7 +62,9 @@ export function notSimulated(system: System): string | undefined {
 export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clientAddresses'> {
   readonly program: SimulatedProgram;
   readonly health: Pick<HealthChecks, 'status' | 'canBeSetUp'>;
+  /** Overrides for the default link probes and faults. */
   readonly links?: Partial<Links>;
+  /** Further members for the `Cluster` object. */
   readonly members?: Partial<
     Pick<Cluster, 'explain' | 'messageCounts' | 'toxiproxy' | 'listeningPorts'>
   >;
@@ -81,12 +88,12 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
   let clients: Promise<ClientsHost> | undefined;
   let network: SimulatedNetwork | undefined;
   // Imported lazily, because most simulations run no Node.js programs.
-  const simulated = (): Promise<ClientsHost> =>
+  const loadClientsHost = (): Promise<ClientsHost> =>
     (clients ??= import('./nodejs/clients.ts').then(({ clientsHostIn }) => clientsHostIn(time)));
   const programsOf = async (spec: ClusterSpec): Promise<SimulatedNodes> => {
     if (usesEnv(spec.system))
       return envPrograms(spec, options.system ?? simulatedSystems[spec.system.name]!);
-    const host = await simulated();
+    const host = await loadClientsHost();
     return spec.system.stdio === undefined
       ? (await import('./servers.ts')).servers(spec, host)
       : (await import('./stdio-nodes.ts')).stdioNodes(spec, time, options.onDelivery);
@@ -96,10 +103,12 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
     clock: virtualClock(time),
     isVirtual: true,
     date: () => new Date(virtualEpochMs + time.nowMs),
-    simulated,
+    simulated: loadClientsHost,
     injected: () => network?.injected,
     async start(spec, signal) {
       const programs = await programsOf(spec);
+      // Undefined if no Node.js code is simulated. Otherwise `guard` isolates and later undoes what
+      // programs change in built-in objects.
       const host = await clients;
       const join: SimulatedNodes['join'] = (simulation, resources) => {
         network = simulation.network;
@@ -113,6 +122,10 @@ export function simRuntime(options: SimRuntimeOptions = {}): Runtime {
   };
 }
 
+/**
+ * Creates the simulation and starts its clock. Returns the operations with which `startCluster`
+ * launches nodes and injects faults.
+ */
 function openBackend(
   time: VirtualTime,
   spec: ClusterSpec,
@@ -128,6 +141,8 @@ function openBackend(
   const conditions = conditionsOf(spec.options, spec.seed);
   const onExit = new Map<NodeId, (status: string) => void>();
   const logs = new Map<NodeId, string[]>();
+  // The switches of `rulesOf` are off for plans recorded by older versions, so that they replay
+  // unchanged.
   const assertions = rulesOf(spec).assertions
     ? simulatedAssertions(time, spec.topology)
     : undefined;
@@ -146,7 +161,7 @@ function openBackend(
   programs.join(simulation, resources);
   resources.defer(() => simulation.network.over());
   resources.use(handleUncaughtErrors());
-  // A failed start skips `beforeStop`.
+  // Repeats `beforeStop` at disposal, because a failed start skips it.
   resources.defer(turnOfEventLoop);
   resources.defer(time.start());
   const emptyDisk = async (node: NodeId) =>
@@ -166,6 +181,7 @@ function openBackend(
       ...(assertions && { assertions }),
       hasHarshConditions: areHarsh(conditions),
       links: { ...linksOf(simulation, spec), ...programs.links },
+      // Real runs name their proxy for link faults here. A simulated run describes its conditions.
       toxiproxy: `none: simulated, ${describeConditions(conditions)}`,
       connect: programs.connect,
       ...(programs.clientAddresses && { clientAddresses: programs.clientAddresses }),
@@ -179,6 +195,7 @@ function openBackend(
   };
 }
 
+/** The link faults, plus those on replies, errors and connections if the run needs any of them. */
 const linksOf = (simulation: Simulation, spec: ClusterSpec): Links => ({
   ...simulatedLinks(simulation, spec.topology.links),
   ...(needsRelay(spec) && {
@@ -199,8 +216,9 @@ const withLastLines = (output: NodeOutput, logs: Map<NodeId, string[]>): NodeOut
 });
 
 /**
- * With databases, random connection resets happen only under load. Otherwise a migration, or a
- * `once` with hundreds of queries, would fail although the user's code is correct.
+ * The cluster's members for a run with databases. It limits random connection resets to the time
+ * when the workload runs. Otherwise a migration, or a single action with hundreds of queries, would
+ * fail although the user's code is correct.
  */
 function withDatabases({ versions }: Databases, network: SimulatedNetwork): WithDatabases {
   network.allowLosses(false);
@@ -210,7 +228,7 @@ function withDatabases({ versions }: Databases, network: SimulatedNetwork): With
 /** How many of the last log lines are kept, to search them for an error message. */
 const logLinesMax = 500;
 
-/** Programs written against Env, whose clients exchange frames with them. */
+/** The nodes for dsp's own demo programs, whose clients exchange JSON messages with them. */
 function envPrograms(
   spec: ClusterSpec,
   { program, connect, hasImmutableFrames = false }: SimulatedSystem,
@@ -221,6 +239,7 @@ function envPrograms(
     lost: neverLost,
     join(started) {
       simulation = started;
+      // Skips copying messages if the program never mutates them. A planted bug might do so.
       simulation.network.sharesFrames = hasImmutableFrames && spec.bugs.length === 0;
     },
     health: {

@@ -1,4 +1,10 @@
-/** Unmodified Node.js programs and databases as the nodes of a simulated cluster. */
+/**
+ * Sets up unmodified Node.js programs and real databases as the nodes of a simulated cluster.
+ *
+ * A Node.js program runs inside dsp's process, on a simulated host. A database is *stepped*: it is
+ * a real process that runs only when the simulation gives it a step. The switches of `rulesOf` are
+ * off for plans recorded by older versions, so that they replay unchanged.
+ */
 import type { Socket } from 'node:net';
 import { resolve } from 'node:path';
 import type { NodeId } from '../core/model/ids.ts';
@@ -47,12 +53,15 @@ import { ServerProcess } from './stepped/server-process.ts';
 /** `clients` is the host of the code that talks to the servers. */
 export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<SimulatedNodes> {
   const { nodes } = spec.topology;
+  // Refuses, or warns about, a role that is set up to use a database outside of the system.
   refuseStrays(spec, 'sim', true);
   const commands = await commandsOf(spec);
   const nodeNamed = nameResolver(spec);
+  // Aborting this ends the run with an error.
   const lost = new AbortController();
   const rules = rulesOf(spec);
   const splitShare = splitShareOf(spec.options);
+  // Assigned by `join`, which is called before any node starts.
   let simulation: Simulation;
   const cluster = (): SimulatedPlace => ({
     network: simulation.network,
@@ -77,8 +86,8 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
         occupy: (durationMs) => process.occupy(durationMs),
       }),
   );
-  const stepped = nodes.filter((node) => !commands.has(node));
-  const databases = await openDatabases(spec, stepped, (error) => lost.abort(error));
+  const databaseNodes = nodes.filter((node) => !commands.has(node));
+  const databases = await openDatabases(spec, databaseNodes, (error) => lost.abort(error));
   return {
     async program(env, settings, process) {
       const database = databases.byNode.get(env.node);
@@ -99,12 +108,14 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
       clients.join(cluster());
       resources.use(enforceLimits(limitsOf(spec.options)));
     },
+    // Health checks use a node's direct name, which bypasses the faults of the clients' link.
     health: atTheirAddresses(spec, (node) => addressAt(directName(node), roleAt(spec, node).ports)),
     members: { listeningPorts: async (node) => simulation.network.listeningPorts(node) },
     links: linksOf(spec, cluster),
   };
 }
 
+/** Probes links by speaking the servers' own protocols over simulated sockets. */
 const linksOf = (
   spec: ClusterSpec,
   cluster: () => SimulatedPlace,
@@ -128,6 +139,7 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
     for (const name of hostNamesOf(spec, node)) named.set(name, [...(named.get(name) ?? []), node]);
   return (name) => {
     const nodes = named.get(name);
+    // Rotates the list, and returns the node that was first.
     nodes?.push(nodes.shift()!);
     return nodes?.at(-1);
   };
@@ -135,6 +147,7 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
 
 /** The commands of the Node.js nodes, which are all nodes except the stepped databases. */
 async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
+  // Older plans replay with the roles that were derived from a Compose file without its images.
   const { followsImages } = rulesOf(plannedSpec);
   const roles = followsImages ? undefined : plannedSpec.system.legacyRoles?.();
   const spec = roles ? { ...plannedSpec, system: { ...plannedSpec.system, roles } } : plannedSpec;
@@ -159,6 +172,7 @@ async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId,
       env: { ...inheritedBy(roleAt(spec, id)), ...environment },
     };
     const { entry, ...parsed } = parseCommand(call, cwd, name);
+    // If requests are traced, the entry file's package counts as the application in stack traces.
     causes.getStore()?.tracer.frames.entries.add(entry.file);
     const files = { cwd, mounts: mountsOf(id), shared, ...folders };
     return [id, { code: await ProgramCode.of(entry, 'node'), ...parsed, ...files }];
@@ -167,8 +181,8 @@ async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId,
 }
 
 /**
- * Sockets on one host, for probes of its links. They use rules version 1, under which each write
- * arrives as one read.
+ * The sockets and clock with which link probes run on the host `from`. They use the oldest rules,
+ * under which each write arrives as one read.
  */
 function surroundingsAt(cluster: SimulatedPlace, from: SimulatedHostId): Surroundings {
   const { time } = cluster.network;

@@ -25,7 +25,10 @@ import type { NodeOutput } from './output.ts';
 import { nodeEnv } from './process/node-env.ts';
 import { NodeProcess } from './process/node-process.ts';
 
-/** A node program; `process` is for those that need more than Env. */
+/**
+ * A node's program. `env` gives it clocks, timers, randomness, connections and files. `process` is
+ * for programs that need more, such as signals.
+ */
 export type SimulatedProgram = (
   env: Env,
   settings: NodeSettings,
@@ -107,17 +110,18 @@ export class Simulation {
     process.assertions = this.#options.assertionsOf?.(node);
     host.process = process;
     host.starts += 1;
-    let events = 0;
+    let traceCount = 0;
     const env = nodeEnv({
       process,
       clock: host.clock,
       disk: host.disk,
       network: this.network,
+      // Each start of a node gets its own random sequence.
       random: this.#random.fork(node).fork(`life/${host.starts}`),
       trace: (event, fields) =>
         this.#output.trace({
           node,
-          number: events++,
+          number: traceCount++,
           timeNs: Math.round(this.time.nowMs * nsPerMs),
           event,
           ...fields,
@@ -196,7 +200,10 @@ export class Simulation {
     this.heal(hosts, hosts);
   }
 
-  /** Lets code outside of the cluster connect to a node, by default as a client. */
+  /**
+   * Creates the connections and timers with which code on `host` talks to `node`. With `isProbe`,
+   * the connections test links for dsp, and do not count as traffic.
+   */
   clientEnv(node: NodeId, host: SimulatedHostId = clientsHost, isProbe = false): ClientEnv {
     const client: NetworkProcess = { host, isProbe, run: (callback) => callback() };
     return {
@@ -255,6 +262,7 @@ interface Host {
   disk: SimulatedDisk;
   /** Decides which unsynced data a power failure loses. */
   readonly powerLosses: Random;
+  /** How often the node has been started. */
   starts: number;
   process: NodeProcess | undefined;
 }

@@ -33,14 +33,17 @@ export async function stdioNodes(
 ): Promise<SimulatedNodes> {
   const settings = stdioSettingsOf(spec);
   const commandOf = await commandsFor(settings.command);
+  // `cluster` routes the lines between nodes and clients, as it does for real processes.
   const cluster = stdioCluster(spec, settings, {
     clock: virtualClock(time),
     jitterMs,
     onTransit: onDelivery && ((transit) => onDelivery(deliveryOf(transit))),
     echo,
   });
-  const { lost, connect, links, ...members } = cluster.members;
+  const { lost, connect, links, ...otherClusterMembers } = cluster.members;
+  // Aborted, which ends the run, when a program uses a feature that is not simulated.
   const refused = new AbortController();
+  // Assigned by `join`, which is called before any node starts.
   let simulation: Simulation;
   const simulatedCluster = (): SimulatedPlace => ({
     network: simulation.network,
@@ -61,6 +64,7 @@ export async function stdioNodes(
         disk: simulation.disk(env.node),
         occupy: (durationMs) => process.occupy(durationMs),
       }),
+    // Connects each process's standard input and output to the router.
     (process, input) => {
       const { onLine, onEnd } = cluster.attach(process.host, (line) => {
         process.run(() => input(`${line}\n`));
@@ -76,7 +80,7 @@ export async function stdioNodes(
     lost: AbortSignal.any([lost, refused.signal]),
     connect,
     links,
-    members,
+    members: otherClusterMembers,
     join(started, resources) {
       simulation = started;
       time.turnAfterEveryEvent();
@@ -86,6 +90,7 @@ export async function stdioNodes(
   };
 }
 
+/** Wraps a node's environment, so that its log lines are also shown to the user. */
 const echoing = (env: Env): Env => ({
   ...env,
   log(line) {
@@ -94,6 +99,7 @@ const echoing = (env: Env): Env => ({
   },
 });
 
+/** Parses and compiles the command once, and returns a function that gives each node's copy. */
 async function commandsFor(command: readonly string[]): Promise<(node: NodeId) => NodeCommand> {
   const words = asNodeCall(command);
   if (words === undefined) {

@@ -29,6 +29,8 @@ export class EventHeap {
     if (index === nowhere) return;
     event.place = nowhere;
     const last = this.#heap.pop()!;
+    // Removing the event leaves a gap. The gap sinks to a leaf, where the heap's last event fills
+    // it and then rises to its correct position.
     if (last !== event) this.#siftUp(last, this.#sinkGap(index));
   }
 
@@ -53,6 +55,7 @@ export class EventHeap {
     return index;
   }
 
+  /** Stores the event at the free position `index`, or higher up while it precedes its parent. */
   #siftUp(event: ScheduledEvent, index: number): void {
     while (index > 0) {
       const parentIndex = (index - 1) >> 1;

@@ -1,8 +1,9 @@
 /**
- * All scheduled events, earliest first.
+ * The priority queue of the simulator's scheduled events, earliest first.
  *
- * Most events are frames and disk operations that are due before nearly every timer. In a heap each
- * would travel from the bottom to the top, so they wait in a short sorted list beside it.
+ * It has two parts: a heap, and a short sorted linked list. Most events are network deliveries and
+ * disk operations that are due before nearly every timer. In the heap each would travel from the
+ * bottom to the top, so they wait in the list. The next event is the earlier of the two fronts.
  */
 import { EventHeap, isBefore, type ScheduledEvent } from './event-heap.ts';
 
@@ -16,6 +17,7 @@ export interface QueuedEvent extends ScheduledEvent {
 
 export class EventQueue {
   readonly #heap = new EventHeap();
+  /** The earliest event of the list. */
   #head: QueuedEvent | undefined;
   #listLength = 0;
 

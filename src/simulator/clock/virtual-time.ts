@@ -6,7 +6,7 @@
  * virtual time must not use them.
  */
 import { AsyncResource } from 'node:async_hooks';
-// Not the global one, whose calls by a node are reported as a bypass of Env.
+// Imported, because dsp wraps the global `setImmediate` to report nodes that use real timers.
 import { setImmediate } from 'node:timers';
 import { type Cancel, type Clock, nsPerMs, type TrueTimeNs } from '../../core/time.ts';
 import { nowhere, type ScheduledEvent } from './event-heap.ts';
@@ -19,15 +19,17 @@ import { EventQueue, type QueuedEvent } from './event-queue.ts';
 const eventsPerTurn = 64;
 
 export class VirtualTime {
+  /** A hook that is called before each event runs. */
   beforeEvent: (() => void) | undefined;
   #nowMs = 0;
+  /** How many events have been scheduled so far, which gives the next one its sequence number. */
   #scheduled = 0;
   readonly #events = new EventQueue();
-  /** Set while `start` has run out of events; continues with the next ones scheduled. */
+  /** Set while the loop of `start` is idle. Calling it makes the loop look for events again. */
   #wake: (() => void) | undefined;
   #eventsPerTurn = eventsPerTurn;
   /** How many real promises virtual time is waiting for, and the last one in their chain. */
-  #awaited = 0;
+  #awaitedCount = 0;
   #lastAwaited: Promise<unknown> = Promise.resolve();
 
   get nowMs(): number {
@@ -76,7 +78,7 @@ export class VirtualTime {
    * calls, regardless of which promise settles first.
    */
   async await<T>(work: Promise<T>): Promise<T> {
-    this.#awaited += 1;
+    this.#awaitedCount += 1;
     const result = this.#lastAwaited.then(() => work);
     this.#lastAwaited = result.catch(() => undefined);
     try {
@@ -84,8 +86,8 @@ export class VirtualTime {
     } finally {
       // Lets the callers that await the result run before the clock resumes.
       setImmediate(() => {
-        this.#awaited -= 1;
-        if (this.#awaited === 0) this.#wake?.();
+        this.#awaitedCount -= 1;
+        if (this.#awaitedCount === 0) this.#wake?.();
       });
     }
   }
@@ -110,28 +112,32 @@ export class VirtualTime {
   async #settled(): Promise<void> {
     if (this.#eventsPerTurn > 1) return promisesDrained();
     do await turnOfEventLoop();
-    while (this.#awaited > 0);
+    while (this.#awaitedCount > 0);
   }
 
   /**
-   * Runs events as they are scheduled, until the returned function is called. Each event is an
-   * immediate, because Node settles all promises between two immediates.
+   * Runs events as they are scheduled, until the returned function is called.
+   *
+   * Each event runs in its own `setImmediate` callback, because Node settles all promises between
+   * two of those. The callbacks are queued in batches, one for each turn of Node's event loop. The
+   * last callback of a batch queues the next batch. If it could run no event, the loop instead
+   * sleeps until `#wake` is called.
    */
   start(): () => void {
     let isRunning = true;
-    let events = 0;
-    let immediates = 0;
+    let eventsRun = 0;
+    let immediatesLeft = 0;
     const queueTurn = (): void => {
       this.#wake = undefined;
-      immediates = this.#eventsPerTurn - (events % this.#eventsPerTurn);
-      for (let count = 0; count < immediates; count++) setImmediate(next);
+      immediatesLeft = this.#eventsPerTurn - (eventsRun % this.#eventsPerTurn);
+      for (let count = 0; count < immediatesLeft; count++) setImmediate(next);
     };
     const next = (): void => {
       if (!isRunning) return;
-      immediates -= 1;
-      const hasRun = this.#awaited === 0 && this.#runNext();
-      if (hasRun) events += 1;
-      if (immediates > 0) return;
+      immediatesLeft -= 1;
+      const hasRun = this.#awaitedCount === 0 && this.#runNext();
+      if (hasRun) eventsRun += 1;
+      if (immediatesLeft > 0) return;
       if (hasRun) queueTurn();
       else this.#wake = wake;
     };
@@ -145,7 +151,7 @@ export class VirtualTime {
     };
   }
 
-  /** False when no event is scheduled. */
+  /** Advances the clock to the earliest event and runs it. Returns false if there is none. */
   #runNext(): boolean {
     const event = this.#events.takeFirst();
     if (event === undefined) return false;
@@ -162,7 +168,7 @@ export class VirtualTime {
   }
 }
 
-/** The controller's clock in virtual time. */
+/** Adapts virtual time to the `Clock` of the controller, the part of dsp that drives a run. */
 export const virtualClock = (time: VirtualTime): Clock => ({
   now: () => Math.round(time.nowMs * nsPerMs) as TrueTimeNs,
   after: (delayNs, callback) => time.after(delayNs / nsPerMs, callback),

@@ -21,6 +21,7 @@ export function parseCommand(command: NodeCall, cwd: string, label: string): Par
   const call = nodeCallOf(command, cwd, label);
   const { execArgv, rest, envFiles } = nodeOptionsOf(call.words, label);
   const env = { ...readEnvFiles(envFiles, cwd, label), ...call.env };
+  // The options are parsed a second time, because an env file may have set NODE_OPTIONS.
   const options = nodeOptionsOf([...shellWords(env['NODE_OPTIONS'] ?? ''), ...execArgv], label);
   const [name, ...programArgs] = rest;
   const file = name === undefined ? undefined : resolveEntryFile(resolve(cwd, name));
@@ -37,7 +38,7 @@ export function parseCommand(command: NodeCall, cwd: string, label: string): Par
   return { entry, argv: [process.execPath, file, ...programArgs], execArgv, env };
 }
 
-/** A later file overrides an earlier one. */
+/** Reads the variables of the `--env-file` options. A later file overrides an earlier one. */
 function readEnvFiles(
   files: NodeOptions['envFiles'],
   cwd: string,
@@ -53,7 +54,10 @@ function readEnvFiles(
   return variables;
 }
 
-/** `node .` and `node dist/main` find their file as `require` does. */
+/**
+ * Finds the entry file of a command such as `node .` or `node dist/main`. It resolves the path as
+ * `require` does, and falls back to TypeScript files.
+ */
 function resolveEntryFile(path: string): string | undefined {
   try {
     return createRequire(import.meta.url).resolve(path);

@@ -5,9 +5,10 @@ import { shellWords } from '../../core/text/shell-words.ts';
 import { usageError } from '../../core/errors.ts';
 
 export interface NodeCall {
-  /** The arguments of `node`. */
+  /** The words of a command line. In the result of `nodeCallOf`, only the arguments of `node`. */
   readonly words: readonly string[];
   readonly env: NodeJS.ProcessEnv;
+  /** Whether the program is started by `tsx` or `ts-node`. */
   readonly hasTypeScriptLoader?: boolean;
 }
 
@@ -25,6 +26,12 @@ export const onlyNodeJs = 'only a command that begins with node, npm or tsx can 
 /** Limits how deeply package scripts may call each other. */
 const scriptDepthMax = 10;
 
+// Leading arguments of each launcher that do not matter to the simulator, and are dropped.
+const wrapperFlags = /^(-y|--yes|--no(-install)?|--)$/;
+const tsxFlags = /^(watch|--no-cache|--clear-screen.*)$/;
+const tsNodeFlags = /^(-T|--transpile-only|--esm|--swc|--files)$/;
+const runScriptWords = /^(-s|--silent|run|run-script)$/;
+
 /**
  * Strips variable assignments, wrappers and package scripts until only the arguments of `node`
  * remain. Throws a usage error if the command does not end in Node.js. `label` names the role in
@@ -37,35 +44,34 @@ export function nodeCallOf(
   depth = 0,
 ): NodeCall {
   const [first = '', ...rest] = words;
-  const next = (call: NodeCall, steps = 0): NodeCall => nodeCallOf(call, cwd, label, depth + steps);
+  const next = (call: NodeCall, addedDepth = 0): NodeCall =>
+    nodeCallOf(call, cwd, label, depth + addedDepth);
+  // A variable assignment: `PORT=80 node server.js`.
   const [, name, value] = /^(\w+)=(.*)$/s.exec(first) ?? [];
   if (name !== undefined) return next({ words: rest, env: { ...env, [name]: value } });
   const program = basename(first);
-  if (wrapperCommands.has(program))
-    return next({ words: dropLeading(rest, /^(-y|--yes|--no(-install)?|--)$/), env });
+  if (wrapperCommands.has(program)) return next({ words: dropLeading(rest, wrapperFlags), env });
   if (program === 'node' && rest[0] === '--run')
     return next({ words: ['npm', 'run', ...rest.slice(1)], env });
   const hasTypeScriptLoader = program.startsWith('ts');
   if (program === 'tsx')
     return {
-      words: dropLeading(rest, /^(watch|--no-cache|--clear-screen.*)$/),
+      words: dropLeading(rest, tsxFlags),
       env,
       hasTypeScriptLoader,
     };
   if (nodeLaunchers.has(program))
     return {
-      words: dropLeading(rest, /^(-T|--transpile-only|--esm|--swc|--files)$/),
+      words: dropLeading(rest, tsNodeFlags),
       env,
       hasTypeScriptLoader,
     };
-  const script = packageManagers.has(program) ? undefined : findPackageBin(program, cwd);
-  if (script !== undefined) return { words: [script, ...rest], env };
+  const binFile = packageManagers.has(program) ? undefined : findPackageBin(program, cwd);
+  if (binFile !== undefined) return { words: [binFile, ...rest], env };
   if (!packageManagers.has(program) || depth === scriptDepthMax)
     throw commandError(`${label} is started by ${first}, and ${onlyNodeJs}`);
-  const [scriptName = '', ...scriptArgs] = dropLeading(
-    dropLeading(rest, /^(-s|--silent|run|run-script)$/),
-    /^--$/,
-  );
+  // What remains is a package script: `npm run start -- --port 80`.
+  const [scriptName = '', ...scriptArgs] = dropLeading(dropLeading(rest, runScriptWords), /^--$/);
   return next(scriptCall(scriptName, dropLeading(scriptArgs, /^--$/), { env, cwd, who: label }), 1);
 }
 
@@ -100,6 +106,7 @@ function scriptCall(
   { env, cwd, who }: Pick<NodeCall, 'env'> & { readonly cwd: string; readonly who: string },
 ): NodeCall {
   const { name = '', version = '', scripts = {} } = readPackageJson(cwd, who);
+  // npm has a default for a missing `start` script.
   const line = scripts[script] ?? (script === 'start' ? 'node server.js' : undefined);
   if (line === undefined)
     throw commandError(`${who} runs the script "${script}", which package.json does not have`);
@@ -110,6 +117,7 @@ function scriptCall(
   const unquoted = line.replaceAll(/'[^']*'|"[^"`]*"/g, '');
   if (/[&|;<>`(\n]/.test(unquoted))
     throw commandError(`${who} runs the script "${script}", which needs a shell: ${line}`);
+  /** Expands `$NAME`, `${NAME}` and `${NAME:-fallback}`. */
   const expand = (word: string): string =>
     word.replaceAll(
       /\$(\w+)|\$\{(\w+)(?::-([^}]*))?\}/g,
@@ -121,6 +129,7 @@ function scriptCall(
     npm_package_name: name,
     npm_package_version: version,
   };
+  // As in a shell, a word in single quotes is not expanded.
   const words = shellWords(line).map((word) => (line.includes(`'${word}'`) ? word : expand(word)));
   return { words: [...words, ...scriptArgs], env: { ...env, ...npmVariables } };
 }

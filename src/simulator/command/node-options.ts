@@ -8,6 +8,7 @@ export interface NodeOptions {
   /** `--require` before `--import`, as Node.js loads them. */
   readonly preloads: readonly Preload[];
   readonly hasTypeScriptLoader: boolean;
+  /** The extra conditions for the `exports` of packages, from `--conditions`. */
   readonly conditions: readonly string[];
   readonly envFiles: readonly { readonly path: string; readonly isOptional: boolean }[];
   /** The program and its arguments. */
@@ -17,9 +18,10 @@ export interface NodeOptions {
 /** Options that the simulator implements. Each takes a value. */
 const implemented =
   /^(-r|--require|--import|-C|--conditions|--env-file(-if-exists)?|--(experimental-)?loader)$/;
-/** Options without an effect that a simulated program could notice, with and without a value. */
+/** Options that take a value and are ignored, because a simulated program cannot notice them. */
 const harmlessWithValue =
   /^--(disable-warning|dns-result-order|inspect-port|redirect-warnings|title|watch-path|report-\w*(dir|filename|signal)\w*|heapsnapshot-signal|network-family-autoselection-attempt-timeout)$/;
+/** Other ignored options. These never take the next word as their value. */
 const harmless =
   /^--(max-(old|semi)-space-size.*|stack-(size|trace-limit)|(no-)?(warnings|deprecation|enable-source-maps|network-family-autoselection|experimental-(strip-types|transform-types|sqlite|require-module|detect-module|modules|json-modules|specifier-resolution|fetch))|pending-deprecation|trace-.*|inspect|watch(-preserve-output)?|report-.*|use-(openssl|system|bundled)-ca|openssl-legacy-provider|optimize-for-size|no-node-snapshot|unhandled-rejections)$/;
 
@@ -32,10 +34,15 @@ export function nodeOptionsOf(words: readonly string[], label: string): NodeOpti
   const options: [name: string, value: string][] = [];
   let index = 0;
   for (; words[index]?.startsWith('-') === true && words[index] !== '--'; index++) {
+    // A value is either attached (`--require=x`) or the next word (`--require x`).
     const [written = '', attached] = words[index]!.split(/=(.*)/s);
     const name = written.replaceAll('_', '-');
     const takesValue = implemented.test(name) || harmlessWithValue.test(name);
-    const value = attached ?? (takesValue ? words[++index] : '') ?? '';
+    let value = attached ?? '';
+    if (attached === undefined && takesValue) {
+      index += 1;
+      value = words[index] ?? '';
+    }
     if (!isSimulated(name, value))
       throw unsupportedOptionError(`${written}${value && `=${value}`}`, label);
     options.push([name, value]);
@@ -60,6 +67,10 @@ export function nodeOptionsOf(words: readonly string[], label: string): NodeOpti
   };
 }
 
+/**
+ * Whether the simulator accepts the option. Loaders and `--unhandled-rejections` are accepted only
+ * with values that match what the simulator does anyway.
+ */
 function isSimulated(name: string, value: string): boolean {
   if (name.endsWith('loader')) return typeScriptLoader.test(value);
   if (name === '--unhandled-rejections') return value === 'throw' || value === 'strict';

@@ -6,20 +6,26 @@ import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { LaunchedNodes } from '../../runtimes/nodes.ts';
 import type { Simulation } from '../simulation.ts';
 
+/**
+ * `whileDead` kills a node and runs an action before the node can start again. `mayExit` declares
+ * that an exit of the node's current process is not a crash.
+ */
 export function simulatedDisks(
   simulation: Simulation,
   spec: Pick<ClusterSpec, 'seed' | 'rules'>,
   { whileDead, mayExit }: Pick<LaunchedNodes, 'whileDead' | 'mayExit'>,
 ): Disks {
-  const random = seededRandom(spec.seed).fork('disk-damage');
+  const damageRandom = seededRandom(spec.seed).fork('disk-damage');
   const errorsRandom = seededRandom(spec.seed).fork('disk-errors');
   return {
     losePower: (node) =>
       whileDead(node, async () => {
         const { loss, bytesShrunk } = simulation.losePower(node);
+        // Plans recorded by older versions lack this rule. To replay unchanged, they record only
+        // how much the disk shrank.
         return rulesOf(spec).detailedPowerLoss ? loss : { bytesLost: bytesShrunk };
       }),
-    damage: (node) => whileDead(node, async () => simulation.disk(node).flipAnyBit(random)),
+    damage: (node) => whileDead(node, async () => simulation.disk(node).flipAnyBit(damageRandom)),
     async fail(node, errors) {
       simulation.disk(node).fail(errors, errorsRandom);
     },
@@ -35,6 +41,7 @@ export function simulatedDisks(
       simulation.disk(node).slow(syncMs);
     },
     async heal(node) {
+      // Undoes `slow`. The other faults have their own undo: `repair` and `free`.
       const disk = simulation.disk(node);
       disk.syncMs = disk.usualSyncMs;
     },
@@ -43,6 +50,7 @@ export function simulatedDisks(
       return { syncMs, usualSyncMs, errors, isFull, damage };
     },
     async activity(node) {
+      // `hits` counts the operations that each fault has affected.
       const { writes, hits } = simulation.disk(node);
       return { isUsed: writes > 0, hits };
     },

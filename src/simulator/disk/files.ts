@@ -1,5 +1,6 @@
 /**
- * Implements the `files` of a node's Env on a simulated disk. Operations run one at a time, as they
+ * Implements the `files` of a node's Env on a simulated disk. Env is the interface through which
+ * dsp's own node programs use clocks, connections and files. Operations run one at a time, as they
  * do with real files.
  */
 import type { Files } from '../../../nodes/sdk/files.ts';
@@ -16,7 +17,9 @@ export function simulatedFiles(
   process: NodeProcess,
   time: VirtualTime,
 ): Files {
+  /** The virtual time at which the last queued operation ends. */
   let freeAtMs = 0;
+  /** Runs the operation `durationMs` after the end of those that were queued before it. */
   const enqueue = <T>(durationMs: number, operation: () => T): Promise<T> =>
     new Promise((resolve, reject) => {
       freeAtMs = Math.max(time.nowMs, freeAtMs) + durationMs;
@@ -37,6 +40,7 @@ export function simulatedFiles(
     rename: (from, to) => enqueue(cachedMs, () => disk.rename(from, to)),
     remove: (name) => enqueue(cachedMs, () => disk.remove(name)),
     list: () => enqueue(cachedMs, () => disk.list()),
+    // `beginSync` returns how long the sync takes.
     syncFile: (name) => enqueue(disk.beginSync(), () => disk.syncFile(name)),
     syncFolder: () => enqueue(disk.beginSync(), () => disk.syncFolder()),
   };

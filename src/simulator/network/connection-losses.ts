@@ -2,8 +2,9 @@
  * Resets connections at random times, as a Poisson process.
  *
  * The times must not depend on which other connections exist: otherwise leaving out one operation
- * would change the losses of all others. So each link has numbered slots, each slot has loss times
- * drawn in advance, and a connection takes the first free slot of its link.
+ * would change the losses of all others. So each link (the direction from one host to another) has
+ * numbered slots, and each slot has its own seeded sequence of loss times. A connection takes the
+ * first free slot of its link, and is reset if it is still open at that slot's next loss time.
  */
 import { present } from '../../core/data/present.ts';
 import type { Random } from '../../core/random.ts';
@@ -17,7 +18,10 @@ import type { SimulatedLink } from './link.ts';
 const msPerHour = 3_600_000;
 
 export class ConnectionLosses {
-  /** The resets so far, except those of probes and of the controller's connections. */
+  /**
+   * The resets so far, for the report. Those of dsp's own connections (link probes and the
+   * controller's requests) are left out.
+   */
   readonly resets: InjectedReset[] = [];
   /** While this is false, scheduled resets are skipped. */
   isActive = true;
@@ -48,6 +52,11 @@ export class ConnectionLosses {
     this.#time.schedule(slot.nextLossMs(nowMs) - nowMs, slot.loss(this.#break));
   }
 
+  /**
+   * Resets and records a connection whose loss time has come. The loss is postponed to the next
+   * loss time if losses are off, or if a fault has left the connection dead or read-only: a reset
+   * would replace that connection for the program, and hide that it fails to do so itself.
+   */
   readonly #break = (connection: SimulatedConnection): void => {
     if (!this.isActive || connection.isUseless) {
       this.release(connection);
@@ -79,11 +88,14 @@ export class ConnectionLosses {
   }
 }
 
+/** One sequence of loss times, which the connections of a link use one after another. */
 class Slot {
   connection: SimulatedConnection | undefined;
   readonly #random: Random;
   readonly #perHour: number;
+  /** The latest loss time that has been drawn. */
   #lossMs = 0;
+  /** Counts the scheduled losses, so that the callback of an earlier one can tell it is stale. */
   #uses = 0;
 
   constructor(random: Random, perHour: number) {
@@ -109,6 +121,7 @@ class Slot {
    */
   nextLossMs(nowMs: number): number {
     while (this.#lossMs <= nowMs) {
+      // The gaps of a Poisson process have an exponential distribution.
       const afterMs = (-Math.log(1 - this.#random.fraction()) * msPerHour) / this.#perHour;
       this.#lossMs = toWholeNs(this.#lossMs + afterMs);
     }

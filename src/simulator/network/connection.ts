@@ -1,10 +1,11 @@
 /**
- * One simulated connection with its two endpoints. Frames arrive in the order in which they were
- * sent, or not at all.
+ * One simulated connection with its two endpoints: the dialler, which opened it, and the acceptor.
+ * Frames arrive in the order in which they were sent, or not at all.
  *
- * A frame is one JSON message, or one write to a byte stream. Faults are applied when it arrives:
- * first those of the link, then those of the connection's tap, which reads the protocol and may
- * lose a reply or inject an error.
+ * A frame is one JSON message, or one write to a byte stream (a `StreamPart`). A close travels as
+ * an undefined frame. Faults are applied when a frame arrives: first those of the link (the
+ * direction from one host to the other), then those of the connection's tap, which parses the
+ * protocol and may lose a reply or inject an error.
  */
 import { clientsHost, type HostPair, type Link } from '../../core/model/ids.ts';
 import type { HalfOpenMode } from '../../core/seams/connections.ts';
@@ -36,13 +37,23 @@ export class SimulatedConnection {
   readonly diallerPort: number;
   /** Whether frames are delivered uncopied. False for clients: workloads may mutate values. */
   readonly sharesFrames: boolean;
-  /** False for probes, status requests, and connections of a host with itself. */
+  /**
+   * Whether the connection belongs to the system under test. False for dsp's own link probes and
+   * status requests, and for connections of a host with itself.
+   */
   readonly isTraffic: boolean;
   readonly isBetweenNodes: boolean;
-  /** Present once the host at one end has vanished. */
+  /**
+   * Present once the host at one end (`lost`) has vanished. `mode` says when the other end gets a
+   * reset: when the host is back (`reset`), when that end has also sent something (`stay`), or
+   * never (`silent`).
+   */
   #halfOpen: { readonly lost: SimulatedHostId; mode: HalfOpenMode } | undefined;
   readonly #tap: ConnectionTap | undefined;
-  /** The first bytes that the dialler has delivered since it last received any. */
+  /**
+   * The start of the request that awaits a reply: the first bytes that the dialler has delivered
+   * since it last received any.
+   */
   unanswered: StreamPart | undefined;
   #acceptor: Endpoint | undefined;
   /** Links on which a blackhole has dropped a frame of this connection. */
@@ -69,7 +80,7 @@ export class SimulatedConnection {
     if (this.isTraffic && this.#tap instanceof Tap) this.#tap.observer = network.activity;
   }
 
-  /** Undefined unless the connection is traffic, and open at both ends. */
+  /** The tap of a connection that is open at both ends and counts as traffic, if it has one. */
   get liveTap(): Tap | undefined {
     const isOpen = this.dialler.state === 'open' && this.#acceptor?.state === 'open';
     return isOpen && this.isTraffic && this.#tap instanceof Tap ? this.#tap : undefined;
@@ -95,6 +106,7 @@ export class SimulatedConnection {
     // After a lost reply, the client's close still reaches the server, but not the reverse.
     if (data === undefined || data.length === 0) return tap.isBroken && !isRequest;
     if (!isRequest) return !tap.fromReceiver(data);
+    // A chunk holds the requests that the tap has parsed from the data.
     const chunk = tap.fromSender(data);
     if (isStreamPart(frame!)) frame.chunk = chunk;
     return !tap.deliver(chunk);
@@ -103,12 +115,15 @@ export class SimulatedConnection {
   /** Applies the tap's edits to a part that has just passed it. Undefined if nothing remains. */
   edited(sender: Endpoint, part: StreamPart): StreamPart | undefined {
     if (!(this.#tap instanceof Tap) || part.bytes.length === 0) return part;
+    // The tap stores the edit of a request in its chunk, and that of a reply in `editedReply`.
     const chunk = sender === this.dialler ? part.chunk : undefined;
     const bytes = chunk ? chunk.edited : this.#tap.editedReply;
     const removedBytes = part.bytes.length - (bytes ?? part.bytes).length;
     this.dialler.onTapped?.(removedBytes, chunk);
     if (bytes === undefined) return part;
+    // The receiver never reads the removed bytes, so they are credited to flow control here.
     part.sender?.wasRead(removedBytes);
+    // An injected error response goes back to the dialler, and ends the stream to the acceptor.
     if (chunk?.response)
       this.#acceptor!.send({ kind: 'bytes', bytes: chunk.response, isLast: false } as StreamPart);
     const isLast = part.isLast || chunk?.response !== undefined;
@@ -137,13 +152,17 @@ export class SimulatedConnection {
   abandon(host: SimulatedHostId, mode: HalfOpenMode): boolean {
     const { from, to } = this.forward;
     if (!this.isTraffic || (host !== from && host !== to)) return false;
-    const [lostEnd, other] =
+    const [lostEnd, survivingEnd] =
       host === from ? [this.dialler, this.#acceptor] : [this.#acceptor, this.dialler];
-    if (lostEnd?.state === 'closed' || other === undefined || other.state === 'closed')
+    if (
+      lostEnd?.state === 'closed' ||
+      survivingEnd === undefined ||
+      survivingEnd.state === 'closed'
+    )
       return false;
     if (lostEnd !== undefined) lostEnd.state = 'closed';
     // A peer that is still dialling retries until it gets a response, so it will see a reset.
-    this.#halfOpen = { lost: host, mode: other.state === 'open' ? mode : 'reset' };
+    this.#halfOpen = { lost: host, mode: survivingEnd.state === 'open' ? mode : 'reset' };
     return true;
   }
 
@@ -166,6 +185,7 @@ export class SimulatedConnection {
     return this.#droppedOn?.has(link) === true;
   }
 
+  /** Records that a blackhole dropped a frame, so that healing the link resets the connection. */
   dropped(link: SimulatedLink): void {
     (this.#droppedOn ??= new Set()).add(link);
   }
@@ -201,6 +221,7 @@ export class SimulatedConnection {
   }
 }
 
+/** One end of a connection. It sends over `link`, and passes what it receives to `events`. */
 class Endpoint implements NetworkConnection {
   readonly process: NetworkProcess;
   events: ConnectionEvents | undefined;
@@ -251,10 +272,10 @@ class Endpoint implements NetworkConnection {
     const { slice } = this.link.faults;
     const { length } = part.bytes;
     const size = slice === undefined || length === 0 ? Math.max(length, 1) : slice.bytesAverage;
-    for (let from = 0; from === 0 || from < length; from += size) {
-      const bytes = part.bytes.subarray(from, from + size);
-      const sent = { ...part, bytes, isLast: part.isLast && from + size >= length };
-      this.#transmit(sent, from);
+    for (let offset = 0; offset === 0 || offset < length; offset += size) {
+      const bytes = part.bytes.subarray(offset, offset + size);
+      const sent = { ...part, bytes, isLast: part.isLast && offset + size >= length };
+      this.#transmit(sent, offset);
     }
     return true;
   }
@@ -278,7 +299,10 @@ class Endpoint implements NetworkConnection {
     return this.peer === undefined || this.peer.state === 'closed';
   }
 
-  /** Delivers a frame, or the close, after everything that was sent earlier. */
+  /**
+   * Delivers a frame, or the close, after everything that was sent earlier. `precedingBytes` counts
+   * the earlier slices of the same write.
+   */
   #transmit(frame: Frame | undefined, precedingBytes = 0): void {
     const { network, isTraffic, isBetweenNodes } = this.#connection;
     const sentMs = network.time.nowMs;
@@ -289,18 +313,22 @@ class Endpoint implements NetworkConnection {
     this.inFlight.send(bytes, () => this.#arrive(frame, sentMs), precedingBytes);
   }
 
+  /**
+   * Handles the arrival at the peer of a frame that this endpoint sent. The frame is delivered
+   * unless the peer is closed, a link fault loses it, or the tap drops it.
+   */
   #arrive(frame: Frame | undefined, sentMs: number): void {
     const { peer } = this;
-    const isOpen = peer !== undefined && peer.state === 'open';
-    const applyLoss = isOpen && this.link.isLossy ? this.#lossOf(frame) : undefined;
+    const isPeerOpen = peer !== undefined && peer.state === 'open';
+    const applyLoss = isPeerOpen && this.link.isLossy ? this.#lossOf(frame) : undefined;
     const arrives =
-      isOpen && applyLoss === undefined && !this.#connection.losesAsReply(this, frame);
+      isPeerOpen && applyLoss === undefined && !this.#connection.losesAsReply(this, frame);
     if (frame !== undefined) this.#report(frame, sentMs, arrives);
     if (arrives && frame !== undefined && isStreamPart(frame)) {
       const part = this.#connection.edited(this, frame);
       if (part !== undefined) peer.process.run(() => peer.#receive(part));
     } else if (arrives) peer.process.run(() => peer.#receive(frame));
-    else if (isOpen) applyLoss?.();
+    else if (isPeerOpen) applyLoss?.();
     else this.#connection.undelivered(this.link);
   }
 
@@ -312,6 +340,7 @@ class Endpoint implements NetworkConnection {
     else this.events?.frame(frame);
   }
 
+  /** Bytes that reach the acceptor begin a request. Bytes that reach the dialler end it. */
   #trackUnanswered(received: StreamPart): void {
     const connection = this.#connection;
     connection.unanswered =
@@ -324,13 +353,14 @@ class Endpoint implements NetworkConnection {
    */
   #lossOf(frame: Frame | undefined): (() => void) | undefined {
     const connection = this.#connection;
-    const { blackhole, reset, break: limited } = this.link.faults;
+    const { blackhole, reset, break: breakFault } = this.link.faults;
     if (blackhole !== undefined) return () => connection.dropped(this.link);
     if (reset !== undefined) return () => connection.resetAfter(reset.afterMs);
-    if (limited === undefined) return undefined;
-    if (this.#carried.since !== limited) this.#carried = { since: limited, bytes: 0 };
+    if (breakFault === undefined) return undefined;
+    // A `break` fault lets `afterBytes` bytes through, and then resets the connection.
+    if (this.#carried.since !== breakFault) this.#carried = { since: breakFault, bytes: 0 };
     this.#carried.bytes += bytesOf(frame);
-    const excessBytes = this.#carried.bytes - limited.afterBytes;
+    const excessBytes = this.#carried.bytes - breakFault.afterBytes;
     if (excessBytes <= 0) return undefined;
     return () => {
       if (frame !== undefined && isStreamPart(frame)) this.#deliverStart(frame, excessBytes);

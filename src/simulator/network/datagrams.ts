@@ -89,15 +89,19 @@ export class Datagrams {
     else this.#bound.set(key, left);
   }
 
-  /** Where a connection would break after some bytes, the datagram that exceeds them is lost. */
+  /**
+   * Whether the link's faults drop a datagram of `size` bytes. A `break` fault resets a connection
+   * after `afterBytes` bytes. UDP has no connections, so the datagram that exceeds that limit is
+   * lost instead, and the count starts again.
+   */
   #loses(link: SimulatedLink, size: number): boolean {
-    const { blackhole, disconnect, reset, break: limited } = link.faults;
+    const { blackhole, disconnect, reset, break: breakFault } = link.faults;
     if (blackhole ?? disconnect ?? reset) return true;
-    if (limited === undefined) return false;
-    const known = this.#carried.get(link);
-    const carried = known?.since === limited ? known : { since: limited, bytes: 0 };
+    if (breakFault === undefined) return false;
+    const previous = this.#carried.get(link);
+    const carried = previous?.since === breakFault ? previous : { since: breakFault, bytes: 0 };
     carried.bytes += size;
-    const isLost = carried.bytes > limited.afterBytes;
+    const isLost = carried.bytes > breakFault.afterBytes;
     if (isLost) carried.bytes = 0;
     this.#carried.set(link, carried);
     return isLost;

@@ -6,13 +6,17 @@ import { isBinary } from '../../core/protocols/common/literals.ts';
 import type { FrameDescription } from './frame-description.ts';
 import type { StreamPart } from './stream-part.ts';
 
-/** Enough for the headers of most requests, and the beginning of their bodies. */
+/**
+ * How many leading bytes are examined: enough for the headers of most requests, and the beginning
+ * of their bodies.
+ */
 const bytesRead = 2000;
 const textCharsMax = 80;
 
 /**
  * Describes HTTP by its first line (`POST /orders`, `504 Gateway Timeout`) and body, and other
- * bytes by their text or size. Private bytes are described without their values.
+ * bytes by their text or size. With `isPrivate` the bytes may hold a password, so they are
+ * described without their values.
  */
 export function describeBytes(part: StreamPart, isPrivate: boolean): FrameDescription {
   const { bytes, isLast } = part;
@@ -36,6 +40,10 @@ export function requestWords(part: StreamPart): string {
 export const firstWord = (bytes: Uint8Array): string =>
   /^[a-z]{2,20}(?=\s)/i.exec(startOf(bytes).toString('latin1'))?.[0] ?? `${bytes.length} bytes`;
 
+/**
+ * Summarizes the first requests in a part, without their values. It relies on `chunk`, the result
+ * of parsing the part's protocol, which exists only on connections that dsp parses.
+ */
 function briefOfChunk({ chunk }: StreamPart): string | undefined {
   const first = chunk?.requests.slice(0, 20) ?? [];
   const briefs = first.map(({ exchange }) => briefOf(exchange.protocol, exchange.text));
@@ -63,6 +71,7 @@ function parseHttpStart(bytes: Uint8Array): FrameDescription | undefined {
   };
   try {
     parser.execute(start);
+    // If the headers were cut off, a blank line ends them, so that the first line is reported.
     if (kind === '') parser.execute(Buffer.from('\r\n\r\n'));
   } catch {
     // What was read until then is enough for a summary.

@@ -1,4 +1,7 @@
-/** Summarizes a frame for the message diagram of a report: its kind and its fields. */
+/**
+ * Summarizes a frame (one JSON message, or one write to a byte stream) for the message diagram of a
+ * report: its kind and its fields.
+ */
 import type { Frame } from '../../../nodes/sdk/network.ts';
 import { describeBytes } from './describe-bytes.ts';
 import type { FrameDescription } from './frame-description.ts';
@@ -9,8 +12,9 @@ const elementsMax = 3;
 const depthMax = 6;
 
 /**
- * For a message in a channel's envelope, describes the message, because all envelopes look the
- * same. Private bytes, which may hold a password, are described without their values.
+ * Describes a frame. If it is an envelope with another frame in its `message` field, the inner
+ * frame is described, because all envelopes look the same. With `isPrivate`, bytes may hold a
+ * password and are described without their values.
  */
 export function describeFrame(frame: Frame, isPrivate = false): FrameDescription {
   if (isStreamPart(frame)) return describeBytes(frame, isPrivate);
@@ -24,12 +28,16 @@ export function describeFrame(frame: Frame, isPrivate = false): FrameDescription
   };
 }
 
+/** Fields that usually carry the content of a message. */
 const payloadNames = new Set(['call', 'key', 'value', 'command', 'reply', 'state']);
 
 const isPayload = ([name, value]: [string, unknown]): boolean =>
   payloadNames.has(name) || (Array.isArray(value) && value.length > 0);
 
-/** The payload comes first, because a label has room for a few words only. */
+/**
+ * Formats fields as `name value, …`. The payload comes first, because a label in the diagram has
+ * room for a few words only.
+ */
 const fieldsText = (fields: readonly [string, unknown][], depth: number): string =>
   fields
     .toSorted((a, b) => Number(isPayload(b)) - Number(isPayload(a)))

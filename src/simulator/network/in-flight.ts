@@ -1,8 +1,10 @@
 /**
- * Everything that one endpoint has sent and that has not arrived yet.
+ * Schedules the arrival of the frames (messages or writes) that one end of a simulated connection
+ * has sent.
  *
- * It arrives in the order in which it was sent. Frames held back by a slow link arrive at once when
- * the link is healed, as they do from Toxiproxy's buffers.
+ * Frames arrive in the order in which they were sent. Those held back by a slow link arrive at once
+ * when the link is healed, as they do with Toxiproxy, the proxy that injects link faults in real
+ * runs.
  */
 import type { Cancel } from '../../core/time.ts';
 import type { VirtualTime } from '../clock/virtual-time.ts';
@@ -11,6 +13,7 @@ import type { SimulatedLink } from './link.ts';
 export class InFlight {
   readonly #time: VirtualTime;
   readonly #link: SimulatedLink;
+  /** The virtual time at which the most recently sent frame arrives. */
   #lastArrivalMs = 0;
   /** What was sent while the link was slow, in order. */
   #heldBack: HeldBack[] = [];
@@ -26,11 +29,12 @@ export class InFlight {
    */
   send(bytes: number, arrive: () => void, precedingBytes = 0): void {
     const { nowMs } = this.#time;
-    const afterMs = this.#lastArrivalMs;
+    const previousArrivalMs = this.#lastArrivalMs;
     const transitMs = this.#link.transitMs(nowMs, precedingBytes + bytes);
-    this.#lastArrivalMs = Math.max(afterMs, nowMs + transitMs) + this.#link.sendingMs(bytes);
+    this.#lastArrivalMs =
+      Math.max(previousArrivalMs, nowMs + transitMs) + this.#link.sendingMs(bytes);
     const delayMs = this.#lastArrivalMs - nowMs;
-    if (this.#link.isSlow) this.#holdBack(delayMs, afterMs, arrive);
+    if (this.#link.isSlow) this.#holdBack(delayMs, previousArrivalMs, arrive);
     else this.#time.soon(delayMs, arrive);
   }
 
@@ -39,6 +43,7 @@ export class InFlight {
     this.#lastArrivalMs = Math.max(this.#lastArrivalMs, this.#time.nowMs + delayMs);
   }
 
+  /** Schedules an arrival that `release` can cancel and bring forward. */
   #holdBack(delayMs: number, afterMs: number, arrive: () => void): void {
     const cancel = this.#time.after(delayMs, () => {
       this.#heldBack.shift();

@@ -1,7 +1,7 @@
 /**
  * A simulated link: the traffic from one host to another, over all connections between them. Faults
- * have the same effect as with Toxiproxy (`src/network/links/faults.ts`), applied to frames instead
- * of bytes.
+ * have the same effect as with Toxiproxy (`src/network/links/faults.ts`), but apply to frames
+ * (whole messages or writes) instead of bytes.
  *
  * The latency of a frame depends only on its link and the moment at which it is sent, never on
  * other traffic. So when an operation is left out of a run, as `dsp shrink` does, all other frames
@@ -12,16 +12,20 @@ import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
 import type { NetworkConditions } from '../conditions.ts';
 
-/** The host of a process. No nemesis touches the controller's own connections. */
+/** The host of a process. `controller` is dsp itself, whose connections get no injected faults. */
 export type SimulatedHostId = HostId | 'controller';
 
 type FaultsByKind = { readonly [Kind in LinkFaultKind]: FaultOf<Kind> | undefined };
 type FaultOf<Kind> = Extract<LinkFault, { readonly kind: Kind }>;
 
+/** A slow frame takes up to this many times the normal latency. */
 const slowFactor = 10;
 const usPerMs = 1000;
 
-/** Always with all fields: they are read for every frame, which is fastest with a single shape. */
+/**
+ * Converts the map to an object. The object always has all fields, because they are read for every
+ * frame, which V8 does fastest if the shape never changes.
+ */
 function byKind(faults: ReadonlyMap<LinkFaultKind, LinkFault>): FaultsByKind {
   const of = <Kind extends LinkFaultKind>(kind: Kind) =>
     faults.get(kind) as FaultOf<Kind> | undefined;
@@ -42,6 +46,7 @@ export class SimulatedLink {
   /** Whether anything but a probe has dialled over it or sent a datagram. */
   wasUsed = false;
   readonly #conditions: NetworkConditions;
+  // One random source for each decision. `fractionAt(time)` depends only on the source and time.
   readonly #latency: Random;
   readonly #slow: Random;
   readonly #jitter: Random;
@@ -115,8 +120,9 @@ export class SimulatedLink {
     return transitMs;
   }
 
-  /** How long a limited bandwidth takes for a frame after the previous one has arrived. */
+  /** How long a frame of this size occupies a link with limited bandwidth; 0 without a limit. */
   sendingMs(bytes: number): number {
+    // Kilobytes per second equal bytes per millisecond.
     const { limit } = this.#faults;
     return limit === undefined ? 0 : bytes / limit.kilobytesPerSec;
   }
@@ -129,8 +135,9 @@ export class SimulatedLink {
   #latencyMs(nowUs: number): number {
     const { latencyMsMin, latencyMsMax, slowShare } = this.#conditions;
     const baseMs = latencyMsMin + this.#latency.fractionAt(nowUs) * (latencyMsMax - latencyMsMin);
-    const slow = slowShare === 0 ? 1 : this.#slow.fractionAt(nowUs);
-    // Among slow frames `slow / slowShare` is uniform again.
-    return slow < slowShare ? baseMs * (1 + (slow / slowShare) * (slowFactor - 1)) : baseMs;
+    const slowRoll = slowShare === 0 ? 1 : this.#slow.fractionAt(nowUs);
+    // The frame is slow if the roll is below `slowShare`. `slowRoll / slowShare` is then uniform
+    // between 0 and 1, so the same roll also chooses how slow.
+    return slowRoll < slowShare ? baseMs * (1 + (slowRoll / slowShare) * (slowFactor - 1)) : baseMs;
   }
 }

@@ -21,8 +21,10 @@ export function simulatedLinks(simulation: Simulation, all: readonly Link[]): Li
 }
 
 /**
- * Opens a connection over the link, waits for the welcome, then sends a probe and waits for its
- * reply, each for at most `timeoutMs`, like `src/network/links/probe.ts`.
+ * Tests both directions of a link, like `src/network/links/probe.ts`. It connects and waits for the
+ * welcome frame that a node sends first, which proves the backward direction. It then sends a probe
+ * of at least `bytesMin` bytes, whose reply proves the forward direction. Each wait lasts at most
+ * `timeoutMs`.
  */
 function probe(
   simulation: Simulation,
@@ -34,6 +36,7 @@ function probe(
   return new Promise((resolve) => {
     let isWelcomed = false;
     let probeSentMs = 0;
+    /** Ends the probe. A direction that has not been proved open gets the result `failure`. */
     const finish = (failure: ProbeResult, hasReply = false): void => {
       cancel();
       connection.close();
@@ -60,5 +63,8 @@ function probe(
   });
 }
 
-/** One larger frame is cheaper to simulate than many small ones, and takes as long. */
+/**
+ * Pads the probe with `bytes` bytes. One large frame is cheaper to simulate than many small ones,
+ * and takes as long.
+ */
 const paddingOf = (bytes: number): object => (bytes === 0 ? {} : { padding: 'x'.repeat(bytes) });

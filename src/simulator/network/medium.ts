@@ -13,7 +13,7 @@ import type { SimulatedHostId, SimulatedLink } from './link.ts';
 /** A process that owns listeners and connections: a node's, a client's or the controller's. */
 export interface NetworkProcess {
   readonly host: SimulatedHostId;
-  /** Its connections are not traffic of the system. */
+  /** True if the process only tests links for dsp. Its connections do not count as traffic. */
   readonly isProbe?: boolean;
   /**
    * Runs a callback in the process: at once, or when the process is resumed; never after its end.
@@ -35,23 +35,31 @@ export interface NetworkConnection extends Connection {
   /** Carries the frames sent from this end. */
   readonly link: SimulatedLink;
   /**
-   * Called on the dialling end when a tap has removed bytes from a request (`chunk` is set) or from
-   * a reply.
+   * Called on the dialling end when a tap has removed bytes from a request (`chunk` holds the
+   * parsed request then) or from a reply.
    */
   onTapped?: (removedBytes: number, chunk?: Chunk) => void;
 }
 
+/** A tap parses the protocol of one connection, and may lose a reply or inject an error. */
 export type ConnectionTap = Pick<Tap, 'isBroken' | 'fromSender' | 'deliver' | 'fromReceiver'>;
 
-/** The part of `SimulatedNetwork` that carries frames. */
+/** The part of `SimulatedNetwork` that carries frames, which are JSON messages or writes. */
 export interface Medium {
   readonly time: VirtualTime;
+  /** Called once for each frame, when it arrives or is lost. */
   readonly onDelivery: ((delivery: Delivery) => void) | undefined;
+  /** Whether a node's frame is delivered as the object that was sent, instead of a copy. */
   readonly sharesFrames: boolean;
+  /** The state of the fault that delays messages. */
   readonly late: LateMessages;
+  /** Observes the requests that the taps parse. */
   readonly activity: TapObserver;
+  /** The hosts that have vanished without closing their connections. */
   readonly gone: ReadonlySet<SimulatedHostId>;
+  /** How many frames and datagrams nodes have sent to each other. */
   messages: number;
+  /** Creates the tap for a new connection, if it needs one. `reset` resets that connection. */
   tapOf(link: Link, reset: () => void): ConnectionTap | undefined;
   link(from: SimulatedHostId, to: SimulatedHostId): SimulatedLink;
 }

@@ -1,6 +1,7 @@
 /**
- * A simulated network: frames take time, keep their order within a connection, and can be stopped
- * in one direction.
+ * A simulated network. It carries frames: JSON messages, or writes to a byte stream. Frames take
+ * time, keep their order within a connection, and can be stopped on a link, which is one direction
+ * between two hosts.
  *
  * It behaves like links through Toxiproxy. A blackhole drops frames silently and leaves connections
  * open, new ones too; when it is healed, the connections that lost a frame to it are reset. A
@@ -37,16 +38,19 @@ export class SimulatedNetwork {
   onDelivery: ((delivery: Delivery) => void) | undefined;
   /** Whether a frame of a node is delivered as the object that was sent, instead of a copy. */
   sharesFrames = false;
-  /** Present in runs that lose replies. */
+  /** Decides which replies are lost. Present only in runs with that fault. */
   dropper: ReplyDropper | undefined;
-  /** The wire policies that new connections get. */
+  /** The policies that decide on faults for single requests. Each new tap (`tapOf`) gets them. */
   readonly policies: Policy[] = [];
   /** The protocol of each database host. Their connections always get a tap, to hold requests. */
   readonly databases = new Map<SimulatedHostId, ProtocolName>();
+  /** False for plans recorded before dsp had protocol parsers. They replay with `legacyTap`. */
   hasWireLayer = true;
+  /** The state of the fault that delays messages. */
   readonly late = new LateMessages();
+  /** Observes the requests that the taps parse. */
   readonly activity = new Activity();
-  /** The hosts that have vanished. */
+  /** The hosts that have vanished without closing their connections. */
   readonly gone = new Set<SimulatedHostId>();
   /** How many frames and datagrams nodes have sent to each other. */
   messages = 0;
@@ -57,6 +61,7 @@ export class SimulatedNetwork {
   /** By host and port. */
   readonly #listeners = new Map<SimulatedHostId, Map<number, Listener>>();
   readonly #connections = new Set<SimulatedConnection>();
+  /** How many connections have been opened, which is also the number of the latest one. */
   #dialled = 0;
 
   constructor(time: VirtualTime, random: Random, conditions: NetworkConditions) {
@@ -93,7 +98,10 @@ export class SimulatedNetwork {
     return link;
   }
 
-  /** Undefined if no policy applies to the connection. */
+  /**
+   * Creates the tap of a new connection, which parses its protocol so that faults can target single
+   * requests and replies. Returns undefined if no such fault can apply.
+   */
   tapOf(link: Link, reset: () => void): ConnectionTap | undefined {
     const { dropper, policies, time } = this;
     if (!this.hasWireLayer) return dropper && legacyTap(dropper, link, reset);
@@ -103,7 +111,10 @@ export class SimulatedNetwork {
     return new Tap({ link, connection: this.#dialled, protocol, policies, nowNs, reset });
   }
 
-  /** Programs that exchange frames use the default port. Other programs choose their own. */
+  /**
+   * Opens a port. dsp's own node programs omit `port`. With `isLocal`, connections from other hosts
+   * are refused.
+   */
   listen(
     process: NetworkProcess,
     accept: Listener['accept'],
@@ -119,6 +130,7 @@ export class SimulatedNetwork {
     this.#listeners.get(process.host)?.delete(port);
   }
 
+  /** The ports of a host that other hosts can connect to. */
   listeningPorts(host: SimulatedHostId): readonly number[] {
     return [...(this.#listeners.get(host) ?? [])].flatMap(([port, { isLocal }]) =>
       isLocal ? [] : port,
@@ -129,6 +141,10 @@ export class SimulatedNetwork {
     return this.#listeners.get(host)?.has(port) === true;
   }
 
+  /**
+   * Opens a connection and returns the dialling end at once. The attempt reaches the other host
+   * after the link's latency, and is accepted or refused then.
+   */
   dial(
     process: NetworkProcess,
     to: SimulatedHostId,
@@ -136,7 +152,7 @@ export class SimulatedNetwork {
     port = framesPort,
   ): NetworkConnection {
     this.#dialled += 1;
-    const diallerPort = ephemeralPort + (this.#dialled % ephemeralPorts);
+    const diallerPort = firstEphemeralPort + (this.#dialled % ephemeralPortCount);
     const connection = new SimulatedConnection(this, process, to, events, diallerPort);
     this.#connections.add(connection);
     const { forward } = connection;
@@ -146,7 +162,7 @@ export class SimulatedNetwork {
       const isRefused =
         forward.faults.disconnect !== undefined ||
         (listener?.isLocal === true && process.host !== to);
-      // A host that is gone does not refuse either.
+      // A vanished host cannot send a refusal, so the connection is left half open.
       if (listener === undefined && this.gone.has(to) && connection.abandon(to, 'reset')) return;
       connection.accept(isRefused ? undefined : listener);
     });
@@ -207,9 +223,9 @@ export class SimulatedNetwork {
   }
 }
 
-/** The only port of programs that use frames. */
+/** The only port of dsp's own node programs, which exchange JSON frames. */
 const framesPort = 0;
 
 /** The range of local ports for outgoing connections: its first port and its size. */
-const ephemeralPort = 32_768;
-const ephemeralPorts = 28_232;
+const firstEphemeralPort = 32_768;
+const ephemeralPortCount = 28_232;

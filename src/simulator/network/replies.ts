@@ -1,4 +1,8 @@
-/** Lost replies and injected errors on a simulated network. */
+/**
+ * Implements two faults on the simulated network: losing the reply to a request, and injecting an
+ * error response. Each is a policy that the network consults for the requests that it parses.
+ * `fraction` gives a policy its seeded random number for the link and the current time.
+ */
 import type { Link } from '../../core/model/ids.ts';
 import type { Errors } from '../../core/seams/errors.ts';
 import type { Replies } from '../../core/seams/runtime.ts';
@@ -7,7 +11,10 @@ import { ReplyDropper } from '../../network/wire/dropper.ts';
 import { errorPolicy } from '../../network/wire/error-policy.ts';
 import type { SimulatedNetwork } from './network.ts';
 
-/** After this call, the network tracks the requests and replies of new connections. */
+/**
+ * Installs the policy that loses replies, and returns its controls. It applies to connections that
+ * are opened after this call.
+ */
 export function simulatedReplies(network: SimulatedNetwork): Replies {
   const dropper = new ReplyDropper({
     nowNs: () => Math.round(network.time.nowMs * nsPerMs),
@@ -22,6 +29,7 @@ export function simulatedReplies(network: SimulatedNetwork): Replies {
   };
 }
 
+/** Installs the policy that injects errors, and returns its controls. */
 export function simulatedErrors(network: SimulatedNetwork): Errors {
   const { policy, errors } = errorPolicy({
     fraction: ({ from, to }) => network.link(from, to).replyFraction(network.time.nowMs),

@@ -1,6 +1,6 @@
 /**
  * Byte streams over simulated connections, for programs that speak their own protocols. Each write
- * of a program is one frame.
+ * of a program travels as one frame, the unit that the simulated network delivers.
  */
 import type { ConnectionEvents, Frame } from '../../../nodes/sdk/network.ts';
 import type { Chunk } from '../../network/wire/tap.ts';
@@ -14,7 +14,7 @@ export interface StreamPart extends Frame {
   /** Whether this end has aborted the connection, as with a TCP RST. */
   readonly isReset?: boolean;
   readonly sender?: StreamSender;
-  /** The requests in these bytes. Set on arrival, if the connection has a tap. */
+  /** The requests parsed from these bytes. Set on arrival, if dsp parses this connection. */
   chunk?: Chunk;
 }
 

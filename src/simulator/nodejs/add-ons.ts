@@ -23,16 +23,27 @@ const supported = new Map<string, (real: Binding, salt: () => Buffer) => Binding
 ]);
 
 const saltBytes = 16;
-/** Hashing is slow, which opens races such as two sign-ups with one name. */
+/**
+ * The longest virtual time that an asynchronous call takes. Real hashing is slow, which opens races
+ * such as two sign-ups with one name, so the simulated call takes time too.
+ */
 const durationMsMax = 20;
 
-const refused = new WeakMap<NodeJsHost['network'], Set<string>>();
+/**
+ * The refused add-ons of each program. The key is the host's network object, which stays the same
+ * when the host is copied by a wrapper.
+ */
+const refusedByProgram = new WeakMap<NodeJsHost['network'], Set<string>>();
 
 /** Descriptions of the add-ons that this program has failed to load. */
-export const refusedAddOns = (host: NodeJsHost): string[] => [...(refused.get(host.network) ?? [])];
+export const refusedAddOns = (host: NodeJsHost): string[] => [
+  ...(refusedByProgram.get(host.network) ?? []),
+];
 
 /**
- * Clients may always load add-ons, because their code is loaded before the plan's rules are known.
+ * Whether supported add-ons may be loaded. `rules.addOns` is off for plans recorded by older
+ * versions, so that they replay unchanged. The code of the test's clients may always load add-ons,
+ * because it is loaded before the plan's rules are known.
  */
 export const loadsAddOns = (host: NodeJsHost): boolean =>
   host.rules.addOns || host.id === clientsHost;
@@ -45,10 +56,11 @@ export function loadAddOn(host: NodeJsHost, file: string): unknown {
   const replacements = supported.get(packageOf(file));
   const isEnabled = loadsAddOns(host);
   if (replacements === undefined || !isEnabled) {
+    // Reduces ` in PACKAGE, called at FILE:LINE` to ` at FILE:LINE`.
     const location = userPlace().replace(/^ in [^,]+(, called)?/, '');
     const description = `${describeAddOn(file)}${location && `, loaded${location},`}`;
-    refused.set(host.network, new Set([...refusedAddOns(host), description]));
-    // A framework may log only this message, and exit.
+    refusedByProgram.set(host.network, new Set([...refusedAddOns(host), description]));
+    // The message includes the workaround, because a framework may log nothing else and exit.
     const message = `${description} is not simulated${isEnabled ? `: ${wayAround(description)}` : ''}`;
     throw Object.assign(new Error(message), { code: 'ERR_DLOPEN_FAILED' });
   }
@@ -101,16 +113,23 @@ function inVirtualTime(host: NodeJsHost, binding: Binding): object {
 /** Passes on the result of the real thread pool at a point that is the same in every run. */
 type Deliver = <T>(work: Promise<T>) => Promise<T>;
 
-/** A paused node gets the result when it resumes, and a killed one never. */
+/**
+ * Delivers the results of a node as events after a random delay. So a paused node gets a result
+ * when it resumes, and a killed one never.
+ */
 const asEvents =
   (host: NodeJsHost): Deliver =>
   (work) => {
+    // Stops virtual time until the real work is done.
     void host.await(Promise.allSettled([work]));
     const durationMs = host.random.integer(1, durationMsMax);
     return new Promise((resolve) => void host.after(durationMs, () => resolve(work)));
   };
 
-/** Takes no virtual time, which has not started while a configuration is being loaded. */
+/**
+ * Delivers the results of the clients in the order of their calls. This takes no virtual time,
+ * because virtual time has not started while the configuration is being loaded.
+ */
 function inCallOrder(host: NodeJsHost): Deliver {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {

@@ -24,31 +24,38 @@ import { SimulatedSocket } from './socket.ts';
 import { timersOf } from './timers.ts';
 
 export interface ClientsHost {
-  /** See `Runtime.simulated`. */
+  /** Loads a module with simulated globals and built-in modules, and resolves with its exports. */
   load(path: string): Promise<object>;
+  /** The simulated sockets and timers for dsp's own code that talks to nodes. */
   readonly surroundings: Surroundings;
-  /** Disposing of it undoes what programs have changed in built-in objects. */
+  /** Tracks what programs change in built-in objects. Disposing of the result undoes that. */
   guard(): Disposable;
   /** Connects the clients to the cluster's network. */
   join(cluster: SimulatedPlace): void;
 }
 
-/** The name by which the controller reaches a node without the clients' link. */
+/**
+ * The host name under which dsp itself (the controller) reaches a node. Such connections bypass the
+ * clients' link, and so its faults.
+ */
 export const directName = (node: NodeId): string => `${node}${directSuffix}`;
 
 const directSuffix = '.direct';
 
+/** Creates the clients' host. It exists before the cluster does, which `join` supplies later. */
 export function clientsHostIn(time: VirtualTime): ClientsHost {
   let cluster: SimulatedPlace | undefined;
   let hasTimers = false;
-  const plain = createHost(time, () => cluster);
-  const timed = withCpuTime(plain);
-  // The rules of the run are known only when the configuration has been loaded.
-  const current = (): NodeJsHost => (cluster?.rules.eventLoop === true ? timed : plain);
+  const plainHost = createHost(time, () => cluster);
+  const hostWithCpuTime = withCpuTime(plainHost);
+  // `rules.eventLoop` charges virtual time for busy loops. It is off for plans recorded by older
+  // versions. The rules are known only after `join`, so the host is chosen at each call.
+  const current = (): NodeJsHost =>
+    cluster?.rules.eventLoop === true ? hostWithCpuTime : plainHost;
   const host: NodeJsHost = {
-    ...plain,
+    ...plainHost,
     get rules() {
-      return (cluster ?? plain).rules;
+      return (cluster ?? plainHost).rules;
     },
     wallNow: () => current().wallNow(),
     monotonicNow: () => current().monotonicNow(),
@@ -84,7 +91,10 @@ export function clientsHostIn(time: VirtualTime): ClientsHost {
 
 const loadMsMax = 20_000;
 
-/** Virtual time starts after the configuration is loaded, so no timer can fire before that. */
+/**
+ * Rejects if loading takes longer than `loadMsMax` and the configuration has set a timer. Virtual
+ * time starts only after loading, so a top-level `await` of a timer would hang forever.
+ */
 async function failIfAwaitingTimer(
   loading: Promise<object>,
   hasTimers: () => boolean,
@@ -109,6 +119,7 @@ function createHost(
   };
   return {
     id: clientsHost,
+    // The oldest rules apply until the clients join a cluster.
     rules: rulesOf({ rules: 1 }),
     random: seededRandom('clients'),
     wallNow: () => virtualEpochMs + time.nowMs,

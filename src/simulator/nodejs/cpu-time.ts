@@ -6,6 +6,7 @@
  */
 import type { NodeJsHost } from './host.ts';
 
+/** How many clock reads at one virtual moment cost nothing. Each further one costs `readMs`. */
 const freeReadsMax = 1000;
 const readMs = 0.001;
 
@@ -22,18 +23,26 @@ function turnMs(turns: number): number {
 /** A shorter busy time is a rounding error. */
 const busyMsMin = 0.0001;
 
-/** While the program is busy its clocks are ahead of the simulation, which then catches up. */
+/**
+ * Wraps a host so that it charges for busy loops. Virtual time cannot advance during synchronous
+ * code, so the charged time is added to the program's clocks and timers instead, until the
+ * simulation has caught up.
+ */
 export function withCpuTime(host: NodeJsHost): NodeJsHost {
   let busyUntilMs = 0;
+  // The virtual time of the latest clock read, and how many reads preceded it at that time.
   let readAtMs = -1;
   let reads = 0;
+  // The virtual time of the latest event loop turn, and how many consecutive turns preceded it.
   let turnAtMs = -1;
   let turns = 0;
   const occupy = (durationMs: number): void => {
     busyUntilMs = Math.max(host.monotonicNow(), busyUntilMs) + durationMs;
     host.occupy?.(durationMs);
   };
+  /** How far the program's clocks are ahead of the simulation. */
   const aheadAt = (nowMs: number): number => Math.max(0, busyUntilMs - nowMs);
+  /** Counts a clock read, and returns what to add to the value that was read. */
   const chargeClockRead = (nowMs: number): number => {
     reads = nowMs === readAtMs ? reads + 1 : 0;
     readAtMs = nowMs;
@@ -52,6 +61,7 @@ export function withCpuTime(host: NodeJsHost): NodeJsHost {
     after(delayMs, callback, owner) {
       const nowMs = host.monotonicNow();
       if (delayMs > 0) return host.after(aheadAt(nowMs) + delayMs, callback, owner);
+      // A delay of 0 yields one turn. It is consecutive if no time has passed since the last one.
       const turn = nowMs === turnAtMs ? turns + 1 : 0;
       const runTurn = (): void => {
         turnAtMs = host.monotonicNow();

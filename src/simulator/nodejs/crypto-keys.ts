@@ -5,6 +5,7 @@
 import crypto, { type KeyObject, type webcrypto } from 'node:crypto';
 import type { NodeJsHost } from './host.ts';
 
+/** Supplies seeded random bytes. `refuse` ends the run because a feature is not simulated. */
 export interface KeySource extends Pick<NodeJsHost, 'refuse'> {
   bytes(count: number): Buffer;
 }
@@ -74,11 +75,14 @@ const fromJson = (key: webcrypto.JsonWebKey): KeyObject =>
   crypto.createPrivateKey({ key, format: 'jwk' } as never);
 
 /**
- * Sets a seeded key that is one byte shorter than a coordinate, so it is below the curve's order.
+ * Gives an ECDH object a seeded private key. The key is one byte shorter than a coordinate, so it
+ * is below the curve's order, and begins with 1, so it is never zero.
  */
 export function setPrivateKey(source: KeySource, pair: crypto.ECDH): void {
-  const size = (crypto.ECDH.prototype.generateKeys as () => Buffer).call(pair).length >> 1;
-  pair.setPrivateKey(Buffer.concat([Buffer.from([1]), source.bytes(size - 2)]));
+  // A throwaway key reveals the size of a coordinate: a public key is a format byte, x and y.
+  const coordinateBytes =
+    (crypto.ECDH.prototype.generateKeys as () => Buffer).call(pair).length >> 1;
+  pair.setPrivateKey(Buffer.concat([Buffer.from([1]), source.bytes(coordinateBytes - 2)]));
 }
 
 function curveKey(source: KeySource, name = ''): webcrypto.JsonWebKey {
@@ -86,9 +90,11 @@ function curveKey(source: KeySource, name = ''): webcrypto.JsonWebKey {
   const [crv, opensslName] = found ?? source.refuse(`generating a key on the curve ${name}`);
   const pair = crypto.createECDH(opensslName);
   setPrivateKey(source, pair);
+  // Skips the format byte before the coordinates.
   const point = pair.getPublicKey().subarray(1);
   const x = point.subarray(0, point.length / 2);
   const y = point.subarray(point.length / 2);
+  // Pads the private key to the size of a coordinate, as a JSON Web Key requires.
   const d = Buffer.concat([Buffer.alloc(1), pair.getPrivateKey()]);
   const base64url = (bytes: Buffer): string => bytes.toString('base64url');
   return { kty: 'EC', crv, x: base64url(x), y: base64url(y), d: base64url(d) };
@@ -98,6 +104,7 @@ function rsaKey(source: KeySource, options: PairOptions): webcrypto.JsonWebKey {
   const { modulusLength = 0, publicExponent = 65_537 } = options;
   if (!(modulusLength >= 512)) throw new RangeError('modulusLength must be at least 512');
   const e = BigInt(publicExponent);
+  /** Draws an odd number of `bits` bits, and returns the first suitable prime from there on. */
   const prime = (bits: number): bigint => {
     const drawn = BigInt.asUintN(
       bits,
@@ -105,6 +112,7 @@ function rsaKey(source: KeySource, options: PairOptions): webcrypto.JsonWebKey {
     );
     // With both top bits set, the product has the full length.
     let candidate = drawn | (3n << BigInt(bits - 2)) | 1n;
+    // `e` must not divide `prime - 1`, or the private exponent would not exist.
     while (candidate % e === 1n || !crypto.checkPrimeSync(candidate)) candidate += 2n;
     return candidate;
   };

@@ -29,6 +29,10 @@ const threadPoolFunctions = 'argon2 checkPrime diffieHellman hkdf pbkdf2 scrypt 
   ' ',
 );
 
+/**
+ * Builds the module for one program. Functions that are neither replaced here nor listed in
+ * `passedThrough` end the run as not simulated (`refusing`).
+ */
 export function cryptoOf(host: NodeJsHost): Readonly<Record<string, unknown>> {
   const random = randomnessOf(host);
   const source: KeySource = {
@@ -54,12 +58,14 @@ export function cryptoOf(host: NodeJsHost): Readonly<Record<string, unknown>> {
 }
 
 /**
- * No event runs while the configuration loads. If random bytes waited for an event then, a
+ * Whether this is the clients' code while `dsp.config.ts` loads: the run's rules are not set yet,
+ * and virtual time is still 0. No event runs then, so callbacks must use the next tick. Otherwise a
  * top-level `await bcrypt.hash(…)` would never get its salt.
  */
 const isLoadingConfig = (host: NodeJsHost): boolean =>
   host.id === clientsHost && !host.rules.eventLoop && host.monotonicNow() === 0;
 
+/** The random functions of `node:crypto`, drawing from the host's seeded source. */
 function randomnessOf(host: NodeJsHost) {
   const returnOrCallBack = <T>(value: T, callback: Callback | undefined): T | undefined => {
     if (callback === undefined) return value;
@@ -74,6 +80,7 @@ function randomnessOf(host: NodeJsHost) {
     offset = 0,
     size?: number,
   ): T => {
+    // `offset` and `size` count elements of the view, not bytes.
     const { BYTES_PER_ELEMENT: width = 1 } = view as { readonly BYTES_PER_ELEMENT?: number };
     const bytes = ArrayBuffer.isView(view)
       ? Buffer.from(view.buffer, view.byteOffset, view.byteLength)
@@ -112,12 +119,14 @@ function randomnessOf(host: NodeJsHost) {
       // Called only to validate the arguments.
       real['randomInt']!(...numbers);
       const [min, max] = numbers[1] === undefined ? [0, numbers[0]] : [numbers[0], numbers[1]];
+      // Six bytes cover the largest range that Node.js allows, 2 ** 48.
       return returnOrCallBack(min + (randomBytes(6)!.readUIntBE(0, 6) % (max - min)), callback);
     },
     randomUUID: (): string => uuidOf(randomBytes(16)!, 4),
     ...('randomUUIDv7' in crypto && {
       randomUUIDv7(): string {
         const bytes = randomBytes(16)!;
+        // A UUID of version 7 begins with the date in milliseconds.
         bytes.writeUIntBE(Math.floor(host.wallNow()), 0, 6);
         return uuidOf(bytes, 7);
       },
@@ -125,7 +134,9 @@ function randomnessOf(host: NodeJsHost) {
   };
 }
 
+/** The functions of `node:crypto` that generate keys, with seeded key material. */
 function keysOf(host: NodeJsHost, source: KeySource): object {
+  // The real function only validates the arguments and supplies the size.
   const generateKeySync = (type: 'aes', options: { length: number }): crypto.KeyObject =>
     crypto.createSecretKey(source.bytes(crypto.generateKeySync(type, options).symmetricKeySize!));
   const pair = (type: string, options?: object) => generateKeyPair(source, type, options);
@@ -194,6 +205,7 @@ function fillRandomly(random: Random, bytes: Buffer): Buffer {
 
 /** A UUID (RFC 9562) of 16 bytes. */
 function uuidOf(bytes: Buffer, version: number): string {
+  // Sets the version bits and the variant bits.
   bytes[6] = (bytes[6]! & 0x0f) | (version << 4);
   bytes[8] = (bytes[8]! & 0x3f) | 0x80;
   return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');

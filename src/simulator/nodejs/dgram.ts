@@ -38,7 +38,9 @@ export function dgramOf(host: NodeJsHost): object {
 class SimulatedDatagramSocket extends EventEmitter {
   readonly type: dgram.SocketType;
   readonly #host: NodeJsHost;
+  /** Whether the socket may bind to a port that is in use. */
   readonly #isShared: boolean;
+  /** The multicast groups that it has joined. */
   readonly #groups = new Set<string>();
   #port: number | undefined;
   #remote: { readonly address: string; readonly port: number } | undefined;
@@ -103,6 +105,7 @@ class SimulatedDatagramSocket extends EventEmitter {
     if (this.#isClosed) throw dgramError('ERR_SOCKET_DGRAM_NOT_RUNNING', 'not running');
     const callback = args.find((each): each is Done => typeof each === 'function');
     const rest = args.filter((each) => typeof each !== 'function');
+    // Two leading numbers are an offset and a length. One alone is the port.
     const hasRange =
       this.#remote === undefined
         ? typeof rest[1] === 'number'
@@ -142,6 +145,7 @@ class SimulatedDatagramSocket extends EventEmitter {
     this.#groups.delete(group);
   }
 
+  // Socket options have no effect in the simulation. The buffer sizes are Linux's defaults.
   setBroadcast(): void {}
   setMulticastInterface(): void {}
   setMulticastLoopback(): void {}
@@ -193,6 +197,7 @@ class SimulatedDatagramSocket extends EventEmitter {
     if (to === undefined) this.#host.refuse(`a datagram out of the cluster, to ${name},`);
     const from = this.#port!;
     const send = (): void => network.datagrams.send(bytes, from, to, port);
+    // A program that is still charged for computing sends only when that time is over.
     if (this.#host.isBusy?.() === true) this.#host.after(0, send);
     else send();
   }
@@ -213,10 +218,11 @@ function freePort({ network }: NodeJsHost): number {
 
 const isBroadcast = (address: string): boolean => isIPv4(address) && address.endsWith('.255');
 
-/** The addresses of multicast groups are 224.0.0.0 to 239.255.255.255. */
+/** Whether this is a broadcast address or a multicast group (224.0.0.0 to 239.255.255.255). */
 const isGroup = (address: string): boolean =>
   isBroadcast(address) || (isIPv4(address) && /^2(2[4-9]|3\d)\./.test(address));
 
+/** Copies a message into a new buffer, because the program may reuse its own before delivery. */
 const bytesOf = (message: string | NodeJS.ArrayBufferView | readonly unknown[]): Buffer => {
   if (typeof message === 'string') return Buffer.from(message);
   if (Array.isArray(message)) return Buffer.concat(message.map(bytesOf));

@@ -38,9 +38,12 @@ export function dnsOf(host: NodeJsHost): object {
   };
 }
 
+/** The promise forms of all queries. Only `lookup` and queries for A records find anything. */
 function queriesOf({ network, rules }: NodeJsHost): Readonly<Record<string, Query>> {
   const addressOf = (name: string, syscall: string): string => {
     if (isIP(name) !== 0) return name;
+    // `rules.tcpSemantics` is off for plans recorded by older versions. They replay with the host's
+    // cluster address for `localhost`.
     if (name === 'localhost' && rules.tcpSemantics) return '127.0.0.1';
     const found = network.resolve(name);
     if (found === undefined) throw dnsError('ENOTFOUND', syscall, name);
@@ -50,6 +53,7 @@ function queriesOf({ network, rules }: NodeJsHost): Readonly<Record<string, Quer
     const address = addressOf(name, 'queryA');
     return [options?.ttl === true ? { address, ttl: 60 } : address];
   };
+  /** A query that always fails: with ENOTFOUND for an unknown name, and else with ENODATA. */
   const noData = (syscall: string) => async (name: string) => {
     addressOf(name, syscall);
     throw dnsError('ENODATA', syscall, name);
@@ -74,6 +78,7 @@ const dnsError = (code: string, syscall: string, hostname: string): Error =>
     { errno: systemError('ENOENT', syscall).errno, code, syscall, hostname },
   );
 
+/** Derives the callback form of a query. The object from `lookup` becomes two arguments. */
 function withCallback(query: Query): object {
   const call = (name: string, ...args: readonly unknown[]): void => {
     const callback = args.at(-1) as Callback;
@@ -97,6 +102,7 @@ function serverList(): object {
   };
 }
 
+/** Creates a `Resolver` class with these query methods. */
 function resolverWith(methods: object): object {
   function Resolver(this: object): void {
     Object.assign(this, serverList());

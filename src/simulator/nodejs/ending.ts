@@ -22,16 +22,19 @@ interface EndingSpec {
   readonly exit: (status: number) => void;
   /** Ends the run, because the program needs a feature that is not simulated. */
   readonly refuse: (feature: string) => void;
+  /** Describes the native add-ons that the program failed to load, as they are not simulated. */
   readonly refusedAddOns: () => readonly string[];
 }
 
 /** The status of a program whose `uncaughtException` listener throws. */
 const listenerFailedStatus = 7;
+/** How deeply nested errors are searched for the message of a refused add-on. */
 const causesMax = 10;
 
 /** The run or the node has already ended with this error, so the program cannot handle it. */
 const isFinal = (error: unknown): boolean => error instanceof DspError || error instanceof Exited;
 
+/** Returns the program's `process.exit`, and the handler for its uncaught errors. */
 export function endingOf(process: EndingProcess, spec: EndingSpec) {
   const { log, exit, refuse, refusedAddOns } = spec;
   let isExiting = false;
@@ -48,14 +51,18 @@ export function endingOf(process: EndingProcess, spec: EndingSpec) {
     for (const line of `Uncaught ${inspect(error)}`.split('\n')) log(line);
     exitWith(status);
   };
+  /** Handles an uncaught exception, or an unhandled rejection of the promise `rejected`. */
   const handle: OnUncaught = (thrown, rejected) => {
     if (isFinal(thrown)) return;
-    // Loaders wrap the error, as a cause or in their own message.
+    // An uncaught error about a refused add-on is a limit of the simulator and not a crash, so it
+    // ends the run. Loaders wrap that error, as a cause or in their own message, so its whole text
+    // is searched.
     const addOn = refusedAddOns().find((description) =>
       inspect(thrown, { depth: causesMax }).includes(`${description} is not simulated`),
     );
     if (addOn !== undefined) return refuse(addOn);
     try {
+      // As in Node.js, a rejection without a listener becomes an uncaught exception.
       if (rejected !== undefined && process.emit('unhandledRejection', thrown, rejected)) return;
       const origin = rejected === undefined ? 'uncaughtException' : 'unhandledRejection';
       const error =

@@ -24,6 +24,7 @@ type Fetch = typeof globalThis.fetch;
 /** Headers by lower-case name. A `Map` is several times faster than `Headers`. */
 type HeaderMap = Map<string, string>;
 
+/** A request, normalized from the arguments of `fetch`. */
 interface Outgoing {
   readonly url: URL;
   readonly method: string;
@@ -34,12 +35,14 @@ interface Outgoing {
 }
 
 export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
+  /** Ends the run if the URL needs TLS or names a host outside the simulation. */
   const refuseOutside = (url: string): void => {
     const { protocol, hostname } = URL.parse(url) ?? {};
     if (protocol === 'https:') host.refuse(`fetch of ${url}`);
     if (hostname !== undefined && host.network.resolve(hostname) === undefined)
       host.refuse(outside(hostname));
   };
+  /** Sends the request and follows redirects. `redirectCount` counts those followed so far. */
   const send = (fetchRequest: Outgoing, redirectCount: number): Promise<Response> =>
     new Promise((resolve, reject) => {
       const { url, method, headers, body, signal, redirect } = fetchRequest;
@@ -86,7 +89,10 @@ export function fetchOf(http: SimulatedHttp, host: NodeJsHost): Fetch {
   };
 }
 
-/** `fetch` has a specific error for a connection that closes before the response. */
+/**
+ * Translates the error of `node:http` for a connection that closes before the response into the
+ * error that the real `fetch` reports.
+ */
 const causeOf = (error: Error): Error =>
   error.message === 'socket hang up' ? closedError() : error;
 
@@ -96,7 +102,10 @@ const closedError = (): Error =>
     { name: 'SocketError', code: 'UND_ERR_SOCKET' },
   );
 
-/** Simple requests avoid the cost of a `Request` and its streams. */
+/**
+ * Normalizes the arguments of `fetch`. A valid request with a text body or none takes a fast path,
+ * which avoids the cost of a `Request` and its streams.
+ */
 async function outgoing(input: string | URL | Request, init: RequestInit = {}): Promise<Outgoing> {
   const { method = 'GET', body, signal, redirect = 'follow' } = init;
   const isSimple = body === undefined || body === null || typeof body === 'string';
@@ -129,7 +138,10 @@ async function outgoing(input: string | URL | Request, init: RequestInit = {}): 
   };
 }
 
-/** Names in lower case, and values that `Headers` would not change. */
+/**
+ * Whether `Headers` would leave this header unchanged: its name is in lower case, and its value is
+ * printable ASCII without surrounding spaces.
+ */
 const isPlain = ([name, value]: readonly [string, unknown]): boolean =>
   /^[a-z\d-]+$/.test(name) && typeof value === 'string' && /^[!-~](?:[ -~]*[!-~])?$/.test(value);
 
@@ -154,7 +166,10 @@ function addDefaultHeaders(headers: HeaderMap, length: number | undefined, metho
   else if (method !== 'GET' && method !== 'HEAD') headers.set('content-length', '0');
 }
 
-/** As browsers do, a 303 and a POST that is redirected by 301 or 302 become a GET. */
+/**
+ * Builds the request that follows a redirect. As in browsers, credentials do not go to another
+ * origin, and a 303, or a 301 or 302 after a POST, leads to a GET.
+ */
 function redirected(request: Outgoing, url: URL, status: number): Outgoing {
   const becomesGet =
     status === 303 ? request.method !== 'HEAD' : status < 303 && request.method === 'POST';
@@ -166,12 +181,16 @@ function redirected(request: Outgoing, url: URL, status: number): Outgoing {
   return { ...request, url, headers, method: 'GET', body: undefined };
 }
 
-/** The type of `Response` has properties where this class has accessors and methods. */
+/**
+ * `Response` with a narrower type. The real type declares properties where the subclass has
+ * accessors and methods, which TypeScript would reject.
+ */
 const Base = Response as unknown as new (
   body: null,
   init: ResponseInit,
 ) => Pick<Response, 'status' | 'statusText'>;
 
+/** A `Response` that reads its body from a message of `node:http`. */
 class SimulatedResponse extends Base {
   readonly #message: Readable;
   readonly #url: URL;
@@ -189,6 +208,7 @@ class SimulatedResponse extends Base {
     this.#message = withoutBody.has(status) ? message : decoded(message);
     this.#url = url;
     this.#isRedirected = isRedirected;
+    // `rules.httpSemantics` is off for plans recorded by older versions, which keep the raw error.
     this.#causeOf = rules.httpSemantics ? truncatedBodyCause : (error) => error;
     // Without this, an error that arrives before the body is read would be uncaught.
     this.#message.on('error', () => undefined);
@@ -249,7 +269,7 @@ class SimulatedResponse extends Base {
     return new Response(await this.bytes(), { headers: this.headers }).formData();
   }
 
-  /** Both copies read from the message, so each gets a part of its stream. */
+  /** Splits the body stream in two, because the message can be read only once. */
   clone(): Response {
     const [one, other] = this.body?.tee() ?? [null, null];
     this.#stream = one ?? undefined;
@@ -268,6 +288,7 @@ class SimulatedResponse extends Base {
   }
 }
 
+/** Translates the error for a body that was cut off into the one that the real `fetch` reports. */
 const truncatedBodyCause = (error: Error): Error =>
   error.message === 'aborted' ? closedError() : error;
 

@@ -33,7 +33,10 @@ export const mathOf = ({ random }: NodeJsHost): Math =>
     },
   ) as Math;
 
-/** Programs derive ids from `Math.random()`, and these would collide with fewer bits. */
+/**
+ * Combines two draws into a fraction with the full 53 bits of a double. Programs derive ids from
+ * `Math.random()`, and these would collide with fewer bits.
+ */
 const fractionOf53Bits = (random: Random): number =>
   (random.integer(0, 2 ** 26 - 1) * 2 ** 27 + random.integer(0, 2 ** 27 - 1)) / 2 ** 53;
 

@@ -10,6 +10,7 @@ export class Handles {
   readonly #owners = new Map<object, object>();
   readonly #unreferenced = new WeakSet<object>();
 
+  /** Registers a handle. It keeps the program alive until it closes, unless `owner` is unref'ed. */
   open(handle: object, owner = handle): void {
     this.#owners.set(handle, owner);
   }

@@ -20,6 +20,7 @@ export interface NodeJsHost {
   readonly id: SimulatedHostId;
   readonly random: Random;
   readonly network: HostNetwork;
+  /** Switches for newer behaviour. They are off for older plans, so that those replay unchanged. */
   readonly rules: Rules;
   /** Undefined if the program uses the real files. */
   readonly disk?: SimulatedDisk;
@@ -31,7 +32,10 @@ export interface NodeJsHost {
   monotonicNow(): number;
   /** Calls back once, never before it returns. `owner` is the timer or socket that waits. */
   after(delayMs: number, callback: () => void, owner?: object): Cancel;
-  /** Absent for code that does not exit when it is idle, such as that of clients. */
+  /**
+   * Tracks the timers and sockets that keep the program alive. Absent for code that does not exit
+   * when it is idle, such as that of clients.
+   */
   readonly handles?: Handles;
   /** Delays everything else in the program by this time: for synchronous calls that take long. */
   occupy?(durationMs: number): void;

@@ -1,5 +1,5 @@
 /** Frees the native HTTP parser of a connection whose simulated process has ended. */
-// Not the global one, whose calls by a node are reported as a bypass of Env.
+// Imported, because dsp wraps the global `setImmediate` to report nodes that use real timers.
 import { setImmediate } from 'node:timers';
 
 export interface WithParser {
@@ -7,9 +7,12 @@ export interface WithParser {
 }
 
 /**
- * Node.js frees a parser when its connection closes, which never happens in a dead process. This is
- * deferred, because the parser may be running right now. It reads `socket.parser` only then: a
- * connection that closes in between returns its parser to the pool, for another one to use.
+ * Frees the socket's parser. Node.js does that when the connection closes, but a dead process never
+ * sees the close.
+ *
+ * The work is deferred, because the parser may be running right now. `socket.parser` is read only
+ * afterwards: if the connection closes in between, its parser returns to Node's pool and may belong
+ * to another connection.
  */
 export function freeParser(socket: WithParser): void {
   setImmediate(() => {

@@ -36,6 +36,7 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
   /** A function, because older code derives from it without `class`. */
   function ClientRequest(this: unknown, ...args: readonly unknown[]): unknown {
     const { url, options, callback } = requestArguments(args);
+    // If the run is traced, this remembers the application's stack frames for the request.
     noteFrames();
     const withAgent = { _defaultAgent: module.globalAgent, ...options } as RequestOptions;
     const realArgs = url === undefined ? [withAgent, callback] : [url, withAgent, callback];
@@ -60,14 +61,20 @@ export function httpOf(host: NodeJsHost): SimulatedHttp & Readonly<Record<string
   return module;
 }
 
+/**
+ * Creates the `http.Server` class of a host. `rules.httpSemantics` turns on request timeouts and
+ * `Date` headers. It is off for plans recorded by older versions, so that they replay unchanged.
+ */
 function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMessage> {
   const storeHeader = datedHeaders(host);
-  // Not a private field: `http.Server.call(this)` in an ES5 subclass skips the constructor below.
-  const watches = new WeakMap<object, ReturnType<typeof watchRequestTimes> | undefined>();
+  // For each server that is set up, the function that tells its timeout check about a new request.
+  // This is not a private field, because `http.Server.call(this)` in an ES5 subclass skips the
+  // constructor below.
+  const timeoutWatches = new WeakMap<object, ReturnType<typeof watchRequestTimes> | undefined>();
   const setUp = (server: http.Server): void => {
-    if (watches.has(server)) return;
+    if (timeoutWatches.has(server)) return;
     const isWatched = host.rules.httpSemantics;
-    watches.set(server, isWatched ? watchRequestTimes(host, server as never) : undefined);
+    timeoutWatches.set(server, isWatched ? watchRequestTimes(host, server as never) : undefined);
     server.on('listening', () => stopRealTimer(server));
   };
   return class Server extends http.Server {
@@ -92,7 +99,8 @@ function serverOf(host: NodeJsHost): typeof http.Server<typeof http.IncomingMess
         // Node.js would write the real date.
         if (!host.rules.httpSemantics) response.sendDate = false;
         else (response as { _storeHeader?: StoreHeader })._storeHeader = storeHeader;
-        watches.get(this)?.(request);
+        timeoutWatches.get(this)?.(request);
+        // If the run is traced, this attributes the handler's work to the request's sender.
         enterRequest(request);
       }
       return super.emit(event, ...args);
@@ -104,21 +112,23 @@ type StoreHeader = (this: http.ServerResponse, firstLine: string, headers?: obje
 
 /** Wraps Node's private `_storeHeader`, so that the `Date` header has the simulated date. */
 function datedHeaders(host: NodeJsHost): StoreHeader {
-  let second = Number.NaN;
-  let line = '';
+  // The header line is cached for one simulated second.
+  let cachedSecond = Number.NaN;
+  let dateLine = '';
   return function (firstLine, headers) {
     const { sendDate } = this;
-    const now = Math.floor(host.wallNow() / 1000);
-    if (now !== second) {
-      second = now;
-      line = `Date: ${new Date(now * 1000).toUTCString()}\r\n`;
+    const nowSeconds = Math.floor(host.wallNow() / 1000);
+    if (nowSeconds !== cachedSecond) {
+      cachedSecond = nowSeconds;
+      dateLine = `Date: ${new Date(nowSeconds * 1000).toUTCString()}\r\n`;
     }
     const needsDate = sendDate && !hasDate(headers);
     const { _storeHeader: store } = http.ServerResponse.prototype as unknown as {
       _storeHeader: StoreHeader;
     };
+    // Turns Node's own date off for this call, and appends the simulated one to the status line.
     this.sendDate = false;
-    store.call(this, needsDate ? firstLine + line : firstLine, headers);
+    store.call(this, needsDate ? firstLine + dateLine : firstLine, headers);
     this.sendDate = sendDate;
   };
 }
@@ -148,8 +158,8 @@ function requestArguments(args: readonly unknown[]): {
 }
 
 /**
- * Node.js looks for slow requests every 30 seconds of real time. Its timer would also keep the
- * server in memory after its node has ended.
+ * Stops the real timer with which Node.js looks for slow requests every 30 seconds. It runs in real
+ * time, and would keep the server in memory after its node has ended.
  */
 function stopRealTimer(server: http.Server): void {
   const key = Object.getOwnPropertySymbols(server).find(

@@ -22,13 +22,14 @@ export interface Limits {
 
 const megabyte = 2 ** 20;
 /**
- * A busy program blocks dsp's signal handlers. After this time they are removed, so that a signal
- * ends the process.
+ * How long a program may compute before dsp removes its own signal handlers. The handlers cannot
+ * run while the program is busy, and without them a signal such as Ctrl-C ends the process.
  */
 const blockedSecondsMax = 2;
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /**
- * How often to interrupt in search of the program's line. Some interrupts land in Node.js or dsp.
+ * How many interrupts may fail to find the program's line before dsp exits without it. Some
+ * interrupts land in the code of Node.js or dsp.
  */
 const interruptsMax = 100;
 
@@ -36,9 +37,15 @@ const interruptsMax = 100;
 const heartbeatIndex = 0;
 const bytesMaxIndex = 1;
 const state = new Float64Array(new SharedArrayBuffer(16));
+/** The key of the global function that the worker calls in the main thread. */
 const hook = Symbol.for('dsp.limits');
 let watcher: Worker | undefined;
 
+/**
+ * Every 50 ms, the worker checks the heartbeat and the memory. If the heartbeat has not changed for
+ * half a second of CPU time, or the memory is over its limit, it calls the hook with the busy
+ * seconds and the bytes in use. `seen` is the last heartbeat, and `since` its CPU time.
+ */
 const workerSource = `
   const { workerData: state } = require('node:worker_threads');
   const { Session } = require('node:inspector');
@@ -83,7 +90,7 @@ export function enforceLimits(limits: Limits): Disposable {
     // If Node.js has no inspector, the run continues without limits.
     .on('error', () => {});
   watcher.unref();
-  const limit = limits.megabytes ?? defaultMegabytes();
+  const megabytesMax = limits.megabytes ?? defaultMegabytes();
   let restoreSignalListeners: (() => void) | undefined;
   let interrupts = 0;
   const confirmsLeak = leakConfirmer();
@@ -92,19 +99,25 @@ export function enforceLimits(limits: Limits): Disposable {
     restoreSignalListeners?.();
     restoreSignalListeners = undefined;
   };
+  /** The hook. It runs on top of the interrupted code, so the stack shows that code's location. */
   const interrupted = (busySeconds: number, bytes: number): void => {
     const node = currentProcess()?.host;
     const location = userPlace();
-    const isOver = busySeconds >= limits.busySeconds || bytes > limit * megabyte;
+    const isOver = busySeconds >= limits.busySeconds || bytes > megabytesMax * megabyte;
+    // Neither a node nor the user's code is running, so dsp itself is at work.
     if (node === undefined && location === '') return;
     if (busySeconds >= blockedSecondsMax) restoreSignalListeners ??= removeSignalListeners();
-    if (!isOver || (location === '' && ++interrupts < interruptsMax)) return;
+    if (!isOver) return;
+    if (location === '') {
+      interrupts += 1;
+      if (interrupts < interruptsMax) return;
+    }
     const culprit = node ?? 'the code of the clients';
     if (bytes > limit * megabyte && !confirmsLeak(culprit, bytes)) return;
     exitImmediately(
-      bytes > limit * megabyte
+      bytes > megabytesMax * megabyte
         ? usageError(
-            `--runtime sim: the run has taken ${limit} MB of memory; ${culprit} was running${location}`,
+            `--runtime sim: the run has taken ${megabytesMax} MB of memory; ${culprit} was running${location}`,
             'look there for memory that only grows, or raise --option sim.memory-megabytes',
           )
         : usageError(
@@ -114,7 +127,7 @@ export function enforceLimits(limits: Limits): Disposable {
     );
   };
   Reflect.set(globalThis, hook, interrupted);
-  state[bytesMaxIndex] = limit * megabyte;
+  state[bytesMaxIndex] = megabytesMax * megabyte;
   const timer = setInterval(beat, 100).unref();
   return {
     [Symbol.dispose]() {
@@ -128,10 +141,10 @@ export function enforceLimits(limits: Limits): Disposable {
 
 /** The default limit: low enough to trigger before V8 or the kernel kills the process. */
 function defaultMegabytes(): number {
-  const host = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  const hostBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   const bytes = Math.min(
     process.memoryUsage.rss() + 0.7 * getHeapStatistics().heap_size_limit,
-    0.75 * host,
+    0.75 * hostBytes,
   );
   return Math.floor(bytes / megabyte);
 }

@@ -5,7 +5,10 @@
 import { EventEmitter } from 'node:events';
 import type { NodeJsHost } from './host.ts';
 
-/** Supports both listener styles: `on('message')` gets the value, `addEventListener` an event. */
+/**
+ * The receiving side of a port or a broadcast channel. It supports both listener styles:
+ * `on('message')` gets the value, and `addEventListener` an event.
+ */
 class Receiver extends EventTarget {
   readonly #host: NodeJsHost;
   readonly #emitter = new EventEmitter();
@@ -53,6 +56,7 @@ class Receiver extends EventTarget {
     return this.off(name, listener);
   }
 
+  /** Begins to deliver messages, one per event. From now on the port keeps the program alive. */
   start(): void {
     if (this.#isStarted || this.isClosed) return;
     this.#isStarted = true;
@@ -80,7 +84,7 @@ class Receiver extends EventTarget {
     return this.#inbox.length === 0 ? undefined : { message: this.#inbox.shift() };
   }
 
-  /** Messages that were sent before still arrive. */
+  /** Closes this side in a later event, so that messages that were sent before still arrive. */
   end(): void {
     if (this.isClosed) return;
     this.isClosed = true;

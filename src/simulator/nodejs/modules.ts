@@ -39,6 +39,7 @@ export interface SimulatedNodeJs {
 /** A node's program has its own `process` and `console`. Clients get the real ones. */
 type ProcessGlobals = Readonly<Record<'process' | 'console', object>>;
 
+/** Creates the Node.js environment of one start of a program, whose files `code` supplies. */
 export function nodeJsOn(
   host: NodeJsHost,
   processGlobals: ProcessGlobals,
@@ -52,10 +53,12 @@ export function nodeJsOn(
   const { globals, factories } = partsOf(host, processGlobals, load);
   const scope = globalScopeWith(globals);
   const onMain = (mainModule: object): void => {
+    // Sets `process.mainModule`, but never on dsp's real `process`, which the clients use.
     if (processGlobals.process !== process) Object.assign(processGlobals.process, { mainModule });
   };
   const loader = new Loader({ host, code, scope, builtin: load, onMain });
   const evaluate = (source: string): unknown => loader.evaluate(source);
+  // These two modules need the loader, so they are added after it exists.
   factories.set('module', () => loader.commonJs.Module).set('vm', () => vmOf(host, evaluate));
   return {
     module: load,
@@ -66,6 +69,10 @@ export function nodeJsOn(
   };
 }
 
+/**
+ * Builds the simulated globals, and a factory for each simulated module. `load` returns another
+ * built-in module by name.
+ */
 function partsOf(
   host: NodeJsHost,
   { process, console }: ProcessGlobals,

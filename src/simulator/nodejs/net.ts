@@ -36,6 +36,7 @@ export function netOf(host: NodeJsHost): object {
     return new SimulatedSocket(host, isObject ? options : {}).connect(...args);
   };
   return {
+    // Functions that are neither replaced below nor passed through end the run as not simulated.
     ...refusing(host, 'net', net, passedThrough),
     Socket,
     Stream: Socket,
@@ -43,7 +44,7 @@ export function netOf(host: NodeJsHost): object {
     createServer: (...args: readonly unknown[]) => Reflect.construct(Server, args) as unknown,
     connect,
     createConnection: connect,
-    // Each host has one address.
+    // These do nothing, because each host has one address and so no family to choose.
     setDefaultAutoSelectFamily() {},
     setDefaultAutoSelectFamilyAttemptTimeout() {},
   };

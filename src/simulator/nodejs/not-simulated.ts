@@ -31,7 +31,10 @@ const pureExports: Readonly<Record<string, string>> = {
   worker_threads: 'isMarkedAsUntransferable markAsUncloneable markAsUntransferable',
 };
 
-/** Loading these would change `EventEmitter` for dsp too. */
+/**
+ * Modules that are never loaded, because that would change `EventEmitter` for dsp too. Each has the
+ * names of its exports, which are all refused.
+ */
 const neverLoaded: Readonly<Record<string, readonly string[]>> = {
   domain: ['create', 'createDomain', 'Domain'],
   repl: ['REPLServer', 'start'],
@@ -64,6 +67,10 @@ const heap = {
   external_memory: 1e6,
 };
 
+/**
+ * Builds the module that a program gets for `name`. `refusal` creates one function that ends the
+ * run when it is called, and `refusing` replaces all functions of a module in that way.
+ */
 export function notSimulated(host: NodeJsHost, name: string): object {
   const names = neverLoaded[name];
   if (names !== undefined)
@@ -92,7 +99,10 @@ const clusterOf = (host: NodeJsHost): object =>
     Worker: refusal(host, 'cluster.Worker'),
   });
 
-/** HTTP clients create an HTTPS agent when they are imported, and may never use it. */
+/**
+ * An HTTPS agent that can be created, but ends the run when it connects. HTTP clients create one
+ * when they are imported, and may never use it.
+ */
 function httpsAgents(host: NodeJsHost): object {
   class Agent extends https.Agent {
     override createConnection(): never {
@@ -102,7 +112,10 @@ function httpsAgents(host: NodeJsHost): object {
   return { Agent, globalAgent: new Agent() };
 }
 
-/** `http2-wrapper`, which `got` imports, creates a `TLSSocket` just to find a private class. */
+/**
+ * A `TLSSocket` that can be created, but ends the run when it is used. `http2-wrapper`, which `got`
+ * imports, creates one just to find a private class under `_handle._parentWrap`.
+ */
 function tlsSocketOf(host: NodeJsHost): object {
   const refuse = (): never => host.refuse('tls.TLSSocket');
   return class TLSSocket extends Duplex {

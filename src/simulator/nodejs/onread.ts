@@ -2,11 +2,16 @@
 import type { OnReadOpts } from 'node:net';
 import type { Duplex } from 'node:stream';
 
+/**
+ * Replaces the socket's `push`, `pause` and `resume`, so that data goes to `onread.callback`. As in
+ * Node.js, the callback pauses the socket by returning false.
+ */
 export function readInto(socket: Duplex, onread: OnReadOpts): void {
   const { buffer } = onread;
   const push = socket.push.bind(socket);
   const pause = socket.pause.bind(socket);
   const resume = socket.resume.bind(socket);
+  /** Data that has not been delivered yet. Null marks the end of the stream. */
   const unread: (Buffer | null)[] = [];
   let isPaused = false;
   const deliver = (): void => {
@@ -33,6 +38,7 @@ export function readInto(socket: Duplex, onread: OnReadOpts): void {
     isPaused = false;
     process.nextTick(() => {
       deliver();
+      // Tells the socket that it may deliver more. `read(0)` lets the stream emit a pending `end`.
       if (unread.length === 0) socket._read(0);
       socket.read(0);
     });

@@ -19,6 +19,7 @@ export function osOf(host: NodeJsHost): object {
     times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 },
   };
   return {
+    // The functions named here are the real ones. Any other that is not replaced ends the run.
     ...refusing(host, 'os', os, 'arch endianness machine platform type'),
     release: () => '6.0.0',
     version: () => 'simulated',

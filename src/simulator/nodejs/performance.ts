@@ -20,6 +20,7 @@ interface MeasureOptions {
   readonly detail?: unknown;
 }
 
+/** The query methods that `performance` and an observer's entry list have in common. */
 const listOf = (entries: () => readonly Entry[]) => ({
   getEntries: () => entries().toSorted((a, b) => a.startTime - b.startTime),
   getEntriesByType: (type: string) => entries().filter(({ entryType }) => entryType === type),
@@ -38,11 +39,13 @@ export function performanceOf(host: NodeJsHost) {
     for (const observer of observers) observer(entry);
     return entry;
   };
+  /** Creates a function that removes the entries of a type: all, or those with one name. */
   const clear = (type: string) => (name?: string) => {
     entries = entries.filter(
       (each) => each.entryType !== type || each.name !== (name ?? each.name),
     );
   };
+  /** Resolves the name of a mark to its latest time. Anything else is returned unchanged. */
   const timeOf = (markOrTime: MarkOrTime): number | undefined => {
     if (typeof markOrTime !== 'string') return markOrTime;
     const mark = entries.findLast(
@@ -107,7 +110,10 @@ const observerOf = (host: NodeJsHost, observers: Set<(entry: Entry) => void>): o
     }
 
     readonly #enqueue = (entry: Entry): void => {
-      if (!this.#types.has(entry.entryType) || this.#waiting.push(entry) > 1) return;
+      if (!this.#types.has(entry.entryType)) return;
+      this.#waiting.push(entry);
+      // The first waiting entry has already scheduled the callback for the whole batch.
+      if (this.#waiting.length > 1) return;
       host.after(0, () => {
         const entries = this.takeRecords();
         if (entries.length > 0)

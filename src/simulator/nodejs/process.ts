@@ -32,8 +32,14 @@ export interface ProcessSpec {
   readonly module: (name: string) => unknown;
 }
 
+/** Every simulated program has this process id. */
 const pid = 100;
 
+/**
+ * Builds a program's `process` and `console`, and the handler for its uncaught errors. In the
+ * `Object.assign`, later parts override the refused functions. The checks of `host.rules` are false
+ * for plans recorded by older versions, so that those replay unchanged.
+ */
 export function processOf(host: NodeJsHost, spec: ProcessSpec) {
   const { argv, execArgv = [], cwd, log, exit, raise, module } = spec;
   const stdout = lineWriter(spec.output ?? log, 1);
@@ -53,7 +59,8 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
       env,
       stdout,
       stderr,
-      // Behaves like /dev/null, unless the caller writes to it.
+      // Ends at the first read, like /dev/null. With `spec.output` it stays open for dsp to write
+      // to.
       stdin: Object.assign(
         new Readable({ read: () => void (spec.output ?? simulated.stdin.push(null)) }),
         { fd: 0 },
@@ -92,7 +99,10 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
   };
 }
 
-/** No listener is called, neither for `exit` nor for the signal. */
+/**
+ * Implements `process.abort`. It ends the node without calling listeners for `exit` or the signal.
+ * Older plans get exit code 134, which is how a shell reports SIGABRT.
+ */
 function abort(host: NodeJsHost, exit: ProcessSpec['exit']): never {
   const node = currentProcess();
   if (host.rules.abortsBySignal && node !== undefined) node.endBySignal('SIGABRT');
@@ -109,7 +119,10 @@ export interface SimulatedProcess extends EventEmitter {
 const { version, versions, arch, platform, release, features, config, execPath } = process;
 const memory = { rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBuffers: 1e5 };
 
-/** Constants, except for the fields that describe the Node.js build. */
+/**
+ * The members that are the same for all programs. Those that describe the Node.js build are real,
+ * and the others are fixed, so that a run repeats on other machines.
+ */
 const constantMembers = {
   version,
   versions,
@@ -196,6 +209,7 @@ const killOf =
   (host: NodeJsHost, raise: ProcessSpec['raise']) =>
   (target: unknown, signal: unknown = 'SIGTERM'): true => {
     if (Number(target) !== pid) host.refuse('process.kill of another process');
+    // Signal 0 only tests that the process exists. Any other may be given by name or by number.
     if (signal === 0) return true;
     const [name] =
       Object.entries(constants.signals).find((each) => each.includes(signal as never)) ?? [];

@@ -1,8 +1,12 @@
 /**
  * Runs an unmodified Node.js program as the process of a simulated node.
  *
- * The result is a `NodeProgram` like dsp's own demo nodes. It uses the clocks, timers and
- * randomness of their `Env` interface, but its connections carry bytes instead of frames.
+ * The result is a `NodeProgram` like dsp's own demo nodes. Those get their clocks, timers and
+ * randomness through an interface called `Env`, and so does this. Its connections carry bytes
+ * instead of JSON messages.
+ *
+ * The switches in `rules` are off for plans recorded by older versions, so that they replay
+ * unchanged.
  */
 import { isBuiltin } from 'node:module';
 import type { Readable } from 'node:stream';
@@ -26,6 +30,7 @@ export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'en
   readonly dataFolder: string;
   readonly temporaryFolder: string;
   readonly mounts?: readonly HostMount[];
+  /** The storage of the mounts that several nodes share. */
   readonly shared?: SharedFiles | undefined;
 }
 
@@ -54,8 +59,9 @@ export const nodeJsProgram =
       shared,
       ...command
     } = commandOf(env.node);
-    const plain = hostOf(env, process);
-    const host = withHandles(plain.rules.eventLoop ? withCpuTime(plain) : plain);
+    const plainHost = hostOf(env, process);
+    const host = withHandles(plainHost.rules.eventLoop ? withCpuTime(plainHost) : plainHost);
+    // Prepares the disk. The data folder survives a restart, and the temporary one is emptied.
     const { tree } = host.disk!;
     tree.provideFolder(dataFolder, host.wallNow(), false);
     if (mounts.length > 0) mountAll(tree, mounts, dataFolder, host.wallNow(), shared);
@@ -63,7 +69,7 @@ export const nodeJsProgram =
     const { uncaught, ...program } = processOf(host, {
       ...command,
       output: pipes?.(process, (text) => void program.process.stdin.push(text)),
-      // Promises of a program that has ended still settle.
+      // A dead program's promises still settle and may write output, which is dropped.
       log: (line) => void (process.state === 'dead' || env.log(line)),
       exit: (status) => env.exit(status),
       raise: (signal) => process.signal(signal),
@@ -71,17 +77,20 @@ export const nodeJsProgram =
     });
     if (pipes !== undefined) holdWhileRead(program.process.stdin, host.handles);
     const nodeJs = nodeJsOn(host, program, code);
+    // A program that becomes idle before its entry file has finished is stuck in a top-level
+    // `await`, and exits with Node's status for that.
     let isEvaluated = !host.rules.idleExit;
-    const ending = Object.create(program.process, {
+    const processForIdleExit = Object.create(program.process, {
       exit: { value: () => program.process.exit(isEvaluated ? undefined : unsettledAwaitStatus) },
     }) as typeof program.process;
-    const watchForEnd = exitWhenIdle(ending, host.handles, env, host.rules.idleExit);
+    const watchForEnd = exitWhenIdle(processForIdleExit, host.handles, env, host.rules.idleExit);
     process.onUncaught = uncaught;
     // Many signal handlers only close the server, and rely on the exit when idle. Without the
     // `idleExit` rule, only a signal starts the idle check.
     process.onSignal = signalHandler(program.process, watchForEnd);
     if (host.rules.idleExit) host.handles.onIdle = watchForEnd;
     const running = nodeJs.start(process);
+    // A program that has opened no handle never triggers `onIdle`, so it is checked once here.
     if (host.handles.isIdle) host.handles.onIdle?.();
     await running;
     isEvaluated = true;

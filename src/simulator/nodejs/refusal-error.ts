@@ -4,6 +4,7 @@ import { userPlace } from './stack-traces.ts';
 
 const insteadHint = '--runtime process runs the same programs with everything that Node.js has';
 
+/** Patterns for the description of a feature, each with its advice. The first match wins. */
 const workarounds: readonly (readonly [RegExp, string])[] = [
   [/^cluster\./, 'start the worker directly, and raise the number of nodes'],
   [/sqlite/i, "node:sqlite works with ':memory:', and node:fs on the simulated disk"],

@@ -15,11 +15,13 @@ export function refusing(host: Refuses, name: string, real: object, passedThroug
   for (const [key, property] of Object.entries(Object.getOwnPropertyDescriptors(real))) {
     if (property.enumerable !== true) continue;
     const feature = `${name}.${key}`;
-    // Getters load more of Node.js, or warn that they are deprecated.
+    // A getter is refused without being read, because reading it may load more of Node.js or warn
+    // that it is deprecated. Upper-case names are constants, and are read.
     const isLazy = property.get !== undefined && !realNames.has(key) && !/^[A-Z_\d]+$/.test(key);
     const value: unknown = isLazy ? refusal(host, feature) : Reflect.get(real, key);
     if (realNames.has(key) || isLazy) module[key] = value;
     else if (typeof value === 'function') module[key] = refusal(host, feature, value);
+    // A nested object gets the same treatment as the module.
     else module[key] = isPlainData(value) ? value : refusing(host, feature, value as object);
   }
   return module;

@@ -22,33 +22,36 @@ export function watchRequestTimes(
   host: NodeJsHost,
   server: CheckedServer,
 ): (request: http.IncomingMessage) => void {
-  const open = new Map<object, Receiving>();
-  const timer = {};
+  const receivingBySocket = new Map<object, Receiving>();
+  // The owner of the periodic check. It is unref'ed, so the check does not keep the program alive.
+  const timerOwner = {};
   const check = (): void => {
-    for (const [socket, receiving] of open)
+    for (const [socket, receiving] of receivingBySocket)
       if (isLate(receiving)) expire(socket as SimulatedSocket);
-    if (server.listening) host.after(server.connectionsCheckingInterval, check, timer);
+    if (server.listening) host.after(server.connectionsCheckingInterval, check, timerOwner);
   };
   const isLate = ({ startMs, request }: Receiving): boolean => {
+    // `headersTimeout` applies only until the headers are complete. A limit of 0 is off.
     const limits = [server.requestTimeout, request === undefined ? server.headersTimeout : 0];
     const elapsedMs = host.monotonicNow() - startMs;
     return request?.complete !== true && limits.some((ms) => ms > 0 && elapsedMs > ms);
   };
   const expire = (socket: SimulatedSocket & { readonly parser?: object | null }): void => {
-    open.delete(socket);
+    receivingBySocket.delete(socket);
     // An upgraded socket has no parser. The server's own error listener responds with 408.
     if (socket.parser)
       socket.emit('error', codedError(Error, 'ERR_HTTP_REQUEST_TIMEOUT', 'Request timeout'));
   };
   server.on('listening', () => {
-    host.handles?.unref(timer);
-    host.after(server.connectionsCheckingInterval, check, timer);
+    host.handles?.unref(timerOwner);
+    host.after(server.connectionsCheckingInterval, check, timerOwner);
   });
   server.on('connection', (accepted) => {
     const socket = accepted as unknown as SimulatedSocket;
     const receiving: Receiving = { startMs: host.monotonicNow(), request: undefined };
-    open.set(socket, receiving);
-    socket.once('close', () => open.delete(socket));
+    receivingBySocket.set(socket, receiving);
+    socket.once('close', () => receivingBySocket.delete(socket));
+    // Data that follows a complete request begins the next one, and restarts the clock.
     socket._beforeData = () => {
       if (receiving.request?.complete !== true) return;
       receiving.startMs = host.monotonicNow();
@@ -56,7 +59,7 @@ export function watchRequestTimes(
     };
   });
   return (request) => {
-    const receiving = open.get(request.socket);
+    const receiving = receivingBySocket.get(request.socket);
     if (receiving !== undefined) receiving.request = request;
   };
 }

@@ -18,6 +18,10 @@ export class SendWindow implements StreamSender {
     return windowBytes - this.unreadBytes;
   }
 
+  /**
+   * Records that the receiver has read more. The sender is woken once a third of the window is
+   * free.
+   */
   wasRead(bytes: number): void {
     this.#readBytes += bytes;
     const { onRoom } = this;

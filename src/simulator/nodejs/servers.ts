@@ -10,6 +10,7 @@ import { validPort } from './socket-arguments.ts';
 import { SimulatedSocket } from './socket.ts';
 import { codedError, systemError } from './system-error.ts';
 
+/** The private members of Node's `net.Server` that its own code shares with the handle. */
 interface ServerInternals extends Omit<Server, 'listen'> {
   _handle: object | null;
   _connections: number;
@@ -42,6 +43,7 @@ export function listenOn(host: NodeJsHost, target: Server, args: readonly unknow
     return process.nextTick(() => target.emit('error', taken));
   }
   const stop = host.network.listen(port, acceptor(host, server, port), isLoopback(address));
+  // Stands in for libuv's TCP handle, with the methods that `net.Server` calls.
   const handle = {
     close(closed?: () => void) {
       stop();
@@ -61,7 +63,10 @@ export function listenOn(host: NodeJsHost, target: Server, args: readonly unknow
   });
 }
 
-/** Connections are served in the async context of the call of `listen`. */
+/**
+ * Creates the function that turns an incoming connection into a socket of the server. It runs in
+ * the async context of the call of `listen`.
+ */
 function acceptor(host: NodeJsHost, server: ServerInternals, port: number): Listener['accept'] {
   const context = new AsyncResource('TCPServer');
   const accept: Listener['accept'] = (connection, from) => {
@@ -83,20 +88,26 @@ function acceptor(host: NodeJsHost, server: ServerInternals, port: number): List
   return (connection, from) => context.runInAsyncScope(accept, undefined, connection, from);
 }
 
-const lastFreePorts = new WeakMap<NodeJsHost, number>();
+/** The port that each host was last assigned, as an offset from `firstFreePort`. */
+const lastPortOffsets = new WeakMap<NodeJsHost, number>();
 
-/** Ports are not reused soon, because clients would reuse their connections to the old server. */
+/**
+ * Chooses a port for `listen(0)`. Ports rotate, because clients would otherwise reuse their
+ * connections to an old server. Plans recorded by older versions lack `rules.tcpSemantics`, and
+ * always get the lowest free port.
+ */
 function freePort(host: NodeJsHost): number {
-  const last = host.rules.tcpSemantics ? (lastFreePorts.get(host) ?? -1) : -1;
-  let port = firstFreePort + ((last + 1) % 20_000);
+  const lastOffset = host.rules.tcpSemantics ? (lastPortOffsets.get(host) ?? -1) : -1;
+  let port = firstFreePort + ((lastOffset + 1) % 20_000);
   while (host.network.isListening(port)) port += 1;
-  lastFreePorts.set(host, port - firstFreePort);
+  lastPortOffsets.set(host, port - firstFreePort);
   return port;
 }
 
 interface Listening {
   /** Where the program wants to listen: for its own host only, or for all. */
   readonly address: string;
+  /** A port number, or the path of a Unix socket. */
   readonly port: number | string;
   readonly callback: (() => void) | undefined;
   readonly signal?: AbortSignal | undefined;

@@ -28,8 +28,11 @@ export const signalHandler =
   };
 
 /**
- * Returns a function that starts polling whether the program is idle, and exits it after two idle
- * checks in a row. With `stopsWhenBusy`, polling stops as soon as the program has work again.
+ * Returns a function that starts polling whether the program is idle, which means that no timer or
+ * socket keeps it alive. The first idle check emits `beforeExit`, and a second one in a row exits.
+ *
+ * With `stopsWhenBusy`, polling stops as soon as the program has work again. The returned function
+ * must then be called whenever the program becomes idle.
  */
 export function exitWhenIdle(
   process: SignalledProcess,
@@ -38,6 +41,8 @@ export function exitWhenIdle(
   stopsWhenBusy: boolean,
 ): () => void {
   let isWatching = false;
+  // Whether the returned function was called since the last check. With `stopsWhenBusy`, that means
+  // the program had work between two idle checks, so it must not exit yet.
   let hasWorked = false;
   const watch = (wasIdle: boolean): void =>
     void env.after(idlePollMs, () => {

@@ -11,8 +11,9 @@ import type { HostNetwork, NodeJsHost } from './host.ts';
 export interface SimulatedPlace extends Pick<NodeJsHost, 'rules' | 'fileDelayMs'> {
   readonly network: SimulatedNetwork;
   readonly members: readonly NodeId[];
-  /** Resolves the names of roles and their aliases too. */
+  /** Finds a node by a host name other than its id, such as the name of its role or an alias. */
   readonly nodeNamed?: (name: string) => NodeId | undefined;
+  /** The share of socket reads that get only a part of what has arrived. */
   readonly splitShare?: number;
   /** Ends the run because of a feature that is not simulated, and returns the error. */
   readonly refuse: (feature: string) => DspError;
@@ -41,6 +42,7 @@ export function simulatedHost(
   };
 }
 
+/** The network as one process sees it. A member's IP address follows from its index. */
 export function networkOf(
   process: NetworkProcess,
   network: SimulatedNetwork,
@@ -57,6 +59,7 @@ export function networkOf(
       send(bytes, fromPort, to, port) {
         const group = typeof to === 'string' ? undefined : to.group;
         const datagram = { bytes, from: { host, port: fromPort }, group };
+        // A datagram to a broadcast address or multicast group goes to every member.
         for (const receiver of typeof to === 'string' ? [to] : members)
           datagrams.send(datagram, { host: receiver, port });
       },

@@ -2,7 +2,8 @@
  * `net.Socket` on a simulated host: a Duplex over a simulated connection.
  *
  * The state of the current connection is an `Attempt`, because a closed socket may connect again.
- * Checks of `host.rules` keep the behaviour with which older runs were recorded.
+ * The switches in `host.rules` are off for plans recorded by older versions, so that they replay
+ * unchanged. `tcpSemantics` adds flow control, resets, and reads that are split or merged.
  */
 import { isIP } from 'node:net';
 import { Duplex } from 'node:stream';
@@ -55,8 +56,10 @@ export class SimulatedSocket extends Duplex {
   /** Called before the program gets data. */
   _beforeData: (() => void) | undefined;
   #attempt: Attempt | undefined;
+  /** Whether the stream has ever requested data. */
   #hasRead = false;
-  #activeMs = 0;
+  /** The time of the latest traffic, for the idle timeout. */
+  #lastTrafficMs = 0;
   #cancelTimeout: Cancel | undefined;
 
   constructor(host: NodeJsHost, options: SocketOptions) {
@@ -108,6 +111,7 @@ export class SimulatedSocket extends Duplex {
       if (this.isPaused()) this._deferReading();
     };
     const closed = (reason: string): void => {
+      // A close during the connection attempt is a refusal.
       if (!this.connecting || this.#attempt !== attempt) return this.#closed(attempt, reason);
       this.connecting = false;
       this.destroy(systemError('ECONNREFUSED', 'connect', { address, port }));
@@ -117,7 +121,10 @@ export class SimulatedSocket extends Duplex {
     return this;
   }
 
-  /** libuv starts to read a socket that is paused from the start only when data is requested. */
+  /**
+   * Holds incoming data in a backlog until the first `_read`. This imitates libuv, which does not
+   * read from a socket that is paused from the start until data is requested.
+   */
   _deferReading(): void {
     if (this.#host.rules.pausedSockets && !this.#hasRead) this.#attempt!.backlog = [];
   }
@@ -145,7 +152,7 @@ export class SimulatedSocket extends Duplex {
       else this.once('timeout', callback);
     }
     if (ms === 0) return this;
-    this.#activeMs = this.#host.monotonicNow();
+    this.#lastTrafficMs = this.#host.monotonicNow();
     this.#watchTimeout(ms);
     return this;
   }
@@ -184,6 +191,9 @@ export class SimulatedSocket extends Duplex {
     return this.destroy();
   }
 
+  /**
+   * As in Node.js, fails with EPIPE if both directions have ended because the peer ended its own.
+   */
   override write(...args: readonly unknown[]): boolean {
     const isEnded = this.writableEnded && this.readableEnded && !this.allowHalfOpen;
     if (!isEnded || !this.#host.rules.tcpSemantics) return super.write(...(args as [unknown]));
@@ -194,6 +204,7 @@ export class SimulatedSocket extends Duplex {
     return false;
   }
 
+  /** The stream wants data: delivers the backlog, and lets the peer send more. */
   override _read(): void {
     const attempt = this.#attempt;
     this.#hasRead = true;
@@ -241,6 +252,7 @@ export class SimulatedSocket extends Duplex {
     process.nextTick(() => this.emit('close', error !== null));
   }
 
+  /** Starts a new connection. `watch` records its traffic if the run is traced. */
   #begin(watch: SocketWatch | undefined): Attempt {
     this.#host.handles?.open(this);
     this.#attempt = Object.assign(new Attempt(), { watch });
@@ -252,7 +264,9 @@ export class SimulatedSocket extends Duplex {
   }
 
   /**
-   * The handlers of a connection's events. They run in the async context in which it was opened.
+   * Builds the handlers that the network calls for a connection. An event passes through
+   * `Segments`, which splits and merges reads, enters the async context in which the connection was
+   * opened, and goes through the tracing wrapper if there is one.
    */
   #eventsOf(attempt: Attempt, opened: () => void, closed: (reason: string) => void) {
     const { context, watch } = attempt;
@@ -285,6 +299,7 @@ export class SimulatedSocket extends Duplex {
       attempt.peer = part.sender;
       attempt.unreadBytes += length;
       this._beforeData?.();
+      // If the stream's buffer is full, the bytes count as unread until the next `_read`.
       if (this.push(part.bytes)) reportRead(attempt);
     }
     if (part.isLast) this.#ended(attempt);
@@ -316,28 +331,33 @@ export class SimulatedSocket extends Duplex {
     unblock(attempt);
   }
 
-  /** Runs a send or close, but not before the program's busy time is over. */
+  /**
+   * Runs a send or close, in order. If the program has been charged virtual time for computing
+   * (`isBusy`), the action waits until that time has passed.
+   */
   #whenFree({ outbox }: Attempt, action: () => void): void {
     if (outbox.length === 0 && this.#host.isBusy?.() !== true) return action();
     outbox.push(action);
     this.#host.after(0, () => outbox.shift()!());
   }
 
-  #send(attempt: Attempt, all: Buffer, done: Done): void {
+  /** Sends as much as the flow control window allows. The rest, and `done`, wait for room. */
+  #send(attempt: Attempt, pendingBytes: Buffer, done: Done): void {
     if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
     const { window: sender, context, connection } = attempt;
-    const fits = !this.#host.rules.tcpSemantics || all.length <= sender.freeBytes;
-    const bytes = fits ? all : all.subarray(0, sender.freeBytes);
+    const fits = !this.#host.rules.tcpSemantics || pendingBytes.length <= sender.freeBytes;
+    const bytes = fits ? pendingBytes : pendingBytes.subarray(0, sender.freeBytes);
     this.#touch();
     sender.sentBytes += bytes.length;
     const part = { kind: 'bytes', bytes, isLast: false, sender } as StreamPart;
     if (fits || bytes.length > 0) this.#whenFree(attempt, () => connection.send(part));
     if (fits) return done();
-    attempt.blocked = () => this.#send(attempt, all.subarray(bytes.length), done);
+    attempt.blocked = () => this.#send(attempt, pendingBytes.subarray(bytes.length), done);
     sender.onRoom = () =>
       context.runInAsyncScope(() => this.#host.after(0, () => unblock(attempt)));
   }
 
+  /** Sends a part without bytes, which ends the stream (FIN) or resets it (RST). */
   #sendFlags(flags: Pick<StreamPart, 'isLast' | 'isReset'>): void {
     const attempt = this.#attempt;
     const part = { kind: 'bytes', bytes: noBytes, ...flags } as StreamPart;
@@ -361,7 +381,7 @@ export class SimulatedSocket extends Duplex {
   /** Records traffic for the idle timeout, and restarts the timer if it has already fired. */
   #touch(): void {
     if (!this.timeout) return;
-    this.#activeMs = this.#host.monotonicNow();
+    this.#lastTrafficMs = this.#host.monotonicNow();
     if (this.#cancelTimeout === undefined && this.#host.rules.tcpSemantics)
       this.#watchTimeout(this.timeout);
   }
@@ -375,7 +395,7 @@ export class SimulatedSocket extends Duplex {
   readonly #timedOut = (): void => {
     this.#cancelTimeout = undefined;
     if (!this.timeout || this.destroyed) return;
-    const leftMs = this.#activeMs + this.timeout - this.#host.monotonicNow();
+    const leftMs = this.#lastTrafficMs + this.timeout - this.#host.monotonicNow();
     // Less than a microsecond is a rounding error.
     if (leftMs > 0.001) return this.#watchTimeout(leftMs);
     if (this.#attempt === undefined) this.emit('timeout');

@@ -9,18 +9,20 @@ import { columnBefore, type Insertion } from '../../runtimes/coverage/positions.
 interface Changes {
   /** The source map of compiled TypeScript. It is JSON until a trace needs it. */
   map: SourceMap | string | undefined;
+  /** The text that the loader inserted, which shifts the columns after it. */
   readonly insertions: readonly Insertion[];
 }
 
 /** By file. */
 const changes = new Map<string, Changes>();
 
+/** Registers how a file was changed, so that its stack frames are mapped back from now on. */
 export function mapStackTraces(path: string, fileChanges: Changes): void {
   if (changes.size === 0) install();
   changes.set(path, fileChanges);
 }
 
-/** Node.js maps only modules that it loads itself. */
+/** Installs dsp's own formatting of stacks, because Node.js maps only modules that it loads. */
 function install(): void {
   Error.prepareStackTrace = (error, frames: readonly NodeJS.CallSite[]) =>
     headOf(error) +
@@ -30,6 +32,7 @@ function install(): void {
       .join('');
 }
 
+/** How many callers of `hideEventLoopFrames` have not disposed of its result yet. */
 let hidingRuns = 0;
 
 /**
@@ -45,7 +48,7 @@ const isShown = (frame: NodeJS.CallSite): boolean =>
   hidingRuns === 0 ||
   !/^node:internal\/(?:timers|process\/task_queues)$/.test(frame.getFileName() ?? '');
 
-/** A program may throw errors whose name or message cannot be read. */
+/** The first line of a stack. It has a fallback, because reading a name or message may throw. */
 function headOf(error: Error): string {
   try {
     return Error.prototype.toString.call(error);
@@ -92,12 +95,13 @@ export function userPlace(): string {
     .map((site) => originOf(site.scriptName, site.lineNumber, site.columnNumber))
     // Line 0 is the loader's wrapper.
     .filter(([path, line]) => line > 0 && path.startsWith('/') && !isDspFile(path));
+  // Frames are listed innermost first. The user's code is whatever lies outside `node_modules`.
   const userIndex = frames.findIndex(([path]) => !path.includes('/node_modules/'));
-  // The outermost package is the one that the user knows.
-  const [inPackage] = (userIndex === -1 ? frames : frames.slice(0, userIndex)).at(-1) ?? [];
-  const name = inPackage && /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(inPackage)![1];
+  // Of the packages that the user's code has called into, names the outermost: the user knows it.
+  const [packageFile] = (userIndex === -1 ? frames : frames.slice(0, userIndex)).at(-1) ?? [];
+  const packageName = packageFile && /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(packageFile)![1];
   const userFrame = frames[userIndex];
   const location = userFrame && `at ${relative(process.cwd(), userFrame[0])}:${userFrame[1]}`;
-  if (name === undefined) return location === undefined ? '' : ` ${location}`;
-  return location === undefined ? ` in ${name}` : ` in ${name}, called ${location}`;
+  if (packageName === undefined) return location === undefined ? '' : ` ${location}`;
+  return location === undefined ? ` in ${packageName}` : ` in ${packageName}, called ${location}`;
 }

@@ -14,9 +14,12 @@ interface Options {
 type Destination = Writable & { flushSync?: () => void };
 type Exports = { readonly default?: Exports } | ((data: object) => Promise<Destination>);
 
+/** Creates the stand-in class. `load` imports a module within the simulated program. */
 export const threadStreamWith = (load: (file: string) => Promise<object>): object =>
   class ThreadStream extends EventEmitter {
+    /** The transport's stream. Undefined until its module has loaded. */
     #destination: Destination | undefined;
+    /** What was written before that. */
     readonly #waiting: string[] = [];
     writableEnded = false;
     closed = false;

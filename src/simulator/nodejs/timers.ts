@@ -15,6 +15,7 @@ interface TimerSpec {
   readonly delayMs: number;
   readonly repeats: boolean;
   readonly callback: () => void;
+  /** The timer's numeric id, unique within its program. */
   readonly number: number;
   /** Timers whose number the program has asked for. */
   readonly byNumber: Map<number, Timer>;
@@ -32,8 +33,11 @@ class Timer {
     this.refresh();
   }
 
+  /** Starts the timer, or restarts it with its full delay. */
   refresh(): this {
     const { host, delayMs, repeats, callback } = this.#spec;
+    // A cleared timer stays cleared. Plans recorded by older versions lack `rules.eventLoop`, and
+    // replay with the timer restarted.
     if (this.#isCleared && host.rules.eventLoop) return this;
     this.#cancel?.();
     this.#cancel = host.after(
@@ -93,7 +97,7 @@ export interface Timers {
 }
 
 export function timersOf(host: NodeJsHost): { readonly timers: Timers; readonly promises: object } {
-  let number = 0;
+  let lastNumber = 0;
   const byNumber = new Map<number, Timer>();
   const start = (
     callback: Callback,
@@ -105,11 +109,18 @@ export function timersOf(host: NodeJsHost): { readonly timers: Timers; readonly 
       throw Object.assign(new TypeError('The "callback" argument must be of type function'), {
         code: 'ERR_INVALID_ARG_TYPE',
       });
-    number += 1;
+    lastNumber += 1;
     // Keeps the caller's AsyncLocalStorage context. `AsyncLocalStorage.snapshot` would be slower.
     const context = new AsyncResource('Timer');
     const call = (): void => context.runInAsyncScope(callback, timer, ...args);
-    const timer = new Timer({ host, delayMs, repeats, callback: call, number, byNumber });
+    const timer = new Timer({
+      host,
+      delayMs,
+      repeats,
+      callback: call,
+      number: lastNumber,
+      byNumber,
+    });
     return timer;
   };
   const clear = (timer: unknown): void => {
@@ -155,6 +166,7 @@ function waitsOf(
   setInterval: Timers['setInterval'],
   setImmediate: Timers['setImmediate'],
 ) {
+  /** Starts a timer with `begin`, and resolves with `value` when it fires, unless it is aborted. */
   const wait = <T>(
     begin: (done: () => void) => Timer,
     value: T,
@@ -182,6 +194,7 @@ function waitsOf(
     setTimeout: waitFor,
     setImmediate: yieldTurn,
     async *setInterval<T>(delayMs?: unknown, value?: T, { signal, ref }: WaitOptions = {}) {
+      // How many ticks have fired and have not been yielded yet.
       let due = 0;
       let wake: (() => void) | undefined;
       const timer = setInterval(() => {

@@ -1,4 +1,4 @@
-/** Counts the pending timers of a host as handles. */
+/** Makes the pending timers of a simulated host count as handles, which keep its program alive. */
 import { AsyncResource } from 'node:async_hooks';
 import { Handles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
@@ -19,6 +19,7 @@ export function withHandles(host: NodeJsHost): NodeJsHost & { readonly handles: 
         if (context === undefined) callback();
         else context.runInAsyncScope(callback);
       });
+      // The cancel function is unique to this timer, so it serves as the handle.
       handles.open(cancel, owner);
       return () => {
         handles.close(cancel);

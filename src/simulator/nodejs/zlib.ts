@@ -18,6 +18,7 @@ interface Handle {
 
 type ZlibStream = { readonly _handle: Handle | null };
 
+/** The names of the stream classes, such as `Gzip`. Each has a factory, such as `createGzip`. */
 const classes = Object.keys(zlib).filter((name) => Object.hasOwn(zlib, `create${name}`));
 
 export function zlibOf(): object {
@@ -42,6 +43,7 @@ const formats: Readonly<Record<string, readonly [compress: string, decompress: s
   brotli: ['createBrotliCompress', 'createBrotliDecompress'],
 };
 
+/** Creates the class `CompressionStream` (0) or `DecompressionStream` (1). */
 const webStreamOf = (direction: 0 | 1): object =>
   function (this: object, format: string): void {
     if (!Object.hasOwn(formats, format))
@@ -67,6 +69,7 @@ const withoutThreads = (streamClass: AnyFunction): AnyFunction =>
       onThisThread(Reflect.construct(target, args, newTarget)) as object,
   });
 
+/** Derives the callback form of a synchronous function. It calls back on the next tick. */
 const withCallback =
   (work: AnyFunction) =>
   (...args: readonly unknown[]): void => {
@@ -80,6 +83,7 @@ const withCallback =
     process.nextTick(callback, ...result);
   };
 
+/** Patches a zlib stream's handle, so that it works synchronously instead of in the thread pool. */
 function onThisThread(stream: unknown): unknown {
   const handle = (stream as ZlibStream)._handle;
   if (handle === null) return stream;
@@ -99,6 +103,8 @@ let cachedCallback: AnyFunction | undefined;
  */
 function writtenCallback(): AnyFunction {
   if (cachedCallback !== undefined) return cachedCallback;
+  // The first stream gives access to the handles' prototype. A second one is then created while
+  // `init` is intercepted.
   const { _handle: sample } = zlib.createGzip() as unknown as ZlibStream;
   const prototype = Object.getPrototypeOf(sample) as Handle;
   const original = Object.getOwnPropertyDescriptor(prototype, 'init')!;

@@ -1,6 +1,7 @@
 /**
- * Detects simulated node code that bypasses Env and uses the host's clocks, timers, randomness or
- * network, which makes its runs nondeterministic. The calls still work; they are only reported.
+ * Detects simulated node code that uses the host's clocks, timers, randomness or network, which
+ * makes its runs nondeterministic. dsp's own node programs must get these through their `Env`
+ * interface instead. The calls still work; they are only reported.
  *
  * Functions imported from Node's modules cannot be detected here: `test/tidy.test.ts` finds those
  * imports in the source.
@@ -16,6 +17,7 @@ export interface EnvBypass {
 
 type OnBypass = (bypass: EnvBypass) => void;
 
+/** The methods to watch (`calls`), by the object that has them (`of`). */
 const watched = [
   { name: 'Date', of: Date, calls: ['now'] },
   { name: 'Math', of: Math, calls: ['random'] },
@@ -44,6 +46,7 @@ export function watchForEnvBypass(onBypass: OnBypass): Disposable {
 
 type Patchable = Record<string, (...args: unknown[]) => unknown>;
 
+/** Wraps the method `call` of `target`, and returns a function that restores it. */
 function watchCall(target: Patchable, call: string, name: string, onBypass: OnBypass): () => void {
   const original = target[call]!;
   const descriptor = Object.getOwnPropertyDescriptor(target, call);
@@ -79,6 +82,6 @@ function reportCall(call: string, onBypass: OnBypass): void {
     onBypass({ call, place: callSiteIn(new Error().stack ?? '') });
 }
 
-/** The innermost stack frame in node code. */
+/** The innermost `file:line` under `nodes/`, except in the real Env (`nodes/sdk/host`). */
 const callSiteIn = (stack: string): string =>
   /\b(nodes\/(?!sdk\/host\/)[\w./-]+:\d+)/.exec(stack)?.[1] ?? 'code of a node';

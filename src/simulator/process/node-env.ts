@@ -26,7 +26,10 @@ export function nodeEnv(parts: NodeEnvParts): Env {
     wallNow: () => clock.wallNow(),
     monotonicNow: () => clock.monotonicNow(),
     after(delayMs, callback) {
+      // The flag is needed besides `time.cancel`: the event may already have fired, while its
+      // callback still waits in a paused process.
       let isCancelled = false;
+      // The node's clock may drift, so the delay is converted to true time.
       const event = time.schedule(clock.trueDurationMs(delayMs), () =>
         process.run(() => isCancelled || callback()),
       );

@@ -20,7 +20,10 @@ export const currentProcess = (): NodeProcess | undefined => current.getStore();
 
 let lastProcess: NodeProcess | undefined;
 
-/** The process that has run last since the previous call, if any. */
+/**
+ * Returns the process that ran most recently, and forgets it. Undefined if none has run since the
+ * previous call.
+ */
 export function takeLastProcess(): NodeProcess | undefined {
   const last = lastProcess;
   lastProcess = undefined;
@@ -34,14 +37,15 @@ export type OnUncaught = (error: unknown, rejected?: Promise<unknown>) => void;
 
 /** Each start of a node creates a new one. */
 export class NodeProcess implements NetworkProcess {
-  /** Set by programs that handle these errors themselves. */
+  /** Handles an uncaught error. Programs that handle such errors themselves replace it. */
   onUncaught: OnUncaught;
   /** Set by programs that may handle signals. Returns false if the signal has no handler. */
   onSignal: (name: string) => boolean = () => false;
   /** Set by programs that hold something outside of the simulation. */
   onEnd: (() => void) | undefined;
-  /** Set by the simulation. */
+  /** Ends the process as killed by a signal. The simulation replaces it, to report the exit. */
   endBySignal: (name: string) => void = () => this.end();
+  /** Receives the node's assertions and decides on its failpoints. Undefined if they are off. */
   assertions: Channel | undefined;
   readonly host: NodeId;
   readonly #time: VirtualTime;
@@ -67,12 +71,14 @@ export class NodeProcess implements NetworkProcess {
     return this.#state;
   }
 
+  /** Runs the callback now, or queues it if the process is paused, busy or has a queue already. */
   run(callback: () => void): void {
     if (this.#state === 'dead') return;
-    const isFree = this.#state === 'running' && this.#waiting.length === 0;
-    if (isFree && this.#busyMs <= 0) return this.#runNow(callback);
+    const isNextInLine = this.#state === 'running' && this.#waiting.length === 0;
+    if (isNextInLine && this.#busyMs <= 0) return this.#runNow(callback);
     this.#waiting.push(callback);
-    if (isFree) this.#runWaitingLater();
+    // Only the first queued callback schedules the draining. For a paused process, `resume` does.
+    if (isNextInLine) this.#runWaitingLater();
   }
 
   /** Delays all other callbacks by this time, as a long synchronous call does. */
@@ -118,6 +124,7 @@ export class NodeProcess implements NetworkProcess {
     this.#time.after(this.#busyMs, () => this.#runWaiting());
   }
 
+  /** How much longer the process is busy. Zero or negative if it is not. */
   get #busyMs(): number {
     return this.#busyUntilMs - this.#time.nowMs;
   }

@@ -5,9 +5,15 @@
 import { uncaughtListener } from '../../core/host/uncaught-listeners.ts';
 import { currentProcess } from './node-process.ts';
 
-/** Handles errors until it is disposed of. */
-export const handleUncaughtErrors = uncaughtListener((event, thrown, more) => {
+/**
+ * Installs the handler until the result is disposed of. For errors outside of nodes the callback
+ * returns false, which passes them to the original listeners.
+ */
+export const handleUncaughtErrors = uncaughtListener((event, thrown, promiseOrOrigin) => {
   const node = currentProcess();
-  node?.crash(thrown, event === 'unhandledRejection' ? (more as Promise<unknown>) : undefined);
+  node?.crash(
+    thrown,
+    event === 'unhandledRejection' ? (promiseOrOrigin as Promise<unknown>) : undefined,
+  );
   return node !== undefined;
 });

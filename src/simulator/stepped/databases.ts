@@ -32,7 +32,10 @@ export interface Databases extends AsyncDisposable {
   readonly versions: Readonly<Record<string, string>>;
 }
 
-/** Starts no server yet. `lose` ends the run with an error. */
+/**
+ * Prepares the data folder and conductor of each node, but starts no server yet. `lose` ends the
+ * run with an error.
+ */
 export async function openDatabases(
   spec: ClusterSpec,
   nodes: readonly NodeId[],
@@ -42,16 +45,20 @@ export async function openDatabases(
   const byNode = new Map<NodeId, Database>();
   const versions: Record<string, string> = {};
   const { busySeconds } = limitsOf(spec.options);
+  // A hold delays a random share of the requests, to provoke races. Plans recorded by older
+  // versions lack the rule `wireLayer`, and replay with the old implementation.
   const createHolds = rulesOf(spec).wireLayer ? holdsOf : legacyHolds;
   const share = holdShareOf(spec.options);
   const holds: Database['holds'] = (random) => createHolds(random, share);
   for (const node of nodes) {
     const server = roleAt(spec, node).stepped!;
+    // `template` is an initialized data folder, from which each node gets a copy.
     const { version, template } = server.prepared(spec.options);
     const { path: folder } = opening.use(temporaryFolder());
     const launch = launchOf(spec, node);
     const dataFolder = join(folder, 'data');
     mkdirSync(join(folder, 'tmp'));
+    // A server that refuses to run as root is started as another user.
     const changesUser = server.refusesRoot === true && process.getuid?.() === 0;
     const fillDisk = (): void => {
       mkdirSync(dataFolder, { mode: 0o700 });
@@ -79,8 +86,9 @@ export async function openDatabases(
 }
 
 /**
- * Decides how long to hold the requests that the network's tap has parsed. A hold starts when the
- * server could have read them.
+ * Creates the function that decides how long to hold one part of a connection's bytes. `chunk` has
+ * the requests that the network has parsed from the part, and the first one that gets a hold
+ * decides. A hold starts when the server could have read the requests.
  */
 function holdsOf(random: Random, share: number): ReturnType<Database['holds']> {
   const policy = holdPolicy(random, share);
@@ -94,7 +102,10 @@ function holdsOf(random: Random, share: number): ReturnType<Database['holds']> {
   };
 }
 
-/** The server gets none of dsp's environment variables, because they differ between runs. */
+/**
+ * The command and environment of a node's server. It inherits only `LD_LIBRARY_PATH` from dsp,
+ * because other variables differ between runs.
+ */
 function launchOf(spec: ClusterSpec, node: NodeId) {
   const { command = [], environment } = launchSpec(spec, node, {
     runtime: 'sim',

@@ -1,23 +1,34 @@
 /**
- * Infers lock waits from the steps of a database, while calls are traced. A statement that has no
- * result at the end of its step is waiting. The connection whose step lets it finish held the lock.
+ * Infers which statements of a database waited for a lock, and for which connection, in a run whose
+ * requests are traced.
+ *
+ * The simulator runs the database in steps: it delivers one input, and lets the server run until it
+ * is idle. So a statement that has no result at the end of its step is waiting. If it finishes in a
+ * later step, the connection that caused that step held the lock.
  */
 import { briefOf } from '../../core/wire/brief.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
 import type { Call, Conversation } from '../nodejs/calls/conversation.ts';
 
 export class LockWaits {
-  /** By the server's numbers for its connections. */
+  /**
+   * The traced connections, by the server's `id` for them. A conversation's own `number`, which
+   * exchanges refer to, is a different one.
+   */
   readonly conversations = new Map<number, Conversation>();
-  /** The calls that started and ended in the current step, and the first closed connection. */
+  /** The calls (requests) that started in the current step. */
   #started = new Set<Call>();
+  /** The calls that ended in the current step. */
   #ended: Call[] = [];
+  /** The first connection that closed in the current step. */
   #closed: Conversation | undefined;
 
+  /** The server reads `length` bytes, which had been held back for `heldMs`. */
   received(id: number, length: number, heldMs: number): void {
     this.#started = new Set(this.conversations.get(id)?.arrived(length, heldMs));
   }
 
+  /** The server writes to a connection. */
   sent(id: number, bytes: Uint8Array): void {
     for (const call of this.conversations.get(id)?.answered(bytes) ?? []) this.#ended.push(call);
   }
@@ -33,12 +44,15 @@ export class LockWaits {
    */
   stepped(id: number | undefined): void {
     const steppedConnection = this.conversations.get(id ?? -1)?.number;
+    // The statement that released the lock: the last to end on the stepped connection or, after a
+    // timeout, the last that failed. Without one, a closed connection released it.
     const release = this.#ended.findLast(({ exchange }) =>
       id === undefined ? exchange.isError : exchange.connection === steppedConnection,
     )?.exchange;
     const holder = release?.connection ?? this.#closed?.number;
     for (const call of this.#ended) {
       const { exchange, blockedBy } = call;
+      // A deadlock error names the blocking session (`blockedBy`), so nothing has to be inferred.
       const blocker =
         blockedBy && this.conversations.values().find(({ tap }) => tap.session === blockedBy);
       if (blocker) exchange.waitedFor = { connection: blocker.number, until: 'deadlock' };

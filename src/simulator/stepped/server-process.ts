@@ -26,7 +26,9 @@ export interface Database {
   readonly version: string;
   readonly conductor: Conductor;
   readonly busySeconds: number;
-  /** For one connection: how long to hold each part of its requests. */
+  /**
+   * Creates a function for one connection that decides how long to delay each part of its bytes.
+   */
   readonly holds: (random: Env['random']) => (part: StreamPart, nowMs: number) => number;
   /** Ends the run without a verdict. */
   readonly lose: (error: DspError) => void;
@@ -34,7 +36,7 @@ export interface Database {
   readonly emptyDisk: () => boolean;
 }
 
-/** A simulated uptime. It is needed because servers treat a monotonic time of 0 as "never". */
+/** Added to the server's monotonic clock, because servers treat a time of 0 as "never". */
 const uptimeUs = 1e9;
 
 export class ServerProcess {
@@ -42,10 +44,13 @@ export class ServerProcess {
   readonly #env: Env;
   readonly #process: NodeProcess;
   readonly #network: HostNetwork;
+  // Both are undefined unless the run's requests are being traced.
   readonly #tracer = causes.getStore()?.tracer;
   readonly #waits = this.#tracer && new LockWaits();
+  /** The open connections, by the number under which the conductor knows them. */
   readonly #connections = new Map<number, NetworkConnection>();
-  #accepted = 0;
+  #acceptedCount = 0;
+  /** The timer for the server's next deadline. */
   #timer: { readonly deadlineUs: number; readonly cancel: Cancel } | undefined;
   #unfinishedLine = '';
   /** For the message about a step that does not end. */
@@ -64,15 +69,17 @@ export class ServerProcess {
       this.#step({ kind: 'signal', argument: constants.signals[name as NodeJS.Signals] });
       return true;
     };
-    const argument = Math.floor(this.#env.random.fork('server').fractionAt(0) * 2 ** 32);
-    this.#step({ kind: 'start', argument, address: this.#network.addressOf(this.#env.node) });
+    // The server's 32-bit random seed.
+    const seed = Math.floor(this.#env.random.fork('server').fractionAt(0) * 2 ** 32);
+    this.#step({ kind: 'start', argument: seed, address: this.#network.addressOf(this.#env.node) });
   }
 
   #accept(port: number, endpoint: NetworkConnection, from: SimulatedHostId): ConnectionEvents {
-    const connection = ++this.#accepted;
+    const connection = ++this.#acceptedCount;
     const address = this.#network.addressOf(from);
     const clientPort = endpoint.diallerPort;
     const holdMsOf = this.#database.holds(this.#env.random);
+    // Runs each action after its delay, and never before an earlier one of this connection.
     const inOrder = heldQueue(this.#env);
     this.#connections.set(connection, endpoint);
     const traced = this.#tracer?.conversations.get(clientPort);
@@ -107,11 +114,13 @@ export class ServerProcess {
     if (isLast) this.#step({ kind: 'end', connection });
   }
 
+  /** Passes one input to the server, runs it until it is idle, and handles what it did. */
   #step(request: Request): void {
     const env = this.#env;
     if (this.#process.state === 'dead' && request.kind !== 'kill') return;
     const monotonicUs = this.#monotonicUs();
     const wallUs = Math.round(env.wallNow() * 1000);
+    // A 32-bit random number that decides the order of the server's threads in this step.
     const chance = Math.floor(env.random.fractionAt(monotonicUs) * 2 ** 32);
     try {
       const step = this.#database.conductor.step(request, { wallUs, monotonicUs, chance });
@@ -128,6 +137,7 @@ export class ServerProcess {
     return uptimeUs + Math.round(this.#env.monotonicNow() * 1000);
   }
 
+  /** Schedules a step for the server's next deadline, in microseconds of its monotonic clock. */
   #wakeAt(deadlineUs: number | undefined): void {
     if (deadlineUs === this.#timer?.deadlineUs) return;
     this.#timer?.cancel();
@@ -140,6 +150,10 @@ export class ServerProcess {
     this.#timer = { deadlineUs, cancel };
   }
 
+  /**
+   * Applies one event of a step. Depending on `kind`, `value` is a connection's number, a port, an
+   * exit status or a signal.
+   */
   #handle({ kind, value, bytes }: ServerEvent, request: Request): void {
     if (kind === 'sent') {
       this.#waits?.sent(value, bytes);

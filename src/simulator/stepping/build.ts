@@ -1,6 +1,7 @@
 /**
- * Compiles the C code that runs a real database step by step in virtual time: the preloaded library
- * and the conductor. The result is cached for each version of the sources.
+ * Compiles the C code that runs a real database step by step in virtual time. The library is
+ * preloaded into the server, and replaces functions of libc. The conductor is a helper process that
+ * schedules the server's threads. The result is cached for each version of the sources.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
@@ -22,9 +23,9 @@ export const wayOut = '--runtime process runs the same system without stepping i
 
 const sourceFolder = fileURLToPath(new URL('.', import.meta.url));
 
-/** Replacements keep the parameters of the functions that they replace, used or not. */
+/** Unused parameters are allowed, because a replacement must keep the signature of the original. */
 const warnings = ['-Wall', '-Wextra', '-Wno-unused-parameter'];
-/** A fortified header would define some of the replaced functions itself. */
+/** `_FORTIFY_SOURCE` is off, because its headers would define some of the replaced functions. */
 const flags = ['-std=gnu11', '-O2', '-D_GNU_SOURCE', '-U_FORTIFY_SOURCE', ...warnings];
 const libraryFlags = ['-shared', '-fPIC', '-fvisibility=hidden', '-pthread', '-ldl'];
 
@@ -45,7 +46,7 @@ export async function steppingTools(): Promise<SteppingTools> {
   return toolsIn(folder);
 }
 
-/** Resolves with the compiler's warnings. */
+/** Compiles both tools into `folder`, and resolves with the compiler's warnings. */
 export async function compileInto(folder: string): Promise<string> {
   const [compiler] = ['cc', 'gcc', 'clang'].flatMap(installedPaths);
   if (compiler === undefined)
@@ -70,6 +71,7 @@ export async function compileInto(folder: string): Promise<string> {
       `it needs glibc 2.30 or later with its headers (libc6-dev); or ${wayOut}`,
     );
   };
+  // Waits for both compilers even if one fails, so that none is left running.
   const results = await Promise.allSettled([
     compile('library', ...libraryFlags, '-o', library),
     compile('conductor', '-o', conductor),

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import { type SteppingTools, wayOut } from './build.ts';
 
+// On the wire, a kind is its index in these lists, so their order must match `conductor.h`.
 const requestKinds = [
   'start',
   'kill',
@@ -79,12 +80,14 @@ export interface ConductorSpec {
 /** The path under which a server finds its `folder`. It is the same in every run. */
 export const ownFolder = '/proc/self/fd/3';
 
+// The sizes of the fixed headers. Any payload follows its header.
 const requestBytes = 48;
 const eventBytes = 16;
 
 export class Conductor implements AsyncDisposable {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #ended: Promise<unknown>;
+  // The file descriptors through which requests are written and events are read.
   readonly #requests: number;
   readonly #replies: number;
   #buffer = Buffer.allocUnsafe(65_536);
@@ -100,6 +103,7 @@ export class Conductor implements AsyncDisposable {
     child.stderr.on('data', (text: Buffer) => (errors += text.toString()));
     child.stdin.on('error', () => {});
     const ended = once(child, 'close').catch((error: Error) => (errors += error.message));
+    // The conductor writes to standard output when it is ready. If it ends first, it has failed.
     if (await Promise.race([once(child.stdout, 'data'), ended.then(() => undefined)]))
       return new Conductor(child, ended, folder);
     throw environmentError(
@@ -119,7 +123,10 @@ export class Conductor implements AsyncDisposable {
     this.#replies = openSync(join(folder, 'replies'), 'r');
   }
 
-  /** Returns when all of the server's tasks wait again. */
+  /**
+   * Sends a request, and reads events until `idle`, which says that all of the server's threads
+   * wait again.
+   */
   step(request: Request, moment: Moment): Step {
     if (this.#isClosed) return { events: [], deadlineUs: undefined };
     const message = encodeRequest(request, moment);
@@ -129,13 +136,17 @@ export class Conductor implements AsyncDisposable {
       this.#throwLost();
     }
     const events: ServerEvent[] = [];
-    for (let [offset, length] = [0, 0]; ;) {
-      length = this.#readUpTo(offset + eventBytes, length);
+    // An event's header has its kind (4 bytes), the payload's length (4) and a value (8). The value
+    // of `idle` is the next deadline, or negative if there is none.
+    let offset = 0;
+    let bufferedBytes = 0;
+    for (;;) {
+      bufferedBytes = this.#readUpTo(offset + eventBytes, bufferedBytes);
       const kind = eventKinds[this.#buffer.readUInt32LE(offset)]!;
       const end = offset + eventBytes + this.#buffer.readUInt32LE(offset + 4);
       const value = this.#buffer.readDoubleLE(offset + 8);
       if (kind === 'idle') return { events, deadlineUs: value < 0 ? undefined : value };
-      length = this.#readUpTo(end, length);
+      bufferedBytes = this.#readUpTo(end, bufferedBytes);
       events.push({
         kind,
         value,
@@ -161,6 +172,7 @@ export class Conductor implements AsyncDisposable {
     let length = bufferedBytes;
     while (length < wanted) {
       const room = this.#buffer.length - length;
+      // A read of 0 bytes means that the conductor has ended.
       length += readSync(this.#replies, this.#buffer, length, room, null) || this.#throwLost();
     }
     return length;
@@ -175,6 +187,10 @@ export class Conductor implements AsyncDisposable {
   }
 }
 
+/**
+ * Encodes a request: six 32-bit words, the IPv4 address at offset 24, the two clocks as doubles at
+ * 32 and 40, and then the payload.
+ */
 function encodeRequest(request: Request, { wallUs, monotonicUs, chance }: Moment): Buffer {
   const { kind, connection = 0, argument = 0, address, clientPort = 0, bytes } = request;
   const length = bytes?.length ?? 0;

@@ -9,7 +9,9 @@ import { wayOut } from './build.ts';
 
 /** The ELF header and the program headers are at the start of the file. */
 const headBytes = 4096;
+/** The size of one program header in a 64-bit ELF file. */
 const headerBytes = 56;
+/** `PT_INTERP`: the type of the program header that names the dynamic linker. */
 const interpreterType = 3;
 
 export function refuseUnsteppable(program: string): void {
@@ -21,16 +23,20 @@ export function refuseUnsteppable(program: string): void {
     );
 }
 
+/** Why the program cannot take a preloaded glibc library, or undefined if it can. */
 export function whyUnsteppable(program: string): string | undefined {
   const head = bytesAt(program, 0, headBytes);
   if (head.toString('latin1', 0, 2) === '#!') return 'it is a script';
+  // The ELF magic number, followed by the codes for 64 bits and little-endian.
   if (head.toString('latin1', 0, 6) !== '\x7fELF\x02\x01')
     return 'it is not a 64-bit Linux program';
+  // `e_phoff` and `e_phnum`: where the program headers are, and how many.
   const headersOffset = head.readUInt32LE(32);
   const count = head.readUInt16LE(56);
   const headers = bytesAt(program, headersOffset, Math.min(headerBytes * count, headBytes));
   for (let offset = 0; offset + headerBytes <= headers.length; offset += headerBytes) {
     if (headers.readUInt32LE(offset) !== interpreterType) continue;
+    // `p_offset`, at byte 8 of the header, locates the linker's path, which ends with a zero byte.
     const [path] = bytesAt(program, headers.readUInt32LE(offset + 8), headBytes)
       .toString()
       .split('\0');

@@ -1,10 +1,14 @@
 /**
- * One traced connection, seen from both ends. A tap parses its bytes into exchanges (a request and
- * its reply). This module adds what only the simulator knows: which action's code sent each
- * request, and whether the reply reached the sender.
+ * One traced connection, seen from both ends. The sender is the end that dialled, and the receiver
+ * the other one. A tap parses the bytes into exchanges (a request and its reply). This module adds
+ * what only the simulator knows: which action (operation of the test's clients) sent each request,
+ * and whether the reply reached the sender.
  *
- * If dsp cannot parse the protocol, each write of the end that dialled counts as a request, and
- * each write of the other end as the reply to the oldest open request.
+ * A call passes through `sent`, `arrived`, the receiver's reply, and `received`. Reads do not line
+ * up with writes, so calls are matched by their end offsets in the byte stream.
+ *
+ * If dsp cannot parse the protocol, each write of the sender counts as a request, and each write of
+ * the receiver as the reply to the oldest open request.
  */
 import type { Writable } from '../../../core/data/writable.ts';
 import type { Link } from '../../../core/model/ids.ts';
@@ -13,16 +17,19 @@ import type { OpenExchange } from '../../../network/wire/policy.ts';
 import { type Chunk, Tap } from '../../../network/wire/tap.ts';
 import { firstWord } from '../../network/describe-bytes.ts';
 
+/** What all conversations of one run record together. */
 export interface Recording {
   nowNs: () => number;
   /** In the order in which they reached their receivers. */
   readonly calls: Call[];
+  /** The links with traffic that dsp could not parse. */
   readonly unread: UnreadLink[];
   /** How many promises and connections the run has created so far. */
   promises: number;
   connections: number;
 }
 
+/** The action on whose behalf code runs, and the application's stack frames that led there. */
 export interface Owner {
   readonly action?: number | undefined;
   readonly frames?: readonly string[] | undefined;
@@ -33,9 +40,12 @@ export interface Writer extends Owner {
   readonly isOnStack?: boolean;
 }
 
+/** One request, with what is known about its origin and its reply. */
 export interface Call {
   readonly exchange: Writable<Exchange>;
+  /** The request as the tap parsed it. Absent for an unknown protocol. */
   readonly request?: OpenExchange;
+  /** The offset after its last byte in the sender's stream. */
   readonly endOffset: number;
   readonly writer: Writer;
   /** How many promises the run had created when the request was sent. */
@@ -63,12 +73,20 @@ export class Conversation {
   serving: number | undefined;
   readonly #recording: Recording;
   readonly #link: Link;
+  /**
+   * Stream offsets. The first two count request bytes written and read, the last two reply bytes
+   * written and read.
+   */
   readonly #bytes = { sent: 0, arrived: 0, answered: 0, received: 0 };
+  /** The sender's writes that the receiver has not read completely. */
   readonly #writes: { readonly endOffset: number; readonly action: number | undefined }[] = [];
-  /** Calls that are in transit, being handled, and waiting for the sender to read the reply. */
+  /** Calls that the receiver has not read yet. */
   readonly #inTransit: Call[] = [];
+  /** Calls that the receiver has read and is handling. */
   readonly #running = new Map<Exchange, Call>();
+  /** Replies that the sender has not read yet. */
   readonly #replies: Reply[] = [];
+  /** Calls that the receiver's current write has completed. They become the next reply. */
   readonly #ended: Call[] = [];
   #isUnknownProtocol = false;
 
@@ -90,6 +108,7 @@ export class Conversation {
     });
   }
 
+  /** The sender writes. Each request that the bytes complete becomes a call in transit. */
   sent(bytes: Uint8Array, writer: Writer): void {
     const { requests } = this.tap.fromSender(bytes);
     const endOffset = (this.#bytes.sent += bytes.length);
@@ -102,7 +121,11 @@ export class Conversation {
     this.#inTransit.push({ exchange, endOffset, ...origin });
   }
 
-  /** Keeps the offsets of both ends in step while the network injects errors. */
+  /**
+   * Handles an edit by the network's own tap, which injects errors. It removed `removedBytes` from
+   * a request (`chunk` is set) or from a reply. The other end never reads those bytes, so its
+   * offset is advanced here.
+   */
   tapped(removedBytes: number, chunk?: Chunk): void {
     this.#bytes[chunk ? 'arrived' : 'received'] += removedBytes;
     if (chunk === undefined || chunk.requests.length === 0) return;
@@ -111,6 +134,7 @@ export class Conversation {
       if (call.endOffset > chunk.requests.at(-1)!.endOffset) break;
       call.tapped ??= byOffset.get(call.endOffset);
     }
+    // An injected response stands in for the receiver's reply.
     if (chunk.response === undefined) return;
     this.arrived(0);
     this.answered(chunk.response);
@@ -143,6 +167,7 @@ export class Conversation {
     }
     const calls = this.#ended.splice(0);
     this.#bytes.answered += bytes.length;
+    // A reply counts as lost until the sender has read it (`received`).
     for (const { exchange } of calls) exchange.isReplyLost = true;
     if (calls.length > 0)
       this.#replies.push({ calls, endOffset: this.#bytes.answered, settled: [] });
@@ -166,6 +191,7 @@ export class Conversation {
     return calls.length === 0 ? undefined : this.#read({ calls, endOffset: 0, settled: [] });
   }
 
+  /** Records that the sender reads this reply now. */
   #read(reply: Reply): Reply {
     reply.readNs = this.#recording.nowNs();
     for (const call of reply.calls) call.reply = reply;

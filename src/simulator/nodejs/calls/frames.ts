@@ -14,6 +14,7 @@ import { mapOf } from '../../../runtimes/coverage/source-map.ts';
 import { textOf } from '../../../runtimes/coverage/text-of.ts';
 import { originOf } from '../stack-traces.ts';
 
+/** How many application frames are reported, and how many frames of the stack are searched. */
 const framesMax = 3;
 const depthMax = 40;
 
@@ -25,7 +26,8 @@ const isFramework = (name: string): boolean => orm.test(name) || web.test(name);
 /** Matches a framework's main package. Most others in its scope are helpers for any library. */
 const mainPackage = /^[^@]|\/(?:core|hapi|feathers|server)$|^@prisma\/client$/;
 
-const packageOf = (path: string): string | undefined =>
+/** The folder of the installed package that contains the path, if any. */
+const packageFolderOf = (path: string): string | undefined =>
   /.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0];
 
 const afterNodeModules = (path: string): string => path.split('/node_modules/').at(-1)!;
@@ -35,6 +37,7 @@ export class ApplicationFrames {
   readonly entries = new Set<string>();
   /** Caches source lines by script and offset. */
   readonly #lines = memoize(() => new Map<number, string | undefined>());
+  /** The source map of a file, or null if it has none. */
   readonly #mapOf = memoize((path: string) => mapOf(path, textOf(path) ?? '') ?? null);
 
   /** Innermost first: `src/orders.ts:40`. Undefined if only a library is running. */
@@ -42,7 +45,8 @@ export class ApplicationFrames {
     const frames = new Set<string>();
     const sites = callSites();
     for (const [index, site] of sites.entries()) {
-      // Without a running frame, this may be a middleware that awaits the whole handler.
+      // Async frames are callers that await this code. If no synchronous frame belongs to the
+      // application, they are ignored: they may be a middleware that awaits the whole handler.
       if (frames.size === 0 && site.isAsync()) break;
       const line = this.#cachedLineOf(site);
       if (line === undefined || isOrmPatch(site, sites[index + 1])) continue;
@@ -60,6 +64,7 @@ export class ApplicationFrames {
     return lines.get(offset);
   }
 
+  /** The frame's `file:line` in the original source. Undefined outside of the application. */
   #lineOf(site: NodeJS.CallSite): string | undefined {
     const [path, line, column] = originOfSite(site);
     if (!this.#isApplication(path)) return undefined;
@@ -68,6 +73,7 @@ export class ApplicationFrames {
     const original = originalPositionFor(mapped.map, { line, column: Math.max(0, column - 1) });
     // A compiler's helpers, such as `__awaiter`, have no source.
     if (original.source === null) return undefined;
+    // webpack names its sources `webpack://PROJECT/PATH`, with a path inside the project.
     const [, inProject] = /^webpack:\/\/[^/]*\/(.*)/.exec(original.source) ?? [];
     const source = inProject
       ? resolve(inProject)
@@ -77,32 +83,33 @@ export class ApplicationFrames {
 
   #isApplication(path: string): boolean {
     if (isDspFile(path)) return false;
-    const folder = packageOf(path);
+    const folder = packageFolderOf(path);
     return folder === undefined || this.#isApplicationPackage(folder);
   }
 
   readonly #isApplicationPackage = memoize(
     (folder: string): boolean =>
       !isFramework(afterNodeModules(folder)) &&
-      (this.entries.values().some((entry) => packageOf(entry) === folder) ||
+      (this.entries.values().some((entry) => packageFolderOf(entry) === folder) ||
         dependenciesOf(folder).some((name) => isFramework(name) && mainPackage.test(name))),
   );
 }
 
 /**
- * Detects an ORM method that the application has replaced. It would appear in every query's stack.
+ * Whether the frame is an ORM method that the application has replaced: the ORM calls it on an
+ * object of the same class. Such a frame is skipped, because it is in every query's stack.
  */
 function isOrmPatch(site: NodeJS.CallSite, caller: NodeJS.CallSite | undefined): boolean {
   const type = site.getTypeName() ?? 'Object';
   if (type === 'Object' || caller?.getTypeName() !== type) return false;
-  return orm.test(afterNodeModules(packageOf(originOfSite(caller)[0]) ?? ''));
+  return orm.test(afterNodeModules(packageFolderOf(originOfSite(caller)[0]) ?? ''));
 }
 
 const originOfSite = (site: NodeJS.CallSite) =>
   originOf(site.getFileName() ?? '', site.getLineNumber()!, site.getColumnNumber()!);
 
 const lineText = (path: string, line: number): string =>
-  `${packageOf(path) ? afterNodeModules(path) : relative(process.cwd(), path)}:${line}`;
+  `${packageFolderOf(path) ? afterNodeModules(path) : relative(process.cwd(), path)}:${line}`;
 
 function dependenciesOf(folder: string): string[] {
   try {
@@ -113,7 +120,7 @@ function dependenciesOf(folder: string): string[] {
   }
 }
 
-/** `util.getCallSites` has no async frames. */
+/** Captures the current stack through V8's hook, because `util.getCallSites` omits async frames. */
 function callSites(): readonly NodeJS.CallSite[] {
   // oxlint-disable-next-line typescript/unbound-method -- it is only put back
   const { stackTraceLimit, prepareStackTrace } = Error;

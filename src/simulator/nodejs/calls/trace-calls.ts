@@ -1,5 +1,6 @@
 /**
- * Records the exchanges of a simulated run, each with the action that it belongs to.
+ * Records the exchanges (requests with their replies) of a simulated run. Each is attributed to an
+ * action, which is one numbered operation of the test's clients.
  *
  * A request belongs to the action in whose async context it is written. A connection pool breaks
  * this rule: it writes a waiting query in the context of the action that has just released a
@@ -16,15 +17,22 @@ interface Traced<T> {
   readonly result: T;
   /** Not redacted. */
   readonly exchanges: readonly Exchange[];
+  /** The links with traffic that dsp could not parse. */
   readonly unread: readonly UnreadLink[];
   /** The actions that have stack frames: the requested ones, and the first ones of the run. */
   readonly withFrames: ReadonlySet<number>;
 }
 
-/** This many stack captures take about a second, which is cheaper than replaying the run again. */
+/**
+ * The budget of stack captures for actions that were not requested. It costs about a second, which
+ * is cheaper than replaying the run again when their frames turn out to be needed.
+ */
 const spareStacks = 50_000;
 
-/** `run` passes the simulation's clock to `useClock` before it starts. */
+/**
+ * Calls `run` with tracing turned on. `run` must pass the simulation's clock to `useClock` before
+ * it starts. `actionsWithFrames` lists the actions whose stack frames are needed.
+ */
 export async function traceCalls<T>(
   actionsWithFrames: readonly number[],
   run: (useClock: (nowNs: () => number) => void) => Promise<T>,
@@ -50,6 +58,10 @@ export async function traceCalls<T>(
   };
 }
 
+/**
+ * Records which action creates each promise. When a promise settles while a reply is being handled,
+ * its owner is added to `reply.settled`, from which `ownerOf` finds the call's action.
+ */
 function watchPromises(tracer: Tracer): Disposable {
   const owners = new WeakMap<object, Owner & { readonly number: number }>();
   const stop = promiseHooks.createHook({
@@ -60,14 +72,18 @@ function watchPromises(tracer: Tracer): Disposable {
     },
     settled(promise) {
       const reply = causes.getStore()?.handling;
+      // The async context outlives the handling of the reply, so only the moment of the read
+      // counts.
       if (reply === undefined || reply.readNs !== tracer.nowNs()) return;
       const owner = owners.get(promise);
+      // Only a promise that existed when the request was sent can have been waiting for the reply.
       if (owner && owner.number <= reply.calls.at(-1)!.promises) reply.settled.push(owner);
     },
   }) as () => void;
   return { [Symbol.dispose]: stop };
 }
 
+/** Builds the final record of a call: its exchange, any injected error, its action and frames. */
 function exchangeOf(call: Call): Exchange {
   const { exchange, writer, tapped } = call;
   if (tapped?.injectedBy !== undefined) {
@@ -78,6 +94,8 @@ function exchangeOf(call: Call): Exchange {
     Object.assign(exchange, present({ injectedBy, replacedStatus, result, isError, endedNs }));
   }
   const { action, frames } = ownerOf(call) ?? writer;
+  // The writer's frames are kept if the writer had the right action, and they either come from the
+  // stack of the write itself or are the only ones.
   const keepsWriterFrames = action === writer.action && (writer.isOnStack || frames === undefined);
   return {
     ...present({ action, frames: keepsWriterFrames ? writer.frames : frames }),
@@ -93,5 +111,6 @@ function exchangeOf(call: Call): Exchange {
 function ownerOf(call: Call): Owner | undefined {
   const { calls = [], settled = [] } = call.reply ?? {};
   if (settled.length === calls.length) return settled[calls.indexOf(call)];
+  // Without one promise per call, the owner is known only if all calls came from one write.
   return calls[0]!.writer === calls.at(-1)!.writer ? settled.at(-1) : undefined;
 }

@@ -1,6 +1,10 @@
 /**
- * Follows actions through the sockets of simulated programs. It only observes: it schedules
- * nothing, and outside of `traceCalls` each function returns at once.
+ * Follows actions (the operations of the test's clients) through the sockets of simulated programs.
+ * Both ends of a connection report their reads and writes to one `Conversation`, and run their
+ * handlers in an async context (`causes`) that names the current action.
+ *
+ * This module only observes: it schedules nothing, and outside of `traceCalls` each function
+ * returns at once.
  */
 import type { EventEmitter } from 'node:events';
 import type { DialEvents, Frame } from '../../../../nodes/sdk/network.ts';
@@ -10,6 +14,7 @@ import { isStreamPart, type StreamEvents } from '../../network/stream-part.ts';
 import { type Cause, causes, framesOnStack } from './cause.ts';
 import { Conversation, type Reply, type Writer } from './conversation.ts';
 
+/** The hooks that a simulated socket calls while it is traced. */
 export interface SocketWatch {
   /** Wraps a socket's event handlers so that they run in the context of the right action. */
   around<Events extends StreamEvents & Partial<DialEvents>>(events: Events): Events;
@@ -25,8 +30,10 @@ export function watchDialled(host: string): SocketWatch | undefined {
   const tracer = causes.getStore()?.tracer;
   if (tracer === undefined) return undefined;
   let conversation: Conversation | undefined;
-  // The replies to a login or a `PREPARE` end no call, and continue the work of the last writer.
+  // The owner of the latest write. Data that completes no call, such as the reply to a login or a
+  // `PREPARE`, is handled on behalf of this writer.
   let lastWriter = currentWriter();
+  /** Runs an event handler for the action that sent the request. Clients keep their context. */
   const handle = (handling: Reply | undefined, run: () => void): void => {
     const { action, frames } = handling?.calls[0]!.writer ?? lastWriter;
     if (host === clientsHost) run();
@@ -35,6 +42,7 @@ export function watchDialled(host: string): SocketWatch | undefined {
   return {
     dialled(connection) {
       const { process, link, diallerPort } = connection;
+      // dsp's link probes are not traced. The port may still map to an earlier connection.
       if (process.isProbe) return void tracer.conversations.delete(diallerPort);
       conversation = new Conversation(tracer, { from: link.from, to: link.to } as Link);
       connection.onTapped = conversation.tapped.bind(conversation);
@@ -45,16 +53,21 @@ export function watchDialled(host: string): SocketWatch | undefined {
       opened: () => handle(undefined, () => events.opened!()),
       frame(frame: Frame) {
         const length = lengthOf(frame);
+        // A frame without bytes ends or resets the stream.
         const reply = length > 0 ? conversation?.received(length) : conversation?.closed();
         handle(reply, () => events.frame(frame));
       },
       closed: (reason: string) => handle(conversation?.closed(), () => events.closed(reason)),
     }),
-    wrote: (bytes) =>
-      conversation?.sent(bytes, (lastWriter = host === clientsHost ? {} : currentWriter())),
+    wrote(bytes) {
+      if (conversation === undefined) return;
+      lastWriter = host === clientsHost ? {} : currentWriter();
+      conversation.sent(bytes, lastWriter);
+    },
   };
 }
 
+/** The action and frames of the running code. Frames on the stack win over inherited ones. */
 function currentWriter(): Writer {
   const cause = causes.getStore();
   const frames = cause && framesOnStack(cause);
@@ -65,6 +78,7 @@ function currentWriter(): Writer {
   };
 }
 
+/** For each accepted socket, a function that returns the cause of the request that it reads. */
 const causeOfSocket = new WeakMap<object, () => Cause>();
 
 /** Watches an accepted socket. Its handlers run for the action whose request it is reading. */

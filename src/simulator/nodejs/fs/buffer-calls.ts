@@ -1,4 +1,8 @@
-/** The calls of `node:fs` that read into buffers, or write from them. */
+/**
+ * The calls of `node:fs` that read into buffers, or write from them. Each is a generator that
+ * yields while it waits for the disk (see `operation.ts`). `slotOf` parses the overloaded arguments
+ * into the bytes to use and a file position.
+ */
 import { bytesOf } from './arguments.ts';
 import type { OpenFiles } from './open-files.ts';
 import type { Operation } from './operation.ts';
@@ -12,6 +16,7 @@ export const bufferCalls = (files: OpenFiles) => ({
     return yield* files.read(fd, bytes, position);
   },
   *readv(fd: unknown, buffers: Buffers, position?: unknown): Operation<number> {
+    // Reads once into a single buffer, and then distributes the bytes.
     const bytes = Buffer.alloc(buffers.reduce((sum, { byteLength }) => sum + byteLength, 0));
     const length = yield* files.read(fd, bytes, positionOf(position));
     let start = 0;

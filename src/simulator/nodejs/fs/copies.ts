@@ -1,4 +1,7 @@
-/** `fs.cp`: copies a file, or a folder with everything in it. */
+/**
+ * `fs.cp`: copies a file, or a folder with everything in it. The copy is a generator, and each
+ * `yield` waits for a step of the simulated disk (see `operation.ts`).
+ */
 import { join } from 'node:path';
 import { pathOf } from './arguments.ts';
 import { cached, type Operation } from './operation.ts';
@@ -11,6 +14,7 @@ interface CopyOptions {
   readonly filter?: (from: string, to: string) => boolean;
 }
 
+/** The other `fs` calls from which a copy is built. */
 interface Steps {
   readonly mkdir: (path: string, options: object) => Operation<unknown>;
   readonly copyFile: (from: string, to: string) => Operation<void>;

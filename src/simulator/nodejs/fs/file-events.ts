@@ -12,7 +12,12 @@ export type FileEventType = 'change' | 'rename';
 type Listener = (type: FileEventType, name?: string) => void;
 type Entry = Pick<Place, 'folder' | 'name'>;
 
+/** The listeners of each inode, each with the simulated process that registered it. */
 const subscriptions = new WeakMap<Inode, Map<Listener, NodeProcess | undefined>>();
+/**
+ * The latest known folder and name of each inode. A write through a descriptor has no path, so it
+ * needs these to notify the folder's watchers.
+ */
 const entries = new WeakMap<Inode, Entry>();
 
 /** Returns a function that unsubscribes. The listener runs inside the call that made the change. */
@@ -25,7 +30,7 @@ export function subscribe(inode: Inode, listener: Listener): () => void {
 /** Records the name under which the inode's folder reports changes to it. */
 export const rememberEntry = (inode: Inode, entry: Entry): void => void entries.set(inode, entry);
 
-/** Content or attributes have changed. */
+/** Reports a change of content or attributes to the watchers of the inode and of its folder. */
 export function notifyModified(inode: Inode, entry = entries.get(inode)): void {
   // libuv reports any event with inotify's directory bit as a rename.
   const type = inode.kind === 'file' ? 'change' : 'rename';
@@ -35,11 +40,13 @@ export function notifyModified(inode: Inode, entry = entries.get(inode)): void {
 
 /** An entry was created, removed or replaced. `unlinked` is the inode that it referred to. */
 export function notifyEntry({ folder, name }: Entry, unlinked?: Inode): void {
+  // inotify reports the lower link count as a change, and the loss of the last link as a deletion.
   if (unlinked?.kind === 'file') notify(unlinked, 'change');
   if (unlinked !== undefined && unlinked.links <= 0) notify(unlinked, 'rename');
   notify(folder, 'rename', name);
 }
 
+/** Reports a rename to both folders and to the inode. `to.inode` is what it replaced, if any. */
 export function notifyMoved(inode: Inode, from: Entry, to: Place): void {
   rememberEntry(inode, { folder: to.folder, name: to.name });
   notifyEntry(from);
@@ -51,7 +58,10 @@ function notify(inode: Inode, type: FileEventType, name?: string): void {
   for (const listener of liveListeners(inode)?.keys() ?? []) listener(type, name);
 }
 
-/** A killed program never unsubscribes, and its listeners would keep all of it in memory. */
+/**
+ * Returns the inode's listeners, after removing those of dead processes. A killed program never
+ * unsubscribes, and its listeners would keep all of it in memory.
+ */
 function liveListeners(inode: Inode): Map<Listener, NodeProcess | undefined> | undefined {
   const listeners = subscriptions.get(inode);
   for (const [listener, process] of listeners ?? [])

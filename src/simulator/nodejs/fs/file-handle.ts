@@ -13,6 +13,7 @@ export type PromiseCalls = Readonly<
 >;
 
 export class FileHandle extends EventEmitter {
+  /** The file descriptor, or -1 once the handle is closed. */
   #fd: number;
   readonly #calls: PromiseCalls;
   readonly #streams: Streams;
@@ -71,7 +72,10 @@ export class FileHandle extends EventEmitter {
   }
 }
 
-/** The methods of a file handle, and the calls that they stand for. */
+/**
+ * The remaining methods of `FileHandle`, each with the `fs` function that it calls. The loop below
+ * adds them to the prototype.
+ */
 const methods = {
   read: 'read',
   readv: 'readv',

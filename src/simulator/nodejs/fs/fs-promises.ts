@@ -8,16 +8,19 @@ import { type Calls, withPromises } from './styles.ts';
 import { isIterable, withIterables } from './write-iterable.ts';
 
 export interface PromiseParts {
-  /** The functions with callbacks. */
+  /** The callback forms of the `fs` functions. */
   readonly callbacks: object;
+  /** The calls that take a path, as generators (see `operation.ts`). */
   readonly ofPaths: Calls;
+  /** `open` and the calls that take a file descriptor, as generators. */
   readonly ofOpenFiles: Calls;
   readonly scheduler: Scheduler;
   readonly streams: Streams;
-  /** Whether the plan's rules include the newer `fs` behaviour; see `Rules.fileSemantics`. */
+  /** False for plans recorded by older versions, which must replay with the older behaviour. */
   readonly fileSemantics: boolean;
 }
 
+/** The calls whose promises resolve with a byte count and the buffer. */
 const withBuffer = ['read', 'write', 'readv', 'writev'] as const;
 
 export function promisesOf(parts: PromiseParts): object {
@@ -35,6 +38,7 @@ export function promisesOf(parts: PromiseParts): object {
   const writeFile = async (file: unknown, data: unknown, options?: object): Promise<void> => {
     if (fileSemantics || !isIterable(data))
       return calls['writeFile']!(unwrapHandle(file), data, options);
+    // Without `fileSemantics`, an iterable is written here, and all options but `flag` are ignored.
     const flag = 'w';
     await using handle = await open(file, { flag, ...options }.flag);
     for await (const part of data) await handle.call('writeFile', [part]);

@@ -37,29 +37,34 @@ export interface ProcessOfFs {
 export type HostOfFs = HostOfScheduler & Pick<NodeJsHost, 'wallNow' | 'occupy' | 'handles'>;
 
 export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) {
+  // This switch enables devices, abort signals and a few other features. It is off only for plans
+  // recorded by older versions, so that they replay unchanged.
   const fileSemantics = host.rules?.fileSemantics !== false;
   const storage = storageOf(host, disk, process, fileSemantics);
   const scheduler = schedulerOn(host);
   const files = new OpenFiles(storage);
-  const ofOpenFiles = openFileCalls(files);
-  const ofBuffers = bufferCalls(files);
-  const ofWholeFiles = wholeFileCalls(storage, files);
-  const ofNames = nameCalls(storage, () => randomSuffix(host));
-  const ofPaths = {
-    ...(fileSemantics ? wholeFileCalls(storage, files, throwIfAborted) : ofWholeFiles),
-    ...ofNames,
+  const descriptorCalls = openFileCalls(files);
+  const readWriteCalls = bufferCalls(files);
+  const wholeFileCallsWithoutSignal = wholeFileCalls(storage, files);
+  const entryCalls = nameCalls(storage, () => randomSuffix(host));
+  const pathCalls = {
+    ...(fileSemantics
+      ? wholeFileCalls(storage, files, throwIfAborted)
+      : wholeFileCallsWithoutSignal),
+    ...entryCalls,
     ...lookUpCalls(storage),
-    ...copyCalls(storage, { ...ofWholeFiles, ...ofNames }),
+    ...copyCalls(storage, { ...wholeFileCallsWithoutSignal, ...entryCalls }),
   };
-  const allButBuffers = { ...ofOpenFiles, ...ofPaths };
+  // Reads and writes are kept apart, because their callbacks also receive the buffer.
+  const allButBuffers = { ...descriptorCalls, ...pathCalls };
   const callbacks = {
     ...withCallbacks(allButBuffers, scheduler),
-    ...withBuffers(ofBuffers, scheduler),
+    ...withBuffers(readWriteCalls, scheduler),
   };
   const streams = streamsBy(callbacks);
   const existsSync = (path: unknown): boolean => {
     try {
-      runAtOnce(ofPaths.access(path));
+      runAtOnce(pathCalls.access(path));
       return true;
     } catch {
       return false;
@@ -68,8 +73,8 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
   const { watch, iterate } = watchCalls(host, storage);
   const promises = promisesOf({
     callbacks,
-    ofPaths,
-    ofOpenFiles,
+    ofPaths: pathCalls,
+    ofOpenFiles: descriptorCalls,
     scheduler,
     streams,
     fileSemantics,
@@ -80,8 +85,10 @@ export function fsOf(host: HostOfFs, disk: SimulatedDisk, process: ProcessOfFs) 
     Dirent,
     constants,
     ...withNative({
-      ...synchronous({ ...allButBuffers, ...ofWholeFiles, ...ofBuffers }, (ms) =>
-        host.occupy?.(ms),
+      // Synchronous calls ignore abort signals, and charge their disk time to the program.
+      ...synchronous(
+        { ...allButBuffers, ...wholeFileCallsWithoutSignal, ...readWriteCalls },
+        (ms) => host.occupy?.(ms),
       ),
       ...callbacks,
     }),

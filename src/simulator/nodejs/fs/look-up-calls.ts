@@ -1,4 +1,8 @@
-/** The calls of `node:fs` that list folders, and read or change the attributes of a path. */
+/**
+ * The calls of `node:fs` that list folders, and read or change the attributes of a path. Each is a
+ * generator (see `operation.ts`) that parses its arguments, yields to wait for the disk, and then
+ * acts. `call` describes the system call for error messages.
+ */
 import type { Dirent } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Attributes, FolderInode } from '../../../runtimes/disks/model/inodes.ts';
@@ -44,6 +48,7 @@ export const lookUpCalls = (storage: Storage) => ({
   *readlink(path: unknown): Operation<never> {
     const call = { syscall: 'readlink', path: pathOf(path) };
     yield cached;
+    // The simulated tree has no symbolic links, so an existing path is never one.
     storage.places.existing(call.path, call);
     throw failed('EINVAL', call);
   },
@@ -56,6 +61,7 @@ export const lookUpCalls = (storage: Storage) => ({
     changeAttributes(storage, 'chmod', path, (attributes) => {
       attributes.mode = (attributes.mode & ~0o7777) | permissionsOf(mode);
     }),
+  // Owners are not simulated. These only check that the path exists, and notify watchers.
   chown: (path: unknown) => changeAttributes(storage, 'chown', path, () => {}),
   lchown: (path: unknown) => changeAttributes(storage, 'lchown', path, () => {}),
 });
@@ -94,6 +100,7 @@ function* entriesOf(
   path: string,
   isRecursive: boolean,
 ): Generator<Dirent> {
+  // A breadth-first queue, which grows during the loop.
   const folders = [{ folder: top, path }];
   for (const each of folders)
     for (const name of tree.names(each.folder)) {

@@ -1,4 +1,7 @@
-/** `node:fs` as programs import it. */
+/**
+ * Chooses the `node:fs` of a program: the simulated one, or the real one if its host has no
+ * simulated disk, as for the test's clients.
+ */
 import fs from 'node:fs';
 import type { NodeJsHost } from '../host.ts';
 import { refusing } from '../refusing.ts';

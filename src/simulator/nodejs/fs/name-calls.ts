@@ -1,4 +1,8 @@
-/** The calls of `node:fs` that create, rename and remove folder entries. */
+/**
+ * The calls of `node:fs` that create, rename and remove folder entries. Each is a generator (see
+ * `operation.ts`) that parses its arguments, yields to wait for the disk, and then acts. `call`
+ * describes the system call for error messages.
+ */
 import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { modeOf, optionsOf, pathOf } from './arguments.ts';
 import { notifyEntry, notifyMoved } from './file-events.ts';
@@ -86,7 +90,7 @@ function makeFolder(storage: Storage, call: PathCall, mode: number): void {
   setEntry(storage, entry, storage.disk.tree.newFolder(storage.nowMs(), mode));
 }
 
-/** Returns the first folder that did not exist. */
+/** Creates a folder and its missing parents. Returns the first folder that it created. */
 function makeFolders(storage: Storage, call: PathCall, mode: number): string | undefined {
   const { places } = storage;
   const names = places.absolute(call.path).split('/').filter(Boolean);
@@ -110,11 +114,13 @@ function rename(storage: Storage, call: Required<Call>): void {
   if (from.inode === undefined) throw failed('ENOENT', call);
   if (from.inode === to.inode) return;
   if (from.inode.kind === 'folder') {
+    // A folder cannot be moved into itself.
     if (`${places.absolute(call.dest)}/`.startsWith(`${places.absolute(call.path)}/`))
       throw failed('EINVAL', call);
     if (to.inode?.kind === 'file') throw failed('ENOTDIR', call);
     if (to.inode !== undefined) requireEmpty(storage, to.inode, call);
   } else if (to.inode?.kind === 'folder') throw failed('EISDIR', call);
+  // Both entries change in one call, because a rename is atomic.
   disk.tree.change(
     { folder: from.folder, name: from.name, inode: undefined },
     { folder: to.folder, name: to.name, inode: from.inode },

@@ -1,4 +1,7 @@
-/** `fs.open`, and the calls that take a file descriptor, except reads and writes. */
+/**
+ * `fs.open`, and the calls that take a file descriptor, except reads and writes. Each returns a
+ * generator that yields while it waits for the disk (see `operation.ts`).
+ */
 import { millisecondsOf, optionsOf } from './arguments.ts';
 import { notifyModified } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';
@@ -26,6 +29,7 @@ export const openFileCalls = (files: OpenFiles) => ({
     notifyModified(inode);
   },
   *fchown(fd: unknown): Operation<void> {
+    // Owners are not simulated, so this only checks the descriptor.
     yield* files.inode(fd, 'fchown');
   },
 });

@@ -1,4 +1,8 @@
-/** The file descriptor table of a simulated program, and the operations on open files. */
+/**
+ * The file descriptor table of a simulated program, and the operations on open files. Each
+ * operation is a generator that yields the disk work to wait for (see `operation.ts`), and then
+ * acts. `call` describes the system call for error messages.
+ */
 import { constants } from 'node:fs';
 import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
 import type { FileInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
@@ -11,6 +15,7 @@ import { attempt, type Storage, touch } from './storage.ts';
 
 interface OpenFile {
   readonly inode: Inode;
+  /** Set for a character device such as `/dev/null`. `inode` is then a dummy outside the tree. */
   readonly device: Device | undefined;
   /** How it was opened, as bits of `fs.constants`. */
   readonly flags: number;
@@ -97,6 +102,7 @@ export class OpenFiles {
 
   *sync(fd: unknown, syscall = 'fsync'): Operation<void> {
     const { disk } = this.#storage;
+    // `beginSync` returns how long the sync takes.
     yield { ...this.#workOn(fd), ms: disk.beginSync() };
     const { inode, device } = this.#fileOf(fd, syscall);
     if (device !== undefined) throw failed('EINVAL', { syscall });
@@ -122,7 +128,7 @@ export class OpenFiles {
   /** The number of bytes from the current position to the end. */
   remaining(fd: unknown): number {
     const { inode, device, position } = this.#fileOf(fd, 'read');
-    // Node.js reads an endless device until it runs out of memory.
+    // `readFile` of an endless device such as `/dev/zero` would exhaust the memory of Node.js.
     if (device?.read !== undefined) throw failed('ENOMEM', { syscall: 'read' });
     if (inode.kind === 'folder') throw failed('EISDIR', { syscall: 'read' });
     return Math.max(0, inode.size - position);

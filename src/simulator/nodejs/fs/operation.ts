@@ -20,7 +20,7 @@ type Done<T> = (error: unknown, value?: T) => void;
 /** The duration of a step that only changes what the operating system has cached. */
 export const cached: Work = { ms: 0.02 };
 
-/** `spend` gets the time that each step would have waited for. */
+/** Runs an operation to its end without waiting. `spend` gets the duration of each step. */
 export function runAtOnce<T>(operation: Operation<T>, spend?: (ms: number) => void): T {
   for (;;) {
     const step = operation.next();
@@ -31,30 +31,39 @@ export function runAtOnce<T>(operation: Operation<T>, spend?: (ms: number) => vo
 
 export interface Scheduler {
   /**
-   * Throws synchronously if the operation fails before its first step, as for invalid arguments.
+   * Runs an operation in virtual time, and then calls `done`. Throws synchronously if the operation
+   * fails before its first step, as it does for invalid arguments.
    */
   readonly start: <T>(operation: Operation<T>, done: Done<T>) => void;
   readonly promise: <T>(operation: Operation<T>) => Promise<T>;
 }
 
-/** The wait for a pool thread. It is usually near zero, but lets some calls overtake others. */
+/**
+ * Turns a random fraction into the wait for a thread of libuv's pool. The fourth power keeps most
+ * waits near zero, while a few are long enough for later calls to overtake.
+ */
 const threadDelayMs = (fraction: number, msMax = 0.5): number => fraction ** 4 * msMax;
 
 export type HostOfScheduler = Pick<NodeJsHost, 'monotonicNow' | 'after' | 'random'> &
   Partial<Pick<NodeJsHost, 'rules' | 'fileDelayMs'>>;
 
 export function schedulerOn(host: HostOfScheduler): Scheduler {
+  /** For each file, the time at which its last queued step ends. */
   const freeAtMs = new WeakMap<SimulatedFile, number>();
-  const threads = host.rules?.eventLoop === true ? host.random.fork('file threads') : undefined;
+  // `rules.eventLoop` is off for plans recorded by older versions, which have no thread delays.
+  const threadRandom =
+    host.rules?.eventLoop === true ? host.random.fork('file threads') : undefined;
   const useDisk = ({ ms, file }: Work, next: () => void): void => {
     const nowMs = host.monotonicNow();
     const endMs = Math.max(nowMs, (file && freeAtMs.get(file)) ?? 0) + ms;
     if (file !== undefined) freeAtMs.set(file, endMs);
     host.after(endMs - nowMs, next);
   };
+  /** Waits for a thread and then for the disk. */
   const wait = (step: Work, next: () => void): void => {
-    if (threads === undefined) return useDisk(step, next);
-    const delayMs = threadDelayMs(threads.fraction(), host.fileDelayMs);
+    if (threadRandom === undefined) return useDisk(step, next);
+    const delayMs = threadDelayMs(threadRandom.fraction(), host.fileDelayMs);
+    // A step without a file has no queue to join, so one timer covers both waits.
     if (step.file === undefined) useDisk({ ms: delayMs + step.ms }, next);
     else host.after(delayMs, () => useDisk(step, next));
   };

@@ -1,6 +1,6 @@
 /**
- * The real `node:fs` for the clients' code, which may read its own files. Virtual time waits for
- * its asynchronous calls, so that their real duration does not affect the run.
+ * The real `node:fs` for the code of the test's clients, which may read its own files. Virtual time
+ * stops during its asynchronous calls, so that their real duration does not affect the run.
  */
 import fs from 'node:fs';
 import { waitedFor, withCallback } from '../crypto.ts';
@@ -9,6 +9,7 @@ import { streamsBy } from './streams.ts';
 
 export function realFsOn(host: Pick<NodeJsHost, 'await'>): object {
   const functions = fs as unknown as Record<string, (...args: never[]) => void>;
+  // The functions that take a callback are those that also have a `Sync` form.
   const callbacks = Object.fromEntries(
     Object.keys(fs)
       .filter((name) => `${name}Sync` in fs)

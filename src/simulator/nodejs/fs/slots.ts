@@ -6,6 +6,7 @@ import { invalidType, withCode } from './arguments.ts';
 
 export interface Slot {
   readonly buffer: ArrayBufferView;
+  /** A view of the chosen part of `buffer`. */
   readonly bytes: Buffer;
   /** Undefined for the file's current position. */
   readonly position: number | undefined;
@@ -18,6 +19,7 @@ interface SlotOptions {
   readonly position?: number | bigint | null;
 }
 
+/** The size of the buffer that a read allocates if the caller passes none. */
 const defaultBytes = 16_384;
 
 /**
@@ -26,26 +28,27 @@ const defaultBytes = 16_384;
  */
 export function slotOf([first, second, length, position]: readonly unknown[]): Slot {
   const isBuffer = ArrayBuffer.isView(first);
-  const options = (isBuffer ? second : first) as SlotOptions | number | null | undefined;
-  const chosen: SlotOptions =
-    typeof options === 'object' && options !== null
-      ? options
-      : { offset: options ?? 0, length: length as number, position: position as number };
-  const buffer = isBuffer ? first : (chosen.buffer ?? Buffer.alloc(defaultBytes));
+  const optionsOrOffset = (isBuffer ? second : first) as SlotOptions | number | null | undefined;
+  const slotOptions: SlotOptions =
+    typeof optionsOrOffset === 'object' && optionsOrOffset !== null
+      ? optionsOrOffset
+      : { offset: optionsOrOffset ?? 0, length: length as number, position: position as number };
+  const buffer = isBuffer ? first : (slotOptions.buffer ?? Buffer.alloc(defaultBytes));
   if (!ArrayBuffer.isView(buffer))
     throw invalidType('buffer', 'an instance of Buffer, TypedArray, or DataView', buffer);
-  const offset = chosen.offset ?? 0;
+  const offset = slotOptions.offset ?? 0;
   const available = buffer.byteLength - offset;
-  const used = chosen.length ?? available;
+  const used = slotOptions.length ?? available;
   requireInRange('offset', offset, buffer.byteLength);
   requireInRange('length', used, available);
   return {
     buffer,
     bytes: Buffer.from(buffer.buffer, buffer.byteOffset + offset, used),
-    position: positionOf(chosen.position),
+    position: positionOf(slotOptions.position),
   };
 }
 
+/** Parses a position argument. Null, -1 and the like mean the current position: undefined. */
 export const positionOf = (position: unknown): number | undefined =>
   (typeof position === 'number' || typeof position === 'bigint') && position >= 0
     ? Number(position)
@@ -53,7 +56,7 @@ export const positionOf = (position: unknown): number | undefined =>
 
 function requireInRange(name: string, value: number, max: number): void {
   if (value >= 0 && value <= max) return;
-  const bound = value < 0 ? `>= 0 && <= ${Number.MAX_SAFE_INTEGER}` : `<= ${max}`;
-  const message = `The value of "${name}" is out of range. It must be ${bound}. Received ${value}`;
+  const allowedRange = value < 0 ? `>= 0 && <= ${Number.MAX_SAFE_INTEGER}` : `<= ${max}`;
+  const message = `The value of "${name}" is out of range. It must be ${allowedRange}. Received ${value}`;
   throw withCode(new RangeError(message), 'ERR_OUT_OF_RANGE');
 }

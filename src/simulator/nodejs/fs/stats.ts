@@ -23,6 +23,7 @@ export function statsOf(inode: Inode, isBigInt = false): object {
     blksize: blockBytes,
     ino: inode.number,
     size,
+    // `blocks` counts units of 512 bytes, whatever the block size is.
     blocks: Math.ceil(size / blockBytes) * (blockBytes / 512),
     ...times,
   };
@@ -38,9 +39,10 @@ export function statsOf(inode: Inode, isBigInt = false): object {
   );
 }
 
+/** The prototype of `BigIntStats`, which Node.js does not export. */
 const bigIntStats = Object.getPrototypeOf(fs.statSync('/', { bigint: true })) as object;
 
-/** The class has no public constructor. */
+/** Creates an `fs.Dirent` through its undocumented constructor. */
 export function direntOf(name: string, folder: string, { kind }: Inode): fs.Dirent {
   const { UV_DIRENT_DIR, UV_DIRENT_FILE } = fs.constants as unknown as Record<string, number>;
   const type = kind === 'folder' ? UV_DIRENT_DIR : UV_DIRENT_FILE;

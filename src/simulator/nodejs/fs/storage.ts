@@ -7,8 +7,9 @@ import { type Call, failed, type Places } from './places.ts';
 
 export interface Storage {
   readonly disk: SimulatedDisk;
+  /** Resolves paths in the disk's file tree. */
   readonly places: Places;
-  /** By absolute path. */
+  /** Devices such as `/dev/null`, by absolute path. Undefined when an older plan is replayed. */
   readonly devices: ReadonlyMap<string, Device> | undefined;
   /** The date for new and changed files. */
   readonly nowMs: () => number;
@@ -25,6 +26,7 @@ export function attempt<T>(call: Call, work: () => T): T {
   }
 }
 
+/** Records a change of content: updates the inode's times, and notifies a file's watchers. */
 export function touch(inode: Inode, nowMs: number): void {
   const { attributes } = inode;
   attributes.modifiedMs = nowMs;

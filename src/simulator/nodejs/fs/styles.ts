@@ -1,4 +1,7 @@
-/** Derives the synchronous, promise and callback forms of `node:fs` calls from their generators. */
+/**
+ * Derives the synchronous, promise and callback forms of `node:fs` calls. Each call is written
+ * once, as a generator that yields while it waits for the disk (see `operation.ts`).
+ */
 import { promisify } from 'node:util';
 import { invalidType } from './arguments.ts';
 import { type Operation, runAtOnce, type Scheduler } from './operation.ts';
@@ -14,6 +17,7 @@ type Args = readonly unknown[];
 const invoke = (call: Call, args: Args): Operation<unknown> =>
   Reflect.apply(call, undefined, args) as Operation<unknown>;
 
+/** Creates the `…Sync` forms. They do not wait, and pass each step's duration to `spend`. */
 export const synchronous = (calls: Calls, spend: (ms: number) => void): object =>
   mapCalls(calls, (name, call) => {
     const run = (...args: Args): unknown => {
@@ -38,7 +42,7 @@ export const withPromises = (calls: Calls, { promise }: Scheduler): object =>
     return [name, run];
   });
 
-/** The stack trace begins where the program called the function, as in Node.js. */
+/** Restarts the error's stack trace where the program called `called`, as in Node.js. */
 function tracedFrom(called: (...args: never[]) => unknown, error: unknown): unknown {
   if (error instanceof Error) Error.captureStackTrace(error, called);
   return error;
@@ -55,7 +59,10 @@ export const withCallbacks = (calls: Calls, { start }: Scheduler): object =>
     },
   ]);
 
-/** `read`, `write` and so on: their callbacks also get the buffer, and their promises an object. */
+/**
+ * Creates the callback forms of `read`, `write`, `readv` and `writev`. Their callbacks also get the
+ * buffer, and their promisified forms resolve with an object such as `{ bytesRead, buffer }`.
+ */
 export const withBuffers = (calls: Calls, { start }: Scheduler): object =>
   mapCalls(calls, (name, call) => {
     const countKey = name.startsWith('read') ? 'bytesRead' : 'bytesWritten';
@@ -75,7 +82,10 @@ export const withBuffers = (calls: Calls, { start }: Scheduler): object =>
     return [name, Object.assign(run, { [promisify.custom]: promised })];
   });
 
-/** The buffer may be left out, or be one of the options. */
+/**
+ * Normalizes the arguments of `read` to `buffer, offset, length, position`. The callback needs the
+ * buffer, which the caller may have left out or passed in the options.
+ */
 function slotArguments(args: Args): Args {
   const { buffer, bytes, position } = slotOf(args);
   const offset = bytes.byteOffset - buffer.byteOffset;

@@ -6,9 +6,11 @@ import { statsOf } from './stats.ts';
 import type { Storage } from './storage.ts';
 import { Watcher, type WatcherHost } from './watcher.ts';
 
+/** The default of Node.js. */
 const defaultIntervalMs = 5007;
 
 export function watchFileCalls(host: WatcherHost, { places, disk }: Storage) {
+  /** By absolute path. All listeners of a path share one watcher. */
   const watchers = new Map<string, StatWatcher>();
   return {
     watchFile(file: unknown, second?: unknown, third?: unknown): Watcher {
@@ -36,11 +38,14 @@ export function watchFileCalls(host: WatcherHost, { places, disk }: Storage) {
   };
 }
 
+/** Polls one path, and emits `change` with the current and the previous stats. */
 class StatWatcher extends Watcher {
+  /** `find` looks up the path. `missing` holds the all-zero stats that stand for a missing file. */
   constructor(host: WatcherHost, options: Options, find: () => Inode | undefined, missing: object) {
     super(host, options.persistent);
     // As in libuv, a file that reappears is compared with its state before the removal.
     let lastFound = missing;
+    // Undefined until the first poll, which reports only a missing file.
     let version: string | undefined;
     const poll = (): void => {
       this.schedule(Math.max(1, options.interval ?? defaultIntervalMs), poll);
@@ -61,6 +66,7 @@ class StatWatcher extends Watcher {
   }
 }
 
+/** A fingerprint that changes whenever a poll should report the file. */
 function versionOf(inode: Inode | undefined): string {
   if (inode === undefined) return 'missing';
   const { modifiedMs, changedMs, mode } = inode.attributes;

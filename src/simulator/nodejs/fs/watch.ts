@@ -16,6 +16,7 @@ interface WatchOptions extends Options {
   readonly ignore?: Pattern | readonly Pattern[];
 }
 
+/** Receives an event. `name` is relative to the watched path, or undefined for that path itself. */
 type Report = (type: FileEventType, name?: string) => void;
 
 interface WatchCalls {
@@ -38,6 +39,7 @@ export function watchCalls(host: WatcherHost, { places, disk }: Storage): WatchC
     const options = optionsOf(args[0]);
     const inode = find(path, options);
     const watcher = new FSWatcher(host, basename(path), options, (report) => {
+      // With `throwIfNoEntry: false`, a missing path gets a watcher that never fires.
       if (inode === undefined) return () => {};
       return options.recursive ? subscribeTree(disk.tree, inode, report) : subscribe(inode, report);
     });
@@ -64,8 +66,13 @@ export function watchCalls(host: WatcherHost, { places, disk }: Storage): WatchC
 class FSWatcher extends Watcher {
   readonly #options: WatchOptions;
   readonly #unsubscribe: () => void;
+  /** The latest event, until it has been emitted. */
   #lastQueued: { readonly type: FileEventType; readonly name: string } | undefined;
 
+  /**
+   * `ownName` is reported for events of the watched path itself. `start` subscribes to the events,
+   * and returns a function that unsubscribes.
+   */
   constructor(
     host: WatcherHost,
     ownName: string,
@@ -118,14 +125,18 @@ function subscribeTree(
   visited = new Set<Inode | string>(),
 ): () => void {
   if (top.kind === 'file') return subscribe(top, report);
-  const children = new Map<string, () => void>();
+  /** The function that unsubscribes from each subfolder, by its name. */
+  const unsubscribeByName = new Map<string, () => void>();
+  /** Drops the old subscription for an entry, and subscribes anew if the entry is a folder. */
   const follow = (name: string): void => {
-    children.get(name)?.();
-    children.delete(name);
+    unsubscribeByName.get(name)?.();
+    unsubscribeByName.delete(name);
     const child = tree.child(top, name);
+    // `real` is the resolved path of a folder that comes from the real host.
     if (child?.kind !== 'folder' || visited.has(child.real ?? child)) return;
+    // Events of the subfolder itself are dropped, because this folder reports them too.
     const fromChild: Report = (type, below) => void (below && report(type, join(name, below)));
-    children.set(name, subscribeTree(tree, child, fromChild, visited));
+    unsubscribeByName.set(name, subscribeTree(tree, child, fromChild, visited));
   };
   visited.add(top.real ?? top);
   for (const name of tree.names(top)) follow(name);
@@ -136,6 +147,6 @@ function subscribeTree(
   return () => {
     visited.delete(top.real ?? top);
     unsubscribe();
-    for (const each of children.values()) each();
+    for (const each of unsubscribeByName.values()) each();
   };
 }

@@ -1,6 +1,7 @@
 /**
  * The calls of `node:fs` that open a file, use it and close it. As on a real host, a node can be
- * killed between these steps, and leave an empty file.
+ * killed between these steps, and leave an empty file. Each call is a generator that yields while
+ * it waits for the disk (see `operation.ts`).
  */
 import { constants } from 'node:fs';
 import { bytesOf, optionsOf, pathOf, textOrBytes } from './arguments.ts';
@@ -10,6 +11,7 @@ import { cached, type Operation } from './operation.ts';
 import { failed } from './places.ts';
 import { attempt, type Storage, touch } from './storage.ts';
 
+/** Throws if the signal is aborted. */
 type CheckSignal = (signal: AbortSignal | undefined) => void;
 
 /** Without `check`, the option `signal` is ignored, as in the synchronous calls of Node.js. */
@@ -91,6 +93,7 @@ interface CopyCall {
   readonly dest: string;
 }
 
+/** Copies a file in one step, creating the destination or replacing its content. */
 function copy({ disk, places, nowMs }: Storage, call: CopyCall, mustBeNew: boolean): void {
   const { inode } = places.existing(call.path, call);
   const { folder, name, inode: existing } = places.find(call.dest, call);
@@ -105,6 +108,7 @@ function copy({ disk, places, nowMs }: Storage, call: CopyCall, mustBeNew: boole
   rememberEntry(target, { folder, name });
   attempt(call, () => {
     disk.resize(target.content(), 0);
+    // The first `content()` returns the simulated file, and the second its bytes.
     disk.write(target.content(), 0, inode.content().content());
   });
   touch(target, nowMs());

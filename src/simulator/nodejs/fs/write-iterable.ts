@@ -10,6 +10,7 @@ export const isIterable = (data: unknown): data is AsyncIterable<unknown> =>
   !ArrayBuffer.isView(data) &&
   (Symbol.asyncIterator in data || Symbol.iterator in data);
 
+/** Extends `writeFile` and `appendFile` among the promise-style calls to accept iterables. */
 export function withIterables(calls: PromiseCalls): PromiseCalls {
   const writer =
     (name: string, flag: string): PromiseCalls[string] =>
@@ -20,6 +21,7 @@ export function withIterables(calls: PromiseCalls): PromiseCalls {
   return { ...calls, writeFile: writer('writeFile', 'w'), appendFile: writer('appendFile', 'a') };
 }
 
+/** Writes each chunk to a path or descriptor. It syncs and closes only a file that it opened. */
 async function writeChunks(
   calls: PromiseCalls,
   file: unknown,

@@ -19,6 +19,7 @@ export class Binding {
     for (const follower of this.#followers) follower(value);
   }
 
+  /** Calls the setter at every change, and at once if the binding already has a value. */
   follow(follower: Setter): void {
     this.#followers.push(follower);
     if (this.value !== undefined) follower(this.value);
@@ -58,7 +59,10 @@ export class ForeignModule implements Importable {
   readonly #bindings = new Map<string | undefined, Binding>();
   #loaded: { readonly exports: unknown } | undefined;
 
-  /** `isRequired` is for TypeScript that is compiled to CommonJS, which honours `__esModule`. */
+  /**
+   * `load` runs the module and returns its `module.exports`. `isRequired` says that the importer is
+   * TypeScript that would be compiled to CommonJS, and so honours `__esModule`.
+   */
   constructor(load: () => unknown, isRequired = false) {
     this.#load = load;
     this.#isRequired = isRequired;
@@ -76,13 +80,16 @@ export class ForeignModule implements Importable {
     return this.#bindings.get(name)!;
   }
 
+  /** The names of the exports. Empty before the module has run, and for a primitive or an array. */
   names(): string[] {
     const exports = this.#loaded?.exports;
     return exports !== Object(exports) || Array.isArray(exports) ? [] : Object.keys(exports!);
   }
 
+  /** The value of an export, or the namespace object if `name` is undefined. */
   #valueOf(name: string | undefined): unknown {
     const exports = this.#loaded!.exports as Record<string, unknown> | null | undefined;
+    // The default export is `module.exports` itself, unless `__esModule` is honoured and set.
     if (name === 'default' && !(this.#isRequired && exports?.['__esModule'])) return exports;
     if (name !== undefined) return exports?.[name];
     // Without `esModuleInterop`, TypeScript calls the result of `import * as express`.

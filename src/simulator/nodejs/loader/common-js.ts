@@ -41,10 +41,13 @@ interface ModuleClass {
 
 interface CommonJsSpec {
   readonly host: NodeJsHost;
+  /** Reads, resolves and compiles the program's files. */
   readonly code: ProgramCode;
   /** Returns a module that the simulator provides instead of a file, or undefined. */
   readonly provided: (name: string) => unknown;
+  /** Runs source text as the body of a module. */
   readonly run: (module: CommonJsModule, text: string, file: string) => unknown;
+  /** Called with the entry module, before it runs. */
   readonly onMain: (main: CommonJsModule) => void;
 }
 
@@ -62,6 +65,7 @@ const ignored = {
 };
 
 export class CommonJs {
+  /** The program's own `Module` class, which is also what `node:module` exports. */
   readonly Module: ModuleClass;
   readonly #spec: CommonJsSpec;
   #main: CommonJsModule | undefined;
@@ -82,6 +86,7 @@ export class CommonJs {
       createRequire: (location: string | URL) => this.#requireOf(this.moduleAt(pathOf(location))),
       wrap: (code: string) => real.wrap(code),
     };
+    // The remaining functions of `node:module` end the run, except those in `passedThrough`.
     const others = Object.fromEntries(
       Object.entries(real).filter(([name]) => !(name in simulated)),
     );
@@ -123,6 +128,7 @@ export class CommonJs {
     return require;
   }
 
+  /** Implements `Module._resolveFilename`. */
   #resolve(name: string, parent: Parent, _isMain?: boolean, options?: object): string {
     if (isBuiltin(name)) return name;
     let firstError: unknown;
@@ -132,10 +138,10 @@ export class CommonJs {
       firstError = error;
     }
     // Node's resolver does not know the extensions that this program has registered.
-    const added = Object.keys(this.Module._extensions).filter(
+    const addedExtensions = Object.keys(this.Module._extensions).filter(
       (each) => !/^\.(js|json|node)$/.test(each),
     );
-    for (const suffix of [...added, ...added.map((each) => `/index${each}`)]) {
+    for (const suffix of [...addedExtensions, ...addedExtensions.map((each) => `/index${each}`)]) {
       try {
         return this.#spec.code.resolver.require(name + suffix, parent ?? {}, options);
       } catch {
@@ -145,6 +151,7 @@ export class CommonJs {
     throw firstError;
   }
 
+  /** Implements `Module._load`: returns a module's exports, and runs it at the first use. */
   #load(name: string, parent: Parent, isMain: boolean): unknown {
     const { Module } = this;
     const { code, provided } = this.#spec;
@@ -153,7 +160,9 @@ export class CommonJs {
     if (providedModule !== undefined) return providedModule;
     const cached = Module._cache[file];
     if (cached !== undefined) return cached.exports;
+    // dsp's own modules are shared with the running dsp instead of being loaded again.
     if (code.isOfDsp(name, file)) return code.moduleOfDsp(file);
+    // The module is cached before it runs, so that a cyclic `require` gets its partial exports.
     const module = (Module._cache[file] = new Module(file, parent));
     if (isMain) this.#setMain(module);
     try {
@@ -165,11 +174,13 @@ export class CommonJs {
   }
 }
 
+/** Converts the argument of `createRequire` to a file path. A folder gets a dummy file name. */
 function pathOf(location: string | URL): string {
   const path = String(location).startsWith('file:') ? fileURLToPath(location) : String(location);
   return path.endsWith('/') ? `${path}noop.js` : path;
 }
 
+/** Creates the `Module` constructor with its methods. `CommonJs` adds the static members. */
 function moduleClass({ run }: CommonJsSpec): ModuleClass {
   const statics = Module as unknown as ModuleClass;
   function Module(this: CommonJsModule, id = '', parent?: Parent): void {
@@ -199,6 +210,7 @@ function moduleClass({ run }: CommonJsSpec): ModuleClass {
   return statics;
 }
 
+/** The initial `require.extensions`: the function that loads each type of file. */
 function extensionsOf({ host, code }: CommonJsSpec): Extensions {
   const compile: Extensions[string] = (module, file) => module._compile(code.textOf(file), file);
   return {

@@ -1,4 +1,8 @@
-/** Compiles one file into a function that each start of a program calls again. */
+/**
+ * Compiles one source file of a simulated program into a function that each start of the program
+ * calls again. TypeScript loses its types, `import()` is redirected to the simulator's loader, and
+ * the code is wrapped as CommonJS or as an ES module.
+ */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -13,14 +17,16 @@ import { isTypeScript, oxc } from './oxc.ts';
 import { importName, type Scoped, scoped } from './scoped-code.ts';
 
 export interface CompileOptions {
+  /** Whether the program is started by `tsx`, `ts-node` or the like. */
   readonly hasTypeScriptLoader: boolean;
   /** Whether coverage counts this copy of the code. */
   readonly isCounted: boolean;
 }
 
 export interface CompiledFile {
+  /** Takes the program's globals and `import` function, and returns the module's wrapper. */
   readonly run: Scoped;
-  /** Undefined for CommonJS. */
+  /** The imports and exports of an ES module. Undefined for CommonJS. */
   readonly shape?: ModuleShape;
   /**
    * Whether it is an ES module that `tsx` or `ts-node` would turn into CommonJS. Such a module also
@@ -50,7 +56,8 @@ const commonJsVariables = 'exports,require,module,__filename,__dirname';
 /** Throws a `SourceError`. */
 export function compile(path: string, source: string, options: CompileOptions): CompiledFile {
   const plain = isTypeScript(path) ? withoutTypes(path, source) : { code: source };
-  // `eval('import(…)')` is the usual way to keep TypeScript from turning it into `require`.
+  // Comments out a shebang line, and redirects `eval('import(…)')` to the simulator's loader. That
+  // idiom is the usual way to keep TypeScript from turning `import()` into `require`.
   const code = plain.code
     .replace(/^#!/, '//')
     .replaceAll(/(\beval\(\s*['"`])import\(/g, `$1${importName}(`);
@@ -67,6 +74,7 @@ export function compile(path: string, source: string, options: CompileOptions): 
   }
 }
 
+/** Whether the extension, or else the nearest package.json, declares the file an ES module. */
 const isDeclaredModule = (path: string): boolean =>
   /\.m[jt]s$/.test(path) || (!/\.c[jt]s$/.test(path) && isInModulePackage(dirname(path)));
 
@@ -82,12 +90,14 @@ function withoutTypes(path: string, source: string): Pick<JavaScript, 'code' | '
   const { code, map, errors } = oxc().transformSync(path, source, { sourcemap: true });
   const [error] = errors as (Error & { loc?: { line: number } })[];
   if (error !== undefined) {
+    // Keeps the first line of the message, without colours and the `[CODE]` prefix.
     const [reason] = stripVTControlCharacters(error.message)
       .replace(/^\[\w+\] /, '')
       .split('\n');
     throw new SourceError(path, error.loc?.line, reason!);
   }
-  // The compiler adds this to a file that imports only types, even if it is CommonJS.
+  // The compiler appends `export {};` to a file that imports only types. If the file is CommonJS,
+  // that last line is removed, because it would make the file an ES module.
   const isCommonJs = /\b(?:require\(|exports\b)/.test(code);
   return {
     code: isCommonJs ? code.replace(/^export \{\};\n(?![^])/m, '') : code,
@@ -111,7 +121,12 @@ function asCommonJs(file: JavaScript): CompiledFile {
   };
 }
 
-/** Wraps an ES module in a `ModuleBody` function, which `EsModule` calls to link and run it. */
+/**
+ * Wraps an ES module in a `ModuleBody` function, which `EsModule` calls to link and run it. For
+ * `import { a } from 'x'; export let b = a;` the wrapper declares `let a`, and calls `$dspLink([()
+ * => b], [(value) => { a = value }])` with getters for the exports and setters for the imports. It
+ * then pauses (`yield` or `await`) until the dependencies have run.
+ */
 function asModule(file: JavaScript, isTranspiled: boolean): CompiledFile {
   const { path, code } = file;
   const { program, errors } = oxc().parseSync(path, code, {
@@ -119,6 +134,7 @@ function asModule(file: JavaScript, isTranspiled: boolean): CompiledFile {
     sourceType: 'module',
     preserveParens: true,
   });
+  // Throws the first error, if there is one.
   for (const { labels, message } of errors)
     throw new SourceError(
       path,
@@ -137,6 +153,7 @@ function asModule(file: JavaScript, isTranspiled: boolean): CompiledFile {
     imports.length > 0 ? `let ${imports.join()};` : '',
     shape.hasTopLevelAwait ? `{const $dsp=${link};$dsp&&await $dsp}` : `yield ${link};`,
   ];
+  // TypeScript may use `import` statements and still export through `module.exports`.
   const hasCommonJsExports =
     isTranspiled && shape.exports.size + shape.stars.length === 0 && /\bexports\b/.test(code);
   try {
@@ -151,12 +168,16 @@ function asModule(file: JavaScript, isTranspiled: boolean): CompiledFile {
   }
 }
 
-/** Node.js begins the stack of a syntax error with its file and line. */
+/** Converts a syntax error of V8. Node.js begins its stack with `FILE:LINE`. */
 function asSourceError(path: string, { stack = '', message }: SyntaxError): SourceError {
   const line = /^.*:(\d+)\n/.exec(stack)?.[1];
   return new SourceError(path, line === undefined ? undefined : Number(line), message);
 }
 
+/**
+ * Applies the edits, compiles the code between `head` and `tail`, and registers the changes so that
+ * stack traces and coverage map back to the source.
+ */
 function compileWrapped(
   { path, map, isCounted }: JavaScript,
   head: string,
@@ -164,11 +185,16 @@ function compileWrapped(
   tail: string,
 ): Scoped {
   const { code, insertions } = edits.apply();
-  const count = (scriptId: string, text: string): void =>
+  const registerForCoverage = (scriptId: string, text: string): void =>
     noteCompiled(scriptId, { path, map, insertions, lineStarts: lineStartsOf(text).slice(1) });
-  // V8 shares one script, and its coverage counters, between identical sources.
-  const copy = isCounted ? '/* counted */' : '';
-  const run = scoped(`${head}\n${code}\n${tail}${copy}`, path, isCounted ? count : undefined);
+  // V8 shares one script, and its coverage counters, between identical sources. A marker keeps the
+  // counted copy apart from an uncounted one.
+  const countedMarker = isCounted ? '/* counted */' : '';
+  const run = scoped(
+    `${head}\n${code}\n${tail}${countedMarker}`,
+    path,
+    isCounted ? registerForCoverage : undefined,
+  );
   mapStackTraces(path, { map, insertions });
   return run;
 }

@@ -22,7 +22,10 @@ export class Edits {
     this.#edits.push({ start: offset, end: offset, text });
   }
 
-  /** Pads `text` with white space. It must fit into the range's first line. */
+  /**
+   * Replaces a range with `text`, padded with spaces so that no line or column moves. `text` must
+   * fit into the range's first line.
+   */
   overwrite(start: number, end: number, text: string): void {
     const padding = this.source.slice(start + text.length, end).replace(/./g, ' ');
     this.#edits.push({ start, end, text: text + padding });
@@ -32,15 +35,16 @@ export class Edits {
     const insertions: Insertion[] = [];
     let lineStarts: number[] | undefined;
     let code = '';
-    let copied = 0;
+    let copiedUpTo = 0;
     const ordered = this.#edits.toSorted((a, b) => a.start - b.start || a.end - b.end);
     for (const { start, end, text } of ordered) {
-      code += this.source.slice(copied, start) + text;
-      copied = end;
+      code += this.source.slice(copiedUpTo, start) + text;
+      copiedUpTo = end;
+      // An overwrite keeps its length, so only insertions shift columns.
       if (start < end) continue;
       lineStarts ??= lineStartsOf(this.source);
       insertions.push({ ...positionAt(lineStarts, start), length: text.length });
     }
-    return { code: code + this.source.slice(copied), insertions };
+    return { code: code + this.source.slice(copiedUpTo), insertions };
   }
 }

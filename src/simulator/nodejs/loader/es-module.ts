@@ -15,13 +15,18 @@ import {
 } from './bindings.ts';
 import { defaultName, type ModuleShape, type Reference } from './es-syntax.ts';
 
+/** A promise while a top-level `await` is pending, or undefined if the work is already done. */
 type Pending = Promise<unknown> | undefined;
 type Getters = readonly (() => unknown)[];
 
 /**
- * A module as compiled by `compile`. It first calls `link`. An ordinary module is a generator,
- * which then pauses until it is evaluated. A module with a top-level `await` is an async function
- * instead, and awaits what `link` returns.
+ * A module as compiled by `compile`. It first calls `link` with a getter for each exported variable
+ * and a setter for each import. An ordinary module is a generator, which then pauses until it is
+ * evaluated. A module with a top-level `await` is an async function instead, and awaits what `link`
+ * returns.
+ *
+ * After assigning to exported variables, the body calls `update` with their indexes. `update`
+ * returns `result` unchanged, so that it can wrap an expression.
  */
 export type ModuleBody = (
   link: (getters: Getters, setters: readonly Setter[]) => Pending,
@@ -30,23 +35,33 @@ export type ModuleBody = (
 
 export interface ModuleSpec {
   readonly path: string;
+  /** The module's imports and exports, as found by the parser. */
   readonly shape: ModuleShape;
   readonly body: ModuleBody;
   readonly dependency: (name: string) => Importable;
   /** Compiled TypeScript may still import types, which do not exist at run time. */
   readonly allowsMissingExports: boolean;
+  /**
+   * Whether a dependency may start while an earlier one still awaits, as in Node.js. False only for
+   * plans recorded by older versions.
+   */
   readonly parallelImports: boolean;
 }
 
 export class EsModule implements Importable {
   readonly #spec: ModuleSpec;
+  /** One binding for each exported variable, indexed as in `shape.variables` and `#getters`. */
   readonly #variables: readonly Binding[];
+  /** Caches the re-exports by name. */
   readonly #resolved = new Map<string, Binding>();
+  /** The imported modules, indexed as in `shape.requests`. */
   #dependencies: readonly Importable[] = [];
+  /** The binding behind each import, in the order of `shape.imports`. */
   #imports: readonly Binding[] = [];
   #getters: Getters = [];
   #namespace: Binding | undefined;
   #starsFound: Stars | undefined;
+  /** The body, paused after linking. Undefined for a module with a top-level `await`. */
   #paused: Generator | undefined;
   #state: 'new' | 'linked' | 'started' = 'new';
   #pending: Pending;
@@ -117,6 +132,7 @@ export class EsModule implements Importable {
     return entered;
   }
 
+  /** Finds the binding of each import, and checks that each re-export exists. */
   #findImports(): void {
     const { shape, path, allowsMissingExports } = this.#spec;
     const find = ([request, name]: Reference): Binding => {
@@ -131,11 +147,16 @@ export class EsModule implements Importable {
     for (const each of shape.exports.values()) if (typeof each !== 'number') find(each);
   }
 
+  /**
+   * Calls the body, which connects its imports and exports. The body of a module with a top-level
+   * `await` then waits for the result of `whenLinked`.
+   */
   #instantiate(whenLinked: () => Pending): ReturnType<ModuleBody> {
     const { body, shape } = this.#spec;
     const link = (getters: Getters, setters: readonly Setter[]): Pending => {
       this.#getters = getters;
       for (const [index, setter] of setters.entries()) this.#imports[index]!.follow(setter);
+      // Function declarations are exported before the body runs, as cyclic imports require.
       for (const variable of shape.hoisted) {
         if (variable === shape.variables.get(defaultName))
           Object.defineProperty(getters[variable]!(), 'name', { value: 'default' });
@@ -149,18 +170,22 @@ export class EsModule implements Importable {
     });
   }
 
+  /** Copies the current value of the exported variable with this index to its importers. */
   #update(variable: number): void {
     try {
       this.#variables[variable]!.set(this.#getters[variable]!());
     } catch {
-      // An inner variable with the same name was assigned, and this one is not initialized yet.
+      // The getter throws while the variable is uninitialized. That happens if the update came from
+      // an assignment to an inner variable with the same name, so there is nothing to copy.
     }
   }
 
+  /** Evaluates the dependencies, and then the body. */
   #run(): Pending {
-    const dependencies = (): Pending => after(this.#evaluateFrom(0), () => this.#fillNamespace());
-    if (this.#paused === undefined) return this.#instantiate(dependencies) as Promise<void>;
-    return after(dependencies(), () => this.#paused!.next());
+    const runDependencies = (): Pending =>
+      after(this.#evaluateFrom(0), () => this.#fillNamespace());
+    if (this.#paused === undefined) return this.#instantiate(runDependencies) as Promise<void>;
+    return after(runDependencies(), () => this.#paused!.next());
   }
 
   /**
@@ -172,9 +197,10 @@ export class EsModule implements Importable {
     for (let index = first; index < this.#dependencies.length; index++) {
       const pending = this.#dependencies[index]!.evaluate();
       if (pending === undefined) continue;
+      // Under the older behaviour, dependencies run strictly one after another, except in a cycle.
       if (!this.#spec.parallelImports && !this.#isInCycle())
         return pending.then(() => this.#evaluateFrom(index + 1));
-      // A later sibling may throw, and then nothing awaits this one.
+      // Marks a rejection as handled: a later sibling may throw, and then nothing awaits this one.
       pending.catch(() => {});
       waiting.push(pending);
     }
@@ -188,6 +214,7 @@ export class EsModule implements Importable {
   /** Resolves an export through re-exports. `path` holds the steps so far, to detect cycles. */
   #export(name: string, path: readonly (readonly [EsModule, string])[]): Binding | undefined {
     const declared = this.#spec.shape.exports.get(name);
+    // An export is the index of a local variable, or `[dependency index, name there]`.
     if (typeof declared === 'number') return this.#variables[declared];
     const cached = this.#resolved.get(name);
     if (cached !== undefined || path.some((step) => step[0] === this && step[1] === name))
@@ -206,17 +233,21 @@ export class EsModule implements Importable {
     return found;
   }
 
+  /** Resolves a name that can only come from an `export *`. */
   #starExport(name: string, path: readonly (readonly [EsModule, string])[]): Binding | undefined {
     const { providers, foreign } = this.#stars();
     const provider = providers.get(name);
     if (provider !== undefined) return provider.#export(name, path);
     if (foreign.length === 0) return undefined;
+    // The exports of CommonJS modules are unknown until they have run. So this follows the name in
+    // all of them, and takes any value that is defined.
     const binding = new Binding();
     for (const each of foreign)
       each.binding(name).follow((value) => value === undefined || binding.set(value));
     return binding;
   }
 
+  /** Collects the modules behind `export *`, breadth first, and caches the result. */
   #stars(): Stars {
     if (this.#starsFound !== undefined) return this.#starsFound;
     const found: Stars = { providers: new Map(), foreign: [] };
@@ -232,7 +263,10 @@ export class EsModule implements Importable {
     return (this.#starsFound = found);
   }
 
-  /** Called again when the dependencies have run, for the names that come from CommonJS. */
+  /**
+   * Adds the known exports to the namespace object, if one has been requested. It is called again
+   * when the dependencies have run, because only then are the names from CommonJS known.
+   */
   #fillNamespace(): void {
     const namespace = this.#namespace?.value as object | undefined;
     if (namespace === undefined || !Object.isExtensible(namespace)) return;
@@ -253,8 +287,10 @@ export class EsModule implements Importable {
 interface Stars {
   /** The nearest module that has each name. */
   readonly providers: Map<string, EsModule>;
+  /** The modules that are not ES modules: CommonJS, JSON and built-in ones. */
   readonly foreign: ForeignModule[];
 }
 
+/** Runs `step` after `pending`, and synchronously if nothing is pending. */
 const after = (pending: Pending, step: () => unknown): Pending =>
   pending === undefined ? void step() : pending.then(step);

@@ -2,12 +2,18 @@
  * Turns an ES module into the body of a function. Its imports become variables, and each assignment
  * to an exported variable calls `$dspSet`, which updates those of its importers. So reading an
  * import costs nothing, and the code keeps its names.
+ *
+ * `$dspSet(result, ...indexes)` publishes the variables with these indexes and returns `result`.
+ * For example, if `n` is exported variable 0, then `n += 1` becomes `$dspSet(n += 1,0)`.
  */
 import type { ESTree } from 'rolldown/utils';
 import type { Edits } from './edits.ts';
 import { importName } from './scoped-code.ts';
 
-/** An export of another module: an index of `requests`, and no name for its namespace. */
+/**
+ * An export of another module: that module's index in `requests`, and the export's name. Without a
+ * name it refers to the module's namespace.
+ */
 export type Reference = readonly [request: number, name?: string];
 
 export interface ModuleShape {
@@ -17,8 +23,9 @@ export interface ModuleShape {
   readonly imports: Map<string, Reference>;
   /** The exported variables, numbered from 0. */
   readonly variables: Map<string, number>;
+  /** By exported name: the index of a local variable, or the origin of a re-export. */
   readonly exports: Map<string, number | Reference>;
-  /** The requests of `export *`. */
+  /** The indexes in `requests` of the modules behind `export *`. */
   readonly stars: number[];
   /** The variables that are function declarations, and so exist before the module runs. */
   readonly hoisted: number[];
@@ -30,6 +37,10 @@ export const defaultName = '$dspDefault';
 
 type Statement = ESTree.Program['body'][number];
 
+/**
+ * Records the module's imports and exports, and adds the edits that remove their syntax. Each pass
+ * needs the complete result of the one before it.
+ */
 export function rewriteModule({ body }: ESTree.Program, edits: Edits): ModuleShape {
   const rewriter = new Rewriter(edits);
   for (const statement of body) rewriter.readLinks(statement);
@@ -54,6 +65,7 @@ class Rewriter {
     this.#edits = edits;
   }
 
+  /** Records a statement with a `from` clause or a bare import. */
   readLinks(node: Statement): void {
     if (!('source' in node) || node.source === null) return;
     const { requests, imports, exports, stars } = this.shape;
@@ -73,6 +85,7 @@ class Rewriter {
     }
   }
 
+  /** Records the exports of a statement without a `from` clause. */
   readExports(node: Statement): void {
     if (node.type === 'ExportDefaultDeclaration')
       this.#export('default', declaredBy(node.declaration)[0] ?? defaultName);
@@ -82,44 +95,59 @@ class Rewriter {
       this.#export(nameOf(exported), nameOf(local));
   }
 
+  /** Exports a local name. If that name is an import, this is a re-export and needs no variable. */
   #export(name: string, local: string): void {
     const { imports, variables, exports } = this.shape;
     if (!imports.has(local) && !variables.has(local)) variables.set(local, variables.size);
     exports.set(name, imports.get(local) ?? variables.get(local)!);
   }
 
+  /** Edits one top-level statement, so that it is valid in a function and publishes its exports. */
   rewrite(statement: Statement): void {
     const node = 'declaration' in statement ? statement.declaration : statement;
+    // A statement that only imports or exports names is blanked out.
     if (node === null || node.type === 'ImportDeclaration' || node.type === 'ExportAllDeclaration')
       return this.#edits.overwrite(statement.start, statement.end, ';');
+    // A declaration loses its `export` or `export default` keywords.
     if (node !== statement) this.#edits.overwrite(statement.start, node.start, ';');
     const isAnonymous =
       statement.type === 'ExportDefaultDeclaration' && declaredBy(node).length === 0;
     const variables = this.#exported(isAnonymous ? [defaultName] : declaredBy(node));
     const isFunction = node.type === 'FunctionDeclaration';
     if (isFunction) this.shape.hoisted.push(...variables);
-    // As a property's value, a class or an arrow function gets the name `default`.
+    // An anonymous default export needs a variable. An expression becomes `const
+    // $dspDefault={default:EXPRESSION}.default`, which names a class or an arrow function
+    // `default`. A function declaration gets the variable's name, so that it is still hoisted.
     if (isAnonymous && !isFunction)
       this.#edits.insert(node.start, `const ${defaultName}={default:`);
     if (isAnonymous && isFunction) this.#edits.insert(this.#parametersOf(node), ` ${defaultName}`);
     this.#visit(node, statement, true);
     if (isAnonymous && !isFunction) this.#edits.insert(node.end, '}.default;');
+    // Publishes a class or a default expression. `#visit` has handled variable declarations.
     if (variables.length > 0 && !isFunction && node.type !== 'VariableDeclaration')
       this.#edits.insert(node.end, `$dspSet(0,${variables.join()});`);
   }
 
   /** The offset of a function's `(`. */
   #parametersOf({ start }: ESTree.Node): number {
+    // Matches everything up to the first `(` outside of comments.
     const header = /(?:\/\*[^]*?\*\/|\/\/.*|[^(])*/y;
     header.lastIndex = start;
     return start + header.exec(this.#edits.source)![0].length;
   }
 
-  /** An inner variable with the same name causes a needless update, which does no harm. */
+  /**
+   * The indexes of those names that are exported variables. Scopes are not analysed, so an inner
+   * variable with the same name causes a needless update, which does no harm.
+   */
   #exported(names: readonly string[]): number[] {
     return names.flatMap((name) => this.shape.variables.get(name) ?? []);
   }
 
+  /**
+   * Walks a syntax tree. It detects a top-level `await`, redirects `import()` and `import.meta` to
+   * the loader, and wraps assignments to exported variables. `isTopLevel` is false in functions.
+   */
   #visit(node: ESTree.Node, parent: ESTree.Node, isTopLevel: boolean): void {
     if (isTopLevel && awaits(node)) this.shape.hasTopLevelAwait = true;
     if (
@@ -141,6 +169,7 @@ class Rewriter {
     this.#edits.insert(node.end, around[1] + (endsStatement && around[1] !== '}' ? ';' : ''));
   }
 
+  /** Whether the next token, after white space and comments, is `(`, `[` or a backtick. */
   #isBeforeBracket(offset: number): boolean {
     const bracket = /(?:\s|\/\/.*(?!.)|\/\*(?:(?!\*\/)[^])*\*\/)*[([`]/y;
     bracket.lastIndex = offset;
@@ -153,6 +182,7 @@ class Rewriter {
     parent: ESTree.Node,
     isTopLevel: boolean,
   ): [string, string] | undefined {
+    // `for (exported of …)` assigns in each iteration, so the loop's body begins with the update.
     const isLoopBody =
       (parent.type === 'ForOfStatement' || parent.type === 'ForInStatement') &&
       parent.body === node;
@@ -161,7 +191,8 @@ class Rewriter {
     if (!variables) return undefined;
     if (isLoopBody) return [`{$dspSet(0,${variables});`, '}'];
     if (node.type !== 'VariableDeclarator') return [' $dspSet(', `,${variables})`];
-    // Wrapping the value would run too early, and leave a function without its name.
+    // A declaration gets an extra dummy declarator that does the update. Wrapping the initial value
+    // instead would publish before the assignment, and leave a function without its name.
     return ['', `,$dsp${node.end}=$dspSet(null,${variables})`];
   }
 }
@@ -177,6 +208,7 @@ const awaits = (node: ESTree.Node): boolean =>
   (node.type === 'ForOfStatement' && node.await) ||
   (node.type === 'VariableDeclaration' && node.kind === 'await using');
 
+/** The pattern that the node assigns to, if it is an assignment or a top-level initialization. */
 function targetOf(node: ESTree.Node, isTopLevel: boolean): ESTree.Node | undefined {
   if (node.type === 'AssignmentExpression') return node.left;
   if (node.type === 'UpdateExpression') return node.argument;

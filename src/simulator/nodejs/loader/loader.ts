@@ -25,27 +25,30 @@ import { type Import, importName, type Scope, scoped } from './scoped-code.ts';
 interface LoaderSpec {
   readonly host: NodeJsHost;
   readonly code: ProgramCode;
+  /** The program's simulated globals. */
   readonly scope: Scope;
   /** Returns a simulated built-in module by its name without `node:`. */
   readonly builtin: (name: string) => unknown;
   readonly onMain: (main: object) => void;
 }
 
+/** A compiled file. It takes the CommonJS variables, such as `require`, if the file uses them. */
 type Wrapper<Result> = (...variables: unknown[]) => Result;
 
 /** The simulator provides built-in modules, and a stand-in for pino's `thread-stream`. */
 const isProvided = (name: string): boolean => isBuiltin(name) || name === 'thread-stream';
 
 /**
- * Packages that search for native add-ons. Under rules without add-ons they must fail at once,
- * because the time that their search takes would change the replay.
+ * Packages that search for native add-ons. Plans recorded by older versions load no add-ons
+ * (`loadsAddOns` is false). For them these packages must fail at once, because the time that their
+ * search takes would change the replay.
  */
 const addOnFinder = /^(bindings|node-gyp-build(-optional-packages)?)$/;
 
 export class Loader {
   readonly commonJs: CommonJs;
   readonly #spec: LoaderSpec;
-  /** Both maps are keyed by URL. */
+  /** The module caches, by URL. Foreign modules are CommonJS, JSON and built-in ones. */
   readonly #modules = new Map<string, EsModule>();
   readonly #foreign = new Map<string, ForeignModule>();
   #threadStream: object | undefined;
@@ -59,7 +62,10 @@ export class Loader {
     });
   }
 
-  /** Runs at once, up to the first top-level `await`. Resolves with the entry's exports. */
+  /**
+   * Runs the preloads and then the entry file, synchronously up to the first top-level `await`.
+   * Resolves with the entry's exports.
+   */
   async start(): Promise<object> {
     const { preloads, entry } = this.#spec.code;
     let module!: Importable;
@@ -74,6 +80,7 @@ export class Loader {
   /** Computes an expression with the program's globals, for `Function` and `node:vm`. */
   evaluate(source: string): unknown {
     const { scope, code } = this.#spec;
+    // Redirects `import(` to this loader. If there is one, it resolves from the calling file.
     const expression = source.replaceAll(/(?<![.\w$])import\(/g, `${importName}(`);
     const from = (expression !== source && callingFile()) || code.entry.file;
     return scoped(`\n${expression}`, 'evaluated code')(
@@ -82,6 +89,7 @@ export class Loader {
     );
   }
 
+  /** The module that the simulator supplies under this name. Undefined for an ordinary file. */
   #provided(name: string): unknown {
     const { host } = this.#spec;
     if (!loadsAddOns(host) && addOnFinder.test(name))
@@ -91,6 +99,7 @@ export class Loader {
     return (this.#threadStream ??= threadStreamWith(this.#importFrom(this.#spec.code.entry.file)));
   }
 
+  /** Creates the `import()` function of the file at `path`. */
   #importFrom(path: string): Import {
     return async (name) => {
       // `import()` is asynchronous: the caller continues before the module runs.
@@ -102,6 +111,10 @@ export class Loader {
     };
   }
 
+  /**
+   * The module that the file `from` imports as `name`. `isRequired` says that the importer is
+   * TypeScript that would be compiled to CommonJS, so that the rules of `require` apply.
+   */
   #dependency(name: string, from: string, isRequired: boolean): Importable {
     if (isProvided(name))
       return this.#foreignModule(name.replace(/^node:/, ''), isRequired, () =>
@@ -110,6 +123,7 @@ export class Loader {
     return this.#moduleAt(this.#spec.code.resolve(name, from, isRequired), name, isRequired);
   }
 
+  /** The module at a resolved location, not yet evaluated. `name` is the specifier as written. */
   #moduleAt({ url, path }: Resolved, name: string, isRequired: boolean): Importable {
     const { code, host } = this.#spec;
     const cached = this.#modules.get(url);
@@ -118,6 +132,7 @@ export class Loader {
     if (url.startsWith('node:'))
       throw codedError(Error, 'ERR_UNKNOWN_BUILTIN_MODULE', `No such built-in module: ${url}`);
     if (path === undefined) return host.refuse(`an import of a ${new URL(url).protocol} URL`);
+    // dsp's own modules are shared with the running dsp instead of being loaded again.
     if (code.isOfDsp(name, path))
       return this.#foreignModule(url, false, () => code.moduleOfDsp(path));
     const compiled = isCode(path) ? code.compiled(path) : undefined;
@@ -133,6 +148,7 @@ export class Loader {
     return this.#foreign.get(key)!;
   }
 
+  /** Creates an ES module. `required` is its CommonJS module object, if `require` loads it. */
   #esModule(
     url: string,
     path: string,
@@ -148,6 +164,7 @@ export class Loader {
       scope,
       Object.assign(this.#importFrom(path), { meta }),
     ) as Wrapper<ModuleBody>;
+    // A module that `tsx` would turn into CommonJS may also use `require`, `module` and so on.
     const variables = isTranspiled
       ? this.commonJs.variablesOf(required ?? this.commonJs.moduleAt(path, main), path)
       : [];
@@ -174,6 +191,7 @@ export class Loader {
     }
   }
 
+  /** Runs a file for `require`: directly if it is CommonJS, and else as a synchronous ES module. */
   #runRequired(required: CommonJsModule, text: string, path: string): unknown {
     const compiled = this.#spec.code.compiled(path, text);
     if (compiled.shape === undefined) {
@@ -200,6 +218,7 @@ const namespaceOf = (module: Importable) => module.binding()!.value as Record<st
 function asRequired(namespace: Record<string, unknown>): unknown {
   if ('module.exports' in namespace) return namespace['module.exports'];
   if (!('default' in namespace) || '__esModule' in namespace) return namespace;
+  // As in Node.js, a module with a default export gets `__esModule: true`, for transpiled code.
   const marked = newNamespace();
   const names = ['__esModule', ...Object.keys(namespace)];
   addExports(marked, names, (name) => () => name === '__esModule' || namespace[name]);

@@ -5,12 +5,13 @@ import type * as utils from 'rolldown/utils';
 
 /**
  * Environment variables that Oxc's allocator reads when it is loaded. By default it keeps nearly
- * empty huge pages, which wastes memory in each worker of a campaign.
+ * empty huge pages, which wastes memory in each of dsp's parallel worker processes.
  */
 const allocator = { MIMALLOC_ALLOW_THP: '0', MIMALLOC_PURGE_DELAY: '0' };
 
 const require = createRequire(import.meta.url);
 
+/** Loads Oxc with the allocator's variables set temporarily. Values set by the user win. */
 function load(): typeof utils {
   const unset = Object.entries(allocator).filter(([name]) => process.env[name] === undefined);
   Object.assign(process.env, Object.fromEntries(unset));
@@ -41,7 +42,10 @@ export function typeScriptResolver(conditions: readonly string[]): experimental.
   });
 }
 
-/** Compiled decorators import these helpers, which the program's own folder does not have. */
+/**
+ * Resolves one of Oxc's runtime helpers to dsp's own copy; undefined for any other name. Compiled
+ * decorators import these helpers, and the program does not have them installed.
+ */
 export const helperNamed = (name: string): string | undefined =>
   name.startsWith('@oxc-project/runtime/helpers/') ? require.resolve(name) : undefined;
 

@@ -1,7 +1,7 @@
 /**
  * Reads, resolves and compiles the files of one program during one run. Compiled code is cached for
- * as long as dsp runs, because a campaign starts a program thousands of times. Each run checks once
- * whether a file has changed.
+ * as long as dsp runs, because a series of runs starts a program thousands of times. Each run
+ * checks once whether a file has changed.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
@@ -22,13 +22,16 @@ import {
   resolverFor,
 } from './resolver.ts';
 
+/** The text of each file across runs, by path. `stamp` is its change time and size. */
 const sources = new Map<string, { readonly stamp: string; readonly text: string }>();
 
+/** By path: the compiled file, and the text from which it was compiled. */
 type Compilations = Map<string, { readonly text: string; readonly file: CompiledFile }>;
 
 /** By the options of the compiler. */
 const compilations = new Map<string, Compilations>();
 
+/** The exports of dsp's own modules that programs import statically, by path. */
 const modulesOfDsp = new Map<string, unknown>();
 
 export const isCode = (path: string): boolean => !/\.(json|node)$/.test(path);
@@ -36,15 +39,18 @@ export const isCode = (path: string): boolean => !/\.(json|node)$/.test(path);
 export class ProgramCode {
   readonly entry: Entry;
   readonly resolver: Resolver;
+  /** The modules of `--require` and `--import`, which run before the entry file. */
   readonly preloads: Resolved[] = [];
   readonly #options: CompileOptions;
   readonly #compilations: Compilations;
+  /** The texts that this run has read, by path. They are not checked for changes again. */
   readonly #texts = new Map<string, string>();
 
   /** Throws a usage error for a missing preload, or a syntax error in a static import. */
   static async of(entry: Entry, runsOn: 'node' | 'clients'): Promise<ProgramCode> {
     // Loaded now, so that nothing of it is attributed to a simulated program.
     oxc();
+    // Only the code of nodes counts for coverage, and only while coverage is being collected.
     const code = new ProgramCode(entry, runsOn === 'node' && isCounting());
     code.#findPreloads();
     await code.#compileStaticImports();
@@ -67,7 +73,7 @@ export class ProgramCode {
     const stamp = `${ctimeMs} ${size}`;
     if (sources.get(path)?.stamp !== stamp) {
       sources.set(path, { stamp, text: withoutBom(readFileSync(path, 'utf8'))! });
-      // Compiling a large application is not an endless loop.
+      // Resets the watchdog for endless loops, because loading a large application takes long.
       noteProgress();
     }
     const { text } = sources.get(path)!;
@@ -84,6 +90,7 @@ export class ProgramCode {
     return file;
   }
 
+  /** Resolves `name` from the file `from`, by the rules of `import` or else of `require`. */
   resolve(name: string, from: string, isRequired = false): Resolved {
     if (!isRequired) return this.resolver.import(name, from);
     const paths = nodeModulePaths(dirname(from));
@@ -92,13 +99,14 @@ export class ProgramCode {
 
   /**
    * Whether the import is one of dsp's own modules. A program shares these with dsp, so that both
-   * have the same classes. The entry file is an exception, because the mail sink is a program of
-   * dsp.
+   * have the same classes. The entry file is never shared, because a node may run a program that
+   * comes with dsp, such as its mock mail server.
    */
   isOfDsp(name: string, path: string): boolean {
     return (name === 'dsp-harness' || isDspFile(path)) && path !== this.entry.file;
   }
 
+  /** The exports of one of dsp's own modules, taken from the copy of dsp that is running. */
   moduleOfDsp(path: string): unknown {
     return modulesOfDsp.get(path) ?? createRequire(path)(inRunningCopy(path));
   }
@@ -113,6 +121,10 @@ export class ProgramCode {
     }
   }
 
+  /**
+   * Compiles all files that static imports reach, so that syntax errors show before the run. The
+   * set `paths` grows during the loop.
+   */
   async #compileStaticImports(): Promise<void> {
     const paths = new Set([...this.preloads.flatMap(({ path }) => path ?? []), this.entry.file]);
     for (const from of paths) {
@@ -123,7 +135,8 @@ export class ProgramCode {
           : this.#tryToResolve(name, from, isTranspiled)?.path;
         if (path === undefined) continue;
         if (!this.isOfDsp(name, path)) paths.add(path);
-        // A test runner has its own copies of dsp's sources, which only `import` gives.
+        // dsp's own modules are imported ahead of time. A test runner has its own copies of dsp's
+        // sources, which `import` returns and `require` does not.
         else if (!modulesOfDsp.has(path))
           modulesOfDsp.set(path, await import(resolvedFile(inRunningCopy(path)).url));
       }

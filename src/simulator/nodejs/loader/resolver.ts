@@ -34,6 +34,7 @@ export interface Resolved {
   readonly path: string | undefined;
 }
 
+/** One resolver, with its caches, for each combination of settings. */
 const resolvers = memoize((settings) => new Resolver(JSON.parse(settings) as Settings));
 
 export const resolverFor = ({ conditions, nodePath, hasTypeScriptLoader }: Entry): Resolver =>
@@ -83,6 +84,11 @@ export class Resolver {
     return ['node', kind, 'module-sync', 'node-addons', ...(this.#settings.conditions ?? [])];
   }
 
+  /**
+   * Resolves with Node's resolver (`byNode`). If TypeScript is involved, the TypeScript resolver is
+   * asked first for the project's aliases, and again when Node.js fails. `ofFile` converts a path
+   * from it to the result type.
+   */
   #withTypeScript<T>(
     kind: Kind,
     name: string,
@@ -94,7 +100,7 @@ export class Resolver {
     if (!hasTypeScriptLoader && !isTypeScript(from)) return byNode();
     const byTypeScript = (): string | undefined =>
       helperNamed(name) ?? this.#typeScript(kind).resolveFileSync(from, name).path;
-    // `paths` and `baseUrl` take precedence over packages.
+    // With a loader such as `tsx`, `paths` and `baseUrl` of tsconfig.json win over packages.
     const aliased = hasTypeScriptLoader && !isInPackage(from) ? byTypeScript() : undefined;
     if (aliased !== undefined && !isInPackage(aliased)) return ofFile(aliased);
     try {
@@ -129,8 +135,9 @@ function cached<T>(
 }
 
 /**
- * Without a command-line flag, only a hook can pass a parent and conditions to Node's resolver. So
- * this registers a hook for a single dummy resolution, and resolves `name` inside it.
+ * Resolves an import with Node's own resolver. Without a command-line flag, only a hook can pass it
+ * a parent and conditions. So this registers a hook, triggers it with a dummy resolution, and
+ * resolves `name` inside it.
  */
 function resolveImport(name: string, from: string, conditions: string[]): Resolved {
   let outcome!: { readonly url: string } | { readonly error: unknown };
@@ -139,7 +146,7 @@ function resolveImport(name: string, from: string, conditions: string[]): Resolv
       try {
         outcome = next(name, { ...context, parentURL: resolvedFile(from).url, conditions });
       } catch (error) {
-        // `import.meta.resolve` would hide that a file is missing.
+        // Saved instead of thrown, because `import.meta.resolve` would hide that a file is missing.
         outcome = { error };
       }
       return { url: 'node:module', shortCircuit: true };

@@ -14,7 +14,7 @@ export const importName = '$dspIm';
 
 export type Import = (name: unknown) => Promise<object>;
 
-/** Evaluates the expression. */
+/** Evaluates a compiled expression with these globals, and with `load` as its `import()`. */
 export type Scoped = (scope: Scope, load: Import) => unknown;
 
 const globalNamePattern = new RegExp(`\\b(?:${globalNames.join('|')}|eval)\\b`, 'g');
@@ -28,12 +28,15 @@ export function scoped(
   filename: string,
   onCompiled?: (scriptId: string, text: string) => void,
 ): Scoped {
-  // Most files use few globals, and each start of a node pays for every one.
+  // Declares only the globals that the text mentions, because each costs time at every start of a
+  // node. Code with `eval` could use any, and gets all.
   const mentioned = new Set(expression.match(globalNamePattern));
   const names = (mentioned.has('eval') ? globalNames : [...mentioned]).join();
-  const globals = `let {${names}}=$dsp.globals;$dsp.follow?.(($dsp)=>({${names}}=$dsp));`;
-  // The script's second function puts a frame of this script on the stack, to get its id.
-  const text = `[(function($dsp,${importName}){${names && globals}return (${expression}\n)}),(call)=>call()]`;
+  // Wrapper code that declares them as local variables, and updates them when they change.
+  const declarations = `let {${names}}=$dsp.globals;$dsp.follow?.(($dsp)=>({${names}}=$dsp));`;
+  // The script evaluates to two functions. The first is the result. The second only calls its
+  // argument, which puts a frame of this script on the stack, from which the script's id is read.
+  const text = `[(function($dsp,${importName}){${names && declarations}return (${expression}\n)}),(call)=>call()]`;
   const script = new Script(text, {
     filename,
     lineOffset: -1,

@@ -21,8 +21,8 @@ import { patchBuiltIns } from './patches.ts';
 import { addProgram, forgetPrograms, nodePrograms, type Program, programOf } from './programs.ts';
 import { SharedObject } from './shared-object.ts';
 
-/** Additions to their prototypes are noticed before the next event. */
-const language = {
+/** The classes whose prototypes are checked for additions before every event. */
+const coreClasses = {
   Array,
   BigInt,
   Date,
@@ -36,25 +36,36 @@ const language = {
   String,
 };
 const { Duplex, Readable, Writable } = stream;
-const data = { ArrayBuffer, Boolean, Buffer, RegExp, Symbol, Uint8Array, URL };
-const streams = { Duplex, EventEmitter, Readable, Writable, Socket: SimulatedSocket };
-const classes = { ...language, ...data, ...messageClasses, ...streams, Server: net.Server };
+const dataClasses = { ArrayBuffer, Boolean, Buffer, RegExp, Symbol, Uint8Array, URL };
+const streamClasses = { Duplex, EventEmitter, Readable, Writable, Socket: SimulatedSocket };
+const classes = {
+  ...coreClasses,
+  ...dataClasses,
+  ...messageClasses,
+  ...streamClasses,
+  Server: net.Server,
+};
 const namespaces = { Atomics, JSON, Reflect, globalThis, util };
 
-/** A full comparison costs as much as several events, so it runs only this often. */
+/** How many events pass between two full comparisons, each of which costs several events. */
 const eventsPerCollection = 4096;
 
+/** The tracker of each watched object. Undefined until the first program starts. */
 let shared: ReadonlyMap<unknown, SharedObject> | undefined;
 let undo = new DisposableStack();
+/** How many runs are currently guarded by `guardBuiltIns`. */
 let runs = 0;
 
 export const sharedObjectOf = (object: unknown): SharedObject | undefined => shared?.get(object);
 
 /** Runs a program's startup code, and attributes its changes of built-in objects to the program. */
 export function startProgram<T>(program: Program, evaluate: () => T): T {
+  // Changes that predate this program belong to the nodes that are already running.
   if (shared === undefined) watch();
   else collect(nodePrograms());
   addProgram(program);
+  // Makes `date.constructor` the program's simulated `Date`. The rule is off for plans recorded by
+  // older versions, so that they replay unchanged.
   if (program.host.rules.indirectDates) {
     const value: unknown = Reflect.get(program.globalObject, 'Date');
     sharedObjectOf(Date.prototype)!.define('constructor', { value }, [program]);
@@ -71,9 +82,11 @@ export function guardBuiltIns(time: VirtualTime): Disposable {
   let events = 0;
   runs += 1;
   time.beforeEvent = () => {
-    const last = takeLastProcess();
-    if (hasEnumerableAddition(last === undefined ? heirsOfArray : heirs))
-      collect([programOf(last)].filter((each) => each !== undefined));
+    // The cheap check runs before every event. What it finds was added by the previous event, and
+    // so belongs to the process that ran last.
+    const lastProcess = takeLastProcess();
+    if (hasEnumerableAddition(lastProcess === undefined ? arrayProbes : coreProbes))
+      collect([programOf(lastProcess)].filter((each) => each !== undefined));
     // The author of any other late change is not known, so all running nodes get it.
     else if (++events % eventsPerCollection === 0) collect(nodePrograms());
   };
@@ -85,6 +98,7 @@ export function guardBuiltIns(time: VirtualTime): Disposable {
   };
 }
 
+/** Takes the snapshot of all built-in objects, and registers how to restore them. */
 function watch(): void {
   undo = new DisposableStack();
   patchBuiltIns(sharedObjectOf);
@@ -105,18 +119,24 @@ function watch(): void {
   });
 }
 
+/** Finds the changes since the last call, and makes them visible only to `owners`. */
 function collect(owners: readonly Program[]): void {
   for (const each of shared?.values() ?? []) each.collect(owners);
 }
 
 /** Empty objects that inherit from the watched prototypes, so that `for … in` sees additions. */
-const heirs = Object.values(language).map(({ prototype }) => Object.create(prototype) as object);
+const coreProbes = Object.values(coreClasses).map(
+  ({ prototype }) => Object.create(prototype) as object,
+);
 
 /** After an event that ran no node, only `Array.prototype` and `Object.prototype` are checked. */
-const heirsOfArray = [Object.create(Array.prototype) as object];
+const arrayProbes = [Object.create(Array.prototype) as object];
 
-/** An assignment creates an enumerable property, and an empty `for … in` costs almost nothing. */
+/**
+ * Whether a prototype of one of these empty objects has gained a property. An assignment creates an
+ * enumerable property, which `for … in` finds, and an empty loop costs almost nothing.
+ */
 function hasEnumerableAddition(objects: readonly object[]): boolean {
-  for (const heir of objects) for (const key in heir) if (key !== '') return true;
+  for (const probe of objects) for (const key in probe) if (key !== '') return true;
   return false;
 }

@@ -18,12 +18,15 @@ export interface GlobalScope {
 const real = globalThis as unknown as Readonly<Record<PropertyKey, unknown>>;
 const simulatedNames: ReadonlySet<PropertyKey> = new Set(globalNames);
 
-/** Symbol keys are not shared: Node.js keeps state under them, such as real `fetch` connections. */
+/**
+ * Whether a property lives on the real global object. Simulated globals do not. Neither do symbol
+ * keys, because Node.js keeps state under them, such as real `fetch` connections.
+ */
 const isShared = (key: PropertyKey): boolean => typeof key === 'string' && !simulatedNames.has(key);
 
 /**
- * The enumerable globals of Node.js that programs may see. Any other enumerable global was set when
- * the configuration was loaded for real, and is hidden.
+ * The enumerable globals of Node.js that programs may see. Any other enumerable global is hidden:
+ * dsp also loads the user's configuration outside of the simulation, which may have set it.
  */
 const enumerableInNode = new Set<PropertyKey>([
   'atob',
@@ -32,6 +35,10 @@ const enumerableInNode = new Set<PropertyKey>([
   'structuredClone',
 ]);
 
+/**
+ * Whether the running program sees this property of the real global object. It sees what it has set
+ * itself, and the standard globals, but not what other programs have added.
+ */
 function isVisible(key: PropertyKey): boolean {
   if (!isShared(key) || !(key in real)) return false;
   const shared = sharedObjectOf(real);
@@ -42,7 +49,12 @@ function isVisible(key: PropertyKey): boolean {
 export function globalScopeWith(initial: Omit<Globals, 'globalThis' | 'global'>): GlobalScope {
   const globals: Record<PropertyKey, unknown> = { ...initial, [Symbol.toStringTag]: 'global' };
   const followers: Parameters<GlobalScope['follow']>[0][] = [];
-  const changed = (key: PropertyKey): true => {
+  /**
+   * Propagates a write to the proxy: to the variables around the program's code for a simulated
+   * global, and else to the program's own value on the real global object. It returns true for use
+   * in proxy traps.
+   */
+  const propagate = (key: PropertyKey): true => {
     const program = programOf();
     if (simulatedNames.has(key)) for (const each of followers) each(globals as Globals);
     else if (isShared(key) && program !== undefined)
@@ -52,10 +64,10 @@ export function globalScopeWith(initial: Omit<Globals, 'globalThis' | 'global'>)
   const globalObject = new Proxy(globals, {
     get: (target, key) => (isVisible(key) ? real[key] : target[key]),
     has: (target, key) => key in target || isVisible(key),
-    set: (target, key, value) => Reflect.set(target, key, value) && changed(key),
+    set: (target, key, value) => Reflect.set(target, key, value) && propagate(key),
     defineProperty: (target, key, property) =>
-      Reflect.defineProperty(target, key, property) && changed(key),
-    deleteProperty: (target, key) => Reflect.deleteProperty(target, key) && changed(key),
+      Reflect.defineProperty(target, key, property) && propagate(key),
+    deleteProperty: (target, key) => Reflect.deleteProperty(target, key) && propagate(key),
     ownKeys: (target) => [
       ...new Set([...Reflect.ownKeys(real).filter(isVisible), ...Reflect.ownKeys(target)]),
     ],

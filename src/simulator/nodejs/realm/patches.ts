@@ -1,6 +1,7 @@
 /**
- * Built-in functions that behave differently while simulated programs run. They are replaced in
- * place, because a program compares them with what it finds in prototypes.
+ * Patches built-in functions, so that they behave differently while simulated programs run. All
+ * programs share dsp's JavaScript realm. The functions are replaced on the real objects, because a
+ * program compares them with what it finds in prototypes.
  */
 import { currentProcess } from '../../process/node-process.ts';
 import { simulatedAtomics } from './atomics.ts';
@@ -8,6 +9,7 @@ import { simulatedFunction } from './function.ts';
 import { programOf } from './programs.ts';
 import { type SharedObject, sharedSetting } from './shared-object.ts';
 
+/** For a built-in object, returns the tracker that gives each program its own property values. */
 type SharedOf = (object: unknown) => SharedObject | undefined;
 type Method = (this: unknown, ...given: never[]) => unknown;
 
@@ -38,8 +40,9 @@ export function patchBuiltIns(sharedOf: SharedOf): void {
 }
 
 /**
- * `util.deprecate` reports to the real process, and so to dsp's terminal. It does so only once for
- * each code, so a run would not repeat if the node got the warning.
+ * Drops deprecation warnings that a node causes. `util.deprecate` reports to the real process, and
+ * so to dsp's terminal. The warning cannot go to the node instead: it is emitted only once for each
+ * code, so a run would not repeat.
  */
 function hideDeprecations(): void {
   const emit = process.emitWarning.bind(process);
@@ -51,7 +54,8 @@ function hideDeprecations(): void {
 
 /**
  * Wraps `defineProperty`, so that a definition on a shared object applies only to the running
- * program. A real non-configurable property could never be removed again.
+ * program. A real non-configurable property could never be removed again. `resultFor` supplies the
+ * return value, which differs between `Object` and `Reflect`.
  */
 const definer = <T>(
   original: (object: object, key: PropertyKey, property: PropertyDescriptor) => T,
@@ -61,14 +65,17 @@ const definer = <T>(
   function defineProperty(object, key, property) {
     const shared = sharedOf(object);
     const program = shared && programOf();
+    // `sharedSetting` is `Error.stackTraceLimit`, which cannot have a value per program.
     if (!shared || !program || key === sharedSetting) return original(object, key, property);
     if ('value' in property || 'get' in property) shared.define(key, { ...property }, [program]);
     return resultFor(object);
   };
 
+/** The replacements for the static functions of `Object`. */
 function objectFunctions(sharedOf: SharedOf): object {
   const { defineProperties } = Object;
   const defineProperty = definer(Object.defineProperty, sharedOf, (object) => object);
+  /** Freezing a shared object would affect all programs and dsp for good, so it ends the run. */
   const guarded = (name: 'freeze' | 'seal' | 'preventExtensions') => {
     const original = Object[name] as (object: unknown) => unknown;
     return (object: unknown): unknown => {
@@ -123,6 +130,7 @@ function lastModifiedGetter(): (this: File) => number {
   return function () {
     const ms = (lastModified.get as Method).call(this) as number;
     const host = programOf()?.host;
+    // `rules.indirectDates` is off for plans recorded by older versions, which keep the real stamp.
     if (!host?.rules.indirectDates || ms < performance.timeOrigin || ms > realNow()) return ms;
     if (!stamps.has(this)) stamps.set(this, Math.floor(host.wallNow()));
     return stamps.get(this)!;

@@ -1,6 +1,7 @@
 /**
- * A built-in object, which all programs of this process share. What a program adds to it or
- * replaces in it becomes a property whose value depends on the running program.
+ * Tracks one built-in object, such as `Array.prototype`, which all simulated programs of this
+ * process share. A property that a program adds or replaces is isolated: it becomes an accessor
+ * whose value depends on the running program. Other programs still see the original.
  */
 import { type Program, programOf } from './programs.ts';
 
@@ -12,6 +13,7 @@ export class SharedObject {
   /** For messages, such as `Array.prototype`. */
   readonly name: string;
   readonly #object: object;
+  /** The properties as they were before any program ran. */
   readonly #originals: ReadonlyMap<PropertyKey, PropertyDescriptor>;
   /** The properties that have a value per program, with the getter that was installed for each. */
   readonly #isolated = new Map<PropertyKey, { values: ByProgram; get: () => unknown }>();
@@ -65,6 +67,7 @@ export class SharedObject {
     }
   }
 
+  /** Undoes all changes: removes added properties, and puts the original ones back. */
   restore(): void {
     for (const key of this.#keys())
       if (!this.#originals.has(key)) Reflect.deleteProperty(this.#object, key);
@@ -76,31 +79,41 @@ export class SharedObject {
     }
   }
 
-  /** Node.js keeps state of its own under symbols of the global object. */
+  /**
+   * The keys to track. The symbols of the global object are left out, because Node.js keeps its own
+   * state under them.
+   */
   #keys(): PropertyKey[] {
     const object = this.#object;
     return object === globalThis ? Object.getOwnPropertyNames(object) : Reflect.ownKeys(object);
   }
 
+  /** Whether the property differs from its original, or from the accessor that isolates it. */
   #isChanged(key: PropertyKey, current: PropertyDescriptor): boolean {
     const isolated = this.#isolated.get(key);
     // oxlint-disable-next-line typescript/unbound-method -- it is only compared
     if (isolated !== undefined) return current.get !== isolated.get;
     const original = this.#originals.get(key);
     if (original === undefined) return true;
-    // Node.js replaces its lazy getters with values.
+    // An original getter never counts as changed, because Node.js itself replaces its lazy getters
+    // with values.
     return (
       'value' in original && key !== sharedSetting && !Object.is(current.value, original.value)
     );
   }
 
+  /**
+   * Creates the getter and setter of an isolated property. The getter returns the running program's
+   * value, else the original one, else the inherited one.
+   */
   #accessors(
     key: PropertyKey,
     values: ByProgram,
   ): Record<'get' | 'set', (value?: unknown) => unknown> {
     const object = this.#object;
     const before = this.#originals.get(key);
-    // A lazy getter of Node.js replaces the property when it is called.
+    // The value of a global is read now. A lazy getter of Node.js replaces the property when it is
+    // called, so a later call would remove the accessors.
     const original = object === globalThis && before ? { value: valueOf(before, object) } : before;
     return {
       get: function (this: unknown): unknown {
@@ -122,7 +135,10 @@ export class SharedObject {
   }
 }
 
-/** V8 ignores this property if it is a getter, so it stays shared until the run ends. */
+/**
+ * The one property that is never isolated: V8 ignores `Error.stackTraceLimit` if it is a getter. It
+ * stays shared until the run ends.
+ */
 export const sharedSetting = 'stackTraceLimit';
 
 const valueOf = (property: PropertyDescriptor, receiver: unknown): unknown =>
