@@ -6,9 +6,13 @@ import { openConnections, type OpenConnections } from './open-connections.ts';
 import { serveRequests, type ReadCall, type Serve } from './request-server.ts';
 import type { Call } from './requests.ts';
 
+/** The handlers that a connection can be routed to. */
 export interface ConnectionOwners<C extends Call> {
+  /** The other members of the cluster. */
   readonly others: readonly NodeId[];
+  /** Takes the connections of members, which begin with a `hello` frame. */
   readonly receiver: ChannelReceiver;
+  /** `readCall` parses and `serve` executes the requests on a client's connection. */
   readonly readCall: ReadCall<C>;
   readonly serve: Serve<C>;
   /** Accepts connections that are neither a member's nor a client's; refused if absent. */
@@ -17,6 +21,7 @@ export interface ConnectionOwners<C extends Call> {
 
 export interface AcceptedConnections {
   readonly accept: ListenHandlers['accept'];
+  /** The open connections that other members have made to this node. */
   readonly fromPeers: OpenConnections;
 }
 
@@ -34,9 +39,9 @@ export function acceptedConnections<C extends Call>({
     fromPeers,
     accept(connection, first) {
       if (first.kind === 'request') return serveRequests(connection, first, readCall, serve);
-      return first.kind === 'hello' && 'from' in first && isMember(first.from)
-        ? fromPeers.admit(connection, (admitted) => receiver.admit(admitted, first))
-        : acceptOther?.(connection, first);
+      if (first.kind === 'hello' && 'from' in first && isMember(first.from))
+        return fromPeers.admit(connection, (admitted) => receiver.admit(admitted, first));
+      return acceptOther?.(connection, first);
     },
   };
 }

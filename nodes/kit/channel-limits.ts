@@ -1,14 +1,21 @@
-/** Limits of the channels between the nodes of our systems. */
+/**
+ * Limits of the channels between the nodes of dsp's demo systems. A channel is one node's
+ * connection to a peer: it delivers a stream of messages in order, and reconnects by itself.
+ */
 import type { ReceiverLimits } from '../patterns/single-socket-channel/receiver.ts';
 import type { ChannelLimits } from '../patterns/single-socket-channel/single-socket-channel.ts';
 
-/** A silent connection is closed after about an election timeout. */
+/**
+ * The sender's limits. It closes a connection on which an expected reply has not come for
+ * `silenceMsMax`, which is about an election timeout.
+ */
 export const channelLimits: ChannelLimits = {
   unacknowledgedMax: 1024,
   silenceMsMax: 1000,
   backoff: { delayMsMin: 20, delayMsMax: 320 },
 };
 
+/** Time allowed for opening the connections and exchanging their first frames. */
 const handshakesMs = 100;
 
 /**
@@ -17,5 +24,8 @@ const handshakesMs = 100;
  */
 export const reconnectMsMax = 2 * channelLimits.backoff.delayMsMax + handshakesMs;
 
-/** Frequent enough to keep a sender's buffer small, rare enough to cost nothing. */
+/**
+ * How often a receiver acknowledges messages. The sender keeps each message until then, so this is
+ * frequent enough to keep its buffer small, and rare enough to cost little.
+ */
 export const receiverLimits: ReceiverLimits = { acknowledgeEvery: 32, acknowledgeAfterMs: 100 };

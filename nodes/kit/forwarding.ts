@@ -55,17 +55,24 @@ export interface Forwarder<C extends Call> extends LeaderService<C> {
 export interface ForwarderOptions<C extends Call> {
   readonly peer: NodeId;
   readonly incarnation: number;
+  /** A batch is sent when it has `itemsMax` requests, or its first has waited for `lingerMs`. */
   readonly batch: { readonly itemsMax: number; readonly lingerMs: number };
+  /** How many batches may await their reply, and after how long one is given up as lost. */
   readonly pipeline: { readonly inFlightMax: number; readonly answerMsMax: number };
   /** Sends if the connection is open; returns false if nothing was sent. */
   readonly send: (message: Forward<C>) => boolean;
 }
 
+/** The constructors of batch and pipeline. They are passed in, so that `--bug` can replace them. */
 export interface ForwarderParts {
   readonly requestBatch: MakeRequestBatch;
   readonly requestPipeline: MakeRequestPipeline;
 }
 
+/**
+ * The follower's side: collects requests into batches, and sends these through a pipeline, which
+ * numbers them and matches the replies. The `traced…` wrappers only add trace events.
+ */
 export function forwarder<C extends Call>(
   env: Env,
   parts: ForwarderParts,
@@ -119,12 +126,12 @@ export function serveForwarded<C extends Call>(
   sendBack: (reply: Forwarded) => void,
 ): void {
   const results: ItemResult<Reply>[] = [];
-  let missing = requests.length;
+  let unfinishedCount = requests.length;
   requests.forEach((request, index) => {
     const done = (result: ItemResult<Reply>): void => {
       results[index] = result;
-      missing--;
-      if (missing === 0) sendBack({ kind: 'forwarded', incarnation, batch, results });
+      unfinishedCount--;
+      if (unfinishedCount === 0) sendBack({ kind: 'forwarded', incarnation, batch, results });
     };
     service.serve(request, {
       answer: (reply) => done({ kind: 'answered', reply }),

@@ -36,6 +36,7 @@ export interface GatewayOptions<C extends Call> {
   leader(): NodeId | undefined;
   /** Serves requests while this node leads. */
   readonly service: LeaderService<C>;
+  /** Holds each request by its id until it is completed or expires, and then responds. */
   readonly waiting: RequestWaitingList<string, Reply>;
   /** Serves requests by forwarding them to this leader. */
   forwarder(leader: NodeId): LeaderService<C>;
@@ -43,22 +44,26 @@ export interface GatewayOptions<C extends Call> {
 
 interface Pending<C extends Call> {
   readonly request: Request<C>;
+  /** How many attempts were made. They are numbered from 1. */
   attempts: number;
-  /** Attempts that may have taken effect, or still may. */
+  /** The numbers of the attempts that may have taken effect, or still may. */
   readonly uncertain: Set<number>;
 }
 
 export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> {
   const { env, service, waiting } = options;
+  /** The attempts of each request in `waiting`, by the request's id. */
   const pending = new Map<string, Pending<C>>();
 
+  /** Passes the request to the current leader, which may be this node. */
   const attempt = (id: string, entry: Pending<C>): void => {
     const leader = options.leader();
     if (leader === undefined) return refuseIfCertain(id, entry, 'no-leader');
     const { request } = entry;
     const number = ++entry.attempts;
     entry.uncertain.add(number);
-    (leader === env.node ? service : options.forwarder(leader)).serve(request, {
+    const server = leader === env.node ? service : options.forwarder(leader);
+    server.serve(request, {
       answer(reply) {
         if (leader !== env.node && pending.has(id))
           env.trace('answer-relayed', { request: id, leader });
@@ -74,6 +79,7 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
     entry.uncertain.delete(number);
     refuseIfCertain(id, entry, code);
   };
+  /** Fails the request, unless one of its attempts may have taken effect. */
   const refuseIfCertain = (id: string, entry: Pending<C>, code: SessionErrorCode): void => {
     if (entry.uncertain.size === 0) waiting.answer(id, { ok: false, code });
   };

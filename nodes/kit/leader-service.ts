@@ -31,10 +31,11 @@ export interface LeaderService<C extends Call> {
 
 export interface LeaderServiceOptions<Read extends Call, Change extends Call> {
   readonly env: Pick<Env, 'trace'>;
+  /** This node's member of the replicated log: appends changes, and confirms reads. */
   readonly replica: Pick<Replica<Request<Change>>, 'propose' | 'read'>;
   /** Changes that wait for a quorum. */
   readonly proposals: RequestWaitingList<string, Reply>;
-  /** Finds the waiting request of an applied entry. */
+  /** Computes the key under which a change waits in `proposals` until its entry is applied. */
   readonly correlation: Correlation;
   readonly isRead: (request: Request<Read> | Request<Change>) => request is Request<Read>;
   /** Serves a read from the current state. */
@@ -60,6 +61,7 @@ export const leaderService = <Read extends Call, Change extends Call>({
       });
     const reply = repliedTo(request);
     if (reply !== undefined) return respond(reply);
+    /** Returns the callback that responds when the entry at `index` has been applied. */
     const replyAt = (index: LogIndex) => (reply: Reply) => {
       env.trace('request-answered', { request: correlationId(request), index });
       respond(reply);
@@ -68,6 +70,7 @@ export const leaderService = <Read extends Call, Change extends Call>({
       appended: (index) =>
         void proposals.add(correlation({ index, request }), {
           answer: replyAt(index),
+          // The client's timeout comes from the gateway, which has its own waiting list.
           expire: () => {},
         }),
       refused: refuse,

@@ -20,7 +20,11 @@ export interface ListenHandlers {
   accept(connection: Connection, first: Frame): ConnectionEvents | undefined;
 }
 
-/** Resolves when the node accepts connections. */
+/**
+ * Resolves when the node accepts connections. `incarnation` is the number of this start of the
+ * node. The welcome includes it and the connection's number, which together identify the
+ * connection.
+ */
 export async function listen(
   env: Env,
   incarnation: number,
@@ -45,6 +49,7 @@ function handleConnection(
   handlers: ListenHandlers,
   connection: Connection,
 ): ConnectionEvents {
+  /** Set once the system has accepted the connection. It receives all further frames. */
   let handler: ConnectionEvents | undefined;
   return {
     frame(frame) {

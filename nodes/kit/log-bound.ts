@@ -1,4 +1,9 @@
-/** The options that bound the size of a log, and the most entries that an idle node's log has. */
+/**
+ * The options that bound the size of a node's log, and the number of entries that follows from
+ * them. A node reports that number as the limit of its log, so that a leak can be detected.
+ *
+ * `samples` are other valid values of an option, which tests run with.
+ */
 import type { WholeNumber } from './options.ts';
 
 export const logBounds = {
@@ -17,15 +22,21 @@ export const logBounds = {
 export type LogBounds = Readonly<Record<keyof typeof logBounds, number>>;
 
 /**
- * A snapshot is skipped while the previous one is being written: at most this often on a slow disk.
+ * How many snapshot intervals the log may grow by without a new snapshot. A snapshot that is due is
+ * skipped while the previous one is still being written, which can happen repeatedly on a slow
+ * disk.
  */
-const snapshotsLeftOutMax = 10;
+const skippedSnapshotsMax = 10;
 
-/** Smaller than any entry on disk. */
+/** A lower bound for the size of an entry on disk, to convert a segment's bytes into entries. */
 const entryBytesMin = 40;
 
-/** Entries that no snapshot covers, entries kept below a snapshot, and the rest of a segment. */
+/**
+ * The most entries that an idle node's log can have. It is the sum of the entries that no snapshot
+ * covers yet, those kept below the snapshot for lagging followers, and one segment file, because
+ * only whole files are discarded.
+ */
 export const logEntriesMax = (options: LogBounds, keptBelowSnapshot: number): number =>
-  options['snapshot-after-entries'] * snapshotsLeftOutMax +
+  options['snapshot-after-entries'] * skippedSnapshotsMax +
   keptBelowSnapshot +
   Math.ceil(options['segment-bytes-max'] / entryBytesMin);

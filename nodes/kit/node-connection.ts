@@ -30,10 +30,12 @@ interface Pending {
 
 export class NodeConnection {
   readonly #connection: Connection;
+  /** The requests that await their response, by id. */
   readonly #pending = new Map<number, Pending>();
   #welcome: Welcome | undefined;
   #closeReason: string | undefined;
-  #onWelcome: (() => void) | undefined;
+  /** Settles the promise of `open`. Called when the welcome arrives or the connection ends. */
+  #settleOpen: (() => void) | undefined;
 
   private constructor(env: ClientEnv) {
     this.#connection = env.dial({
@@ -51,7 +53,7 @@ export class NodeConnection {
     return new Promise((resolve, reject) => {
       const opened = new NodeConnection(env);
       const cancel = env.after(timeoutMs, () => opened.#end(`no welcome in ${timeoutMs} ms`));
-      opened.#onWelcome = () => {
+      opened.#settleOpen = () => {
         cancel();
         if (opened.#welcome !== undefined) resolve(opened);
         else reject(new SessionError('not-connected', opened.#closeReason));
@@ -96,7 +98,7 @@ export class NodeConnection {
   #receive(frame: Frame): void {
     if (frame.kind === 'welcome') {
       this.#welcome = frame as Welcome;
-      this.#onWelcome?.();
+      this.#settleOpen?.();
     } else if ('id' in frame && typeof frame.id === 'number') {
       this.#pending.get(frame.id)?.receive(frame as ResponseFrame);
     }
@@ -106,7 +108,7 @@ export class NodeConnection {
     if (this.#closeReason !== undefined) return;
     this.#closeReason = why;
     this.#connection.close();
-    this.#onWelcome?.();
+    this.#settleOpen?.();
     for (const each of this.#pending.values())
       each.failed(new SessionError('connection-lost', why));
   }

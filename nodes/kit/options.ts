@@ -4,7 +4,7 @@ import { nearestHint } from '../../src/core/text/nearest.ts';
 
 export interface WholeNumber {
   readonly default: number;
-  /** The smallest valid value [1]. */
+  /** The smallest valid value. The default is 1. */
   readonly min?: number;
   /** Description for the help text. */
   readonly description: string;
@@ -19,7 +19,7 @@ export interface WholeNumber {
 export interface WholeNumberOptions<Name extends string> {
   /** Description and default, by option. */
   readonly help: Readonly<Record<string, string>>;
-  /** Sets of options, each with one sample. */
+  /** One set of options for each sample of each option, for the tests to run with. */
   readonly samples: readonly Readonly<Record<string, string>>[];
   /** All options, with defaults for those not given; throws a usage error for an invalid value. */
   read(given: Readonly<Record<string, string>>): Readonly<Record<Name, number>>;
@@ -29,6 +29,7 @@ export interface WholeNumberOptions<Name extends string> {
 export function wholeNumberOptions<Name extends string>(
   table: Readonly<Record<Name, WholeNumber>>,
 ): WholeNumberOptions<Name> {
+  /** Maps each option of the table to a value, under the same name. */
   const byName = <T>(valueOf: (option: WholeNumber, name: string) => T): Record<Name, T> =>
     Object.fromEntries(
       Object.entries<WholeNumber>(table).map(([name, option]) => [name, valueOf(option, name)]),
@@ -42,6 +43,7 @@ export function wholeNumberOptions<Name extends string>(
   };
 }
 
+/** Parses an option's value. The error for an invalid one suggests the nearest valid number. */
 function wholeNumber(name: string, text: string | undefined, option: WholeNumber): number {
   if (text === undefined) return option.default;
   const { min = 1 } = option;

@@ -47,10 +47,11 @@ export interface OwnLogOptions<Command> {
   readonly state: ReplicatedState;
   /** Applies one record to the state. No two records ever have the same index. */
   readonly apply: (record: Command, index: LogIndex) => void;
-  /** Whether no other node has the log's contents, so that damage to it is a loss [true]. */
+  /** Whether no other node has the log's contents, so that damage is a loss. Default: true. */
   readonly isOnlyCopy?: boolean;
-  /** Maximum number of records that wait for the disk [unlimited]. */
+  /** Maximum number of records that wait for the disk. Default: unlimited. */
   readonly waitingMax?: number;
+  /** Opens the log. A planted bug (`--bug`) passes a faulty replacement. */
   readonly openLog?: typeof openWriteAheadLog;
   /** The disk failed: the node must exit. */
   readonly failed: (error: unknown) => void;
@@ -60,7 +61,10 @@ export interface OwnLogOptions<Command> {
 const onlyGeneration = generation(1);
 const allEntries = { entriesMax: Infinity, bytesMax: Infinity };
 
-/** Throws `DiskDamaged` if the files are damaged. */
+/**
+ * Restores the state from the newest snapshot and the records after it, and opens the log for
+ * appending. Throws `DiskDamaged` if the files are damaged.
+ */
 export async function openOwnLog<Command>(
   env: Env,
   options: OwnLogOptions<Command>,
@@ -69,18 +73,22 @@ export async function openOwnLog<Command>(
   const { isOnlyCopy = true, waitingMax = Infinity, openLog = openWriteAheadLog } = options;
   const snapshots = await openSnapshots(env);
   const { newest } = snapshots;
-  const covered = newest?.at ?? beforeFirst;
+  const snapshotPosition = newest?.at ?? beforeFirst;
   const log = await openLog<Command>(env, {
     openSegments,
     segmentBytesMax: bounds['segment-bytes-max'],
-    snapshot: covered,
+    snapshot: snapshotPosition,
     isOnlyCopy,
   });
   if (newest !== undefined) state.load(JSON.parse(newest.state));
-  for (const { command, index } of log.entriesFrom(logIndex(covered.index + 1), allEntries))
+  for (const { command, index } of log.entriesFrom(
+    logIndex(snapshotPosition.index + 1),
+    allEntries,
+  ))
     apply(command, index);
 
-  const mark = lowWaterMark(env, {
+  /** Takes a snapshot when one is due, and then discards the records that it covers. */
+  const compaction = lowWaterMark(env, {
     log,
     snapshots,
     state,
@@ -88,7 +96,9 @@ export async function openOwnLog<Command>(
     entriesKept: 0,
     failed,
   });
+  /** Records that were appended in memory, and wait for the next sync. */
   const unsynced: { readonly entry: LogEntry<Command>; readonly applied: () => void }[] = [];
+  /** Runs the appends one at a time, and calls `commit` once after each batch of them. */
   const queue = updateQueue({
     requestsMax: waitingMax,
     protocolRoom: 0,
@@ -97,7 +107,7 @@ export async function openOwnLog<Command>(
       await log.sync();
       for (const { entry, applied } of unsynced.splice(0)) {
         apply(entry.command, entry.index);
-        mark.applied(entry);
+        compaction.applied(entry);
         applied();
       }
     },

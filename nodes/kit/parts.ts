@@ -38,6 +38,7 @@ export interface ReplaceableParts<Parts> {
   with(bugs: readonly string[]): Parts;
 }
 
+/** A bug that can be planted, with the faulty part that implements it. */
 interface Plantable<Parts> {
   /** The name of the part that the bug replaces. */
   readonly slot: keyof Parts;
@@ -51,6 +52,7 @@ export function replaceableParts<Parts extends object>(table: {
 }): ReplaceableParts<Parts> {
   const entries = Object.entries(table) as [keyof Parts, Replaceable<unknown>][];
   const correct = Object.fromEntries(entries.map(([slot, { part }]) => [slot, part])) as Parts;
+  // Every bug of every part, with the id `pattern/name` that `--bug` takes.
   const plantable = entries.flatMap(([slot, { pattern, bugs, bugsOf }]) =>
     Object.entries({ [pattern]: bugs, ...bugsOf }).flatMap(([patternName, planted]) =>
       Object.entries(planted).map(([name, bug]) =>

@@ -22,20 +22,22 @@ export function serveRequests<C extends Call>(
   readCall: ReadCall<C>,
   serve: Serve<C>,
 ): ConnectionEvents {
-  const frame = (received: Frame): void => {
+  const receiveFrame = (received: Frame): void => {
     const request = readRequest(received, readCall);
     if (request === undefined) return refuse(connection, received);
     serve(request, (reply) => {
+      // `failpoint` is true now and then, while a test injects faults into the node's own code.
       if (failpoint('close instead of a reply')) return connection.close();
       const response: ReplyFrame = { kind: 'answer', id: request.number, ...reply };
       connection.send(response);
     });
   };
-  frame(first);
-  return { frame, closed: () => {} };
+  receiveFrame(first);
+  return { frame: receiveFrame, closed: () => {} };
 }
 
-const clientLengthMax = 1024;
+/** The longest name that a client may have. */
+const clientNameLengthMax = 1024;
 
 /** Undefined for a frame that is not a request. */
 export function readRequest<C extends Call>(
@@ -45,8 +47,8 @@ export function readRequest<C extends Call>(
   const fields = frame as unknown as Fields;
   const { client, id } = fields;
   const call = readCall(fields);
-  const isNamed = typeof client === 'string' && client.length <= clientLengthMax;
-  if (call === undefined || !isNamed || !Number.isSafeInteger(id)) return undefined;
+  const hasValidName = typeof client === 'string' && client.length <= clientNameLengthMax;
+  if (call === undefined || !hasValidName || !Number.isSafeInteger(id)) return undefined;
   return { client, number: id as number, ...call };
 }
 

@@ -32,17 +32,21 @@ export async function withRetries<T>(
   signal: AbortSignal,
   attempt: Attempt<T>,
 ): Promise<T> {
+  /** The nodes that are tried in turn. `undefined` stands for the session's own. */
   const nodes = [undefined, ...others];
   /** The error of the first attempt that may have taken effect. */
   let indefiniteError: unknown;
   for (let count = 0; ; count++) {
     const isLast = count >= countMax;
+    // Each attempt but the last is aborted after `afterMs`.
     const slot = isLast ? undefined : timeSlot(env, afterMs);
     try {
-      const limit = slot === undefined ? signal : AbortSignal.any([signal, slot.over]);
-      return await attempt(nodes[count % nodes.length], limit);
+      const attemptSignal = slot === undefined ? signal : AbortSignal.any([signal, slot.over]);
+      return await attempt(nodes[count % nodes.length], attemptSignal);
     } catch (thrown) {
+      // A definite error, such as a refusal, means that this attempt had no effect.
       if (!isDefiniteError(thrown)) indefiniteError ??= thrown;
+      // Give up if the first attempt was refused, none is left, or the caller has aborted.
       if (indefiniteError === undefined || slot === undefined || signal.aborted)
         throw indefiniteError ?? thrown;
       // A refusal arrives immediately: the next node gets the request when the time of this attempt
@@ -54,7 +58,7 @@ export async function withRetries<T>(
   }
 }
 
-/** The time slot of one attempt. */
+/** The time slot of one attempt. After `forMs`, `over` aborts and `ended` resolves. */
 function timeSlot(env: Pick<ClientEnv, 'after'>, forMs: number) {
   const limit = new AbortController();
   const { promise: ended, resolve } = Promise.withResolvers<void>();

@@ -33,10 +33,12 @@ export async function openRequestSession<C extends Call>(
   client: string,
   retries: Retries = neverRetried,
 ): Promise<RequestSession<C>> {
+  /** The connection to the session's own node. A retry opens a temporary one to another node. */
   const home = await NodeConnection.open(env, welcomeMsMax);
   const { node, incarnation, connection } = home.welcome;
-  const name = `${client}@${node}.${incarnation}.${connection}`;
-  let requests = 0;
+  // Unique, because a node numbers its starts (incarnations) and the connections of each start.
+  const clientName = `${client}@${node}.${incarnation}.${connection}`;
+  let lastRequestNumber = 0;
   let seen = 0;
   let answeredBy: string = node;
 
@@ -44,6 +46,7 @@ export async function openRequestSession<C extends Call>(
     answeredBy = target.welcome.node;
     const response = await target.request(frame.id, frame, signal);
     const value = valueOf(response);
+    // `at` is the log index of the state that the reply was read from.
     seen = Math.max(seen, (response as Partial<{ at: number }>).at ?? 0);
     return value;
   };
@@ -57,7 +60,12 @@ export async function openRequestSession<C extends Call>(
   };
   return {
     request(call, signal) {
-      const frame: RequestFrame = { kind: 'request', id: ++requests, client: name, ...call };
+      const frame: RequestFrame = {
+        kind: 'request',
+        id: ++lastRequestNumber,
+        client: clientName,
+        ...call,
+      };
       if (retries.countMax === 0) return askAt(home, frame, signal);
       return withRetries(env, retries, signal, (other, attempt) =>
         other === undefined ? askAt(home, frame, attempt) : askOther(other, frame, attempt),
@@ -73,6 +81,7 @@ export async function openRequestSession<C extends Call>(
   };
 }
 
+/** The value of a successful response. Throws a `SessionError` for any other. */
 function valueOf(response: ResponseFrame): unknown {
   const { ok, value, code } = response as unknown as Readonly<Record<string, unknown>>;
   if (ok === true) return value;

@@ -2,8 +2,8 @@
 import type { Value } from '../../src/core/seams/system.ts';
 
 /**
- * The stores refuse longer keys and values. A batch of 64 requests with the longest ones, all
- * characters escaped in JSON, fits into one frame.
+ * The longest keys and values that the stores accept. They are chosen so that a batch of 64
+ * requests fits into one network frame, even if JSON escapes every character.
  */
 export const keyLengthMax = 1024;
 export const valueLengthMax = 4096;

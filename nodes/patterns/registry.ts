@@ -1,7 +1,8 @@
 /**
- * The registry of patterns, by the name that `--pattern` takes. `dsp list`, `dsp test --pattern`,
- * shell completion, the registry of checkers, the report's labels and the tables in `docs/` are
- * generated from it.
+ * The registry of patterns, by the name that `--pattern` takes. A pattern is a building block of
+ * distributed systems, with its planted bugs, trace events, invariants and clue finders (which
+ * explain a finding). `dsp list`, `dsp test --pattern`, shell completion, the registry of checkers,
+ * the report's labels and the tables in `docs/` are generated from it.
  */
 import type { ClueFinder } from '../../src/core/seams/clue.ts';
 import type { Invariant } from '../../src/core/seams/invariant.ts';
@@ -83,7 +84,7 @@ export const patternNamed = (name: string): Pattern | undefined =>
 export const invariantsOf = (names: readonly string[]): readonly Invariant[] =>
   names.flatMap((name) => patternNamed(name)?.invariants ?? []);
 
-/** The names that a run's plan uses. */
+/** The names of these invariants, by which a run's plan lists them as checkers. */
 export const invariantNamesOf = (names: readonly string[]): readonly string[] =>
   invariantsOf(names).map(({ name }) => name);
 
@@ -91,6 +92,7 @@ export const clueFinders: readonly ClueFinder[] = Object.values(all).flatMap(
   ({ clues = [] }) => clues,
 );
 
+/** The names of all events that have a label: those of any node, and those of each pattern. */
 type Labelled =
   | keyof typeof nodeEvents
   | { [Name in PatternName]: keyof (typeof patterns)[Name]['events'] }[PatternName];

@@ -32,7 +32,9 @@ export interface ClockBoundWait {
 }
 
 export interface ClockBoundWaitOptions {
+  /** Gives the timestamps, in units of which `timesPerMs` make a millisecond. */
   readonly clock: HybridClock;
+  /** Returns an interval that contains the true time, or undefined while that is unknown. */
   readonly uncertain: Pick<UncertainClock, 'interval'>;
   /** A clock that may be wrong by more than this is not used. */
   readonly errorMsMax: number;
@@ -48,7 +50,9 @@ export function clockBoundWait(
     const interval = uncertain.interval();
     const leftMs = interval && leftMsOf(time, interval, errorMsMax);
     if (leftMs === 0) return then();
-    // The earliest possible time advances more slowly than the clock, because the error grows.
+    // Check again when the time should have passed, or after 1 ms if the interval is unknown. The
+    // wait is stretched, because the error grows by `rateErrorMax` of the elapsed time, so the
+    // earliest possible time advances more slowly than the clock.
     env.after(1 + (leftMs ?? 0) / (1 - rateErrorMax), () => waitUntilPassed(time, then));
   };
   return {
@@ -76,6 +80,8 @@ export function leftMsOf(
   errorMsMax: number,
 ): number {
   const timeMs = time / timesPerMs;
-  if (timeMs > latestMs + 2 * errorMsMax + 1) return 0;
-  return timeMs < earliestMs ? 0 : Math.max(timeMs - earliestMs, 1 / timesPerMs);
+  const explicableMsMax = latestMs + 2 * errorMsMax + 1;
+  if (timeMs > explicableMsMax || timeMs < earliestMs) return 0;
+  // A time equal to `earliestMs` has not passed yet, so at least one unit of the clock is left.
+  return Math.max(timeMs - earliestMs, 1 / timesPerMs);
 }

@@ -1,6 +1,16 @@
-/** The guarantees of clock-bound wait that can be checked on a single node. */
+/**
+ * The guarantees of clock-bound wait that can be checked on a single node.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 
+/**
+ * A node traces `time-told` when it responds to a transaction. `leftMs` is how much longer it
+ * should have waited, so it must be 0.
+ */
 export const toldTimesAreOver = eventInvariant<'started' | 'time-told'>({
   name: 'told-times-are-over',
   description:
@@ -26,7 +36,7 @@ export const toldTimesAreOver = eventInvariant<'started' | 'time-told'>({
       },
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
-        // A store may use clocks that guarantee nothing, so this is a pass and not an unknown.
+        // A store whose clocks guarantee nothing never traces `time-told`, so a count of 0 passes.
         return held(
           `${acknowledged} transactions were acknowledged, each after its time had passed on every clock`,
           acknowledged,

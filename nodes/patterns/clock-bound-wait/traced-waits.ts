@@ -1,6 +1,6 @@
 /**
- * Traces whether a node waited long enough. The check is outside the traced part, so that a part
- * that waits too little cannot hide it.
+ * Wraps a `ClockBoundWait`, and traces at the end of each wait how much time was still left. The
+ * wrapper computes that itself, so that a planted bug that waits too little cannot hide it.
  */
 import type { Env } from '../../sdk/env.ts';
 import { leftMsOf, type ClockBoundWait, type ClockBoundWaitOptions } from './clock-bound-wait.ts';
@@ -10,6 +10,7 @@ export function tracedWaits(
   { uncertain, errorMsMax }: Pick<ClockBoundWaitOptions, 'uncertain' | 'errorMsMax'>,
   waits: ClockBoundWait,
 ): ClockBoundWait {
+  /** Wraps the callback `then` of a wait for `time`. `of` is `commit` or `read`. */
   const traced = (of: string, time: number, then: () => void) => (): void => {
     const interval = uncertain.interval();
     const leftMs = interval === undefined ? 0 : leftMsOf(time, interval, errorMsMax);

@@ -45,12 +45,14 @@ export type MakeUncertainClock = typeof uncertainClock;
  */
 export const rateErrorMax = 0.25;
 
+/** How often the other clocks are compared. */
 const periodMs = 100;
 
+/** One round of comparisons. It begins with a reading of this node's monotonic and wall clocks. */
 interface Measurement {
   readonly monotonicMs: MonotonicTimeMs;
   readonly wallMs: number;
-  /** Maximum time between reading the first and the second of these clocks. */
+  /** The most time that can have passed between the readings `monotonicMs` and `wallMs`. */
   readonly apartMs: number;
   /** Maximum distance of each clock from this node's own. */
   readonly distancesMs: Map<NodeId, number>;
@@ -62,9 +64,12 @@ export function uncertainClock(
   { others, statedErrorMs, ask }: UncertainClockOptions,
 ): UncertainClock {
   const majority = Math.floor((others.length + 1) / 2) + 1;
+  /** The round that still collects replies. */
   let newest: Measurement | undefined;
+  /** The round with the smallest error, from which the interval is computed. */
   let best: Measurement | undefined;
 
+  /** The error bound that a measurement gives now; infinite until a majority has replied. */
   const errorMsOf = ({ monotonicMs, apartMs, distancesMs }: Measurement): number => {
     // The distance within which a majority of the clocks lies.
     const [distanceMs = Infinity] = [...distancesMs.values()]

@@ -1,20 +1,31 @@
 /**
  * Finds clues about the state of the lease of an owner that refused work. A clue is a sentence that
  * explains a finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `evidence` is the events that broke an invariant. `only` filters events by
+ * type. `lastAt(events, x)` is the last event at the node of `x`, up to the time of `x`.
+ * `offsetText(a, b)` describes time `a` relative to `b`, as in "35 ms before". A clue's `[event,
+ * text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
+/**
+ * When an owner refused work on its own key: reports when the core (the nodes that run consensus)
+ * had last renewed that owner's lease.
+ */
 const leaseOfOwner = clueFinder({
   name: 'lease-of-owner',
   reads: ['lease-renewed', 'lease-consulted'],
   *find(events, { evidence }) {
     const [refused] = only(evidence, 'own-key-refused');
-    const name = refused && lastAt(only(events, 'lease-consulted'), refused)?.lease;
+    const leaseName = refused && lastAt(only(events, 'lease-consulted'), refused)?.lease;
     if (refused === undefined) return;
     const renewals = only(events, 'lease-renewed').filter(
-      ({ lease, timeNs }) => lease === name && timeNs <= refused.timeNs,
+      ({ lease, timeNs }) => lease === leaseName && timeNs <= refused.timeNs,
     );
+    // Every node of the core traces each renewal. Take the first trace of the latest one.
     const last = renewals.find(({ renewal }) => renewal === renewals.at(-1)!.renewal);
     if (last !== undefined)
       yield clue(

@@ -1,4 +1,12 @@
-/** The guarantees of a consistent core and its data nodes, checked in true time. */
+/**
+ * The guarantees of a consistent core: a few nodes that run consensus, and assign partitions to
+ * data nodes. Each data node holds a lease in the core. Events are ordered by true time, not by the
+ * nodes' clocks.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
@@ -13,7 +21,9 @@ export const moversHaveLeases = eventInvariant<(typeof leaseEvents)[number]>({
   reads: leaseEvents,
   provedByItsEvents: true,
   begin() {
+    /** By data node, its latest check of its lease. */
     const consulted = new Map<NodeId, Traced<'lease-consulted'>>();
+    /** By lease and token, the first revocation. */
     const revoked = new Map<string, Traced<'lease-revoked'>>();
     let starts = 0;
     let moves = 0;
@@ -22,17 +32,17 @@ export const moversHaveLeases = eventInvariant<(typeof leaseEvents)[number]>({
         if (event.event === 'started') starts++;
         else if (event.event === 'lease-consulted') consulted.set(event.node, event);
         else if (event.event === 'lease-revoked') {
-          const name = nameOf(event);
+          const name = leaseIdOf(event);
           if (!revoked.has(name)) revoked.set(name, event);
         } else {
           moves++;
           // The lease was alive when the node checked it; the node may have been paused after that.
           const check = consulted.get(event.node);
-          const end = check && revoked.get(nameOf(check));
-          if (end !== undefined && end.timeNs < check!.timeNs)
+          const revocation = check && revoked.get(leaseIdOf(check));
+          if (revocation !== undefined && revocation.timeNs < check!.timeNs)
             return violated(
               `${event.node} took part in moving partition ${partitionName(event.partition)} after its lease was over`,
-              [end, check!, event],
+              [revocation, check!, event],
             );
         }
       },
@@ -47,10 +57,13 @@ export const moversHaveLeases = eventInvariant<(typeof leaseEvents)[number]>({
   },
 });
 
-const nameOf = ({ lease, token }: { readonly lease: string; readonly token: number }): string =>
+const leaseIdOf = ({ lease, token }: { readonly lease: string; readonly token: number }): string =>
   JSON.stringify([lease, token]);
 
-/** Losing the core must stop only reassignment. */
+/**
+ * Losing the core must stop only reassignment. So an owner may refuse work on a partition only
+ * during a handover, that is in any state but `not giving`.
+ */
 export const ownersServe = eventInvariant<'started' | 'own-key-refused'>({
   name: 'owners-serve',
   description:
@@ -93,12 +106,14 @@ export const mapIsReadOnce = eventInvariant<(typeof mapEvents)[number]>({
   reads: mapEvents,
   provedByItsEvents: true,
   begin() {
+    /** By node, its last read of the whole map, if it has had no reason for another since. */
     const last = new Map<NodeId, Traced<'map-read'>>();
     let reads = 0;
     return {
       onEvent(event) {
         const { node } = event;
         if (event.event !== 'map-read') {
+          // A restart, or changes that the core no longer keeps, justify another full read.
           last.delete(node);
           return undefined;
         }

@@ -1,6 +1,6 @@
 /**
- * The core's entry for a partition: `6 n4>n5` is its sixth state, in which n4 owns it and has to
- * hand it over to n5.
+ * The entry for a partition in the core, the consensus cluster that stores which node owns what.
+ * `6 n4>n5` is the partition's sixth state, in which n4 owns it and has to hand it over to n5.
  *
  * Each state has its own number and is replaced by compare-and-set. Without the numbers a delayed
  * request could take effect twice:
@@ -31,7 +31,7 @@ export interface Unassigned {
   readonly change: 0;
 }
 
-/** The values in the core before and after; null for none. */
+/** The expected and the new value for the compare-and-set; null if there is no entry yet. */
 export const valuesOf = ({ from, owner, to }: Reassignment) => ({
   from: from.change === 0 ? null : assignedText(from as Assigned),
   to: assignedText({ change: from.change + 1, owner, to }),
@@ -44,6 +44,7 @@ const assignedText = ({
 }: Pick<Assigned, 'change' | 'owner'> & { readonly to?: NodeId | undefined }): string =>
   `${change} ${owner}${to === undefined ? '' : `>${to}`}`;
 
+/** Parses an entry such as `6 n4>n5`. `start` is the first position of its partition. */
 export function readAssigned(start: string, text: string): Assigned {
   const [change, nodes] = text.split(' ') as [string, string];
   const [owner, to] = nodes.split('>') as [NodeId, NodeId?];

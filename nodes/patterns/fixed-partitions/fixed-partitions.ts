@@ -6,6 +6,7 @@
  * If a key's hash selected its node directly, adding one node would move nearly all keys: of the
  * hashes 0 to 11, taken modulo 3 and modulo 4, only 0, 1 and 2 stay where they are.
  *
+ * The core, a small consensus cluster, has an entry with the owner of each partition.
  * A partition is stored on its owner's disk alone, so it never moves without the owner's help:
  *   1. the core's entry becomes `n4>n5`: n4 owns the partition and has to hand it over to n5;
  *   2. n4 accepts no more work on its keys, and waits until the work in progress is finished;
@@ -21,7 +22,10 @@ import type { Locks } from '../two-phase-commit/locks.ts';
 import type { Assigned } from './assigned.ts';
 import type { PartitionMap } from './partition-map.ts';
 
-/** The position of a key in the map. `partitions` is the number of partitions in a complete map. */
+/**
+ * Computes a key's position: the string by which the partition map is searched. `partitions` is the
+ * number of partitions in a complete map. Only a planted bug uses `map`.
+ */
 export type PlaceOf = (key: string, partitions: number, map: PartitionMap<Assigned>) => string;
 
 export const placeOf: PlaceOf = (key, partitions) => numberedPlace(crc32(key) % partitions);

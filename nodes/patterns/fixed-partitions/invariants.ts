@@ -1,14 +1,25 @@
-/** The guarantees of fixed partitions, checked in true time. */
+/**
+ * The guarantees of fixed partitions, checked in true time.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import { partitionName } from './fixed-partitions.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
+/**
+ * `change` numbers the states of a partition, and each later owner has a higher one. So a use by
+ * another node must have a higher `change` than the previous use.
+ */
 export const onePartitionOwner = eventInvariant<'key-used'>({
   name: 'one-partition-owner',
   description: 'once a partition has a new owner, no earlier owner accepts work on it',
   reads: ['key-used'],
   provedByItsEvents: true,
   begin() {
+    /** By partition, its latest use. */
     const newest = new Map<string, Traced<'key-used'>>();
     return {
       onEvent(event) {
@@ -36,6 +47,7 @@ export const keysKeepTheirPartition = eventInvariant<'key-used'>({
   reads: ['key-used'],
   provedByItsEvents: true,
   begin() {
+    /** By key, its first use. */
     const first = new Map<string, Traced<'key-used'>>();
     return {
       onEvent(event) {

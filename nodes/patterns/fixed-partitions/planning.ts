@@ -21,14 +21,16 @@ export const holders = (map: PartitionMap<Assigned>): readonly NodeId[] =>
  */
 export function movesToJoin(map: PartitionMap<Assigned>, node: NodeId): readonly Reassignment[] {
   const nodes = new Set([...holders(map), node]);
-  const held = Map.groupBy(map, holderOf);
-  const missing = Math.floor(map.length / nodes.size) - (held.get(node)?.length ?? 0);
-  const others = [...held]
+  const partitionsByHolder = Map.groupBy(map, holderOf);
+  const missingCount =
+    Math.floor(map.length / nodes.size) - (partitionsByHolder.get(node)?.length ?? 0);
+  // One list of partitions for each other node. They are copies, because the loop pops from them.
+  const donorLists = [...partitionsByHolder]
     .filter(([holder]) => holder !== node)
     .map(([, partitions]) => partitions.slice());
   const moves: Reassignment[] = [];
-  while (moves.length < missing) {
-    const [largest] = others.toSorted((a, b) => b.length - a.length);
+  while (moves.length < missingCount) {
+    const [largest] = donorLists.toSorted((a, b) => b.length - a.length);
     const partition = largest?.pop();
     if (partition === undefined) break;
     // A partition that is already moving is skipped.
@@ -38,7 +40,10 @@ export function movesToJoin(map: PartitionMap<Assigned>, node: NodeId): readonly
   return moves;
 }
 
-/** Deals the node's partitions to the others in turn. `turn`: the index of the first receiver. */
+/**
+ * Deals the node's partitions to the others in turn. `turn` is the index, among the other holders
+ * in sorted order, of the first receiver.
+ */
 export function movesToLeave(
   map: PartitionMap<Assigned>,
   node: NodeId,

@@ -15,7 +15,7 @@ import type { LogIndex } from '../write-ahead-log/entry.ts';
 export type AskLeader = () => Promise<LogIndex | undefined>;
 
 /** The share of the limit that is used, because this node's clock may be slow. */
-const share = 0.75;
+const usedShareOfLimit = 0.75;
 
 /** Asks the leader only if its last reply is too old for a read with the limit `staleMsMax`. */
 export function boundedStaleness(
@@ -28,10 +28,11 @@ export function boundedStaleness(
     | undefined;
   return async () => {
     const now = env.monotonicNow();
-    if (last === undefined || now - last.askedAt >= staleMsMax * share)
+    if (last === undefined || now - last.askedAt >= staleMsMax * usedShareOfLimit)
       last = { askedAt: now, newest: askLeader() };
     const request = last;
     const newest = await request.newest;
+    // Do not keep a failed request, so that the next read asks again.
     if (newest === undefined && last === request) last = undefined;
     return newest;
   };

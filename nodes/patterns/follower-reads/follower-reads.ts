@@ -37,16 +37,17 @@ export function followerReads(
   env: Pick<Env, 'after'>,
   { expiryMs, waitingMax }: FollowerReadsOptions,
 ): FollowerReads {
-  let newest = noEntry;
+  let appliedIndex = noEntry;
+  /** The waiting reads, each with the log index that it waits for. */
   const waiting = new Map<FollowerRead, number>();
   return {
     applied(index) {
-      newest = index;
+      appliedIndex = index;
       for (const [read, seen] of waiting)
         if (seen <= index && waiting.delete(read)) read.ready(index);
     },
     read(seen, read) {
-      if (seen <= newest) return read.ready(newest);
+      if (seen <= appliedIndex) return read.ready(appliedIndex);
       if (waiting.size >= waitingMax) return read.refused();
       waiting.set(read, seen);
       env.after(expiryMs, () => {

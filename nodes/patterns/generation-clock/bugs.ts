@@ -1,4 +1,10 @@
-/** Wrong on purpose: generation clocks with one classic bug each. */
+/**
+ * Wrong on purpose: generation clocks with one classic bug each.
+ *
+ * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
+ * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
+ * (`under`), and the findings or checkers that report it (`as`).
+ */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { following } from '../leader-and-followers/following.ts';
 import { hasEntry } from '../leader-and-followers/log-matching.ts';
@@ -70,7 +76,9 @@ export const synchronisationBugs = {
     part: (member) => {
       const { log, generations } = member;
       const follower = following(member);
+      /** The generation whose first entries this follower has acknowledged. */
       let joined: Generation | undefined;
+      /** The append that was acknowledged but is not in the log yet. */
       let unlogged: Parameters<typeof follower.receiveAppend>[0] | undefined;
       return {
         ...follower,
@@ -103,9 +111,11 @@ async function openWith(
   return generationClock(env, stored, (ballot) => writeBallot(env.files, ballot), check);
 }
 
+/** Never reports a generation as older, so messages of deposed leaders are accepted. */
 const treatOlderAsCurrent: CheckGeneration = (seen, own) => () =>
   seen < own() ? 'current' : ageOf(seen, own());
 
+/** Compares once, when the message arrives, and returns that result ever after. */
 const checkAtArrival: CheckGeneration = (seen, own) => {
   const age = ageOf(seen, own());
   return () => age;

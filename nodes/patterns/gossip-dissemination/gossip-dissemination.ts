@@ -48,13 +48,19 @@ export interface Gossip {
 }
 
 export interface GossipOptions {
+  /** This node's belief about each member: alive, suspect, dead or left. */
   readonly membership: Membership;
+  /** The gossiped data. Each entry is written by one node, its owner, which numbers its writes. */
   readonly entries: VersionedEntries;
   readonly partners: Partners;
   /** Maximum entries of one owner in a message; the rest follow in later rounds. */
   readonly entriesMax: number;
   readonly send: (to: NodeId, message: GossipMessage) => void;
 }
+
+/** The sign of the sender's version of an owner's entries minus this node's version. */
+const senderIsAhead = 1;
+const senderIsBehind = -1;
 
 export function gossip(
   { node }: Pick<Env, 'node'>,
@@ -83,19 +89,22 @@ export function gossip(
         const { known } = message;
         for (const [member, incarnation, state] of known)
           membership.receive({ node: member, incarnation, state });
-        // The owners for which the sender is ahead (sign 1) or behind (sign -1).
+        // Send the updates of owners for which the sender is behind, and ask for the others.
         const differing = (sign: number) =>
           known.filter(([owner, , , version]) => (version - entries.versionOf(owner)) * sign > 0);
         send(from, {
           kind: 'news',
+          // This node's beliefs about members, where they differ from the digest.
           members: known.flatMap(([member, incarnation, state]) => {
             const ownBelief = membership.of(member);
             return ownBelief.incarnation === incarnation && ownBelief.state === state
               ? []
               : [ownBelief];
           }),
-          updates: updatesFor(differing(-1).map(([owner, , , version]) => [owner, version])),
-          lacks: differing(1).map(([owner]) => [owner, entries.versionOf(owner)]),
+          updates: updatesFor(
+            differing(senderIsBehind).map(([owner, , , version]) => [owner, version]),
+          ),
+          lacks: differing(senderIsAhead).map(([owner]) => [owner, entries.versionOf(owner)]),
         });
       } else {
         const { members, updates, lacks } = message;

@@ -1,4 +1,10 @@
-/** The guarantees of gossip, checked on the nodes' traces. */
+/**
+ * The guarantees of gossip, checked on the nodes' traces.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
@@ -42,7 +48,10 @@ export const versionsNeverGoBack = eventInvariant<(typeof entryEvents)[number]>(
   },
 });
 
-/** Only digests start an exchange. All other messages are replies. */
+/**
+ * A digest is the summary with which a node starts an exchange, and the fan-out is how many it may
+ * send in a round. Other messages are replies, so they are not counted.
+ */
 export const fanOutKept = eventInvariant<'gossip-round'>({
   name: 'fan-out-kept',
   description: 'no node sends its digest to more others in a round than its fan-out',
@@ -68,8 +77,9 @@ export const fanOutKept = eventInvariant<'gossip-round'>({
 
 const roundEvents = ['started', 'entry-known', 'gossip-round'] as const;
 
-/** Connections are restored within a second after a fault ends. */
+/** Rounds allowed for reconnecting, which takes up to a second after a fault ends. */
 const roundsToReconnect = 10;
+/** Rounds allowed for each doubling of the number of nodes that have an entry. */
 const roundsForEachDoubling = 3;
 
 /** Rounds after healing in which every entry that any node has must reach all nodes. */
@@ -88,7 +98,9 @@ export const newsReachAll = eventInvariant<(typeof roundEvents)[number]>({
   begin(run) {
     const healedNs = run.healedNs() ?? Infinity;
     const known = new KnownEntries();
+    /** By node, the rounds that it has completed since the healing or its last start. */
     const rounds = new Map<NodeId, number>();
+    /** The entries that all nodes must learn. Undefined until the faults are healed. */
     let expected: readonly Traced<'entry-known'>[] | undefined;
     return {
       onEvent(event) {
@@ -124,7 +136,7 @@ export const newsReachAll = eventInvariant<(typeof roundEvents)[number]>({
 class KnownEntries {
   readonly #byNode = new Map<NodeId, Map<string, Traced<'entry-known'>>>();
 
-  /** Returns the version that the node had. */
+  /** Records that the node has this version. Returns the event of its previous version, if any. */
   note(event: Traced<'entry-known'>): Traced<'entry-known'> | undefined {
     const entries = this.#byNode.get(event.node) ?? new Map<string, Traced<'entry-known'>>();
     this.#byNode.set(event.node, entries);
@@ -134,6 +146,7 @@ class KnownEntries {
     return before;
   }
 
+  /** Forgets the entries of other owners, which the node had in memory only. */
   restarted(node: NodeId): void {
     const entries = this.#byNode.get(node);
     for (const [name, { owner }] of entries ?? []) if (owner !== node) entries!.delete(name);

@@ -21,11 +21,15 @@ export const prevailsOver = (one: Member, other: Member): boolean =>
     ? states.indexOf(one.state) > states.indexOf(other.state)
     : one.incarnation > other.incarnation;
 
-/** More than the number of wrong suspicions of a member between two starts. */
+/**
+ * The range of incarnations reserved for one start of a member. Each refutation uses one, and a
+ * member is wrongly suspected far less often than this.
+ */
 const refutationsMax = 1_000_000;
 
 /**
- * The first incarnation after a start. The number of the start is durable and refutations are only
- * counted in memory, so that a slow disk never delays them; the next start is above them all.
+ * The first incarnation of a member's start with this number. Only the number of starts is on disk.
+ * Refutations are counted in memory, so that a slow disk never delays them. The gap between two
+ * starts keeps the new incarnation above all that the previous start used.
  */
 export const incarnationOfStart = (start: number): number => start * refutationsMax;

@@ -39,6 +39,7 @@ export function membership(
   const beliefs = new Map<NodeId, Member>(
     nodes.map((node) => [node, { node, incarnation: 0, state: 'alive' }]),
   );
+  /** By suspected member, the rounds until it is considered dead. */
   const roundsLeft = new Map<NodeId, number>();
 
   const believe = (belief: Member): void => {
@@ -54,6 +55,7 @@ export function membership(
   const receive = (belief: Member): void => {
     const known = beliefs.get(belief.node);
     if (known === undefined || !prevailsOver(belief, known)) return;
+    // A belief about another member is adopted. One about this node is refuted.
     if (belief.node !== env.node) believe(belief);
     else if (known.state !== 'left')
       believe({ node: env.node, incarnation: belief.incarnation + 1, state: 'alive' });

@@ -47,13 +47,16 @@ export interface ProbingOptions {
 interface Probe {
   readonly number: number;
   readonly target: NodeId;
+  /** Whether other nodes have been asked to ping the target. */
   wasHelped: boolean;
 }
 
 export function probing({ node, random, helpers, membership, send }: ProbingOptions): Probing {
-  let probes = 0;
-  let open: Probe[] = [];
-  let order: NodeId[] = [];
+  let lastProbeNumber = 0;
+  /** The probes that have no reply yet. */
+  let openProbes: Probe[] = [];
+  /** The members that are still to be probed in this pass, taken from the end. */
+  let remainingTargets: NodeId[] = [];
 
   const running = (): NodeId[] =>
     membership.members
@@ -61,9 +64,9 @@ export function probing({ node, random, helpers, membership, send }: ProbingOpti
       .map((each) => each.node);
   const nextTarget = (): NodeId | undefined => {
     const candidates = new Set(running());
-    order = order.filter((each) => candidates.has(each));
-    if (order.length === 0) order = random.shuffle([...candidates]);
-    return order.pop();
+    remainingTargets = remainingTargets.filter((each) => candidates.has(each));
+    if (remainingTargets.length === 0) remainingTargets = random.shuffle([...candidates]);
+    return remainingTargets.pop();
   };
   /**
    * Escalates a probe without a reply: to indirect pings, then to a suspicion. Returns whether the
@@ -83,11 +86,11 @@ export function probing({ node, random, helpers, membership, send }: ProbingOpti
 
   return {
     nextRound() {
-      open = open.filter(escalate);
+      openProbes = openProbes.filter(escalate);
       const target = nextTarget();
       if (target === undefined) return;
-      const number = ++probes;
-      open.push({ number, target, wasHelped: false });
+      const number = ++lastProbeNumber;
+      openProbes.push({ number, target, wasHelped: false });
       send(target, {
         kind: 'ping',
         prober: node,
@@ -98,12 +101,15 @@ export function probing({ node, random, helpers, membership, send }: ProbingOpti
     receive(from, message) {
       const { kind, probe, belief } = message;
       membership.receive(belief);
+      // Reply to a ping, or ping on behalf of another node. A reply (`alive`) ends this node's own
+      // probe, or else is relayed to the prober that this node helps.
       if (kind === 'ping') {
         const { prober } = message;
         send(from, { kind: 'alive', prober, probe, belief: membership.of(node) });
       } else if (kind === 'ping-for-me')
         send(belief.node, { kind: 'ping', prober: from, probe, belief });
-      else if (message.prober === node) open = open.filter(({ number }) => number !== probe);
+      else if (message.prober === node)
+        openProbes = openProbes.filter(({ number }) => number !== probe);
       else send(message.prober, message);
     },
   };

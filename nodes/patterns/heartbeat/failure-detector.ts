@@ -43,10 +43,15 @@ export function failureDetector(
   let timeoutMs = policy.timeoutMs();
   let cancel: Cancel = env.after(timeoutMs, check);
 
+  /** Sets the timer for the end of the current timeout. */
   function wait(): void {
     const leftMs = waitFrom + timeoutMs - env.monotonicNow();
     cancel = env.after(Math.max(1, leftMs), check);
   }
+  /**
+   * Runs when the timer fires. Messages only move `waitFrom` and leave the timer alone, so the
+   * timeout may not be over yet.
+   */
   function check(): void {
     const now = env.monotonicNow();
     const isDue = now >= waitFrom + timeoutMs;
@@ -57,7 +62,10 @@ export function failureDetector(
     policy.suspected();
     suspect();
   }
-  const receive = (): void => void (waitFrom = receivedAt = env.monotonicNow());
+  const receive = (): void => {
+    receivedAt = env.monotonicNow();
+    waitFrom = receivedAt;
+  };
 
   return {
     receive,

@@ -58,6 +58,7 @@ interface PeerState {
 export const peerMonitor = (env: PeerMonitorEnv, options: PeerMonitorOptions): PeerMonitor =>
   monitorBy(livedTime(env, options.intervalMs), env, options);
 
+/** A monitor that measures silence with this clock. Planted bugs pass a wrong one. */
 export function monitorBy(
   clock: SilenceClock,
   env: PeerMonitorEnv,
@@ -107,6 +108,7 @@ export function monitorBy(
 export function livedTime(env: Pick<Env, 'monotonicNow'>, intervalMs: number): SilenceClock {
   let livedMs = 0;
   let tickedAt = env.monotonicNow();
+  /** The time since the last tick, capped at two intervals: any more was spent suspended. */
   const sinceTick = (): number => Math.min(env.monotonicNow() - tickedAt, 2 * intervalMs);
   return {
     tick() {

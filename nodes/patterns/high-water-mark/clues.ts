@@ -1,32 +1,46 @@
 /**
  * Finds clues about how entries were committed, kept and removed. A clue is a sentence that
  * explains a finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `evidence` is the events that broke an invariant. `only` filters events by
+ * type. `lastAt(events, x)` is the last event at the node of `x`, up to the time of `x`.
+ * `offsetText(a, b)` describes time `a` relative to `b`, as in "35 ms before". A clue's `[event,
+ * text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
 
+/**
+ * Reports a leader that committed an entry of an older generation directly, which is unsafe.
+ * `TracedLogs` reconstructs the nodes' logs from the events in `logChanges`.
+ */
 const olderEntryCommitted = clueFinder({
   name: 'older-entry-committed',
   reads: [...logChanges, 'high-water-mark-moved'],
   *find(events) {
     const logs = new TracedLogs();
-    let highest = 0;
+    let highestMark = 0;
     for (const event of events) {
       logs.note(event);
-      if (event.event !== 'high-water-mark-moved' || event.mark <= highest) continue;
+      if (event.event !== 'high-water-mark-moved' || event.mark <= highestMark) continue;
       const { node, mark, generation } = event;
-      highest = mark;
-      const written = logs.generationAt(node, mark) ?? generation;
-      if (written < generation)
+      highestMark = mark;
+      const entryGeneration = logs.generationAt(node, mark) ?? generation;
+      if (entryGeneration < generation)
         yield clue(
-          `In generation ${generation}, ${node} committed entry ${mark} of the older generation ${written}, before any entry of its own generation`,
-          [event, `committed entry ${mark} of generation ${written}`],
+          `In generation ${generation}, ${node} committed entry ${mark} of the older generation ${entryGeneration}, before any entry of its own generation`,
+          [event, `committed entry ${mark} of generation ${entryGeneration}`],
         );
     }
   },
 });
 
+/**
+ * When two nodes applied different entries at one index: reports how the node with the entry of the
+ * older generation came to have it.
+ */
 const differentEntries = clueFinder({
   name: 'different-entries',
   reads: ['leader-followed', 'leader-elected', 'entry-appended', 'generation-entered'],
@@ -35,6 +49,8 @@ const differentEntries = clueFinder({
       (a, b) => a.generation - b.generation,
     );
     if (older === undefined || newer === undefined) return;
+    // For that node: its role when it applied the entry, when it wrote the entry, and the
+    // generation that it was in then.
     const role = lastAt(only(events, 'leader-followed', 'leader-elected'), older);
     const written = lastAt(
       only(events, 'entry-appended').filter(({ index }) => index === older.index),
@@ -56,6 +72,7 @@ const differentEntries = clueFinder({
   },
 });
 
+/** Reports a follower that removed an entry although its leader had the same one. */
 const needlessCut = clueFinder({
   name: 'needless-cut',
   reads: [...logChanges, 'leader-followed', 'high-water-mark-moved'],

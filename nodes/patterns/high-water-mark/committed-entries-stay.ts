@@ -10,6 +10,9 @@
  *   C leads generation 5 and commits entry 66 on A, B, C and D;
  *   E has entry 66 too, but is in generation 4, and follows its leader, which has another entry 66.
  * E did not count for the commit, so nothing is lost.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
@@ -28,10 +31,13 @@ export const committedEntriesStay = eventInvariant<(typeof logEvents)[number]>({
     'no node removes an entry from its log that was committed in its generation or an older one',
   reads: logEvents,
   begin() {
+    /** The committed log: the generation of each entry that any node has applied. */
     const applied = generationsByIndex();
     /** The generation in which a node first applied the entry. */
     const committedIn = generationsByIndex();
+    /** By node, the generation that it is in. */
     const current = new Map<NodeId, number>();
+    /** By node, the entries on its disk. */
     const logs = new Map<NodeId, GenerationsByIndex>();
     return {
       onEvent(event) {
@@ -53,7 +59,8 @@ export const committedEntriesStay = eventInvariant<(typeof logEvents)[number]>({
           log.put(index, event.generation);
           logs.set(node, log);
         } else {
-          // If a later entry is committed, this one is too.
+          // A `suffix-cut`. Checking the first removed entry is enough: if a later one is
+          // committed, this one is too.
           const generation = log.at(index);
           const isCommitted = generation !== undefined && generation === applied.at(index);
           if (isCommitted && (current.get(node) ?? generation) >= committedIn.at(index)!)
@@ -79,6 +86,7 @@ type GenerationsByIndex = ReturnType<typeof generationsByIndex>;
  * of each run is kept. Entries that arrived in a snapshot have none.
  */
 function generationsByIndex() {
+  /** Each run lasts from the index `from` to the start of the next run, or to `last`. */
   const runs: { readonly from: number; readonly generation: number | undefined }[] = [];
   let last = 0;
   const cutFrom = (index: number): void => {
@@ -90,6 +98,7 @@ function generationsByIndex() {
     at: (index: number) =>
       index > last ? undefined : runs.findLast(({ from }) => from <= index)?.generation,
     cutFrom,
+    /** Makes this the last entry. Later entries are removed, and a gap before it stays unknown. */
     put(index: number, generation: number): void {
       if (index <= last) cutFrom(index);
       if (index > last + 1) runs.push({ from: last + 1, generation: undefined });

@@ -1,5 +1,6 @@
 /**
  * The committed part of the log: entries up to the high-water mark, each applied once and in order.
+ * The mark is the highest index that a quorum has on disk.
  *
  * Applying is synchronous, so the state always includes exactly the entries below the mark. The
  * mark is not on disk: after a restart it begins at the node's snapshot, and later entries are
@@ -23,7 +24,10 @@ export interface CommittedLog {
   skipTo(index: LogIndex): void;
 }
 
-/** `reached` is called when the state includes all entries up to the mark. */
+/**
+ * `rule` computes the mark, and `apply` applies one entry to the state. `reached` is called when
+ * the state includes all entries up to the mark.
+ */
 export function committedLog<Command>(
   env: Pick<Env, 'trace'>,
   log: WriteAheadLog<Command>,

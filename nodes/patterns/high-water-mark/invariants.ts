@@ -1,6 +1,10 @@
 /**
  * The guarantees of a high-water mark: committed entries stay, and a node never shows uncommitted
  * ones.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
  */
 import { crc32 } from 'node:zlib';
 import type { NodeId } from '../../../src/core/model/ids.ts';
@@ -27,11 +31,13 @@ export const committedEntriesAgree = eventInvariant<'entry-applied'>({
   reads: ['entry-applied'],
   provedByItsEvents: true,
   begin({ trace }) {
+    /** By log index, a checksum of the first entry applied there. A compact map of integers. */
     const checksums = pagedIntMap();
     let entries = 0;
     return {
       onEvent(event) {
-        // 0 stands for an index without an entry.
+        // The generation seeds the checksum. 0 is avoided, because `put` returns it for a new
+        // index. Otherwise `put` returns the stored checksum.
         const checksum = crc32(event.digest, event.generation) || 1;
         const known = checksums.put(event.index, checksum);
         if (known === 0) entries++;
@@ -93,6 +99,7 @@ export const highWaterMarkNeverGoesBack = eventInvariant<MarkEvent>({
   },
 });
 
+/** Checks an event against the node's latest move of its mark. */
 function problemOf(mark: Moved, event: Traced<MarkEvent>): Judgement | undefined {
   if (event.event === 'high-water-mark-moved' && event.mark < mark.mark)
     return violated(

@@ -43,6 +43,7 @@ export const hostTime = ({ wallNow }: Pick<Env, 'wallNow'>): number =>
  */
 export type ReceiveClientTime = (clock: HybridClock, time: number) => Promise<boolean>;
 
+/** Accepts only a time that this node's clock has already reached, so no client moves it. */
 export const receiveClientTime: ReceiveClientTime = (clock, time) =>
   Promise.resolve(time <= clock.tick());
 
@@ -72,8 +73,11 @@ export async function hybridClock(
     tick() {
       if (now === limit.reached)
         throw new Error(`the hybrid clock has reached its limit, ${limit.reached}`);
-      // If the host's clock jumps beyond the limit, the jump counts once a new limit is on disk.
-      now = Math.max(now + 1, Math.min(hostTime(env), limit.reached - reserved / 4));
+      // Follow the host's clock, but stay a quarter of the reserve below the limit on disk, so that
+      // there is room to count. If the host's clock jumps further, the rest of the jump counts once
+      // `receive` has written a new limit.
+      const hostTimeMax = limit.reached - reserved / 4;
+      now = Math.max(now + 1, Math.min(hostTime(env), hostTimeMax));
       return now;
     },
     async receive(time) {

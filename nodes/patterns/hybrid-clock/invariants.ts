@@ -1,10 +1,18 @@
-/** The guarantees of a hybrid clock beyond those of a Lamport clock. */
+/**
+ * The guarantees of a hybrid clock beyond those of a Lamport clock.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown.
+ */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import { lengthOf } from './length.ts';
 
 /**
- * No time is later than if a single clock had given all of them and had read every host date that a
- * node read. So times are ahead of the true date by at most the error of the fastest host clock.
+ * A hybrid time is a host's wall clock (`date`), or an earlier time plus one. So the check runs one
+ * imaginary clock over the events of all nodes: it advances by one at each event, or jumps to the
+ * event's date if that is later. No real time may be ahead of that clock.
+ *
+ * It follows that times are ahead of the true date by at most the error of the fastest host clock.
  */
 export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>({
   name: 'times-come-from-dates',
@@ -13,7 +21,7 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
   begin() {
     let starts = 0;
     let timesChecked = 0;
-    let latest = 0;
+    let imaginaryTime = 0;
     return {
       onEvent(event) {
         if (event.event === 'started') {
@@ -21,17 +29,17 @@ export const timesComeFromDates = eventInvariant<'started' | 'dated-time-given'>
           return undefined;
         }
         const { node, time, date } = event;
-        latest = Math.max(latest + 1, date);
-        if (time > latest)
+        imaginaryTime = Math.max(imaginaryTime + 1, date);
+        if (time > imaginaryTime)
           return violated(
-            `${node} gave an event time ${time}, which is ${lengthOf(time - latest)} after all that dates and counts explain`,
+            `${node} gave an event time ${time}, which is ${lengthOf(time - imaginaryTime)} after all that dates and counts explain`,
             [event],
           );
         timesChecked++;
       },
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
-        // A store may use a clock that ignores the date, so this is a pass and not an unknown.
+        // A store whose clock ignores the date traces no such events, so a count of 0 passes.
         return held(`${timesChecked} times, none ahead of all hosts' dates`, timesChecked);
       },
     };

@@ -3,6 +3,10 @@
  *
  * A request arrives twice when a client retries it, or when a gateway sends it to the next leader
  * and the entry of the first one survives.
+ *
+ * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
+ * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
+ * (`under`), and the findings or checkers that report it (`as`).
  */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import {
@@ -53,7 +57,7 @@ export const idempotentReceiverBugs = {
   },
 } satisfies PlantedBugs<MakeIdempotentReceiver>;
 
-/** Entries are discarded once the state that they produced has been saved. */
+/** A receiver that forgets all replies at each snapshot, when the log entries are discarded. */
 function forgottenWithEntries<Reply>(options: ReceiverOptions<Reply>): IdempotentReceiver<Reply> {
   const receiver = idempotentReceiver(options);
   return {
@@ -66,7 +70,8 @@ function forgottenWithEntries<Reply>(options: ReceiverOptions<Reply>): Idempoten
 }
 
 /**
- * Only the leader receives the query for a reply, so only its table has an entry for the request.
+ * A receiver that remembers a reply only if `replyTo` was called for its request. That is called on
+ * the leader alone, so the next leader executes a retry again.
  */
 function rememberedWhereAsked<Reply>(options: ReceiverOptions<Reply>): IdempotentReceiver<Reply> {
   const receiver = idempotentReceiver(options);

@@ -1,4 +1,9 @@
-/** Trace events for requests that are in the log twice. */
+/**
+ * Trace events for requests that are in the log twice.
+ *
+ * Each `description` continues "the node …", and `shown` says where the report displays the event.
+ * The module declaration adds the events to the types that `env.trace` accepts.
+ */
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const idempotentReceiverEvents = {

@@ -1,17 +1,28 @@
 /**
  * Finds clues about the split that gave a key a new range. A clue is a sentence that explains a
  * finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `calls` are client operations, each with its function `f`. `only` filters
+ * events by type. `lastAt(events, x)` is the last event at the node of `x`, up to the time of `x`.
+ * `offsetText(a, b)` describes time `a` relative to `b`, as in "35 ms before". A clue's `[event,
+ * text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { nsPerMs } from '../../../src/core/time.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
+/**
+ * Reports the split that began the range of the finding's key, and a restart of the node after it.
+ * A split's `at` is the first key of the new range.
+ */
 const split = clueFinder({
   name: 'split',
   reads: ['range-split', 'started'],
   *find(events, { key, calls: [read], toNs }) {
     if (key === undefined || read === undefined) return;
+    // Of the splits at or below the key, the one with the highest split key.
     const split = only(events, 'range-split')
       .filter(({ at, timeNs }) => at <= key && timeNs <= toNs)
       .toSorted((a, b) => (a.at < b.at ? -1 : Number(a.at > b.at)))
@@ -31,21 +42,27 @@ const split = clueFinder({
   },
 });
 
-/** A split takes effect a moment after its event. */
+/**
+ * How long the old range may still serve a key after a split, which takes effect a moment after its
+ * event.
+ */
 const splitNsMax = 200 * nsPerMs;
 
+/** Reports a restarted node that served a key from its old range, well after that was split. */
 const formerRange = clueFinder({
   name: 'former-range',
   reads: ['key-used', 'range-split', 'started'],
   *find(events, { key }) {
     if (key === undefined) return;
     const starts = only(events, 'started');
+    /** The split with the highest split key so far that is at or below the finding's key. */
     let split: Traced<'range-split'> | undefined;
     for (const event of only(events, 'range-split', 'key-used')) {
       if (event.event === 'range-split') {
         if (event.at <= key && event.at > (split?.at ?? '')) split = event;
         continue;
       }
+      // Only a use of a key at or above the split key, from a range that begins below it.
       if (split === undefined || event.key < split.at || event.partition >= split.at) continue;
       const start = lastAt(starts, event);
       if (event.timeNs - split.timeNs > splitNsMax && start && start.incarnation > 1)

@@ -1,4 +1,10 @@
-/** The guarantees of key ranges, checked in true time. */
+/**
+ * The guarantees of key ranges, checked in true time.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
@@ -31,14 +37,14 @@ export const rangesDoNotOverlap = eventInvariant<'started' | 'range-split'>({
       },
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
-        // Hashed partitions are never split, so this is a pass and not an unknown.
+        // A store with hashed partitions never splits any, so a run without splits passes.
         return held(`${splits.length} splits, each within its own range`, splits.length);
       },
     };
   },
 });
 
-/** A key belongs to the range with the latest start, and each state of a range has one owner. */
+/** Each use of a key by another node than the last must come from a later state of the map. */
 export const oneOwnerForAKey = eventInvariant<'key-used'>({
   name: 'one-owner-for-a-key',
   description:
@@ -66,5 +72,9 @@ export const oneOwnerForAKey = eventInvariant<'key-used'>({
   },
 });
 
+/**
+ * Whether use `a` comes from a later state of the map than `b`. `partition` is the start of the
+ * key's range, which splits only raise. Within one range, `change` numbers the states.
+ */
 const isLater = (a: Traced<'key-used'>, b: Traced<'key-used'>): boolean =>
   a.partition === b.partition ? a.change > b.change : a.partition > b.partition;

@@ -8,8 +8,8 @@
  * as the owner. That is a single change of the map, and no key moves. Later the new range can be
  * moved to another node like any partition.
  *
- * A split that was started is always completed, however long the reply takes, and until then the
- * range is not moved:
+ * The map is stored in the core, a small consensus cluster. A split that was started is always
+ * completed, however long the core's reply takes, and until then the range is not moved:
  *   n4 asks the core for the new range `m`, gets no reply, and assumes that the split failed;
  *   it gives the whole range to n5, with all keys from `m` on;
  *   the request arrives late: now `m` belongs to n4, which has none of its keys any more.
@@ -17,7 +17,10 @@
 import type { Assigned } from '../fixed-partitions/assigned.ts';
 import { partitionAt, type PartitionMap } from '../fixed-partitions/partition-map.ts';
 
-/** The range of a key. `atStart` is the map that was on the node's disk when it started. */
+/**
+ * Finds the range of a key. `atStart` is the map that was on the node's disk when it started. Only
+ * a planted bug uses it.
+ */
 export type RangeOf = (
   map: PartitionMap<Assigned>,
   key: string,
@@ -37,4 +40,5 @@ export type ResumeSplits = (
   map: PartitionMap<Assigned>,
 ) => readonly string[];
 
+/** Completes every pending split. Only a planted bug uses the other arguments. */
 export const resumeSplits: ResumeSplits = (pending) => [...pending];

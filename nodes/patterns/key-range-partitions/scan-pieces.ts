@@ -33,11 +33,13 @@ export const cutScan: CutScan = (map, span) =>
 /** What an owner with this map reads for a piece. */
 export type SpanToRead = (map: PartitionMap, piece: Span) => Span;
 
+/** The whole piece, whatever the owner's map says. A planted bug reads less. */
 export const spanToRead: SpanToRead = (_, piece) => piece;
 
 export const isWithin = ({ from, until }: Span, position: string): boolean =>
   position >= from && (until === null || position < until);
 
+/** The lower of two upper bounds, where null means unbounded. */
 const earlier = (a: string | null, b: string | null): string | null =>
   a === null || (b !== null && b < a) ? b : a;
 

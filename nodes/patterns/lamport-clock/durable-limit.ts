@@ -22,6 +22,7 @@ export async function durableLimit(
   persist: (limit: number) => Promise<void>,
 ): Promise<DurableLimit> {
   let reached = start;
+  /** The write in progress, which all callers share. */
   let extending: Promise<void> | undefined;
 
   const extend = async (to: number): Promise<void> => {
@@ -31,7 +32,9 @@ export async function durableLimit(
   };
   const makeRoomAfter = async (time: number): Promise<void> => {
     if (reached - time >= reserved / 2) return;
-    await (extending ??= extend(time + reserved));
+    extending ??= extend(time + reserved);
+    await extending;
+    // Check again: that write may have been started for an earlier time.
     await makeRoomAfter(time);
   };
   await makeRoomAfter(start);

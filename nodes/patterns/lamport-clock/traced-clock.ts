@@ -1,6 +1,6 @@
 /**
- * Traces the times that a clock gives and has received. The check is outside the clock, so a clock
- * that goes back cannot hide it.
+ * Wraps a Lamport clock, and traces each time that it gives together with the highest time that it
+ * has received. The wrapper tracks that itself, so that a faulty clock cannot hide a step back.
  */
 import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { Env } from '../../sdk/env.ts';

@@ -1,12 +1,19 @@
 /**
  * Finds clues about elections and leaders. A clue is a sentence that explains a finding from the
  * nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `evidence` is the events that broke an invariant. `only` filters events by
+ * type. `lastAt(events, x)` is the last event at the node of `x`, up to the time of `x`.
+ * `offsetText(a, b)` describes time `a` relative to `b`, as in "35 ms before". A clue's `[event,
+ * text]` pairs are drawn in the report.
  */
 import { durationText, offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 import { logChanges, TracedLogs } from '../write-ahead-log/traced-logs.ts';
 
+/** Reports a node that voted for two candidates in one generation. */
 const secondVote = clueFinder({
   name: 'second-vote',
   reads: ['vote-granted'],
@@ -26,11 +33,13 @@ const secondVote = clueFinder({
   },
 });
 
+/** Reports a leader that was elected without the votes of a majority. */
 const minorityElection = clueFinder({
   name: 'minority-election',
   reads: ['generation-entered', 'vote-granted', 'leader-elected'],
   *find(events) {
-    // Where a core keeps the log, not all nodes of the cluster vote.
+    // Count the nodes that take part in elections. In some systems these are only a few of the
+    // cluster's nodes.
     const members = new Set(events.map(({ node }) => node)).size;
     const votesFor = Map.groupBy(only(events, 'vote-granted'), ({ to }) => to);
     for (const elected of only(events, 'leader-elected')) {
@@ -39,6 +48,7 @@ const minorityElection = clueFinder({
       const votes = votesSoFar.filter((vote) => vote.generation === generation);
       const count = new Set(votes.map((vote) => vote.node)).size;
       if (count === 0 || 2 * count > members) continue;
+      // Votes of the previous generation, which the candidate may have counted by mistake.
       const older = votesSoFar.filter(
         (vote) => vote.generation === generation - 1 && vote.node !== node,
       );
@@ -54,6 +64,10 @@ const minorityElection = clueFinder({
   },
 });
 
+/**
+ * Reports a vote for a winner whose log was behind the voter's. `TracedLogs` reconstructs the
+ * nodes' logs from the events in `logChanges`.
+ */
 const voteForOlderLog = clueFinder({
   name: 'vote-for-older-log',
   reads: [...logChanges, 'vote-granted', 'leader-elected'],
@@ -68,9 +82,10 @@ const voteForOlderLog = clueFinder({
       const voterEnd = logs.endOf(event.node);
       const candidateEnd = logs.endOf(event.to);
       if (voterEnd.generation === undefined || candidateEnd.generation === undefined) continue;
-      if (
-        (voterEnd.generation - candidateEnd.generation || voterEnd.index - candidateEnd.index) > 0
-      )
+      // The generation of the last entry decides, and then its index.
+      const voterLead =
+        voterEnd.generation - candidateEnd.generation || voterEnd.index - candidateEnd.index;
+      if (voterLead > 0)
         yield clue(
           `${event.node} voted for ${event.to}, which won generation ${event.generation} with a log behind the voter's: it ended at entry ${candidateEnd.index} of generation ${candidateEnd.generation}, the voter's at entry ${voterEnd.index} of generation ${voterEnd.generation}`,
           [event, `voted for ${event.to}, whose log was behind`],
@@ -79,12 +94,15 @@ const voteForOlderLog = clueFinder({
   },
 });
 
+/** Reports a node that followed the leader of an older generation than its own. */
 const outdatedLeaderFollowed = clueFinder({
   name: 'outdated-leader-followed',
   reads: ['leader-elected', 'leader-followed', 'generation-entered'],
   *find(events) {
-    // Paxos enters no generations, and follows a proposer before it has won.
+    // Skip runs of Paxos, which traces no `generation-entered`. Its members follow a proposer
+    // before that has won, which would look like this mistake.
     if (only(events, 'generation-entered').length === 0) return;
+    /** By node, the last generation that it led. */
     const led = new Map<string, number>();
     for (const event of events) {
       if (event.event === 'leader-elected') led.set(event.node, event.generation);
@@ -99,6 +117,7 @@ const outdatedLeaderFollowed = clueFinder({
   },
 });
 
+/** For a stall: reports a leader that was elected before it and stayed in office throughout. */
 const lastingLeader = clueFinder({
   name: 'lasting-leader',
   reads: ['leader-elected', 'leader-stepped-down', 'started'],
@@ -116,6 +135,7 @@ const lastingLeader = clueFinder({
   },
 });
 
+/** When a working leader was replaced: reports the node that began the newer generation. */
 const disruptingCandidate = clueFinder({
   name: 'disrupting-candidate',
   reads: ['generation-entered'],

@@ -25,31 +25,34 @@ export function elections<Command>(
 
 /** Elections that begin with this stage; a won pre-vote is followed by the vote. */
 export function electionsFrom<Command>(
-  first: Candidacy['stage'],
+  firstStage: Candidacy['stage'],
   member: Member<Command>,
   callbacks: ElectionCallbacks,
 ): Elections {
   const { env, generations, log, others, quorum, voting } = member;
 
   /** Starts with its own vote, and asks the others unless its own vote is already a quorum. */
-  const ask = async (stage: Candidacy['stage'], won: () => void | Promise<void>): Promise<void> => {
+  const askForVotes = async (
+    stage: Candidacy['stage'],
+    won: () => void | Promise<void>,
+  ): Promise<void> => {
     const votes = new Set([env.node]);
     callbacks.becomeCandidate({ kind: 'candidate', stage, votes });
     if (quorum.isMet(votes)) return won();
     for (const to of others) sendDatagram(member, to, { kind: `${stage}-request`, last: log.last });
   };
   const stages = {
-    'pre-vote': () => ask('pre-vote', stages.vote),
+    'pre-vote': () => askForVotes('pre-vote', stages.vote),
     vote: async (): Promise<void> => {
       await generations.enterAndVote(nextGeneration(generations.current), env.node);
-      await ask('vote', () => callbacks.becomeLeader());
+      await askForVotes('vote', () => callbacks.becomeLeader());
     },
   };
 
   return {
     stand() {
       env.trace('leader-missed', { generation: generations.current });
-      return stages[first]();
+      return stages[firstStage]();
     },
     async receiveVoteAnswer({ stage, votes }, from, { kind, granted }) {
       if (!granted || kind !== `${stage}-answer`) return;
@@ -68,6 +71,7 @@ export function electionsFrom<Command>(
     receivePreVoteRequest(candidate, { last }) {
       const would = voting.wouldGrant({ node: candidate, last }, { last: log.last });
       const granted = would && !callbacks.hasLeader();
+      // Granting a pre-vote means that this member has missed the leader too.
       if (granted) env.trace('leader-missed', { generation: generations.current });
       sendDatagram(member, candidate, { kind: 'pre-vote-answer', granted });
     },

@@ -40,6 +40,7 @@ export function following<Command>(member: FollowersParts<Command>): Following<C
       if (!hasEntry(log, before))
         return { kind: 'mismatched', generation, number, hint: mismatchHint(log, before) };
       const { cutFrom, append } = reconcile(log, entries);
+      // `sometimes` only records that a test run has reached this case.
       sometimes(cutFrom !== undefined, 'a follower replaces entries of an older leader');
       if (cutFrom !== undefined) {
         verified = logIndex(Math.min(verified, cutFrom - 1));
@@ -58,8 +59,8 @@ export function following<Command>(member: FollowersParts<Command>): Following<C
     async receiveSnapshotChunk(chunk) {
       const { at, number } = chunk;
       const generation = generations.current;
-      // The log may restart after the snapshot. The entries below that point, and their comparison,
-      // are gone then.
+      // Installing the snapshot may empty the log. Uncommitted entries are gone then, so they no
+      // longer count as verified.
       verified = logIndex(Math.min(verified, committed.mark));
       const progress = await installer.receive(chunk);
       if (progress !== 'installed')

@@ -1,4 +1,10 @@
-/** The guarantees of elections. */
+/**
+ * The guarantees of elections.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
@@ -53,7 +59,9 @@ export const followedLeadersStay = eventInvariant<FollowingEvent>({
   reads: followingEvents,
   begin() {
     const members = new Set<NodeId>();
+    /** By node, the generation whose leader it follows now. */
     const following = new Map<NodeId, number>();
+    /** By node, the last generation in which it missed the leader for an election timeout. */
     const missed = new Map<NodeId, number>();
     /** By generation: the members that left it while they still followed its leader. */
     const leftWhileFollowing = new Map<number, Traced<'generation-entered'>[]>();
@@ -77,14 +85,14 @@ export const followedLeadersStay = eventInvariant<FollowingEvent>({
             following.delete(node);
             break;
           case 'generation-entered': {
-            const left = following.get(node);
-            if (left === undefined || left >= event.generation) break;
+            const leftGeneration = following.get(node);
+            if (leftGeneration === undefined || leftGeneration >= event.generation) break;
             following.delete(node);
-            const leaving = [...(leftWhileFollowing.get(left) ?? []), event];
-            leftWhileFollowing.set(left, leaving);
+            const leaving = [...(leftWhileFollowing.get(leftGeneration) ?? []), event];
+            leftWhileFollowing.set(leftGeneration, leaving);
             if (leaving.length >= majorityOf(members.size))
               return violated(
-                `the leader of generation ${left} was replaced while ${leaving.length} of ${members.size} nodes still received its messages: ${leaving.map((each) => each.node).join(' ')}`,
+                `the leader of generation ${leftGeneration} was replaced while ${leaving.length} of ${members.size} nodes still received its messages: ${leaving.map((each) => each.node).join(' ')}`,
                 leaving,
               );
           }

@@ -46,10 +46,15 @@ interface Follower {
 
 type Role<Command> = Follower | Candidacy | LeaderTerm<Command>;
 
+/**
+ * One member of a Raft-style replicated log. It holds the member's role and routes its messages. A
+ * generation is what Raft calls a term.
+ */
 export class Replica<Command> {
   readonly #member: Member<Command>;
   readonly #events: ReplicaEvents;
   readonly #queue: UpdateQueue;
+  /** Starts an election when the leader has been silent for too long. */
   readonly #detector: FailureDetector;
   readonly #following: Following<Command>;
   readonly #elections: Elections;
@@ -141,7 +146,7 @@ export class Replica<Command> {
     this.#unsent = [];
   }
 
-  /** False for a message that must wait in the queue. */
+  /** Handles a message of the current generation at once. False if it must wait in the queue. */
   #receiveNow(from: NodeId, message: LogMessage<Command>): boolean {
     const role = this.#role;
     switch (message.kind) {
@@ -218,12 +223,14 @@ export class Replica<Command> {
     this.#enqueue(() => (this.#role.kind === 'leader' ? undefined : this.#elections.stand()));
   }
 
+  /** Whether this member leads a quorum, or has had a recent message from its leader. */
   #hasLeader(): boolean {
     if (this.#role.kind === 'leader') return this.#role.isFollowed();
     const { timeoutMsMin } = this.#member.timing.election;
     return this.leader !== undefined && this.#detector.silenceMs() < timeoutMsMin;
   }
 
+  /** Enters a newer generation, as a follower that knows no leader yet. */
   async #enter(generation: Generation, seenFrom: NodeId): Promise<void> {
     await this.#member.generations.enter(generation);
     this.#following.forgetLeader();

@@ -29,12 +29,15 @@ export class LeaderTerm<Command> {
   readonly kind = 'leader';
   readonly generation: Generation;
   readonly #member: Member<Command>;
+  /** Sends heartbeats, and confirms with their replies that a quorum still follows. */
   readonly #leadership: Leadership;
   readonly #replication: Replication;
   readonly #snapshots: SnapshotSender;
   /** The term's own first entry. */
   readonly #first: LogIndex;
+  /** All reads that are not confirmed yet. They are abandoned when the term ends. */
   readonly #reads = new Set<Read>();
+  /** The reads among them that wait until the first entry is committed. */
   #readsBeforeFirst: Read[] = [];
 
   /** Appends the first entry, so it must run in the update queue. */
@@ -113,6 +116,7 @@ export class LeaderTerm<Command> {
     this.#snapshots.receive(follower, message);
   }
 
+  /** Called when appends to this follower may have been lost. */
   lost(follower: NodeId): void {
     this.#replication.lost(follower);
   }

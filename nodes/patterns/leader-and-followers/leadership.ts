@@ -40,9 +40,12 @@ export function leadership(
   env: Pick<Env, 'monotonicNow'>,
   { followers, quorumSize, sendHeartbeats }: LeadershipOptions,
 ): Leadership {
+  /** By follower, the highest round that it has replied to, and the time of its last reply. */
   const lastReplies = new Map(followers.map((id) => [id, { round: 0, at: env.monotonicNow() }]));
   let currentRound = 0;
+  /** The highest round that a quorum has replied to. */
   let confirmedRound = 0;
+  /** The waiting reads, each with the round that has to be confirmed for it. */
   let waiting: { readonly round: number; readonly confirmed: () => void }[] = [];
 
   const startRound = (isRegular: boolean): void => {
@@ -50,6 +53,10 @@ export function leadership(
     sendHeartbeats(currentRound, isRegular);
     releaseConfirmed();
   };
+  /**
+   * Updates `confirmedRound`, releases the reads that it covers, and starts a round for the rest.
+   * The leader counts as having replied to the current round.
+   */
   const releaseConfirmed = (): void => {
     const rounds = [currentRound];
     for (const { round } of lastReplies.values()) rounds.push(round);
@@ -78,6 +85,7 @@ export function leadership(
     },
     isFollowed(timeoutMs) {
       const times = [...lastReplies.values()].map(({ at }) => at);
+      // The latest moment since which a quorum has replied.
       const since = reachedByQuorum([env.monotonicNow(), ...times], quorumSize);
       return env.monotonicNow() - (since as MonotonicTimeMs) <= timeoutMs;
     },

@@ -27,9 +27,14 @@ export interface Member<Command> {
   readonly committed: CommittedLog;
   /** For followers that need entries that this member has discarded. */
   readonly snapshots: Pick<Snapshots, 'newest'>;
+  /** Installs a snapshot that the leader sends. */
   readonly installer: SnapshotInstaller;
   /** Runs everything that changes the generation, the vote, the role or the log. */
   readonly updateQueue: MakeUpdateQueue;
+  /**
+   * The next five are the rules of the protocol. They are fields, so that a planted bug (`--bug`)
+   * can replace one.
+   */
   readonly voting: Voting;
   readonly leadership: MakeLeadership;
   readonly elections: MakeElections;

@@ -62,6 +62,7 @@ interface Progress {
   readonly pipeline: RequestPipeline<AppendAnswer>;
   /** The follower has the leader's log on disk up to here. */
   matched: LogIndex;
+  /** The first entry of the next append. */
   next: LogIndex;
   /**
    * `aligned`: the logs match before `next`, provided that everything that was sent arrives.
@@ -79,8 +80,9 @@ export function replication<Command>(options: ReplicationOptions<Command>): Repl
       { pipeline: options.pipelineTo(id), matched: noEntry, next: first, state: 'due' },
     ]),
   );
-  const all = [...followers.values()];
+  const progresses = [...followers.values()];
 
+  /** Sends the follower as many appends as its state and its pipeline allow. */
   const sendNext = (id: NodeId, progress: Progress): void => {
     // The entries it needs are discarded: a snapshot is sent instead of an append, and no append
     // follows until the follower has replied.
@@ -97,6 +99,7 @@ export function replication<Command>(options: ReplicationOptions<Command>): Repl
       else progress.state = 'asked';
     }
   };
+  /** Sends one append, which begins at `progress.next`. False if it was not sent. */
   const append = (
     id: NodeId,
     progress: Progress,
@@ -123,12 +126,14 @@ export function replication<Command>(options: ReplicationOptions<Command>): Repl
       return;
     }
     progress.matched = logIndex(Math.max(progress.matched, reply.matched));
+    // The follower has less than was sent, as in its reply to the empty append.
     if (reply.matched < last) goBackTo(progress, logIndex(progress.matched + 1));
     else if (progress.state === 'asked') {
       progress.state = 'aligned';
       progress.next = logIndex(progress.matched + 1);
     }
   };
+  /** Ignores the appends in flight, and continues from `next` with a single append. */
   const goBackTo = (progress: Progress, next: LogIndex): void => {
     progress.pipeline.cancelAll();
     progress.next = next;
@@ -146,9 +151,9 @@ export function replication<Command>(options: ReplicationOptions<Command>): Repl
       goBackTo(progress, logIndex(progress.matched + 1));
       sendNext(follower, progress);
     },
-    durable: () => all.map(({ matched }) => matched),
+    durable: () => progresses.map(({ matched }) => matched),
     end() {
-      for (const { pipeline } of all) pipeline.cancelAll();
+      for (const { pipeline } of progresses) pipeline.cancelAll();
     },
   };
 }

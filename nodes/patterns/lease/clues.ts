@@ -1,10 +1,18 @@
 /**
  * Finds clues about the node that ended a lease. A clue is a sentence that explains a finding from
  * the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `evidence` is the events that broke an invariant. `only` filters events by
+ * type. A clue's `[event, text]` pairs are drawn in the report.
  */
 import { durationText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 
+/**
+ * When a lease was revoked too early: reports which node declared it expired, and whether that node
+ * had just become the leader or no longer led.
+ */
 const expiry = clueFinder({
   name: 'expiry',
   reads: ['lease-expired', 'leader-elected'],

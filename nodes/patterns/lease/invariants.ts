@@ -1,4 +1,9 @@
-/** The guarantees of a lease to its holder, checked in true time. */
+/**
+ * The guarantees of a lease to its holder, checked in true time.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown.
+ */
 import {
   eventInvariant,
   held,
@@ -26,6 +31,7 @@ export const leasesLastTheirTime = eventInvariant<(typeof leaseEventNames)[numbe
   description: 'no lease is revoked before its time has passed since the last renewal',
   reads: leaseEventNames,
   begin() {
+    /** By lease and token, the first trace of the latest renewal. Every node traces each one. */
     const renewals = new Map<string, Traced<'lease-renewed'>>();
     const revoked = new Set<string>();
     let starts = 0;
@@ -41,6 +47,7 @@ export const leasesLastTheirTime = eventInvariant<(typeof leaseEventNames)[numbe
           if (last === undefined || event.renewal > last.renewal) renewals.set(name, event);
           return undefined;
         }
+        // A revocation. Only the first node that traces it is judged.
         if (last === undefined || revoked.has(name)) return undefined;
         revoked.add(name);
         const problem = tooEarly(last, event);
@@ -48,7 +55,7 @@ export const leasesLastTheirTime = eventInvariant<(typeof leaseEventNames)[numbe
       },
       atEnd() {
         if (starts === 0) return vacuous('no node was started');
-        // Most runs have no leases, so this is a pass and not an unknown.
+        // Most workloads use no leases, so a run without revocations passes.
         return held(`${revoked.size} leases were revoked, none before its time`, revoked.size);
       },
     };

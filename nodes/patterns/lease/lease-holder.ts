@@ -14,7 +14,7 @@ import type { Cancel, MonotonicTimeMs } from '../../../src/core/time.ts';
  * as another.
  */
 const shareRelied = 0.75;
-/** How many renewals may be lost before the lease runs out. */
+/** How many renewals are sent within a lease's duration, so that a few of them may be lost. */
 const renewalsPerLease = 5;
 
 export interface HolderClock {
@@ -59,6 +59,7 @@ export function leaseHolder(
 ): LeaseHolder {
   const held = new Map<string, Held>();
 
+  /** Schedules the next renewal, sends this one, and extends or ends the reliance on its reply. */
   const keepAlive = async (key: string, lease: Held): Promise<void> => {
     lease.cancel = clock.after(
       lease.durationMs / renewalsPerLease,

@@ -63,24 +63,26 @@ export function timedLeases(
 ): Leases {
   /** On the leader: when each lease ends. Empty on followers. */
   const endsAt = new Map<string, number>();
-  let cancel: Cancel | undefined;
+  /** Cancels the next check. It is set exactly while this node leads. */
+  let cancelCheck: Cancel | undefined;
 
-  const startTime = (key: string): void => void endsAt.set(key, now() + durationMs);
+  const restartCountdown = (key: string): void => void endsAt.set(key, now() + durationMs);
   const renewed = (key: string, { token, renewedAt }: Lease): void => {
     env.trace('lease-renewed', { lease: key, token, renewal: renewedAt, durationMs });
-    if (cancel !== undefined) startTime(key);
+    if (cancelCheck !== undefined) restartCountdown(key);
   };
   const check = (): void => {
     for (const [key, endMs] of endsAt) {
       const lease = table.held.get(key);
       if (lease === undefined) endsAt.delete(key);
       else if (now() >= endMs) {
-        startTime(key);
+        // If this revocation is lost, it is proposed again after another duration.
+        restartCountdown(key);
         env.trace('lease-expired', { lease: key, token: lease.token });
         revoke({ key, ...lease });
       }
     }
-    cancel = env.after(checkEveryMs, check);
+    cancelCheck = env.after(checkEveryMs, check);
   };
 
   return {
@@ -102,12 +104,12 @@ export function timedLeases(
       return isRevoked;
     },
     leads(isLeader) {
-      cancel?.();
-      cancel = undefined;
+      cancelCheck?.();
+      cancelCheck = undefined;
       endsAt.clear();
       if (!isLeader) return;
       for (const key of table.held.keys()) endsAt.set(key, countsFrom() + durationMs);
-      cancel = env.after(checkEveryMs, check);
+      cancelCheck = env.after(checkEveryMs, check);
     },
   };
 }

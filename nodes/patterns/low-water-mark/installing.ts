@@ -36,8 +36,10 @@ export function snapshotInstaller(
   const install = async (snapshot: Snapshot): Promise<void> => {
     const { at } = snapshot;
     await snapshots.keep(snapshot);
+    // Unless the log has the snapshot's last entry, empty it so that it continues after that.
     if (log.generationAt(at.index) !== at.generation) await log.restartAfter(at);
-    // Heartbeats are handled in the meantime, and may have moved the mark further.
+    // `committed.mark` is the last applied entry. Heartbeats were handled during the awaits above,
+    // and may have moved it past the snapshot.
     if (at.index <= committed.mark) return;
     state.load(JSON.parse(snapshot.state));
     committed.skipTo(at.index);
@@ -55,14 +57,17 @@ export interface SnapshotReceiverOptions {
 
 /** Assembles snapshots from their chunks, and installs those that are newer than the state. */
 export function snapshotReceiver({ has, install }: SnapshotReceiverOptions): SnapshotInstaller {
+  /** The incomplete snapshot, with the text that has arrived so far. */
   let receiving: Snapshot | undefined;
   return {
     async receive({ at, from, text, isLast }) {
       if (has(at.index)) return 'installed';
-      const before = receiving?.at.index === at.index ? receiving.state : '';
+      const textSoFar = receiving?.at.index === at.index ? receiving.state : '';
+      // `sometimes` only records that a test run has reached this case.
       sometimes(from > 0, 'a snapshot arrives in several chunks');
-      if (from !== before.length) return { received: before.length };
-      const snapshot = { at, state: before + text };
+      // A repeated or skipped chunk: the reply says where the sender has to continue.
+      if (from !== textSoFar.length) return { received: textSoFar.length };
+      const snapshot = { at, state: textSoFar + text };
       receiving = isLast ? undefined : snapshot;
       if (!isLast) return { received: snapshot.state.length };
       await install(snapshot);

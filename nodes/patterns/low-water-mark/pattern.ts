@@ -1,4 +1,10 @@
-/** Registry entry of the pattern Low-Water Mark. */
+/**
+ * Registry entry of the pattern Low-Water Mark.
+ *
+ * `--pattern` runs the `system`, `workload` and `nemeses` (fault injectors) named here. `bugs` are
+ * faulty variants for `--bug`, and `events` are what the pattern's code traces. `invariants` are
+ * checked on the traces, and `clues` explain findings from them.
+ */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { lowWaterMarkBugs } from './bugs.ts';
 import { lowWaterMarkClues } from './clues.ts';

@@ -1,6 +1,10 @@
 /**
  * The leader's side of sending snapshots: one chunk at a time to each follower, and the next one
  * after its reply. A snapshot is sent to its end, even if a newer one exists by then.
+ *
+ * A snapshot is sent instead of an append (a numbered message with log entries) when the leader has
+ * discarded the entries. The follower acknowledges the last chunk as it would that append, which
+ * ends the transfer.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
@@ -23,13 +27,16 @@ export interface SnapshotSender {
 
 export interface SnapshotSenderOptions {
   readonly snapshots: Pick<Snapshots, 'newest'>;
+  /** How long a chunk waits for its reply before it may be sent again. */
   readonly answerMsMax: number;
   readonly send: (to: NodeId, chunk: SnapshotChunk) => boolean;
 }
 
 interface Transfer {
   readonly snapshot: Snapshot;
+  /** The number of the append that the snapshot replaces. */
   number: number;
+  /** The offset in the snapshot's text of the chunk in flight. */
   from: number;
   sentAt: MonotonicTimeMs;
 }
@@ -51,6 +58,7 @@ export function snapshotSender(
     send(to, number) {
       const current = transfers.get(to);
       if (current !== undefined) current.number = number;
+      // The chunk in flight still has time for its reply.
       if (current !== undefined && env.monotonicNow() - current.sentAt < answerMsMax) return true;
       const snapshot = snapshots.newest;
       if (snapshot === undefined) return false;

@@ -54,7 +54,7 @@ export function keptSnapshots(
   newest: Snapshot | undefined,
   write: (snapshot: Snapshot) => Promise<void>,
 ): Snapshots {
-  let last = Promise.resolve();
+  let lastWrite = Promise.resolve();
   const replace = async (snapshot: Snapshot): Promise<void> => {
     if (snapshot.at.index <= indexOf(snapshots.newest)) return;
     await write(snapshot);
@@ -65,7 +65,7 @@ export function keptSnapshots(
   const snapshots: Writable<Snapshots> = {
     newest,
     // Sequential, because all write the same file.
-    keep: (snapshot) => (last = last.then(() => replace(snapshot))),
+    keep: (snapshot) => (lastWrite = lastWrite.then(() => replace(snapshot))),
   };
   return snapshots;
 }
@@ -77,6 +77,7 @@ function traceDurable(env: Pick<Env, 'trace'>, { at, state }: Snapshot): void {
   env.trace('snapshot-durable', { index: at.index, generation: at.generation, digest });
 }
 
+/** The file is a line with the checksum of the rest, a line `index generation`, and the state. */
 const encode = ({ at, state }: Snapshot): Uint8Array => {
   const text = `${at.index} ${at.generation}\n${state}`;
   return Buffer.from(`${crc32(text)}\n${text}`);

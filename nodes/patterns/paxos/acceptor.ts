@@ -67,6 +67,7 @@ export function acceptor<Command>(
     env.trace('ballot-promised', { ballot });
     return true;
   };
+  /** Stores the value, unless its slot is discarded or has a value of at least this ballot. */
   const keep = (value: Accepted<Command>): void => {
     // A learned value may have a higher ballot than the promise. Delayed proposals of the old
     // leader must not replace it.

@@ -29,6 +29,7 @@ export const ballots =
 
 /** The lowest ballot of the member that is above `seen`. */
 export function nextBallot(members: readonly NodeId[], member: NodeId, seen: Ballot): Ballot {
+  // The member's ballots are `first` plus a multiple of the number of members.
   const first = members.indexOf(member) + 1;
   const rounds = Math.floor((seen - first) / members.length) + 1;
   return ballot(first + Math.max(0, rounds) * members.length);

@@ -28,16 +28,24 @@ export interface CatchingUp<Command> {
 
 export interface CatchingUpOptions<Command> {
   readonly acceptor: Acceptor<Command>;
+  /** The values that this member knows as chosen. Its `mark` is the last applied slot. */
   readonly chosen: ChosenLog<Command>;
   readonly state: ReplicatedState;
+  /** How long a chunk of a snapshot waits for its reply before it may be sent again. */
   readonly answerMsMax: number;
   /** Makes the member's current state durable. */
   readonly compact: () => Promise<void>;
   readonly send: (to: NodeId, message: PaxosMessage<Command>) => void;
 }
 
-/** This many fit into one frame, whatever their size. */
+/** The most values in one reply. This many fit into one network frame, whatever their size. */
 const valuesMax = 64;
+
+/**
+ * The snapshot sender is shared with the replicated log, where a snapshot replaces a numbered
+ * append and ends with the reply to that. Paxos has no appends, so every transfer has this number.
+ */
+const transferNumber = 0;
 
 export function catchingUp<Command>(
   env: Pick<Env, 'monotonicNow' | 'log'>,
@@ -69,8 +77,8 @@ export function catchingUp<Command>(
   return {
     ask: (peer) => ask(peer, false),
     receiveLearn(to, { after, hasSnapshot }) {
-      if (hasSnapshot) sender.receiveAppendAnswer(to, 0);
-      if (after < acceptor.forgotten) return void sender.send(to, 0);
+      if (hasSnapshot) sender.receiveAppendAnswer(to, transferNumber);
+      if (after < acceptor.forgotten) return void sender.send(to, transferNumber);
       const known = acceptor.valuesAfter(after).filter(({ slot }) => slot <= chosen.mark);
       const values = known.slice(0, valuesMax);
       if (values.length > 0) send(to, { kind: 'learned', values });
@@ -78,6 +86,7 @@ export function catchingUp<Command>(
     receiveLearned(from, { values }) {
       const before = chosen.mark;
       for (const value of values) chosen.learn(value);
+      // A full reply that brought progress may have more behind it.
       if (values.length === valuesMax && chosen.mark > before) ask(from, false);
     },
     async receiveSnapshotChunk(from, chunk) {

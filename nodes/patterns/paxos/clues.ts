@@ -1,11 +1,18 @@
 /**
  * Finds clues about ballots, promises and the values that proposers chose. A clue is a sentence
  * that explains a finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `evidence` is the events that broke an invariant. Its `calls` are client
+ * operations, each with its function `f`. `only` filters events by type. `lastAt(events, x)` is the
+ * last event at the node of `x`, up to the time of `x`. `offsetText(a, b)` describes time `a`
+ * relative to `b`, as in "35 ms before". A clue's `[event, text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
+/** Reports a member that promised a lower ballot after a higher one. */
 const brokenPromise = clueFinder({
   name: 'broken-promise',
   reads: ['ballot-promised', 'started'],
@@ -27,10 +34,12 @@ const brokenPromise = clueFinder({
   },
 });
 
+/** Reports two members that won the same ballot. `leader-elected` has it as `generation`. */
 const sharedBallot = clueFinder({
   name: 'shared-ballot',
   reads: ['leader-elected', 'ballot-promised'],
   *find(events) {
+    // Only Paxos promises ballots. Other systems trace `leader-elected` too.
     if (only(events, 'ballot-promised').length === 0) return;
     for (const [ballot, [first, second]] of Map.groupBy(
       only(events, 'leader-elected'),
@@ -45,6 +54,7 @@ const sharedBallot = clueFinder({
   },
 });
 
+/** Reports which members accepted which value for the finding's slot, in the last three rounds. */
 const votesOfSlot = clueFinder({
   name: 'votes-of-slot',
   reads: ['value-accepted', 'ballot-promised'],
@@ -58,7 +68,9 @@ const votesOfSlot = clueFinder({
     ].slice(-3);
     const last = votes.at(-1);
     if (last === undefined) return;
-    const informed = only(events, 'ballot-promised').filter(
+    // The promises for the last ballot from members that had already accepted another value. The
+    // proposer should have learned of that value from them.
+    const promisesWithEarlierValue = only(events, 'ballot-promised').filter(
       ({ node, ballot, timeNs }) =>
         ballot === last.ballot &&
         timeNs <= toNs &&
@@ -71,15 +83,16 @@ const votesOfSlot = clueFinder({
         ),
     );
     const promised =
-      informed.length === 0
+      promisesWithEarlierValue.length === 0
         ? ''
-        : `; ${nodesOf(informed)} had already accepted the earlier value when promising ballot ${last.ballot}`;
+        : `; ${nodesOf(promisesWithEarlierValue)} had already accepted the earlier value when promising ballot ${last.ballot}`;
     yield clue(
       `For slot ${slot}, of ${members} members ${rounds.map(([vote, voters]) => `${nodesOf(voters)} accepted ${vote}`).join(', then ')}${promised}`,
     );
   },
 });
 
+/** Reports a read that a new leader served before it had applied a slot that was already chosen. */
 const unfinishedRound = clueFinder({
   name: 'unfinished-round',
   reads: ['value-chosen', 'leader-elected'],

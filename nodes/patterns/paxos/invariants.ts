@@ -1,4 +1,10 @@
-/** The guarantees of Paxos, checked on the values that members accepted and learned. */
+/**
+ * The guarantees of Paxos, checked on the values that members accepted and learned.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Trace, Traced } from '../../../src/core/model/trace.ts';
@@ -70,14 +76,15 @@ export const chosenValuesStay = eventInvariant<'started' | 'value-accepted'>({
   reads: ['started', 'value-accepted'],
   begin({ trace }) {
     const votes = votesOf(trace);
-    let count = 0;
+    /** The number of slots with a chosen value. */
+    let chosenSlots = 0;
     return {
       onEvent(event) {
         if (event.event === 'started') return undefined;
         const before = votes.at(event.slot)?.chosen;
         const { chosen, highest } = votes.add(event);
         if (chosen === undefined) return undefined;
-        if (before === undefined) count++;
+        if (before === undefined) chosenSlots++;
         if (highest.ballot > chosen.ballot && highest.value !== chosen.value)
           return violated(
             `slot ${event.slot}: a majority accepted ${chosen.value} in ballot ${chosen.ballot}, and ${highest.node} accepted ${highest.value} in ballot ${highest.ballot}`,
@@ -85,9 +92,9 @@ export const chosenValuesStay = eventInvariant<'started' | 'value-accepted'>({
           );
       },
       atEnd: () =>
-        count === 0
+        chosenSlots === 0
           ? vacuous('no value was accepted by a majority')
-          : held(`${count} chosen values, none followed by another`),
+          : held(`${chosenSlots} chosen values, none followed by another`),
     };
   },
 });
@@ -107,6 +114,7 @@ function votesOf(trace: Trace) {
   const slots = new Map<number, SlotVotes>();
   return {
     at: (slot: number) => slots.get(slot),
+    /** Counts a vote, and marks its value as chosen if it completes a majority in its ballot. */
     add(event: Traced<'value-accepted'>): SlotVotes {
       const { slot, ballot, node } = event;
       const votes = slots.get(slot) ?? { highest: event, chosen: undefined, voters: new Map() };

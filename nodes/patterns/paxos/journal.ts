@@ -79,7 +79,8 @@ export async function openJournal<Command>(
     write: (change, chosen) => void log.append(onlyGeneration, { ...change, chosen }),
     sync: () => log.sync(),
     async compact(saved) {
-      // Adds a record, because of two snapshots with the same last record only the first is kept.
+      // A snapshot is kept only if its position is after that of the previous one. So append a
+      // record that changes nothing, to give this snapshot a new position.
       const { index } = log.append(onlyGeneration, {
         promised: kept.acceptor.promised,
         chosen: noEntry,
@@ -90,11 +91,13 @@ export async function openJournal<Command>(
   };
 }
 
+/** The contents of a snapshot of the journal. */
 export interface Saved<Command> {
   readonly acceptor: AcceptorState<Command>;
   readonly state: SavedState;
 }
 
+/** Applies the records after the snapshot to the snapshot's state. */
 function replay<Command>(
   saved: Saved<Command> | undefined,
   records: readonly JournalRecord<Command>[],

@@ -4,7 +4,7 @@
  *
  * First it completes the values that it found in the promises, then it proposes its clients'
  * commands. A value that some members have not accepted is proposed to them again at each
- * heartbeat.
+ * heartbeat. `chosen.mark` is the slot up to which all values are chosen and applied.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { leadership, type Leadership } from '../leader-and-followers/leadership.ts';
@@ -37,11 +37,14 @@ export class Leading<Command> {
   readonly #member: PaxosMember<Command>;
   readonly #leadership: Leadership;
   /** Proposed, and not yet known to be chosen. */
-  readonly #open = new Map<LogIndex, OpenSlot<Command>>();
+  readonly #openSlots = new Map<LogIndex, OpenSlot<Command>>();
+  /** Commands that wait for a slot, in order. */
   #waiting: Waiting<Command>[];
-  #next: LogIndex;
+  /** The next free slot. */
+  #nextSlot: LogIndex;
   /** Reads are deferred until this slot is applied. */
   readonly #readableFrom: LogIndex;
+  /** All reads that are not confirmed yet. They are abandoned when the leadership ends. */
   readonly #reads = new Set<Read>();
   #deferredReads: Read[] = [];
 
@@ -61,7 +64,7 @@ export class Leading<Command> {
     const finishing = proposer.valuesToFinish(found, chosen.mark, noOp);
     this.#readableFrom = proposer.readableFrom(finishing, chosen.mark);
     this.#waiting = finishing.map(({ command }) => ({ command }));
-    this.#next = logIndex(chosen.mark + 1);
+    this.#nextSlot = logIndex(chosen.mark + 1);
   }
 
   /** Called once, when the member has become the leader. */
@@ -74,13 +77,15 @@ export class Leading<Command> {
   heartbeat(): void {
     this.#leadership.beginRound();
     for (const to of [this.#member.env.node, ...this.#member.others]) {
-      const missing = [...this.#open].filter(([, each]) => each.isOld && !each.acceptedBy.has(to));
+      const missing = [...this.#openSlots].filter(
+        ([, each]) => each.isOld && !each.acceptedBy.has(to),
+      );
       this.#propose(
         to,
         missing.map(([slot, { command }]) => ({ slot, command })),
       );
     }
-    for (const each of this.#open.values()) each.isOld = true;
+    for (const each of this.#openSlots.values()) each.isOld = true;
   }
 
   isFollowed(): boolean {
@@ -101,12 +106,13 @@ export class Leading<Command> {
   /** Receives a member's acknowledgement: it has these slots' values of this ballot on disk. */
   receiveAccepted(from: NodeId, slots: readonly LogIndex[]): void {
     const { chosen, quorum, proposer } = this.#member;
-    for (const slot of slots) this.#open.get(slot)?.acceptedBy.add(from);
+    for (const slot of slots) this.#openSlots.get(slot)?.acceptedBy.add(from);
+    // Apply slots in order, for as long as the next one is chosen.
     for (;;) {
       const slot = logIndex(chosen.mark + 1);
-      const next = this.#open.get(slot);
+      const next = this.#openSlots.get(slot);
       if (next === undefined || !proposer.isChosen(quorum, next.acceptedBy)) break;
-      this.#open.delete(slot);
+      this.#openSlots.delete(slot);
       chosen.learn({ slot, ballot: this.ballot, command: next.command });
     }
     this.#fillSlots();
@@ -122,7 +128,10 @@ export class Leading<Command> {
     else this.#confirm(read);
   }
 
-  /** Commands that have a slot may still be chosen; this proposal never adds the others. */
+  /**
+   * Ends the leadership: refuses the commands that have no slot, and abandons the reads. Commands
+   * that have a slot get no reply, because they may still be chosen.
+   */
   end(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -138,12 +147,13 @@ export class Leading<Command> {
     });
   }
 
+  /** Gives waiting commands their slots, up to `slotsOpenMax` past the mark, and proposes them. */
   #fillSlots(): void {
-    const room = this.#member.chosen.mark + slotsOpenMax - this.#next + 1;
+    const room = this.#member.chosen.mark + slotsOpenMax - this.#nextSlot + 1;
     const values = this.#waiting.splice(0, Math.max(0, room)).map(({ command, proposal }) => {
-      const slot = this.#next;
-      this.#next = logIndex(slot + 1);
-      this.#open.set(slot, { command, acceptedBy: new Set(), isOld: false });
+      const slot = this.#nextSlot;
+      this.#nextSlot = logIndex(slot + 1);
+      this.#openSlots.set(slot, { command, acceptedBy: new Set(), isOld: false });
       proposal?.appended(slot);
       return { slot, command };
     });

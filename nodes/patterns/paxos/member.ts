@@ -35,7 +35,8 @@ export interface PaxosMember<Command> {
 }
 
 /**
- * How many slots after the mark may have values that are not known to be chosen. A promise contains
- * the values of at most twice as many slots, and fits into one frame whatever their size.
+ * How many slots after the last applied one may have values that are not known to be chosen. This
+ * bounds the size of a promise, which contains the values of at most twice as many slots and has to
+ * fit into one network frame.
  */
 export const slotsOpenMax = 32;

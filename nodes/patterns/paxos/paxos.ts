@@ -12,7 +12,8 @@
  * others.
  * Source: Lamport, Paxos Made Simple (2001).
  *
- * Everything that writes to the journal runs in the update queue, and replies wait for its sync.
+ * The journal is a member's log on disk. Everything that writes to it runs in the update queue, one
+ * change at a time, and replies wait for its sync. `chosen.mark` is the last applied slot.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { sendHeartbeats } from '../heartbeat/heartbeat.ts';
@@ -43,7 +44,7 @@ import type {
   Refused,
 } from './messages.ts';
 
-/** Far more than the members ever have in flight. */
+/** The capacity of the update queue: far more messages than the members ever have in flight. */
 const updatesMax = 4096;
 
 export interface PaxosEvents {
@@ -146,7 +147,7 @@ export class PaxosLog<Command> {
     for (const send of sends) send();
   }
 
-  /** False for a message that may change what is on disk. */
+  /** Handles a message at once. False if it may change what is on disk, and so must be queued. */
   #receiveNow(from: NodeId, message: PaxosMessage<Command>): boolean {
     const role = this.#role;
     switch (message.kind) {
@@ -212,7 +213,8 @@ export class PaxosLog<Command> {
 
   #receivePrepare(proposer: NodeId, { kind, ballot: requested, after }: Prepare): void {
     const { acceptor, chosen } = this.#member;
-    // A proposer may lead only if all that it lacks is still kept here and fits into one message.
+    // The proposer knows the chosen values up to `after`, and gets the later ones with the promise.
+    // So it may lead only if those are all still kept here and fit into one message.
     const canLead = after >= Math.max(acceptor.forgotten, chosen.mark - slotsOpenMax);
     if (kind === 'trial') {
       if (!canLead || requested < acceptor.promised || this.#hasLeader())
@@ -295,6 +297,7 @@ export class PaxosLog<Command> {
     this.#campaign('trial', nextBallot(ballot(Math.max(acceptor.promised, this.#seen))));
   }
 
+  /** Starts a stage of the election: asks all members, once the journal is synced. */
   #campaign(stage: 'trial' | 'prepare', ownBallot: Ballot): void {
     const { others, chosen, send } = this.#member;
     this.#changeRole({ kind: 'candidate', stage, ballot: ownBallot, promises: new Map() });
@@ -304,6 +307,10 @@ export class PaxosLog<Command> {
     });
   }
 
+  /**
+   * Counts a reply to the current stage. A majority turns a trial into a prepare, and a prepare
+   * into leadership.
+   */
   #receivePromise(from: NodeId, { kind, ballot: ownBallot, accepted }: Promised<Command>): void {
     const role = this.#role;
     const { quorum, acceptor } = this.#member;
@@ -312,7 +319,8 @@ export class PaxosLog<Command> {
     role.promises.set(from, accepted);
     if (!quorum.isMet(role.promises.keys())) return;
     if (role.stage === 'prepare') this.#lead(ownBallot, [...role.promises.values()].flat());
-    // Durable before it is sent to other members: see `ballot.ts`.
+    // The trial is won. The member promises its ballot to itself, on disk, before it sends it to
+    // others, so that it never uses a ballot twice.
     else if (acceptor.promise(ownBallot)) this.#campaign('prepare', ownBallot);
   }
 

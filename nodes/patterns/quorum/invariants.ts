@@ -1,4 +1,9 @@
-/** The guarantee of a quorum: a decision survives the loss of any minority. */
+/**
+ * The guarantee of a quorum: a decision survives the loss of any minority.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown.
+ */
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
@@ -16,25 +21,27 @@ export const appliedEntriesAreOnAMajority = eventInvariant<CopyEvent>({
   reads: copyEvents,
   begin() {
     const copies = copiesOfEntries();
-    let applied = 0;
+    let highestApplied = 0;
     return {
       onEvent(event) {
         if (event.event !== 'entry-applied') copies.note(event);
-        else if (event.index > applied) {
-          applied = event.index;
+        else if (event.index > highestApplied) {
+          highestApplied = event.index;
           const { holders, members } = copies.of(event);
           if (holders.length < majorityOf(members))
             return violated(
               `${event.node} applied entry ${event.index} of generation ${event.generation} when ${holders.length} of ${members} nodes had it on disk: ${holders.join(' ') || 'none'}`,
               [event],
             );
-          copies.forgetUpTo(applied);
+          copies.forgetUpTo(highestApplied);
         }
       },
       atEnd: () =>
-        applied === 0
+        highestApplied === 0
           ? vacuous('no entry was applied')
-          : held(`${applied} entries, each on a majority's disks before any node applied it`),
+          : held(
+              `${highestApplied} entries, each on a majority's disks before any node applied it`,
+            ),
     };
   },
 });
@@ -47,25 +54,29 @@ export const appliedEntriesAreOnAMajority = eventInvariant<CopyEvent>({
  * the first entry that it appends after the restart shows that it has every one before.
  */
 function copiesOfEntries() {
-  /** By node, the highest index that it may have had at its restart. */
-  const members = new Map<NodeId, number>();
+  /**
+   * By node, the index up to which it counts as having every entry. It is 0 after the first start,
+   * and infinite after a restart until the node appends or cuts.
+   */
+  const assumedUpTo = new Map<NodeId, number>();
   /** By index and node, the generation of the entry there. */
   const copies = new Map<number, Map<NodeId, number>>();
+  /** Entries up to this index have been judged, and their copies are no longer tracked. */
   let forgotten = 0;
   return {
     note(event: Traced<Exclude<CopyEvent, 'entry-applied'>>): void {
       const { node } = event;
       switch (event.event) {
         case 'started':
-          members.set(node, members.has(node) ? Number.POSITIVE_INFINITY : 0);
+          assumedUpTo.set(node, assumedUpTo.has(node) ? Number.POSITIVE_INFINITY : 0);
           return;
         case 'suffix-cut':
-          members.set(node, Math.min(members.get(node) ?? 0, event.index - 1));
+          assumedUpTo.set(node, Math.min(assumedUpTo.get(node) ?? 0, event.index - 1));
           for (const [index, holders] of copies) if (index >= event.index) holders.delete(node);
           return;
         case 'entry-appended': {
           const { index, generation } = event;
-          if (members.get(node) === Number.POSITIVE_INFINITY) members.set(node, index - 1);
+          if (assumedUpTo.get(node) === Number.POSITIVE_INFINITY) assumedUpTo.set(node, index - 1);
           if (index <= forgotten) return;
           const holders = copies.get(index) ?? new Map<NodeId, number>();
           copies.set(index, holders.set(node, generation));
@@ -75,10 +86,10 @@ function copiesOfEntries() {
     of({ index, generation }: Traced<'entry-applied'>) {
       const generations = copies.get(index);
       const holders: NodeId[] = [];
-      members.forEach((upTo, id) => {
+      assumedUpTo.forEach((upTo, id) => {
         if (index <= upTo || generations?.get(id) === generation) holders.push(id);
       });
-      return { holders, members: members.size };
+      return { holders, members: assumedUpTo.size };
     },
     forgetUpTo(index: number): void {
       while (forgotten < index) copies.delete(++forgotten);

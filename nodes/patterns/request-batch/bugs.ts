@@ -4,6 +4,10 @@
  * Retrying a request is safe while it keeps its id, because the receiver recognises it. Code that
  * retries a whole batch often does so above the layer that assigns ids, so each request gets a new
  * one.
+ *
+ * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
+ * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
+ * (`under`), and the findings or checkers that report it (`as`).
  */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { RequestId } from '../idempotent-receiver/idempotent-receiver.ts';
@@ -13,7 +17,10 @@ import { requestBatch, type MakeRequestBatch } from './request-batch.ts';
 const asNewRequests = <Item extends RequestId>(items: readonly Item[]): Item[] =>
   items.map((item) => ({ ...item, client: `${item.client}/again` }));
 
-/** Several requests are sent together, and the leader's queue does not accept all of them. */
+/**
+ * Options under which a batch fails in part: requests linger to be sent together, and the leader's
+ * queue is too short for all of them.
+ */
 const partialFailures = { 'request-linger-ms': '50', 'queued-requests-max': '1' };
 
 export const requestBatchBugs = {
@@ -26,6 +33,7 @@ export const requestBatchBugs = {
         send: (items, batch) =>
           options.send(items, {
             ...batch,
+            // Sorting puts the `answered` results before the `refused` ones.
             receive: (results) =>
               batch.receive(results.toSorted((a, b) => a.kind.localeCompare(b.kind))),
           }),

@@ -1,6 +1,9 @@
 /**
  * Finds clues about batches that were treated as one request. A clue is a sentence that explains a
  * finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). A clue's `[event, text]` pairs are drawn in the report.
  */
 import { clue, clueFinder } from '../../../src/core/seams/clue.ts';
 

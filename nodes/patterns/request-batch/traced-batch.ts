@@ -1,4 +1,8 @@
-/** Traces batches that are sent again, and results that reach another request than their own. */
+/**
+ * Wraps a request batch, and traces two mistakes that its planted bugs make: sending a batch again
+ * as new requests, and giving a result to the wrong request. `part` creates the batch, correct or
+ * faulty.
+ */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { RequestId } from '../idempotent-receiver/idempotent-receiver.ts';
@@ -15,6 +19,7 @@ export function tracedBatch<Item extends RequestId, Reply>(
   peer: NodeId,
   options: RequestBatchOptions<Item, Reply>,
 ): RequestBatch<Item, Reply> {
+  /** The items that callers added. Any other item that is sent is a copy with a new id. */
   const added = new WeakSet<Item>();
   /** The batch that ended last; without results if it timed out. */
   let endedItems: readonly Item[] = [];
@@ -44,6 +49,8 @@ export function tracedBatch<Item extends RequestId, Reply>(
     add(item, receive) {
       added.add(item);
       batches.add(item, (result) => {
+        // The indexes of this result and of this request in their batch should be equal. The trace
+        // counts them from 1.
         const from = endedResults.indexOf(result);
         const to = endedItems.indexOf(item);
         if (from >= 0 && to >= 0 && endedItems[from] !== item)

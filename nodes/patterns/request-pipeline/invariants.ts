@@ -1,4 +1,10 @@
-/** The guarantee of a pipeline: a slow peer does not make the sender keep ever more requests. */
+/**
+ * The guarantee of a pipeline: a slow peer does not make the sender keep ever more requests.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 
 const events = ['started', 'requests-in-flight'] as const;

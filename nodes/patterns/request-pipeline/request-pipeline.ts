@@ -54,12 +54,15 @@ export function requestPipeline<Response>(
   env: Pick<Env, 'after' | 'monotonicNow'>,
   { inFlightMax, answerMsMax }: RequestPipelineOptions,
 ): RequestPipeline<Response> {
-  /** By number. Initially the first one is due first. */
+  /**
+   * By number, in the order of `dueAt`: all have the same timeout, and a Map keeps insertion order.
+   */
   const inFlight = new Map<number, InFlight<Response>>();
   let lastNumber = 0;
   /** Whether a timer is set for the request that is due first. */
   let hasTimer = false;
 
+  /** Starts or restarts a request's timeout. Deleting it first moves it to the end of the map. */
   const add = (number: number, request: PipelinedRequest<Response>): void => {
     const dueAt = (env.monotonicNow() + answerMsMax) as MonotonicTimeMs;
     inFlight.delete(number);

@@ -10,6 +10,7 @@ import type {
   RequestPipelineOptions,
 } from './request-pipeline.ts';
 
+/** `part` creates the pipeline to wrap: the correct one, or one with a planted bug. */
 export function tracedPipeline<Response>(
   env: Pick<Env, 'after' | 'monotonicNow' | 'trace'>,
   part: MakeRequestPipeline,
@@ -20,14 +21,16 @@ export function tracedPipeline<Response>(
   const inFlight = new Set<number>();
   /** The count at which the next event is traced. It doubles, to keep the trace short. */
   let traceAt = 1;
-  let highest = 0;
+  let highestSentNumber = 0;
+  /** The number of the reply that is being delivered. */
   let receivedNumber = 0;
 
-  const sent = (number: number): void => {
-    if (number <= highest) env.trace('number-reused', { peer, request: number });
-    highest = Math.max(highest, number);
+  const noteSent = (number: number): void => {
+    if (number <= highestSentNumber) env.trace('number-reused', { peer, request: number });
+    highestSentNumber = Math.max(highestSentNumber, number);
     const count = inFlight.add(number).size;
     if (count < traceAt) return;
+    // Never skip `limit + 1`, so that the first request over the limit is always traced.
     traceAt = count > limit ? count * 2 : Math.min(count * 2, limit + 1);
     env.trace('requests-in-flight', { peer, count, limit });
   };
@@ -44,7 +47,7 @@ export function tracedPipeline<Response>(
       const tracedTransmit = (number: number): boolean => {
         sentNumber = number;
         const isSent = transmit(number);
-        if (isSent) sent(number);
+        if (isSent) noteSent(number);
         return isSent;
       };
       return pipeline.send(tracedTransmit, {

@@ -1,21 +1,29 @@
 /**
  * Finds clues about responses that did not wait for their own entry. A clue is a sentence that
  * explains a finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). `only` filters events by type. A clue's `[event, text]` pairs are drawn in the
+ * report.
  */
 import { clue, clueFinder, only } from '../../../src/core/seams/clue.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';
 
+/** Reports responses that a node sent before it had applied their entries. */
 const earlyResponse = clueFinder({
   name: 'early-answer',
   reads: ['request-answered', 'entry-applied'],
   *find(events) {
+    /** By node, the index of its last applied entry. */
     const applied = new Map<string, number>();
+    // One pass in time order, which updates `applied` and keeps the responses that are ahead of it.
     const early = events.filter(({ event, node, index }) => {
       if (event === 'entry-applied') applied.set(node, index);
       return index > (applied.get(node) ?? Infinity);
     });
     const responses = only(events, 'request-answered').length;
-    // A few are retries, which are completed by the entry of their first attempt.
+    // Report them only if most responses are early. A few always seem so: a retry is completed by
+    // the earlier entry of its first attempt.
     if (2 * early.length <= responses) return;
     for (const event of early)
       yield clue(
@@ -25,11 +33,17 @@ const earlyResponse = clueFinder({
   },
 });
 
+/**
+ * Reports a former leader that responded to a request when it applied a later leader's entry at
+ * that request's index.
+ */
 const responseForReplacedEntry = clueFinder({
   name: 'answer-for-replaced-entry',
   reads: ['request-answered', 'entry-applied', 'leader-elected'],
   *find(events) {
+    /** By node, the last generation that it led. */
     const led = new Map<string, number>();
+    /** By node, its last applied entry. */
     const applied = new Map<string, Traced<'entry-applied'>>();
     const responses = Map.groupBy(only(events, 'request-answered'), ({ index }) => index);
     const byGeneration = Map.groupBy(only(events, 'entry-applied'), ({ generation }) => generation);
@@ -40,8 +54,11 @@ const responseForReplacedEntry = clueFinder({
       else {
         const { index, request } = event;
         const entry = applied.get(node);
+        // Only a response that follows an entry of a newer generation than the node's own.
         if (entry?.index !== index || entry.generation <= (led.get(node) ?? Infinity)) continue;
-        // A retry may have got the same index from the next leader, but not that leader's first.
+        // The entry could be a retry of the same request, which would be correct. That is ruled out
+        // if it is the new leader's first entry, which has no request, or if another request got a
+        // response for this index.
         const isFirst = byGeneration.get(entry.generation)![0]!.index === index;
         if (isFirst || responses.get(index)!.some((other) => other.request !== request))
           yield clue(

@@ -30,7 +30,7 @@ export interface RequestWaitingList<Id, Reply> {
 export interface WaitingListOptions<Reply> {
   readonly expiryMs: number;
   readonly sizeMax: number;
-  /** The reply to a request that succeeded and returns nothing. */
+  /** The reply to a request that succeeded and returns nothing. Only planted bugs use it. */
   readonly done: Reply;
 }
 
@@ -48,16 +48,17 @@ export function requestWaitingList<Id, Reply>(
    * In the order of expiry: all requests have the same timeout, and a Map keeps insertion order.
    */
   const held = new Map<Id, Held<Reply>>();
-  let cancel: Cancel | undefined;
+  let cancelTimer: Cancel | undefined;
 
   const remove = (id: Id): Held<Reply> | undefined => {
-    // Even an empty map computes the hash of the id, and a follower asks for every entry.
+    // Skip the lookup in an empty map, which would still hash the id. Followers call this for every
+    // entry that they apply, and their lists are usually empty.
     const request = held.size === 0 ? undefined : held.get(id);
     if (request !== undefined) held.delete(id);
     return request;
   };
   const expireDue = (): void => {
-    cancel = undefined;
+    cancelTimer = undefined;
     for (const [id, { expiresAt, expire }] of held) {
       if (expiresAt > env.monotonicNow()) break;
       held.delete(id);
@@ -66,10 +67,10 @@ export function requestWaitingList<Id, Reply>(
     setTimer();
   };
   const setTimer = (): void => {
-    if (cancel !== undefined) return;
+    if (cancelTimer !== undefined) return;
     const [first] = held.values();
     if (first === undefined) return;
-    cancel = env.after(Math.max(1, first.expiresAt - env.monotonicNow()), expireDue);
+    cancelTimer = env.after(Math.max(1, first.expiresAt - env.monotonicNow()), expireDue);
   };
 
   return {

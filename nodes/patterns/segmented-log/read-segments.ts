@@ -19,7 +19,12 @@ export interface ReadLog {
   readonly entries: readonly LogEntry[];
 }
 
-/** Cuts the unfinished write that a crash left; throws `LogDamaged` for any other damage. */
+/**
+ * Reads the segment files in order. A segment's base is the index of its first entry, and `replay`
+ * parses one file into entries, the length of its intact part (`sound`) and the state of its tail.
+ *
+ * Cuts the unfinished (torn) write that a crash left. Throws `LogDamaged` for any other damage.
+ */
 export async function readSegments(
   rules: SegmentRules,
   env: SegmentEnv,
@@ -40,7 +45,8 @@ export async function readSegments(
       continue;
     }
     if (segments.length === 0) before = replayed.before;
-    throwIfDamaged(replayed, base, logIndex((entries.at(-1) ?? before).index + 1), isLast);
+    const expectedBase = logIndex((entries.at(-1) ?? before).index + 1);
+    throwIfDamaged(replayed, base, expectedBase, isLast);
     for (const entry of replayed.entries) entries.push(entry);
     segments.push({ base, name, bytes: replayed.sound });
     if (replayed.tail.kind !== 'torn') continue;
@@ -50,16 +56,18 @@ export async function readSegments(
   return { before, entries, segments };
 }
 
+/** Removes the segments that the snapshot covers completely, and returns the bases of the rest. */
 async function neededBases({ files }: SegmentEnv, snapshot: LogPosition): Promise<LogIndex[]> {
   const bases = basesAmong(await files.list());
+  // The index in `bases` of the segment that has the first entry after the snapshot.
   const first = bases.findLastIndex((base) => base <= snapshot.index + 1);
   if (first < 0 && bases.length > 0)
     throw new LogDamaged(
       `the log is damaged: it begins with entry ${bases[0]}, and no snapshot has what was before`,
     );
-  const needed = Math.max(0, first);
-  for (const base of bases.slice(0, needed)) await files.remove(segmentName(base));
-  return bases.slice(needed);
+  const obsoleteCount = Math.max(0, first);
+  for (const base of bases.slice(0, obsoleteCount)) await files.remove(segmentName(base));
+  return bases.slice(obsoleteCount);
 }
 
 function throwIfDamaged(

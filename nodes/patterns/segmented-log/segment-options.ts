@@ -10,7 +10,11 @@ export interface SegmentOptions {
   readonly bytesMax: number;
   /** The newest snapshot: segments without any entry after it are not read. */
   readonly snapshot: LogPosition;
-  /** Whether a write resolves only when the mark after it is durable too. */
+  /**
+   * After each write, a mark is appended: a record that says up to which entry the log is durable.
+   * If this is set, the write resolves only when that mark is synced too.
+   */
   readonly syncsMarks: boolean;
+  /** Parses one file into its entries, and detects a torn or damaged end. */
   readonly replay: ReplayFile;
 }

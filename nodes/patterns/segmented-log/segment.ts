@@ -17,8 +17,9 @@ export interface SegmentRules {
 }
 
 /**
- * If the beginning of a file cannot be read, either a crash interrupted its creation or it is
- * damaged. In the second case, records after the damage show that entries of it were durable.
+ * A file begins with a header record, and `head` is 0 if that cannot be read. Then either a crash
+ * interrupted the file's creation, which only the last file can show, or it is damaged. It counts
+ * as damaged if valid records follow, because the header is synced before anything else is written.
  */
 export const correctRules: SegmentRules = {
   baseAfter: ({ index }) => logIndex(index + 1),

@@ -75,13 +75,13 @@ class SegmentFiles implements Segments {
 
   isFull(last: LogPosition): boolean {
     const { base, bytes } = this.#current;
-    // If a segment has only marks, its successor would have the same name.
+    // A segment without entries is never full, because its successor would have the same name.
     return last.index >= base && bytes >= this.#options.bytesMax;
   }
 
   async write(last: LogPosition, records: readonly EntryRecord[]): Promise<void> {
     if (this.isFull(last)) {
-      // Its last mark was written after the last sync.
+      // Sync the full segment once more: its last mark was appended after its last sync.
       await this.#env.files.syncFile(this.#current.name);
       await this.#begin(last, records[0]?.at.index);
     }
@@ -97,6 +97,7 @@ class SegmentFiles implements Segments {
       await this.#removeCurrent();
     const current = this.#current;
     const { head, ends } = this.#options.replay((await files.read(current.name))!, current.base);
+    // The file ends after the entry at `last`, or after its opening mark if no entry of it stays.
     current.bytes = ends[last.index - current.base] ?? head;
     await files.truncate(current.name, current.bytes);
     await files.syncFile(current.name);
@@ -104,9 +105,9 @@ class SegmentFiles implements Segments {
   }
 
   async discardTo(index: LogIndex): Promise<void> {
-    const kept = this.#segments.findLastIndex(({ base }) => base <= index + 1);
-    if (kept <= 0) return;
-    const discarded = this.#segments.splice(0, kept);
+    const firstKeptIndex = this.#segments.findLastIndex(({ base }) => base <= index + 1);
+    if (firstKeptIndex <= 0) return;
+    const discarded = this.#segments.splice(0, firstKeptIndex);
     this.#env.trace('segments-discarded', { first: this.first });
     for (const { name } of discarded) await this.#env.files.remove(name);
   }
@@ -129,12 +130,16 @@ class SegmentFiles implements Segments {
     return this.#segments.at(-1)!;
   }
 
-  /** One by one, from the end: a crash must not leave a gap or a log without its beginning. */
+  /**
+   * Removes the newest segment durably. Segments are removed one by one from the end, so that a
+   * crash never leaves a gap or a log without its beginning.
+   */
   async #removeCurrent(): Promise<void> {
     await this.#env.files.remove(this.#segments.pop()!.name);
     await this.#env.files.syncFolder();
   }
 
+  /** Creates the segment after `last`. `first`, the entry that will open it, is only traced. */
   async #begin(last: LogPosition, first = last.index + 1): Promise<void> {
     const { files, trace } = this.#env;
     const base = this.#rules.baseAfter(last);

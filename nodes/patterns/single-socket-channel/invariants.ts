@@ -1,4 +1,10 @@
-/** The guarantees of a channel: one connection to each peer, on which messages keep their order. */
+/**
+ * The guarantees of a channel: one connection to each peer, on which messages keep their order.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
+ */
 import {
   eventInvariant,
   held,
@@ -17,6 +23,7 @@ export const oneConnectionToEachPeer = eventInvariant<(typeof connectionEvents)[
   provedByItsEvents: true,
   begin() {
     const nodes = new Set<string>();
+    /** The open connections, by `node→peer`. */
     const open = new Map<string, Traced<'peer-connected'>>();
     let opened = 0;
     return {
@@ -47,7 +54,10 @@ export const oneConnectionToEachPeer = eventInvariant<(typeof connectionEvents)[
 
 const orderEvents = ['started', 'append-received'] as const;
 
-/** A restarted receiver has lost its count, so it starts a new one. */
+/**
+ * An append is a leader's numbered message with log entries. `previous` is the number of the one
+ * received before, or 0 for the first of a generation or after the receiver's restart.
+ */
 export const appendsArriveInOrder = eventInvariant<(typeof orderEvents)[number]>({
   name: 'appends-arrive-in-order',
   description: "within a generation a leader's appends arrive without gap, swap or repeat",
@@ -73,6 +83,7 @@ export const appendsArriveInOrder = eventInvariant<(typeof orderEvents)[number]>
   },
 });
 
+/** Passes if any case was seen, or if the cluster has a single node and so can have none. */
 function finalJudgement(count: number, nodes: number, description: string): Judgement {
   if (count > 0) return held(`${count} ${description}`);
   return nodes === 1 ? held('a single node has no peers', 0) : vacuous('no peers were connected');

@@ -26,7 +26,8 @@ export function outbox<Message>(sizeMax: number): Outbox<Message> {
   return {
     push(message) {
       if (kept.length >= sizeMax) return undefined;
-      return acknowledged + kept.push(message);
+      kept.push(message);
+      return acknowledged + kept.length;
     },
     acknowledge(received) {
       if (received < acknowledged || received > acknowledged + kept.length) return false;

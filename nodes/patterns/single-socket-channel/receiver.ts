@@ -41,11 +41,14 @@ export function channelReceiver<Message>(
   };
 }
 
+/** The receiving state for one peer. It outlives that peer's connections. */
 class Inbox<Message> {
   readonly #env: Pick<Env, 'after'>;
   readonly #limits: ReceiverLimits;
   readonly #deliver: (message: Message) => void;
+  /** The id of the peer's stream. A new id restarts the count. */
   #stream = '';
+  /** How many messages of the stream have arrived, and how many of them were acknowledged. */
   #received = 0;
   #acknowledged = 0;
   #connection: Connection | undefined;
@@ -61,6 +64,7 @@ class Inbox<Message> {
     this.#deliver = deliver;
   }
 
+  /** Switches to a new connection, and sends the count from which the sender has to resume. */
   attach(connection: Connection, stream: string): ConnectionEvents {
     this.#connection?.close();
     this.#connection = connection;

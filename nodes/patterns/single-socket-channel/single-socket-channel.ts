@@ -54,7 +54,10 @@ export interface ChannelEvents {
 
 export type MakeChannel = typeof singleSocketChannel;
 
-/** Opens a channel to the peer; it reconnects until the node exits. */
+/**
+ * Opens a channel to the peer; it reconnects until the node exits. `incarnation` is the number of
+ * this start of the node, which keeps the ids of streams unique across restarts.
+ */
 export function singleSocketChannel<Message>(
   env: Env,
   to: NodeId,
@@ -72,7 +75,8 @@ class Sender<Message> implements Channel<Message> {
   readonly #limits: ChannelLimits;
   readonly #events: ChannelEvents;
   readonly #backoff: Backoff;
-  #streams = 0;
+  /** The number of the current stream, which is part of its id. */
+  #streamNumber = 0;
   #outbox!: Outbox<Message>;
   #connection: Connection | undefined;
   /** The receiver has sent its message count, so messages can be sent. */
@@ -109,18 +113,20 @@ class Sender<Message> implements Channel<Message> {
 
   #send(frame: Streamed<Message> | Datagram<Message> | Hello): boolean {
     const sent = this.#connection?.send(frame) ?? false;
+    // The only unacknowledged message starts the wait for an acknowledgement.
     if (sent && frame.kind === 'streamed' && this.#outbox.size() === 1) this.#restartTimeout();
     return sent;
   }
 
   #beginStream(): void {
-    this.#streams++;
+    this.#streamNumber++;
     this.#outbox = outbox(this.#limits.unacknowledgedMax);
   }
 
   #dial(): void {
     const dialled = this.#env.network.connect(this.#to, {
       opened: () => {},
+      // Events of a connection that was replaced are ignored.
       frame: (frame) => this.#connection === dialled && this.#receive(frame),
       closed: () => this.#connection === dialled && this.#redial(),
     });
@@ -128,9 +134,10 @@ class Sender<Message> implements Channel<Message> {
     this.#restartTimeout();
   }
 
+  /** Handles the peer's frames: `welcome`, then `resume` in reply to `hello`, then `received`. */
   #receive(frame: Frame): void {
     if (frame.kind === 'welcome') {
-      const stream = `${this.#env.node}.${this.#incarnation}.${this.#streams}`;
+      const stream = `${this.#env.node}.${this.#incarnation}.${this.#streamNumber}`;
       this.#send({ kind: 'hello', from: this.#env.node, stream });
       return;
     }
@@ -141,6 +148,7 @@ class Sender<Message> implements Channel<Message> {
     this.#restartTimeout();
   }
 
+  /** Continues the stream after the `received` messages, or begins a new one if it cannot. */
   #resume(received: number): void {
     if (!this.#outbox.acknowledge(received)) {
       this.#beginStream();

@@ -1,6 +1,6 @@
 /**
- * Traces a channel's open connections and the order in which its messages arrive. The check is
- * outside the channel, so a part that breaks a guarantee cannot hide it.
+ * Traces the open connections of a channel between two nodes, and the order in which its messages
+ * arrive. This is done outside the channel, so that a planted bug in it cannot hide its mistakes.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
@@ -47,11 +47,11 @@ interface Numbered {
 /** Called for each message of the peers as it arrives. */
 export interface TracedOrder {
   receive(peer: NodeId, message: Numbered): void;
-  /** A message that replaces numbered ones, so a gap may follow. */
+  /** Called for a message that replaces numbered ones, such as a snapshot: a gap may follow. */
   interrupted(peer: NodeId): void;
 }
 
-/** Traces numbered messages that arrive out of sequence. */
+/** Traces the first message of each generation, and every one that arrives out of sequence. */
 export function tracedOrder(env: Pick<Env, 'trace'>): TracedOrder {
   const last = new Map<NodeId, Numbered>();
   return {

@@ -1,4 +1,9 @@
-/** Trace events of the update queue. */
+/**
+ * Trace events of the update queue.
+ *
+ * Each `description` continues "the node …", and `shown` says where the report displays the event.
+ * The module declaration adds the events to the types that `env.trace` accepts.
+ */
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const singularUpdateQueueEvents = {
@@ -8,8 +13,9 @@ export const singularUpdateQueueEvents = {
     shown: 'evidence',
   },
   /**
-   * `update` and `previous` number the updates in the order in which they were accepted. A new
-   * maximum is traced when it is twice the last one.
+   * Updates are numbered in the order of acceptance. `update` is this one's number, and `previous`
+   * that of the one begun before. To keep the trace short, regular updates are traced only at the
+   * numbers 1, 2, 4, 8 and so on.
    */
   'update-begun': {
     fields: { update: 'number', previous: 'number', unfinished: 'number' },

@@ -1,10 +1,14 @@
 /**
  * The guarantees of a singular update queue: updates run one after the other, and their number is
  * bounded.
+ *
+ * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
+ * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
+ * `provedByItsEvents`, a violation stands even if other traces are missing.
  */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 
-/** Checked on the updates that started while others were unfinished. */
+/** `unfinished` is the number of other updates that were still running when this one began. */
 export const updatesRunAlone = eventInvariant<'update-begun'>({
   name: 'updates-run-alone',
   description: 'no update begins while another one of the same queue has not finished',
@@ -27,7 +31,10 @@ export const updatesRunAlone = eventInvariant<'update-begun'>({
   },
 });
 
-/** A dropped update is detected when the next one starts. */
+/**
+ * Updates are numbered as they are accepted, so each must have the number after `previous`, the one
+ * begun before. A dropped update shows when the next one begins.
+ */
 export const updatesKeepTheirTurn = eventInvariant<'update-begun'>({
   name: 'updates-keep-their-turn',
   description: 'every update that a queue accepted runs, in the order of acceptance',
@@ -52,7 +59,10 @@ export const updatesKeepTheirTurn = eventInvariant<'update-begun'>({
   },
 });
 
-/** The protocol's updates have a higher limit than requests. */
+/**
+ * Each event carries its own limit, because the cluster's own updates may use more of the queue
+ * than clients' requests.
+ */
 export const updateQueuesAreBounded = eventInvariant<'updates-waiting'>({
   name: 'update-queues-are-bounded',
   description: 'no more updates wait in a queue than its limit',

@@ -10,6 +10,7 @@ import type {
   UpdateQueueOptions,
 } from './singular-update-queue.ts';
 
+/** `part` creates the queue to wrap: the correct one, or one with a planted bug. */
 export function tracedQueue(
   env: Pick<Env, 'trace'>,
   part: MakeUpdateQueue,
@@ -20,10 +21,15 @@ export function tracedQueue(
     request: options.requestsMax,
     protocol: options.requestsMax + options.protocolRoom,
   };
+  /** By kind of update, the greatest length so far. Only a new maximum is traced. */
   const lengthsMax = { request: 0, protocol: 0 };
+  /** How many updates were accepted. They are numbered from 1 in that order. */
   let accepted = 0;
+  /** The number of the update that began last. */
   let previous = 0;
+  /** How many asynchronous updates have begun and not finished. */
   let unfinished = 0;
+  /** The next number that is traced even if it is in turn. It doubles, to keep the trace short. */
   let traceAt = 1;
 
   const noteStart = (number: number): void => {
@@ -33,6 +39,7 @@ export function tracedQueue(
     previous = number;
   };
   const finished = (): void => void unfinished--;
+  /** Wraps an update, so that its start and its end are noted. */
   const numbered =
     (number: number, update: Update): Update =>
     () => {

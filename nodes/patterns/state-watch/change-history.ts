@@ -31,6 +31,7 @@ export function changeHistory(eventsMax: number): ChangeHistory {
   return {
     add(event) {
       events.push(event);
+      // Over the limit, drop the oldest revision with all its events. `[0]` is an event's revision.
       if (events.length > eventsMax) compacted = events[0]![0];
       while (events.length > 0 && events[0]![0] <= compacted) events.shift();
     },

@@ -1,6 +1,7 @@
 /**
  * State Watch: a client receives changes as they happen, instead of polling.
  *
+ * A revision is the log index of a change.
  * A watch specifies its keys, and the revision from which it needs their events. The node sends the
  * events it has from there on, and then each change as it applies it. Connections break, so a
  * client resumes: it starts the watch again, perhaps at another node, from the revision after the
@@ -71,6 +72,7 @@ export function stateWatchBy(
   const history = changeHistory(eventsMax);
   const watchers = new Map<Watcher, Progress>();
 
+  /** Sends the events that the watcher wants, and drops the watcher if it does not keep up. */
   const send = (watcher: Watcher, events: readonly ChangeEvent[]): void => {
     const progress = watchers.get(watcher);
     if (progress === undefined) return;
@@ -116,6 +118,7 @@ export function stateWatchBy(
 }
 
 interface Progress {
+  /** The first revision that this watch wants. */
   readonly from: number;
   /** The newest revision that was checked for this watch. */
   sent: number;

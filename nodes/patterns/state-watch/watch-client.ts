@@ -1,6 +1,6 @@
 /**
  * The client's side of a watch: it has its own connection, buffers the events until they are read,
- * and resumes from the revision after the last one that was read.
+ * and resumes from the revision (the log index of a change) after the last one that was read.
  */
 import { SessionError } from '../../../src/core/model/error-registry.ts';
 import type { Cancel } from '../../../src/core/time.ts';
@@ -27,20 +27,20 @@ export interface WatchClient {
 
 /** How long a read waits for an event. */
 const waitMs = 200;
-/** A client that reads too rarely ends its watch, and resumes it with its next read. */
+/** The most events that are buffered. Beyond that the watch ends, and the next read resumes it. */
 const unreadEventsMax = 10_000;
 
 export function watchClient(env: WatchClientEnv, keys: WatchedKeys): WatchClient {
-  let open: OpenWatch | undefined;
+  let currentWatch: OpenWatch | undefined;
   return {
     async read(from, signal) {
-      if (open?.next !== from || !open.isOpen) {
-        open?.close();
-        open = openWatch(env, { kind: 'watch', ...keys, from });
+      if (currentWatch?.next !== from || !currentWatch.isOpen) {
+        currentWatch?.close();
+        currentWatch = openWatch(env, { kind: 'watch', ...keys, from });
       }
-      return open.read(signal);
+      return currentWatch.read(signal);
     },
-    close: () => open?.close(),
+    close: () => currentWatch?.close(),
   };
 }
 
@@ -55,8 +55,10 @@ interface OpenWatch {
 function openWatch(env: WatchClientEnv, request: WatchFrame): OpenWatch {
   let next = request.from;
   let unread: ChangeEvent[] = [];
+  /** Whether the node has confirmed the watch, with a first frame of events that may be empty. */
   let isConfirmed = false;
   let ended: SessionError | undefined;
+  /** Wakes the read that waits for events, if there is one. */
   let wake = (): void => {};
 
   const end = (error: SessionError): void => {
@@ -80,6 +82,7 @@ function openWatch(env: WatchClientEnv, request: WatchFrame): OpenWatch {
     closed: (why) => end(new SessionError('connection-lost', why)),
   });
 
+  /** Resolves on an event, the end of the watch or an abort, or after `waitMs` without any. */
   const waitForEvents = (signal: AbortSignal): Promise<void> =>
     new Promise((resolve) => {
       wake = resolve;
@@ -105,7 +108,8 @@ function openWatch(env: WatchClientEnv, request: WatchFrame): OpenWatch {
       if (unread.length === 0 && ended !== undefined) throw ended;
       const events = unread;
       unread = [];
-      next = (events.at(-1)?.[0] ?? next - 1) + 1;
+      const lastRevision = events.at(-1)?.[0];
+      if (lastRevision !== undefined) next = lastRevision + 1;
       return events;
     },
     close: () => end(new SessionError('not-sent', 'closed by the client')),

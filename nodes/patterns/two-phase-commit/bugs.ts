@@ -1,4 +1,10 @@
-/** Wrong on purpose: each coordinator or participant breaks one guarantee. */
+/**
+ * Wrong on purpose: each coordinator or participant breaks one guarantee.
+ *
+ * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
+ * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
+ * (`under`), and the findings or checkers that report it (`as`).
+ */
 import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { participant, type MakeParticipant } from './participant.ts';
@@ -31,6 +37,7 @@ export const coordinatorBugs = {
       as: ['list-append', 'transactions-end-alike'],
     },
     part(env, options) {
+      /** The ids of finished transactions, which are used again. */
       const free: TransactionId[] = [];
       let newest = '';
       const part = coordinator(env, {
@@ -39,6 +46,7 @@ export const coordinatorBugs = {
       });
       return withMembers(part, {
         run(work, done) {
+          // `run` takes an id, which is then in `newest`. It may finish before `name` is set.
           let name: TransactionId | undefined;
           part.run(work, (outcome) => {
             free.push(name ?? newest);

@@ -1,10 +1,20 @@
 /**
  * Finds clues about participants that disagree, and keys that were not locked. A clue is a sentence
  * that explains a finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `evidence` is the events that broke an invariant. `only` filters events by
+ * type. `lastAt(events, x)` is the last event at the node of `x`, up to the time of `x`.
+ * `offsetText(a, b)` describes time `a` relative to `b`, as in "35 ms before". A clue's `[event,
+ * text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 
+/**
+ * When one participant committed a transaction and another aborted it: reports whether its id was
+ * reused, or its coordinator restarted in between.
+ */
 const splitOutcome = clueFinder({
   name: 'split-outcome',
   reads: ['transaction-ended', 'started'],
@@ -18,7 +28,8 @@ const splitOutcome = clueFinder({
     const [coordinator] = first.transaction.split('.', 1);
     const start = lastAt(only(events, 'started'), { node: coordinator, timeNs: second.timeNs });
     const order = `${second.node} ${second.as} it ${offsetText(second.timeNs, first.timeNs)} ${first.node} had ${first.as} it`;
-    // A decision that is sent again may be written twice.
+    // Two ends are normal, because a decision that is sent again may be written twice. More suggest
+    // a reused id.
     if (ends.length > 2)
       yield clue(
         `${first.node} ended a transaction with this same id ${ends.length} times in the run`,
@@ -35,6 +46,7 @@ const splitOutcome = clueFinder({
   },
 });
 
+/** Reports a restarted participant that acknowledged a commit without ever applying it. */
 const skippedCommit = clueFinder({
   name: 'skipped-commit',
   reads: ['commit-skipped', 'transaction-ended', 'started'],
@@ -56,6 +68,7 @@ const skippedCommit = clueFinder({
   },
 });
 
+/** Reports that two transactions held the lock of the finding's key at the same time. */
 const sharedKey = clueFinder({
   name: 'shared-key',
   reads: ['key-shared'],

@@ -27,15 +27,17 @@ export function makeLocks(): Locks {
   /** In the order of the requests. */
   const claims = new Map<string, Claim>();
 
+  /** Grants every waiting claim that shares no key with an earlier claim, granted or not. */
   const grant = (): void => {
     const taken = new Set<string>();
-    const free: Claim[] = [];
+    const grantable: Claim[] = [];
     for (const claim of claims.values()) {
-      if (!claim.isGranted && claim.keys.isDisjointFrom(taken)) free.push(claim);
+      if (!claim.isGranted && claim.keys.isDisjointFrom(taken)) grantable.push(claim);
       for (const key of claim.keys) taken.add(key);
     }
-    for (const claim of free) claim.isGranted = true;
-    for (const { granted } of free) granted();
+    // Mark all before calling any: a callback may acquire or release, and so run this again.
+    for (const claim of grantable) claim.isGranted = true;
+    for (const { granted } of grantable) granted();
   };
   return {
     acquire(holder, keys, granted) {

@@ -48,27 +48,33 @@ export function participant<Work, Result, Change>(
   options: ParticipantOptions<Work, Result, Change>,
 ): Participant<Work> {
   const { resource, locks, table, write, send, retryMs } = options;
-  const open = new Map<TransactionId, readonly string[]>();
+  /** The keys of each transaction that has got its locks and has not ended. Only for tracing. */
+  const keysInUse = new Map<TransactionId, readonly string[]>();
 
   const receivePrepare = (transaction: TransactionId, coordinator: NodeId, work: Work): void => {
     const keys = resource.keysOf(work);
     locks.acquire(transaction, keys, () => {
-      traceSharedKey(env, open, transaction, keys);
-      const promise = { transaction, coordinator, keys, ...resource.evaluate(work) };
-      write({ kind: 'prepared', ...promise }, () => vote(promise));
+      traceSharedKey(env, keysInUse, transaction, keys);
+      const prepared = { transaction, coordinator, keys, ...resource.evaluate(work) };
+      write({ kind: 'prepared', ...prepared }, () => vote(prepared));
     });
   };
   const vote = ({ transaction, coordinator, result }: Prepared<Result, Change>): void =>
     send(coordinator, { kind: 'prepared', transaction, result });
+  /**
+   * Commits the transaction with the timestamp `committedAt`, or aborts it if that is undefined.
+   * Then releases its locks.
+   */
   const end = (transaction: TransactionId, committedAt: number | undefined, done: () => void) => {
     const ended = (): void => {
-      open.delete(transaction);
+      keysInUse.delete(transaction);
       locks.release(transaction);
       done();
     };
     const isCommit = committedAt !== undefined;
     if (isCommit && !locks.has(transaction)) env.trace('commit-skipped', { transaction });
-    // Still waiting for its keys, so it has promised nothing, or already over.
+    // Without locks there is nothing to write: the transaction either still waits for its keys, and
+    // so has not voted, or has already ended.
     if (!locks.has(transaction)) return ended();
     write(
       isCommit
@@ -81,10 +87,11 @@ export function participant<Work, Result, Change>(
     );
   };
   const voteAgain = (): void => {
-    for (const promise of table.prepared.values()) vote(promise);
+    for (const prepared of table.prepared.values()) vote(prepared);
     env.after(retryMs, voteAgain);
   };
 
+  // After a restart, lock the keys of the transactions that this node has voted for.
   for (const { transaction, keys } of table.prepared.values())
     locks.acquire(transaction, keys, () => {});
   env.after(retryMs, voteAgain);
@@ -99,14 +106,20 @@ export function participant<Work, Result, Change>(
   };
 }
 
-/** `open` is kept apart from the locks, so that wrong locks cannot hide a shared key. */
+/**
+ * Records the transaction's keys in `open`, and traces each one that another transaction holds too.
+ * `open` is kept apart from the locks, so that faulty locks cannot hide a shared key.
+ */
 function traceSharedKey(
   env: Pick<Env, 'trace'>,
   open: Map<TransactionId, readonly string[]>,
   transaction: TransactionId,
   keys: readonly string[],
 ): void {
-  for (const [other, held] of open.set(transaction, keys))
-    for (const key of other === transaction ? [] : held)
+  open.set(transaction, keys);
+  for (const [other, held] of open) {
+    if (other === transaction) continue;
+    for (const key of held)
       if (keys.includes(key)) env.trace('key-shared', { key, transaction, other });
+  }
 }

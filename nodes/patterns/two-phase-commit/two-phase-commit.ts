@@ -126,6 +126,7 @@ export function coordinator<Work, Result>(
     const { transaction } = vote;
     const state = running.get(transaction);
     if (state === undefined) {
+      // A repeated vote for a transaction that is over: reply with its outcome.
       const decision = table.decided.get(transaction);
       if (decision === undefined) send(from, { kind: 'abort', transaction });
       else send(from, { kind: 'commit', transaction, at: decision.at });
@@ -135,6 +136,7 @@ export function coordinator<Work, Result>(
     }
   };
 
+  // After a restart, the decisions on disk are sent again to all their participants.
   for (const { transaction, participants } of table.decided.values())
     pending.set(transaction, new Set(participants));
   env.after(retryMs, resendDecisions);
@@ -156,6 +158,7 @@ export function coordinator<Work, Result>(
       const { transaction } = message;
       const state = running.get(transaction);
       if (message.kind === 'refused') return state && abort(transaction, state, 'refused');
+      // A participant has applied the commit. After the last one the decision can be forgotten.
       const unfinished = pending.get(transaction);
       if (unfinished?.delete(from) !== true || unfinished.size > 0) return;
       pending.delete(transaction);

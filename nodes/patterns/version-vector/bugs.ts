@@ -1,4 +1,10 @@
-/** Wrong on purpose: versions that lose concurrent writes, or keep replaced values. */
+/**
+ * Wrong on purpose: versions that lose concurrent writes, or keep replaced values.
+ *
+ * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
+ * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
+ * (`under`), and the findings or checkers that report it (`as`).
+ */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { versionVectors, type MakeVersionVectors, type Siblings } from './version-vector.ts';
 
@@ -47,6 +53,7 @@ export const versionVectorBugs = {
     mistake: `forgets a deletion after ${graceMs} ms, even if some replicas have not received it`,
     shows: { under: ['partition'], as: ['replaced-value'] },
     part({ wallNow }) {
+      /** The state, or that of a key never written if it is a deletion older than `graceMs`. */
       const kept = (state: Dated): Siblings =>
         state.versions.length === 0 && wallNow() - (state.deletedMs ?? Infinity) > graceMs
           ? empty
@@ -67,6 +74,7 @@ export const versionVectorBugs = {
   },
 } satisfies PlantedBugs<MakeVersionVectors>;
 
+/** Keeps only the version with the highest count. */
 const lastOf = ({ seen, versions }: Siblings): Siblings => ({
   seen,
   versions: versions.toSorted((a, b) => b.count - a.count).slice(0, 1),

@@ -77,7 +77,8 @@ export const versionVectors = {
     one.versions.every((version) => isKept(version, other)),
 
   /**
-   * Null deletes: the versions that the client had read are removed, and `seen` still covers them.
+   * Replaces the versions that the client had read by a new one with the node's next dot. A null
+   * value deletes: it adds no version, and `seen` still covers the removed ones.
    */
   write: (state: Siblings, value: Value, { node, seen = {} }: VectorContext): Siblings => {
     const others = state.versions.filter((version) => !hasSeen(seen, version));
@@ -100,10 +101,11 @@ export const versionVectors = {
 const hasSeen = (seen: VersionVector, { node, count }: Version): boolean =>
   count <= (seen[node] ?? 0);
 
+/** Whether a version survives a merge with this state, which has not seen it or still has it. */
 const isKept = (version: Version, { seen, versions }: Siblings): boolean =>
   !hasSeen(seen, version) || versions.some((each) => byDot(each, version) === 0);
 
-/** With sorted nodes, so that equal vectors have equal JSON. */
+/** The higher count for each node. Nodes are sorted, so that equal vectors have equal JSON. */
 function newestOf(one: VersionVector, other: VersionVector): VersionVector {
   const nodes = [...new Set([...Object.keys(one), ...Object.keys(other)])].toSorted();
   return Object.fromEntries(

@@ -2,8 +2,8 @@
  * Versioned Value: a write adds a version with its timestamp, and replaces none. So a client can
  * read a past state, and gets the same result every time.
  *
- * A read at some time returns the newest version that is not later. So one of the versions before
- * the low-water mark is still needed:
+ * A read at some time returns the newest version that is not later. The low-water mark (`mark`) is
+ * the earliest time that may still be read. One of the versions before it is still needed:
  *   x has versions of the times 3 and 8; no client reads before 5 any more, and "what is older than
  *     5" is discarded;
  *   a read at 5 finds nothing, though x had the version of time 3 until 8.

@@ -1,11 +1,21 @@
 /**
  * Finds clues about what nodes found on their disks when they restarted. A clue is a sentence that
  * explains a finding from the nodes' traces.
+ *
+ * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
+ * checker reported). Its `evidence` is the events that broke an invariant. `only` filters events by
+ * type. `lastAt(events, x)` is the last event at the node of `x`, up to the time of `x`.
+ * `offsetText(a, b)` describes time `a` relative to `b`, as in "35 ms before". A clue's `[event,
+ * text]` pairs are drawn in the report.
  */
 import { offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, only } from '../../../src/core/seams/clue.ts';
 import { logChanges, TracedLogs } from './traced-logs.ts';
 
+/**
+ * Reports a node that restarted without entries that it had reported as on disk. `TracedLogs`
+ * reconstructs the nodes' logs from the events in `logChanges`.
+ */
 const shortenedLog = clueFinder({
   name: 'shortened-log',
   reads: [...logChanges, 'segment-begun'],
@@ -18,7 +28,7 @@ const shortenedLog = clueFinder({
       if (event.event !== 'log-opened' || event.last >= reportedEnd) continue;
       const { node, last, timeNs } = event;
       const log = last === 0 ? 'an empty log' : `a log that ends at entry ${last}`;
-      const isSegment =
+      const beginsAtSegment =
         last > 0 &&
         segments.some(
           (each) => each.node === node && each.first === last + 1 && each.timeNs < timeNs,
@@ -26,7 +36,7 @@ const shortenedLog = clueFinder({
       yield clue(
         [
           `${node} restarted with ${log}, though it had reported entries up to ${reportedEnd} as on disk`,
-          ...(isSegment ? ['the loss begins exactly with a new segment file'] : []),
+          ...(beginsAtSegment ? ['the loss begins exactly with a new segment file'] : []),
         ].join('; '),
         [event, `restarted without entries ${last + 1} to ${reportedEnd}`],
       );
@@ -34,12 +44,14 @@ const shortenedLog = clueFinder({
   },
 });
 
+/** Reports a node that removed its whole log right after a restart. */
 const emptiedLog = clueFinder({
   name: 'emptied-log',
   reads: ['log-opened', 'leader-followed', 'vote-granted'],
   *find(events, { evidence }) {
     const [cut] = only(evidence, 'suffix-cut');
     const opened = cut && lastAt(events, cut);
+    // Only a cut of all entries, with no leader followed and no vote since the log was opened.
     if (cut === undefined || opened?.event !== 'log-opened' || cut.index > opened.first) return;
     const next = events.find(({ node, timeNs }) => node === cut.node && timeNs > cut.timeNs);
     const rejoined =
@@ -51,6 +63,7 @@ const emptiedLog = clueFinder({
   },
 });
 
+/** For an unexpected exit: reports why the node refused to start or to continue. */
 const refusal = clueFinder({
   name: 'refusal',
   reads: ['refused', 'started', 'entry-appended'],
@@ -75,6 +88,9 @@ const refusal = clueFinder({
   },
 });
 
+/**
+ * Reports that a node of the evidence had restarted before its event. `incarnation` counts starts.
+ */
 const restart = clueFinder({
   name: 'restart',
   reads: ['started'],

@@ -12,8 +12,10 @@ export interface EncodedCommand {
 }
 
 const cachedMax = 8;
+/** A ring buffer of recent commands, found by identity. `encodings` has the same indexes. */
 const commands: unknown[] = [];
 const encodings: EncodedCommand[] = [];
+/** The index that is overwritten next. */
 let oldest = 0;
 
 export function encodedCommand(command: unknown): EncodedCommand {
@@ -27,7 +29,10 @@ export function encodedCommand(command: unknown): EncodedCommand {
   return encoded;
 }
 
-/** `toString(16)` takes as long as the checksum itself. */
+/**
+ * Formats a checksum as eight hex digits from a table, because `toString(16)` is as slow as the
+ * checksum itself.
+ */
 const hex = (sum: number): string =>
   hexByte(sum >>> 24) + hexByte(sum >>> 16) + hexByte(sum >>> 8) + hexByte(sum);
 

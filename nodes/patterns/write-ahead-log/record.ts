@@ -30,8 +30,15 @@ export interface LogRecord {
 export type DecodeRecord = typeof decodeRecord;
 
 export const headerBytes = 24;
+/** "WAL1" in ASCII. */
 const magic = 0x57_41_4c_31;
-const checksummedFrom = 8;
+// The offsets of the header's fields after the magic number, in bytes.
+const checksumOffset = 4;
+const lengthOffset = 8;
+const indexOffset = 12;
+const generationOffset = 16;
+const durableOffset = 20;
+const checksummedFrom = lengthOffset;
 const noCommand = new Uint8Array();
 
 /** Returns the whole record with its checksum. */
@@ -45,12 +52,12 @@ function encode(at: LogPosition, command: Uint8Array, durable: LogIndex): Uint8A
   const { length } = command;
   const bytes = Buffer.allocUnsafe(headerBytes + length);
   bytes.writeUInt32BE(magic, 0);
-  bytes.writeUInt32BE(length, 8);
-  bytes.writeUInt32BE(at.index, 12);
-  bytes.writeUInt32BE(at.generation, 16);
-  bytes.writeUInt32BE(durable, 20);
+  bytes.writeUInt32BE(length, lengthOffset);
+  bytes.writeUInt32BE(at.index, indexOffset);
+  bytes.writeUInt32BE(at.generation, generationOffset);
+  bytes.writeUInt32BE(durable, durableOffset);
   if (length > 0) bytes.set(command, headerBytes);
-  bytes.writeUInt32BE(checksum(bytes, checksummedFrom, bytes.length), 4);
+  bytes.writeUInt32BE(checksum(bytes, checksummedFrom, bytes.length), checksumOffset);
   return bytes;
 }
 
@@ -59,22 +66,23 @@ export function decodeRecord(bytes: Buffer, offset: number): LogRecord | undefin
   const length = lengthOfRecord(bytes, offset);
   if (length === undefined) return undefined;
   const sum = checksum(bytes, offset + checksummedFrom, offset + length);
-  return sum === bytes.readUInt32BE(offset + 4) ? readRecord(bytes, offset, length) : undefined;
+  const storedSum = bytes.readUInt32BE(offset + checksumOffset);
+  return sum === storedSum ? readRecord(bytes, offset, length) : undefined;
 }
 
 /** The length in the record's header; undefined if no complete record can begin here. */
 export function lengthOfRecord(bytes: Buffer, offset: number): number | undefined {
   if (offset + headerBytes > bytes.length) return undefined;
   if (bytes.readUInt32BE(offset) !== magic) return undefined;
-  const length = headerBytes + bytes.readUInt32BE(offset + 8);
+  const length = headerBytes + bytes.readUInt32BE(offset + lengthOffset);
   return offset + length > bytes.length ? undefined : length;
 }
 
 /** Parses the bytes of a record without checking them; throws if the command is not JSON. */
 export function readRecord(bytes: Buffer, offset: number, length: number): LogRecord {
   const at = {
-    index: logIndex(bytes.readUInt32BE(offset + 12)),
-    generation: generation(bytes.readUInt32BE(offset + 16)),
+    index: logIndex(bytes.readUInt32BE(offset + indexOffset)),
+    generation: generation(bytes.readUInt32BE(offset + generationOffset)),
   };
   return {
     at,
@@ -88,7 +96,7 @@ export function readRecord(bytes: Buffer, offset: number, length: number): LogRe
               bytes.toString('utf8', offset + headerBytes, offset + length),
             ) as unknown,
           },
-    durable: logIndex(bytes.readUInt32BE(offset + 20)),
+    durable: logIndex(bytes.readUInt32BE(offset + durableOffset)),
     length,
   };
 }

@@ -11,9 +11,10 @@
  * So each record contains the index up to which entries were durable when it was written. Damage at
  * entry i is a torn write, unless a valid record after it shows that i was durable.
  *
- * The only record after the last write is its mark, which need not be durable. If a power failure
- * removes the mark and a flipped bit damages the entry, that looks like a torn write too. If no
- * other node has the entry, the mark is synced as well (`isOnlyCopy`).
+ * A mark is a record without an entry. A file begins with one, and has another after each synced
+ * write. The only record after the last write is its mark, which need not be durable. If a power
+ * failure removes the mark and a flipped bit damages the entry, that looks like a torn write too.
+ * If no other node has the entry, the log syncs the mark as well (its option `isOnlyCopy`).
  */
 import { beforeFirst, type LogEntry, logIndex, type LogIndex, type LogPosition } from './entry.ts';
 import { decodeRecord, type DecodeRecord, type LogRecord } from './record.ts';
@@ -50,45 +51,48 @@ export function replay(
   const ends: number[] = [];
   let before = beforeFirst;
   let head = 0;
-  let sound = 0;
+  let intactBytes = 0;
   const resultWith = (tail: Replayed['tail']): Replayed => ({
     head,
     before,
     entries,
     ends,
-    sound,
+    sound: intactBytes,
     tail,
   });
-  while (sound < bytes.length) {
-    const record = decode(bytes, sound);
+  while (intactBytes < bytes.length) {
+    const record = decode(bytes, intactBytes);
     if (record === undefined) break;
     const last = entries.at(-1) ?? { ...before, index: logIndex(first - 1) };
     const problem = positionProblem(record.at, record.entry === undefined, last);
     if (problem !== undefined) return resultWith({ kind: 'damaged', why: problem });
-    sound += record.length;
+    intactBytes += record.length;
     if (record.entry === undefined) {
+      // A mark. One before the first entry gives the position that the file continues from.
       if (entries.length === 0) {
         before = record.at;
-        head = sound;
+        head = intactBytes;
       }
       continue;
     }
     entries.push(record.entry);
-    ends.push(sound);
+    ends.push(intactBytes);
   }
-  if (sound === bytes.length) return resultWith({ kind: 'sound' });
-  const damaged = logIndex(first + entries.length);
-  // The mark at the beginning was synced before anything was written after it.
-  const isDurable = recordsAfter(bytes, sound + 1, decode).some(
-    ({ durable }) => sound === 0 || durable >= damaged,
+  if (intactBytes === bytes.length) return resultWith({ kind: 'sound' });
+  const damagedIndex = logIndex(first + entries.length);
+  // The rest cannot be decoded. It is damage if a valid record after it shows that it was durable.
+  // At the file's beginning any later record shows that, because the first mark is synced before
+  // anything else is written.
+  const isDurable = recordsAfter(bytes, intactBytes + 1, decode).some(
+    ({ durable }) => intactBytes === 0 || durable >= damagedIndex,
   );
   return resultWith(
     isDurable
       ? {
           kind: 'damaged',
-          why: `entry ${damaged}, at byte ${sound}, is damaged, and a later record says that it was durable`,
+          why: `entry ${damagedIndex}, at byte ${intactBytes}, is damaged, and a later record says that it was durable`,
         }
-      : { kind: 'torn', bytes: bytes.length - sound },
+      : { kind: 'torn', bytes: bytes.length - intactBytes },
   );
 }
 
@@ -104,7 +108,7 @@ function positionProblem(at: LogPosition, isMark: boolean, last: LogPosition): s
   return undefined;
 }
 
-/** The valid records after `offset`, wherever they begin. */
+/** The valid records after `offset`, found by searching for the magic number that begins each. */
 function* recordsAfter(
   bytes: Buffer,
   offset: number,

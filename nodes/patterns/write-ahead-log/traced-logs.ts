@@ -15,7 +15,9 @@ export interface LogEnd {
 }
 
 export class TracedLogs {
+  /** By node, the index of its last entry. */
   readonly #ends = new Map<string, number>();
+  /** By node and index, the entry's generation. Values past the log's end are stale and ignored. */
   readonly #generations = new Map<string, Map<number, number>>();
 
   /** Updates the node's log. Ignores events that are not in `logChanges`. */
@@ -23,6 +25,7 @@ export class TracedLogs {
     const { node } = event;
     if (event.event === 'suffix-cut') this.#ends.set(node, event.index - 1);
     else if (event.event === 'log-opened') {
+      // The log is longer than traced, so any generation recorded for its last index is stale.
       if (event.last > this.endOf(node).index) this.#generations.get(node)?.delete(event.last);
       this.#ends.set(node, event.last);
     } else if (event.event === 'entry-appended' || event.event === 'snapshot-installed') {

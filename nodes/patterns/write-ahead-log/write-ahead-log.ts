@@ -82,8 +82,9 @@ export async function openLogBy<Command>(
     replay: replayFile,
   });
   const log = new SegmentedLog<Command>(env, segments, before, entries as LogEntry<Command>[]);
-  // The node crashed between storing the snapshot and discarding the entries that it covers, or
-  // these are of a deposed leader: the snapshot replaces them.
+  // If the log lacks the snapshot's last entry, it is emptied and continues after the snapshot.
+  // That happens when the node crashed after it stored a leader's snapshot, while its own log was
+  // shorter or had entries of a deposed leader.
   if (log.generationAt(snapshot.index) !== snapshot.generation) await log.restartAfter(snapshot);
   env.trace('log-opened', { first: log.first, last: log.last.index });
   return log;
@@ -97,6 +98,7 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
   readonly #entries: LogEntry<Command>[];
   /** The size of each entry's record in bytes; for replayed entries, once it was needed. */
   readonly #bytes: (number | undefined)[];
+  /** The records that were appended since the last sync. */
   #unwritten: EntryRecord[] = [];
   #durable: LogIndex;
 
@@ -143,7 +145,11 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
     const endMax = Math.min(this.#entries.length, from + limits.entriesMax);
     let end = from;
     let bytes = 0;
-    while (end < endMax && (bytes += this.#bytesAt(end)) <= limits.bytesMax) end++;
+    while (end < endMax) {
+      bytes += this.#bytesAt(end);
+      if (bytes > limits.bytesMax) break;
+      end++;
+    }
     return this.#entries.slice(from, Math.max(end, from + 1));
   }
 
@@ -178,6 +184,7 @@ class SegmentedLog<Command> implements WriteAheadLog<Command> {
 
   async discardTo(index: LogIndex): Promise<void> {
     if (index < this.first) return;
+    // `discardTo` updates `segments.first` at once, before the files are removed.
     const removed = this.#segments.discardTo(index);
     this.#forgetBefore(this.#segments.first);
     await removed;
