@@ -17,15 +17,18 @@ import { loadSecondsMax, loadSecondsVariable } from './variables.ts';
  * nothing is left in this process that could finish the import, or after `loadSecondsMax`.
  */
 export async function importModule(url: string, name: string): Promise<Record<string, unknown>> {
+  // Reports a `process.exit()` in the module as a failure.
   using _ = refuseExit();
   const hooks = registerHooks({
     ...(runsFromSources && { resolve: resolveToSources }),
     load: (each, context, next) =>
       next(each, each === url && url.endsWith('.ts') ? { ...context, format } : context),
   });
+  // Node.js emits `beforeExit` when its event loop is empty, so the import can never finish.
   const unfinished = Promise.withResolvers<never>();
   const onIdle = (): void => unfinished.reject(neverLoaded(name));
   const secondsMax = loadSecondsMax();
+  // A synchronous loop blocks the timer below. This interrupts the loop, so that the timer fires.
   using loopWatch = stopLoopAfter(secondsMax * 1000);
   const timer = setTimeout(
     () => unfinished.reject(loadsTooLong(name, secondsMax, loopWatch.stoppedAt())),
@@ -46,6 +49,7 @@ export async function importModule(url: string, name: string): Promise<Record<st
   }
 }
 
+/** Node's name for the format of an ES module that is written in TypeScript. */
 const format = 'module-typescript';
 
 /** When dsp runs from its sources, `dsp-harness` must resolve to them and not to the build. */

@@ -4,6 +4,11 @@
  */
 import { readdirSync } from 'node:fs';
 
+/**
+ * Matches `dsp`, then `cfg`, `configs`, `configuration` or a misspelling of `config` (4 to 6 of its
+ * letters, with an `f`), then an optional extension of JavaScript, TypeScript, JSON, YAML or TOML.
+ * Examples: `dsp.confg.ts`, `.dsp-config.yaml`.
+ */
 const lookAlike =
   /^\.?dsp[._-]?((?=[a-z]*f)[config]{4,6}|cfg|configs|configuration)(\.([cm]?[jt]sx?|json[c5]?|ya?ml|toml))?$/i;
 

@@ -31,6 +31,9 @@ export interface ResolvedConfig {
   readonly config: CompleteConfig;
   /** The configuration file that was used. The systems that it defines are not checked yet. */
   readonly file: LoadedConfig | undefined;
+  /**
+   * The settings that the command line does not show. A command that repeats the run needs them.
+   */
   readonly given: Given;
 }
 
@@ -60,16 +63,18 @@ export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedC
     if (issue !== undefined) throw explain(issue, nameAtSource);
   }
   const explicitKeys = new Set(fileAndVariables.flatMap(({ values }) => Object.keys(values)));
-  // A timeout that was set explicitly is a hard limit, even if it equals the default.
+  // dsp extends the default timeout for a node that starts slowly, but never an explicit one. An
+  // explicit value that equals the default can only be recognised by being listed here.
   if (layers.some(({ values }) => values['readyTimeoutMs'] === defaultReadyTimeoutMs))
     explicitKeys.add('readyTimeoutMs');
   const merged = layers.map(({ values }) => values).reduce(mergeLayers, {});
   const config = configSchema.parse(merged);
-  // Likewise, a sweep must not derive a setting that was set explicitly.
+  // A sweep (a run that tries one fault after another) chooses settings such as the rate itself,
+  // unless they are explicit. So these are listed too, even if they came from a flag.
   if ((sources.nemeses ?? config.nemesis).includes(sweepName))
     for (const key of Object.keys(derivedSettings))
       if (merged[key] !== undefined) explicitKeys.add(key);
-  // A run's plan is the same whether or not it is shrunk afterwards.
+  // `shrink` is left out, because a run's plan is the same whether or not it is shrunk afterwards.
   const settings = [...explicitKeys].filter((key) => key !== 'shrink');
   const options = fileAndVariables.flatMap(({ values }) => Object.keys(values['option'] ?? {}));
   return {

@@ -17,6 +17,7 @@ export interface LoopWatch extends Disposable {
  * interrupted.
  */
 export function stopLoopAfter(msMax: number): LoopWatch {
+  // Before it stops this thread, the worker stores this thread's stack in a global variable.
   const holder = globalThis as { [stackKey]?: string };
   delete holder[stackKey];
   // The inspector can only connect to the main thread.

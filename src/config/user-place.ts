@@ -23,10 +23,12 @@ export function userPlaceIn(stack: string | undefined): string | undefined {
  */
 const frame = /^\s+at (?:.* \(|async )?((?:file:\/\/)?\/[^()]+):(\d+):\d+\)?$/;
 
-/** The checkout when the sources are running, the folder `dist` for the build. */
+/** dsp's own folder: the checkout when the sources are running, or `dist` for the build. */
 const root = fileURLToPath(new URL('../../', import.meta.url));
+/** The folders of a checkout that hold dsp itself. Others, such as examples, are user code. */
 const sources = /^(src|nodes|workloads|checkers|nemeses|bin|dist)\//;
 
+/** In the build (`.js`), everything below the root belongs to dsp. */
 const isInDsp = (path: string): boolean =>
   path.startsWith(root) &&
   (import.meta.url.endsWith('.js') || sources.test(path.slice(root.length)));

@@ -37,6 +37,7 @@ export const seededRandom = (seed: number | string): Random =>
 class SeededRandom implements Random {
   /** The unfinished hash of `seed/label/…`, from which a fork continues. */
   readonly #pathHash: number;
+  /** The finished hash, which seeds this stream's own draws. */
   readonly #root: number;
   /** Created by the first draw: many streams are only forked. */
   #generator: RandomGenerator | undefined;
@@ -63,6 +64,7 @@ class SeededRandom implements Random {
   }
 
   fractionAt(counter: number): number {
+    // Spreads the counter by the golden ratio, hashes it, and scales the upper 31 bits to [0, 1).
     return (finalised(this.#root + Math.imul(counter, 0x9e3779b1)) >>> 1) / 0x8000_0000;
   }
 

@@ -8,10 +8,12 @@ import { marksIn } from '../core/history/entry-columns.ts';
 import { spanAt, type StepSpan, stepSpans } from '../core/history/sweep-spans.ts';
 import type { CheckInput } from '../core/seams/checker.ts';
 
+/** Sets `step` in each finding. The result of any other kind of run is returned unchanged. */
 export function withSteps(result: CheckResult, { history, logs }: CheckInput): CheckResult {
   const spans = result.findings.length === 0 ? [] : stepSpans(marksIn(history));
   if (spans.length === 0) return result;
-  // The evidence is an entry of the history, a line of a log, or else a time.
+  // Finds the step by the index of the finding's history entry. Without one it uses a time: that of
+  // the log line in the finding's details, or else the end of its period (`toNs`).
   const spanOf = ({ entries, details }: Finding): StepSpan | undefined => {
     const { markIndex = entries[0], node, file, line, toNs } = fields(details);
     if (typeof markIndex === 'number') return spanAt(spans, markIndex);
@@ -27,6 +29,7 @@ export function withSteps(result: CheckResult, { history, logs }: CheckInput): C
   return { ...result, findings: result.findings.map(withStep) };
 }
 
+/** The part of the history that the finding's step covers; undefined if it has no step. */
 export const stepOf = ({ step }: Finding, { history }: CheckInput): StepSpan | undefined =>
   step === undefined ? undefined : stepSpans(marksIn(history)).find(({ id }) => id === step);
 

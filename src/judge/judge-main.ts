@@ -24,6 +24,7 @@ import { outlineOf } from './outline.ts';
 import type { CheckSource, JudgeRequest, TimedCheck } from './request.ts';
 import { type FinishedCheck, outOfBudget, runChecks } from './run-checks.ts';
 
+// Writes the reason for an unexpected exit to stderr, where the parent reads it.
 leaveLastWords();
 const parentWatchStarted = endWithParent();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
@@ -39,6 +40,7 @@ process.on('message', (request: ToJudge) => {
     .catch(() => process.exit());
 });
 
+/** Loads the history, runs the checks, and sends each result to the parent. */
 async function judge({ source, checks, budget, config }: JudgeRequest): Promise<void> {
   await parentWatchStarted;
   const checkers = checks.map((spec) => checkerOf(spec, () => workloadsOf(config)));
@@ -51,6 +53,7 @@ async function judge({ source, checks, budget, config }: JudgeRequest): Promise<
   const operations = operationCount(columns);
   const runFields = source.kind === 'run' ? { outline: outlineOf(eachEntry(input.history)) } : {};
   await send({ kind: 'loaded', operations, torn, problems, ...runFields });
+  // The history itself takes a part of the memory budget.
   const memoryBytesMax = Math.max(0, budget.memoryBytesMax - bytesOfColumns(columns));
   await runChecks(
     checkers,
@@ -79,6 +82,7 @@ async function workloadsOf(
     return workloadsIn(await loadConfig(config, '.'), []);
   } finally {
     process.channel!.ref();
+    // The parent then allows less extra time, because a user's checker may never return.
     await send({ kind: 'own-checker' });
   }
 }

@@ -61,9 +61,12 @@ export function openJudge({
       if (child?.process.connected === false) await end();
       const finished: TimedCheck[] = [];
       let historyInfo: Loaded = { operations: 0, torn: false, problems: noProblems };
+      // Each round sends the unfinished checks to the process. If that dies, the check that was
+      // running gets a result here, and the next round continues with the others.
       while (finished.length < request.checks.length) {
         child ??= startProcess(memoryBytesMax, stdin);
         const remaining = { ...request, checks: request.checks.slice(finished.length) };
+        // The violation that the running check has already reported, if any.
         let soFar: CheckResult | undefined;
         let isLoaded = false;
         const outcome = await sendRequest(child, remaining, graceMs, {
@@ -84,6 +87,8 @@ export function openJudge({
         });
         if (outcome.kind === 'done') break;
         await end();
+        // An error ends the whole request, unless the process died after it had loaded the history:
+        // then only the running check is to blame.
         if (outcome.kind === 'failed' && !(outcome.isLost && isLoaded)) throw outcome.error;
         const checker = nameOf(request.checks[finished.length]!);
         finished.push({
@@ -151,6 +156,8 @@ function sendRequest(
     const onMessage = (received: unknown) => {
       const message = received as FromJudge;
       clearTimeout(timer);
+      // Once a user's checker is loaded, only the check itself remains, so it gets a shorter grace:
+      // twice the time that a checker has to notice that its time is over.
       timer = startSilenceTimer(
         message.kind === 'own-checker' ? Math.min(graceMs, 2 * noticeMs) : graceMs,
       );

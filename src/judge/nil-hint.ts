@@ -9,11 +9,13 @@ export function withNilHint<Row extends { readonly findings: readonly Finding[] 
   return row.findings.some(needsReadOfNil) ? { ...row, findings: [...row.findings, hint] } : row;
 }
 
+/** Whether the counterexample is about a register, and has a read that returned null. */
 function needsReadOfNil({ type, details }: Finding): boolean {
   if (type !== 'not-linearizable' || details === undefined) return false;
   const { model, operations } = details as LinearizabilityCounterexample;
   return (
     model.endsWith('register') &&
+    // Matches `read → null`, and `r KEY null` inside a transaction.
     operations.some(({ description }) => /(?:→|\br \S+) null(?:,|$)/.test(description))
   );
 }

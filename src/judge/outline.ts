@@ -19,8 +19,9 @@ export interface Outline {
   readonly clients: Readonly<Record<EntryType, number>>;
   /** The number of keys that clients used. */
   readonly keys: number;
+  /** The time of the last entry. */
   readonly lastNs: number;
-  /** For each step of a sweep. */
+  /** For each step of a sweep, which is a run that tries one fault per step. */
   readonly steps: readonly StepCounts[];
 }
 
@@ -32,6 +33,7 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
   const marks: Entry[] = [];
   const keys = new Set<Key>();
   const steps: StepCounts[] = [];
+  // The counts of the current step; undefined between steps.
   let step: StepCounts | undefined;
   let lastNs = 0;
   for (const entry of entries) {
@@ -41,14 +43,19 @@ export function outlineOf(entries: Iterable<Entry>): Outline {
     lastNs = entry.timeNs;
     if (step !== undefined && isClient(entry.process)) countCompletion(step, entry);
     if (entry.process !== phaseProcess) continue;
-    if (entry.f === 'sweep-step')
-      steps.push((step = { requests: 0, failed: 0, timedOut: 0, writes: 0 }));
+    if (entry.f === 'sweep-step') {
+      step = { requests: 0, failed: 0, timedOut: 0, writes: 0 };
+      steps.push(step);
+    }
     if (entry.f === 'sweep-step-ended') step = undefined;
   }
   return { marks, clients, keys: keys.size, lastNs, steps };
 }
 
-/** These are most of an exploration's history, and only its checker needs them. */
+/**
+ * Whether the entry records a single execution of `dsp explore`, or those that it is compared with.
+ * These are most of an exploration's history, and only its checker needs them.
+ */
 const isTrialMark = ({ f }: Entry): boolean => f === 'explore-trial' || f === 'explore-subject';
 
 function countCompletion(step: StepCounts, entry: Entry): void {

@@ -42,12 +42,14 @@ export interface FinishedCheck extends Omit<TimedCheck, 'failure'> {
   readonly thrown?: unknown;
 }
 
+/** Runs one checker within its time limit, and adds explanations to its findings. */
 async function checkWithin(
   checker: Checker,
   input: StoryInput,
   budget: Budget,
   onFound: PartialResultListener,
 ): Promise<Omit<FinishedCheck, 'checkMs'>> {
+  // The latest result with a certain violation. It is kept if the check does not finish.
   let soFar: CheckResult | undefined;
   const timedOut = Promise.withResolvers<void>();
   const timer = setTimeout(timedOut.resolve, Math.min(timerMsMax, budget.timeMsMax + noticeMs));
@@ -57,13 +59,19 @@ async function checkWithin(
     const result = await Promise.race([checked, timedOut.promise]);
     if (result === undefined)
       return { result: outOfBudget(checker.name, 'its time was over', soFar) };
+    // Findings of `dsp explore` only get a table of the statements that exposed them.
     if (result.checker === 'explore') {
       if (result.verdict.verdict === 'invalid') onFound((soFar = result));
       return { result: withTrialPictures(result, input) };
     }
+    // Assigns each finding to its step if the run tried one fault per step, and rewrites absolute
+    // timestamps as times since the start of the run.
     const timed = inRunTime(withSteps(result, input), input.history.header.startedAt);
-    // A violation stands even if reading the wire log exhausts the budget.
+    // Explaining reads the wire log (the recorded traffic), which may exhaust the budget. So the
+    // violation is reported first, and stands in any case.
     if (input.wire && timed.verdict.verdict === 'invalid') onFound((soFar = timed));
+    // Adds the node and the active faults to each headline, the sentences below it, and notes about
+    // traffic that is missing from the wire log.
     const explained = withStories(withCircumstances(timed, input), input);
     return { result: withWireNotes(explained, input) };
   } catch (thrown) {

@@ -6,11 +6,15 @@ import { durationText } from '../core/text/duration.ts';
 import { timestampOrigin, timestampsIn, withRunTimes } from '../core/text/timestamps.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 
-/** This does not change fingerprints, because for these findings they ignore the summary. */
+/**
+ * `startedAt` is the run's start as an ISO date. Rewriting the summaries is safe: the ids by which
+ * these findings are recognised across runs do not depend on them.
+ */
 export function inRunTime(result: CheckResult, startedAt: string): CheckResult {
   const [first] = result.findings;
   if (first === undefined) return result;
   const findings = result.findings.map((finding) => withRelativeTimes(finding, startedAt));
+  // The check's summary may quote that of its first finding.
   const summary = result.summary.replace(first.summary, () => findings[0]!.summary);
   return { ...result, summary, findings };
 }
@@ -19,6 +23,7 @@ function withRelativeTimes(finding: Finding, startedAt: string): Finding {
   const originUs = timestampOrigin(finding.type, startedAt);
   if (originUs === undefined) return finding;
   const [one, other] = timestampsIn(finding.summary);
+  // Timestamps are in microseconds, and `durationText` takes nanoseconds.
   const difference =
     one === undefined || other === undefined || one === other
       ? ''

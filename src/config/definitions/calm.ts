@@ -22,6 +22,7 @@ export interface HeldDefinition {
   }): number | bigint | string | Promise<number | bigint | string>;
 }
 
+// `is(expected, test)` and `func(expected)` make schemas whose error reads "… must be EXPECTED".
 const isAmount = (value: unknown): value is number => Number.isFinite(value) && Number(value) >= 0;
 const amount = is('a number from 0 on', isAmount);
 
@@ -47,6 +48,7 @@ export const calmSchema = z
   )
   .optional();
 
+/** Converts the definition into two fields of a `System`: its bounds, and its backlogs. */
 export function calmFrom(definition: CalmDefinition | undefined): Pick<System, 'calm' | 'held'> {
   if (definition === undefined) return {};
   const { held, ...bounds } = definition;

@@ -33,7 +33,9 @@ export const timeoutSeconds = is(
   (value) => typeof value === 'number' && value > 0 && value <= 3600,
 ).optional();
 
+/** A schema for an optional, non-empty string. */
 export const text = (expected: string) => is<string>(expected, isText).optional();
+/** A schema for a required function. */
 export const func = (expected: string) => is(expected, isFunction);
 
 /**
@@ -65,8 +67,9 @@ function toUsageError(
   );
 }
 
-/** The valid fields, for an error about an unknown one. */
+/** The names of the valid fields of the object at `path`, for an error about an unknown one. */
 function fieldsAt(schema: z.ZodType, path: readonly PropertyKey[]): readonly string[] {
+  // Unwraps `.optional()` and then `z.preprocess()`, to get at the object's own schema.
   const required = schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema;
   const inner = required instanceof z.ZodPipe ? (required.out as z.ZodType) : required;
   if (!(inner instanceof z.ZodObject)) return [];

@@ -18,7 +18,10 @@ import { systemFrom } from './system.ts';
 import { checkedWorkload } from './workload-schema.ts';
 import { workloadFrom } from './workload.ts';
 
-/** Throws a usage error that names the file and the field. */
+/**
+ * The file's systems by name. Throws a usage error that names the file and the field.
+ * `surroundings` are the sockets and timers of a simulation; the default is the real ones.
+ */
 export const systemsIn = (
   file: LoadedConfig | undefined,
   builtInNames: readonly string[],
@@ -34,7 +37,10 @@ export const systemsIn = (
     ),
   );
 
-/** Throws a usage error that names the file and the field. */
+/**
+ * The file's workloads by name; throws like `systemsIn`. A workload defines either low-level
+ * operations, or actions: operations in the user's terms, such as `deposit`.
+ */
 export const workloadsIn = (
   file: LoadedConfig | undefined,
   builtInNames: readonly string[],
@@ -60,19 +66,20 @@ export interface DefinedNemesis {
   readonly definition: NemesisDefinition;
 }
 
-/** Throws a usage error that names the file and the field. */
+/** The file's custom nemeses (sources of faults) by name; throws like `systemsIn`. */
 export const nemesesIn = (
   file: LoadedConfig | undefined,
   builtInNames: readonly string[],
 ): Readonly<Record<string, DefinedNemesis>> =>
   convertSection(file, 'nemeses', builtInNames, (configPath, name, value) => {
-    // A dot separates the family from the rest of an option's name.
+    // A nemesis's options are written `--option NAME.target`, so a dot in NAME is ambiguous.
     if (name.includes('.')) throw usageError(`${configPath} must have a name without dots`);
     const definition = checkedNemesis(configPath, value);
     const system = definition.system && nameOfSystem(configPath, file, definition.system);
     return { place: configPath, name, system, definition };
   });
 
+/** The name under which the file lists this very object in `systems`. */
 function nameOfSystem(configPath: string, file: LoadedConfig | undefined, system: object): string {
   const named = Object.entries(file?.systems ?? {}).find(([, each]) => each === system);
   if (named !== undefined) return named[0];

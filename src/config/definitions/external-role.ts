@@ -15,7 +15,10 @@ import { formatAddress } from '../../network/links/addresses.ts';
 import { isCommand } from './check-definition.ts';
 import type { RoleDefinition, TargetNode } from './define-role.ts';
 
-/** Twice this is the interpreter's limit for one operation of a nemesis. */
+/**
+ * The default time limit of a command, and separately of the wait for its effect. Together they
+ * equal the minute that a run allows for one operation of a nemesis.
+ */
 export const timeoutSecondsDefault = 30;
 
 /** The fields that say how dsp starts a node. */
@@ -57,12 +60,16 @@ export function checkExternalRole(configPath: string, role: RoleDefinition): voi
     );
   if (ports === undefined)
     throw usageError(`${configPath} has addresses, so it needs ports`, 'ports: { client: 2379 }');
+  // The names are two pairs of a fault and its undoing: kill and start, pause and resume.
   for (const [fault, undo] of [nodeCommandNames.slice(0, 2), nodeCommandNames.slice(2)])
     if ((commands[fault!] === undefined) !== (commands[undo!] === undefined))
       throw usageError(`${configPath}.commands must have both ${fault} and ${undo}, or neither`);
 }
 
-/** The commands are evaluated once, so that what dsp prints is what it runs. */
+/**
+ * The role's nodes by name, each with its address and its commands. The commands are evaluated
+ * once, so that what dsp prints is what it runs. A role that allows no faults gets none.
+ */
 export function externalNodes(
   configPath: string,
   name: string,
@@ -95,7 +102,10 @@ export function externalNodes(
   return Object.fromEntries(nodes);
 }
 
-/** A host that began with a dash would be an option of `ssh`. */
+/**
+ * Matches `host` or `[ipv6]`, with an optional `:port`. A host must not begin with a dash, because
+ * a command such as `ssh HOST` would take it for an option.
+ */
 const addressForm = /^(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\])(?::(\d{1,5}))?$/;
 
 function parseAddress(field: string, text: string, portDefault: number): Address {

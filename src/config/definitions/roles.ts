@@ -1,4 +1,8 @@
-/** Validates a system's roles against each other, and converts them into the roles of a plan. */
+/**
+ * Validates a system's roles against each other, and converts them into the roles of a plan. A role
+ * is one program of the system with its nodes, such as a service or its database. A job is a role
+ * that runs once before the load, such as a migration.
+ */
 import { usageError } from '../../core/errors.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
@@ -13,6 +17,9 @@ export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
 /**
  * Returns the validated roles, including those of Compose files. Throws a usage error that names
  * the field. `configPath` is like `dsp.config.ts: systems.shop`, and `folder` contains that file.
+ *
+ * With `followsImages`, Compose services get the folders, shell and settings of their images. It is
+ * off only to replay simulations that older versions recorded.
  */
 export function rolesOf(
   configPath: string,
@@ -38,6 +45,9 @@ function checkedRoles(configPath: string, roles: RoleDefinitions): RoleDefinitio
   return roles;
 }
 
+/**
+ * The roles as the plain data that a run's plan records. `clients` names those that serve clients.
+ */
 export function plannedRoles(
   configPath: string,
   roles: RoleDefinitions,
@@ -55,7 +65,9 @@ function plannedRole(name: string, role: RoleDefinition, servesClients: boolean)
   const { addresses, ports, faults = true, job = false } = role;
   const count = addresses ? Object.keys(addresses) : (role.count ?? 1);
   const listens = ports !== undefined;
+  // By default the nodes of a role can reach each other; only `peers: []` turns that off.
   const hasPeers = ports?.peers?.length !== 0;
+  // Declared peer ports or a `status` function suggest a quorum and a leader.
   const isReplicated = hasPeers && (ports?.peers !== undefined || role.status !== undefined);
   return {
     name,
@@ -118,8 +130,10 @@ function clientRoles(
     }
     return named;
   }
-  const unneededBy = (others: readonly string[]): string[] => {
-    const needed = new Set(others.flatMap((other) => roles[other]!.dependsOn ?? []));
+  // The listening roles that none of `dependents` needs, directly or through other roles.
+  const unneededBy = (dependents: readonly string[]): string[] => {
+    const needed = new Set(dependents.flatMap((other) => roles[other]!.dependsOn ?? []));
+    // The loop also visits the names that it adds, so it finds the transitive dependencies.
     for (const name of needed) for (const next of roles[name]!.dependsOn ?? []) needed.add(next);
     return listening.filter((name) => !needed.has(name) && !roles[name]!.mailSink);
   };
@@ -132,14 +146,19 @@ const reservedNames: readonly string[] = [clientsHost, 'controller', 'localhost'
 /** The most nodes that `--nodes` allows. */
 const nodesMax = 100;
 
-/** Names become host names, which do not distinguish case, and names of folders. */
+/**
+ * Rejects names of roles, nodes and aliases that are invalid or used by two roles. They become
+ * names of folders and host names, so they are compared without regard to case.
+ */
 function refuseBadNames(
   configPath: string,
   roles: RoleDefinitions,
   planned: readonly PlannedRole[],
 ): void {
+  // By host name in lower case: the role that uses it.
   const owners = new Map<string, string>();
   for (const role of planned) {
+    // Lists the node names of the largest cluster. `listens: false` avoids computing its links.
     const { nodes } = topologyOf({ nodes: nodesMax, roles: [{ ...role, listens: false }] });
     if (new Set(nodes).size < nodes.length)
       throw usageError(`${configPath}.roles.${role.name}.count names a node twice`);

@@ -1,4 +1,8 @@
-/** Decides whether a user's nodes are ready and settled, with the functions of their definition. */
+/**
+ * Decides whether a user's nodes are ready and settled, with the functions of their definition. A
+ * node is ready when it has started up; a cluster has settled when it can serve clients. A probe is
+ * a short request that any running server of that protocol responds to.
+ */
 import type { Role } from '../../core/seams/role.ts';
 import type { StatusContext } from './define-server.ts';
 import type { SystemDefinition } from './define-system.ts';

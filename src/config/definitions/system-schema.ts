@@ -1,6 +1,9 @@
 /**
  * Validates the definition of a system in a `dsp.config.ts`: either a single server, or a set of
- * roles. Each schema's message completes the sentence "… must be".
+ * roles (programs such as a service and its database).
+ *
+ * Each schema's message completes the sentence "… must be". `is(message, test)` makes a schema from
+ * a predicate, `text` one for an optional string, and `func` one for a function.
  */
 import { z } from 'zod';
 import { callNames } from '../../../workloads/registry.ts';
@@ -31,6 +34,7 @@ const isPort = (value: unknown): boolean =>
 const isNodeCount = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) >= 1 && Number(value) <= 100;
 
+/** A choice is an option with a fixed set of values. `says` is the deprecated `description`. */
 const isChoice = (value: unknown): boolean => choice.safeParse(value).success;
 const values = z.array(z.string()).min(1);
 const choice = z.union([
@@ -38,6 +42,7 @@ const choice = z.union([
   z.strictObject({ says: z.string(), values }),
 ]);
 
+/** A request that makes a node respond. A protocol's name is replaced by its request first. */
 const probe = z
   .preprocess(
     (value) => (isProbeName(value) ? probesByName[value] : value),
@@ -96,6 +101,7 @@ const restartPolicy = z.strictObject({
   delaySeconds: seconds,
 });
 
+/** The fields of one program, which a single-server system and a role share. */
 const serverFields = {
   ...versionFields,
   next: z
@@ -123,6 +129,7 @@ const serverFields = {
   clientProbe: probe,
 };
 
+/** The fields that every system has, with or without roles. */
 const systemFields = {
   description: text('a sentence'),
   says: text('a sentence'),
@@ -167,7 +174,10 @@ const systemFields = {
 const connect = func('a function that returns a session');
 const notASystem = { error: 'a definition of a system: defineSystem({ … })' };
 const schema = z.strictObject({ ...systemFields, ...serverFields, ports, connect }, notASystem);
-/** Actions use `http`, so a system that offers no calls needs no session. */
+/**
+ * For a system without `offers`, `connect` is optional. Such a system is tested by actions (the
+ * user's own operations), which send HTTP requests and need no session.
+ */
 const schemaForActions = schema.partial({ connect: true });
 
 const isNames = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
@@ -303,6 +313,7 @@ export function checkedRole(configPath: string, value: unknown): void {
 export const checkRoleFields = (configPath: string, value: unknown): void =>
   checkDefinition(roleSchema, configPath, 'role', value);
 
+/** Requires a way to run or reach the server, and that its ports for clients are all different. */
 function checkServer(configPath: string, role: RoleDefinition): void {
   const { image, command, build, addresses, ports: declaredPorts } = role;
   if ((image ?? command ?? build ?? addresses) === undefined)

@@ -1,4 +1,10 @@
-/** Converts a checked definition of a user's system into a system of the harness. */
+/**
+ * Converts a checked definition of a user's system into a `System` of the harness. A system has one
+ * or more roles: programs with their nodes, such as a service and its database.
+ *
+ * `surroundings` are the sockets and timers of a simulation, and undefined in a real run. `present`
+ * drops the undefined fields of an object.
+ */
 import { descriptionOf } from '../../core/model/described.ts';
 import { environmentError, harnessError, usageError } from '../../core/errors.ts';
 import { parseOutside } from '../../core/model/outside.ts';
@@ -30,6 +36,7 @@ export function systemFrom(
 ): System {
   const { varied, variedWorkloads, valueBytesMax, failpoints } = definition;
   const outside = definition.outside?.map((address) => parseOutside(address)!);
+  // `connect` may carry the command of a separate process that performs the clients' calls.
   const program = programIn(Reflect.get(definition, 'connect'));
   return {
     name,
@@ -82,6 +89,11 @@ const optionsOf = (
   },
 });
 
+/**
+ * Converts all roles of the system; a single server becomes the only role. With `followsImages`,
+ * Compose services get the folders, shell and settings of their images. `legacyRoles` converts them
+ * without it, to replay simulations that older versions recorded.
+ */
 function rolesFrom(
   configPath: string,
   definition: SystemDefinition | RolesDefinition,
@@ -111,6 +123,7 @@ function rolesFrom(
     if (role.service && !roleDefinition.ports && !roleDefinition.job)
       return [name, { ...role, withPorts }];
     if (roleDefinition.addresses === undefined) return [name, role];
+    // These nodes already run. Their connections to each other bypass dsp, so no peer port is used.
     const external = externalNodes(field, name, roleDefinition);
     return [name, { ...role, external, ports: { ...role.ports!, peers: [] } }];
   });
@@ -124,6 +137,7 @@ function rolesFrom(
   };
 }
 
+/** Converts one role, and fills in the defaults of its ports, probes and health checks. */
 function roleFrom(
   configPath: string,
   definition: RoleDefinition,
@@ -133,6 +147,7 @@ function roleFrom(
     definition;
   const probe = scriptOf(definition.probe ?? 'http', surroundings);
   const clientProbe = definition.clientProbe && scriptOf(definition.clientProbe, surroundings);
+  // A role with `mounts`, even an empty list, runs in a private copy of its working folder.
   const { mounts, privateFiles = mounts !== undefined } = definition;
   const copiedFields = present({
     mounts: privateFiles && !definition.addresses ? (mounts ?? (() => [])) : undefined,
@@ -147,13 +162,14 @@ function roleFrom(
     restart: restartPolicyOf(definition),
     readyMade: definition.readyMade,
     snapshot: definition.snapshot,
-    // A ready-made role's command is a function, so an array means that the user has replaced it.
+    // `stepped` lets the simulator run the server of a built-in role such as `postgres()`. Their
+    // command is a function, so an array means that the user has replaced the server.
     stepped: typeof definition.command === 'function' ? definition.stepped : undefined,
     mailSink: definition.mailSink,
     url: definition.url?.bind(definition),
     adminUrl: definition.adminUrl?.bind(definition),
   });
-  const firstProbe = ports && (clientProbe ?? probe);
+  const readinessProbe = ports && (clientProbe ?? probe);
   return {
     ...(ports && { ports: { ...ports, peers: ports.peers ?? [ports.client] } }),
     ...copiedFields,
@@ -164,8 +180,9 @@ function roleFrom(
     ...present({ dataFolder, clientProbe, next: next && versionFrom(`${configPath}.next`, next) }),
     ...versionFrom(configPath, definition),
     probe,
-    status: statusOf(definition, firstProbe, surroundings),
-    canBeSetUp: statusOf({ ...definition, status: undefined }, firstProbe, surroundings),
+    status: statusOf(definition, readinessProbe, surroundings),
+    // The readiness check without the user's `status`, which may only work after `setUp`.
+    canBeSetUp: statusOf({ ...definition, status: undefined }, readinessProbe, surroundings),
     settled: settledOf(definition),
   };
 }
@@ -175,6 +192,7 @@ function restartPolicyOf({ restart }: RoleDefinition): Role['restart'] {
   return typeof restart === 'string' ? { condition: restart } : restart;
 }
 
+/** The image, command and environment of one version of the server, with their results checked. */
 function versionFrom(configPath: string, { image, command, environment }: NextVersion): Program {
   return present({
     image,
@@ -201,8 +219,10 @@ function validated<T>(
   };
 }
 
+/** The bytes of a probe: a request that makes a node respond, to test the node or a link to it. */
 const scriptOf = (probe: ProbeName | Probe, simulated: Surroundings | undefined): ProbeScript => {
-  // Recorded simulations replay only with the same bytes.
+  // Simulations always send this form of the HTTP probe, because a recorded simulation replays only
+  // if the bytes are the same.
   if (simulated && (probe === 'http' || probe === 'etcd')) return httpProbe('dsp');
   if (typeof probe === 'string') return probesByName[probe];
   const { ask, greets = false } = probe;

@@ -1,4 +1,10 @@
-/** Converts a checked definition of a user's workload into a workload of the harness. */
+/**
+ * Converts a checked definition of a user's workload into a `Workload` of the harness.
+ *
+ * Besides the load, a workload supplies operations that test whether the system works: a `trial` is
+ * one operation of each kind, before the load and after healing, and `recovery` is an endless
+ * stream of attempts after healing.
+ */
 import { operationsOnKeys, readEveryKey, recoveryKey } from '../../../workloads/objects.ts';
 import { type Described, descriptionOf } from '../../core/model/described.ts';
 import { harnessError } from '../../core/errors.ts';
@@ -41,6 +47,7 @@ export function workloadFrom(
 
     recovery: ({ random, concurrency }, thread) =>
       fromFunction(random.fork(`recovery/${thread}`), (drawn, n) => {
+        // Interleaves the threads' numbers, so that no two threads use the same one.
         const unique = n * concurrency + thread;
         return keyed
           ? { ...operation(drawn, unique), key: recoveryKey }
@@ -48,15 +55,18 @@ export function workloadFrom(
       }),
 
     trial: trialFrom({ ...definition, operation, ...checkedTrial(configPath, definition) }),
+    // dsp cannot know the user's operations, so a trial may keep a lock that others wait for.
     trialsMayBlock: true,
     ...(keyed ? {} : { namesItsKeys: true }),
-    // Only with a custom checker may an operation be refused for good: the operations of the
-    // built-in checkers have a known meaning, in which that cannot happen.
+    // `refusalsMayLast` accepts that a healthy system rejects a kind of operation forever, as in
+    // "sold out". That needs a custom checker: the operations of the built-in checkers have a known
+    // meaning, in which it cannot happen.
     ...(checks.some(isOwnChecker) ? { refusalsMayLast: true } : {}),
 
     finalReads({ random }, keys): Generator {
       if (finalRead === undefined) return nothing;
       if (keyed) return readEveryKey(random, keys, finalRead);
+      // Without keys, one operation reads everything. It is performed twice.
       return fromFunction(random, (_, n) => (n < 2 ? { f: finalRead, value: null } : undefined));
     },
 
@@ -101,6 +111,7 @@ export const checksOf = (
   ),
 });
 
+/** Wraps the user's `trial`, if there is one, so that its result is validated. */
 function checkedTrial(
   configPath: string,
   definition: WorkloadDefinition,

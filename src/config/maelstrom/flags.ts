@@ -1,4 +1,8 @@
-/** Translates a command line of Maelstrom into the flags of `dsp test` or `dsp campaign`. */
+/**
+ * Translates a command line of Maelstrom (Jepsen's workbench for toy distributed systems) into the
+ * flags of `dsp test` or `dsp campaign`. `numberOf(flags, name, default, min, max)` reads one
+ * numeric flag.
+ */
 import { existsSync } from 'node:fs';
 import { usageError } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
@@ -25,14 +29,19 @@ export function dspFlagsOf(flags: MaelstromFlags, programArgs: readonly string[]
   const { workload = '', bin = '', nemesis = 'none', concurrency = '1n' } = flags;
   const name = `maelstrom-${workload}`;
   const { count, first } = nodesOf(flags);
-  const seconds = numberOf(flags, 'time-limit', 60, 0.1, 86_400);
+  const timeLimitSeconds = numberOf(flags, 'time-limit', 60, 0.1, 86_400);
   const interval = numberOf(flags, 'nemesis-interval', 10, 0.01, 86_400);
   const options = [...systemFlags, ...Object.keys(maelstromWorkloads[name]!.options)].flatMap(
     (each) => (flags[each] === undefined ? [] : [`${each}=${flags[each]}`]),
   );
+  // The option `bin` is a file's path or else a command line. With arguments, a path is quoted.
   const program = programArgs.length > 0 && existsSync(bin) ? quoted(bin) : bin;
-  // A run without any fault would prove nothing, so the first one comes before the end.
-  const calm = [Math.min(interval / 2, seconds / 4), Math.min(1.5 * interval, 0.75 * seconds)];
+  // The minimum and maximum pause between faults. They are capped so that the first fault starts
+  // before the time limit, because a run without any fault would prove nothing.
+  const calmSeconds = [
+    Math.min(interval / 2, timeLimitSeconds / 4),
+    Math.min(1.5 * interval, 0.75 * timeLimitSeconds),
+  ];
   const settings = {
     system: 'maelstrom',
     workload: name,
@@ -41,8 +50,8 @@ export function dspFlagsOf(flags: MaelstromFlags, programArgs: readonly string[]
     concurrency,
     // dsp has no rate of 0, so it uses one at which a run has almost no load.
     rate: numberOf(flags, 'rate', 5, 0, 1_000_000) || 0.001,
-    'time-limit': seconds,
-    'calm-seconds': rangeOf(calm),
+    'time-limit': timeLimitSeconds,
+    'calm-seconds': rangeOf(calmSeconds),
     'fault-seconds': rangeOf([interval / 2, 1.5 * interval]),
     'operation-timeout-ms': 5000,
     'ready-timeout-ms': 10_000,
@@ -54,7 +63,7 @@ export function dspFlagsOf(flags: MaelstromFlags, programArgs: readonly string[]
       `bin=${[program, ...programArgs.map(quoted)].join(' ')}`,
       ...options,
       ...(first === 1 ? ['first-node=1'] : []),
-      // These nodes have no connections, so both partition modes are the same.
+      // The nodes exchange messages, not connections, so cutting and dropping are the same.
       ...(nemesis.split(',').includes('partition') ? ['partition.mode=blackhole'] : []),
     ].map((option) => `--option=${option}`),
   ];
@@ -63,7 +72,10 @@ export function dspFlagsOf(flags: MaelstromFlags, programArgs: readonly string[]
 const rangeOf = (seconds: readonly number[]): string =>
   seconds.map((each) => Number(each.toFixed(3))).join('-');
 
-/** `--node-count` names the nodes from n0 on; without it there are n1 to n5. */
+/**
+ * The number of nodes, and the number in the first one's name. `--node-count` names the nodes from
+ * n0 on, `--nodes` lists them, and the default is n1 to n5.
+ */
 function nodesOf(flags: MaelstromFlags): { count: number; first: number } {
   if (flags['node-count'] !== undefined)
     return { count: countOf(flags, 'node-count', 5), first: 0 };

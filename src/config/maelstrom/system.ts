@@ -21,11 +21,16 @@ const latencies = {
 
 export const latencyNames = Object.keys(latencies) as readonly (keyof typeof latencies)[];
 
+/** For each logging option, the stream that it prints to the terminal. */
 const logs = { 'log-stderr': 'stderr', 'log-net-send': 'send', 'log-net-recv': 'recv' } as const;
 
 const isOn = (options: Options, name: string): boolean =>
   wordOf(options, name, ['false', 'true']) === 'true';
 
+/**
+ * Reads and validates the options. `numberOf` takes a default, a minimum and a maximum; `wordOf`
+ * takes the valid words, of which the first is the default.
+ */
 function settingsOf({ options, workload, nodes }: StdioContext): StdioSettings {
   const { bin = '' } = options;
   if (bin.trim() === '')
@@ -47,6 +52,7 @@ function settingsOf({ options, workload, nodes }: StdioContext): StdioSettings {
   };
 }
 
+/** Stands in for the functions of a `System` that need a socket, which these nodes do not have. */
 const noPorts = (): Promise<never> => Promise.reject(harnessError('these nodes have no ports'));
 
 export const maelstrom: System = {

@@ -6,12 +6,14 @@
 /** Whether the nodes at two different indexes are neighbours. */
 type Adjacent = (lower: number, higher: number, count: number) => boolean;
 
+/** A tree laid out like a heap: the parent of index i is (i - 1) / children, rounded down. */
 const tree =
   (children: number): Adjacent =>
   (lower, higher) =>
     Math.floor((higher - 1) / children) === lower;
 
 const shapes = {
+  // A square grid, filled row by row. Neighbours share a column, or are adjacent in one row.
   grid(lower, higher, count) {
     const side = Math.ceil(Math.sqrt(count));
     return higher - lower === side || (higher - lower === 1 && higher % side !== 0);

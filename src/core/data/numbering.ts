@@ -6,7 +6,9 @@
 import { larger } from './larger.ts';
 
 export interface Numbering<T> {
+  /** The values, indexed by their numbers. */
   readonly values: T[];
+  /** The number of each value that is not a small integer. */
   readonly others: Map<T, number>;
   /** Indexed by a small integer: its assigned number plus one, or 0 for none. */
   small: Int32Array;
@@ -23,8 +25,8 @@ export const numbering = <T>(): Numbering<T> => ({
 export function numberOf<T>(numbering: Numbering<T>, value: T): number {
   if (typeof value === 'number' && isSmall(value)) return numberOfSmall(numbering, value);
   const { values, others } = numbering;
-  const known = others.get(value);
-  if (known !== undefined) return known;
+  const existing = others.get(value);
+  if (existing !== undefined) return existing;
   others.set(value, values.push(value) - 1);
   return values.length - 1;
 }
@@ -32,9 +34,9 @@ export function numberOf<T>(numbering: Numbering<T>, value: T): number {
 /** Like `numberOf`, for a value that is known to be a small integer. */
 export function numberOfSmall<T>(numbering: Numbering<T>, value: T & number): number {
   if (value >= numbering.small.length) numbering.small = larger(numbering.small, value + 1);
-  const known = numbering.small[value]!;
-  if (known > 0) return known - 1;
-  // The sum turns -0 into 0.
+  const numberPlusOne = numbering.small[value]!;
+  if (numberPlusOne > 0) return numberPlusOne - 1;
+  // Adding 0 turns -0 into 0, so that the stored value does not depend on which came first.
   const count = numbering.values.push((value + 0) as typeof value);
   numbering.small[value] = count;
   return count - 1;
@@ -43,8 +45,8 @@ export function numberOfSmall<T>(numbering: Numbering<T>, value: T & number): nu
 /** The number of an equal value; undefined if it has none. */
 export function knownNumberOf<T>({ small, others }: Numbering<T>, value: T): number | undefined {
   if (typeof value !== 'number' || !isSmall(value)) return others.get(value);
-  const known = small[value] ?? 0;
-  return known > 0 ? known - 1 : undefined;
+  const numberPlusOne = small[value] ?? 0;
+  return numberPlusOne > 0 ? numberPlusOne - 1 : undefined;
 }
 
 export const isSmall = (value: number): boolean =>

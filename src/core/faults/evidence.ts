@@ -8,16 +8,19 @@ import { fields } from '../data/fields.ts';
 export type FaultEvidence = Readonly<Record<string, unknown>> & {
   readonly [Name in keyof typeof schema]?: Guarded<(typeof schema)[Name]>;
 };
+/** The type that a type guard checks for. */
 type Guarded<Guard> = Guard extends ((value: unknown) => value is infer Type) ? Type : never;
 
 const isString = (value: unknown) => typeof value === 'string';
 const isBoolean = (value: unknown) => typeof value === 'boolean';
+/** Whether it is an object, here with one field per node. `fields` returns only those unchanged. */
 const isByNode = (value: unknown): value is Record<string, unknown> => fields(value) === value;
 const isListOf =
   <Item>(isItem: (value: unknown) => value is Item) =>
   (value: unknown): value is readonly Item[] =>
     Array.isArray(value) && value.every(isItem);
 
+/** A type guard for each known field. "It" is the fault. */
 const schema = {
   why: isString, // Why it was skipped.
   leader: isString, // A node, or `unknown`.
@@ -30,11 +33,14 @@ const schema = {
   order: isListOf(isString), // The members of a role that is partitioned within itself.
   after: isByNode, // A state such as `dead`, or a reading of a clock or disk.
   struck: isByNode, // The damage, such as a `PowerLoss`.
-  versions: isByNode,
-  shutdowns: isByNode,
+  versions: isByNode, // The version of its program that each node runs.
+  shutdowns: isByNode, // How each node ended in a rolling restart.
 };
 
-/** From the value of a completion. A history may be damaged: ill-typed fields are dropped. */
+/**
+ * Extracts the evidence from the value of a nemesis's completion entry. A history may be damaged,
+ * so known fields of the wrong type are dropped.
+ */
 export function evidenceOf(value: unknown): FaultEvidence {
   const evidence = { ...fields(fields(value)['evidence']) };
   for (const [name, isValid] of Object.entries(schema))

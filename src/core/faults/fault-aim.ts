@@ -1,4 +1,10 @@
-/** Reads a fault's target from the value of its history entry, which may have any shape. */
+/**
+ * Reads a fault's target from the value of its history entry, which may have any shape.
+ *
+ * The value has what was drawn from the seed: a `target` keyword such as `one` (or the `shape` of a
+ * partition), a `role`, that role's nodes in a random `order`, and `fallbacks`, which are further
+ * such choices in case the first would hit nothing. Its evidence has what was really done.
+ */
 import { evidenceOf } from './evidence.ts';
 import { fields } from '../data/fields.ts';
 
@@ -14,6 +20,7 @@ export function aimOf(value: unknown): string {
   if (typeof role !== 'string') return keyword;
   const candidates = [drawn, ...listOf(drawn['fallbacks']).map(fields)];
   const order = candidates.find((each) => each['role'] === role)?.['order'];
+  // The target `one` is the first node of the drawn order, so the label is that node's name.
   if (keyword === 'one') return namesIn(order)[0] ?? role;
   return keyword === '' ? role : `${role}:${keyword}`;
 }
@@ -25,20 +32,26 @@ export function aimOf(value: unknown): string {
 export function sidesOf(value: unknown): readonly (readonly string[])[] | undefined {
   const { groups, order } = fields(value);
   const { sides, order: members, cut = [] } = evidenceOf(value);
+  // The recorded sides are preferred, then the drawn groups, and last the cut links.
   if (sides !== undefined) return sides;
   const named = listOf(groups).map(namesIn);
+  // The drawn groups count only if they contain every node exactly once.
   if (groups !== undefined)
     return named.flat().length === namesIn(order).length ? named : undefined;
   return members === undefined ? undefined : groupsAmong(members, cut);
 }
 
-/** Undefined unless the cut links divide the nodes into fully connected groups. */
+/**
+ * The groups into which the cut links divide the nodes. Undefined unless there are several, and
+ * each node reaches exactly the nodes of its own group.
+ */
 export function groupsAmong(
   nodes: readonly string[],
   cutLinks: readonly string[],
 ): readonly (readonly string[])[] | undefined {
   const cut = new Set(cutLinks);
   const sorted = nodes.slice(0, nodesMax).toSorted();
+  // Groups the nodes by the list of nodes that they reach, which is joined to serve as a key.
   const reached = (from: string) => sorted.filter((to) => !cut.has(`${from}→${to}`)).join(' ');
   const groups = [...Map.groupBy(sorted, reached)];
   const isSplit =
@@ -56,4 +69,5 @@ export const namesIn = (list: unknown): string[] =>
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
+/** Bounds the work of `groupsAmong`, which compares every pair of nodes. */
 const nodesMax = 200;

@@ -4,33 +4,38 @@ import { fields } from '../data/fields.ts';
 import { type Entry, isNemesis, type ProcessId } from '../history/entry.ts';
 import { grouped } from '../text/numbers.ts';
 
-/** Why a fault hit nothing; see `FaultEffect`. */
+/** Why an injected fault hit nothing, such as a partition of links that carried no traffic. */
 export interface Miss {
   readonly why: string;
+  /** No node wrote to its data folder, which is all that disk faults can reach. */
   readonly dataFolderUnused: boolean;
 }
 
 /**
- * The faults that hit nothing, by the index of the entry that completes their `start`. The effect
- * of a `pending` fault is in the next `stop` of its nemesis. Faults without a recorded effect are
- * not listed: kills need none, and older runs have none.
+ * The faults that hit nothing, by the index of the entry that completes their `start`. `marks` are
+ * the history's entries that are not a client's.
+ *
+ * A `start` records its effect as `pending`, and the next `stop` of that nemesis has the measured
+ * effect. Until then the fault counts as missed. Faults without a recorded effect are not listed:
+ * kills need none, and older runs have none.
  */
 export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, Miss> {
   const missed = new Map<number, Miss>();
+  // By nemesis: the index of its `start` whose effect is still pending.
   const pending = new Map<ProcessId, number>();
   for (const { index, process, type, f, value } of marks) {
     if (!isNemesis(process) || type === 'invoke') continue;
     const { effect } = fields(value);
-    const start = pending.get(process);
+    const startIndex = pending.get(process);
     pending.delete(process);
     if (f === 'start' && effect === 'pending') {
       pending.set(process, index);
       missed.set(index, { why: 'its effect could not be measured', dataFolderUnused: false });
-    } else if (f === 'stop' && start !== undefined) {
+    } else if (f === 'stop' && startIndex !== undefined) {
       const { hit, why, dataFolderUnused } = fields(effect);
-      if (hit === true) missed.delete(start);
+      if (hit === true) missed.delete(startIndex);
       else if (typeof why === 'string')
-        missed.set(start, { why, dataFolderUnused: dataFolderUnused === true });
+        missed.set(startIndex, { why, dataFolderUnused: dataFolderUnused === true });
     }
   }
   return missed;
@@ -63,9 +68,12 @@ export function effectText(effect: unknown): string | undefined {
   if (typeof of === 'string') return `${lasting === true ? 'every' : 'one'} ${of} fails`;
   if (isFull === true) return 'the disk is full';
   if (typeof syncMs === 'number') return `a sync takes ${Math.round(syncMs)} ms`;
+  // What remains is a clock fault: the range of its offset, and its speed.
   if (typeof min !== 'number' || typeof max !== 'number') return undefined;
-  const [unit, ms] = Math.max(-min, max) < 10_000 ? ['ms', 1] : ['s', 1000];
-  const offset = [...new Set([Math.round(min / ms), Math.round(max / ms)])].join(' to ');
+  const [unit, msPerUnit] = Math.max(-min, max) < 10_000 ? ['ms', 1] : ['s', 1000];
+  const offset = [...new Set([Math.round(min / msPerUnit), Math.round(max / msPerUnit)])].join(
+    ' to ',
+  );
   const speed = typeof rate === 'number' ? Number(rate.toFixed(3)) : 1;
   return `off by ${offset} ${unit}${speed === 1 ? '' : `, at ${speed} times the speed`}`;
 }

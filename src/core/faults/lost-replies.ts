@@ -14,7 +14,8 @@ export interface LostReply {
   /** The request in a few words, such as `COMMIT` or `POST /charges`, if it could be read. */
   readonly request?: string;
   /**
-   * The integers in the request or its transaction. Only in real runs with rules below version 9.
+   * The integers in the request or its transaction, which may be the ids of the actions that sent
+   * it. Only real runs of older versions (a plan with `rules` below 9) record them.
    */
   readonly numbers?: readonly number[];
 }

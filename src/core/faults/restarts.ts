@@ -5,14 +5,17 @@ import { type Entry, nemesisProcess } from '../history/entry.ts';
 import type { Terminated } from '../seams/runtime.ts';
 
 /**
- * Compose waits 10 s and Kubernetes 30 s. With either, a server that ignores the signal would be
- * restarted only once or twice in a run of 15 s.
+ * How long a node gets between its stop signal and SIGKILL, by default. Compose waits 10 s and
+ * Kubernetes 30 s. With either, a server that ignores the signal would be restarted only once or
+ * twice in a run of 15 s.
  */
 export const defaultGraceSeconds = 5;
-/** As in Kubernetes. An operation of a nemesis must end within a minute. */
+/**
+ * The longest grace period, as in Kubernetes. An operation of a nemesis must end within a minute.
+ */
 export const graceSecondsMax = 30;
 
-/** The evidence for one node. */
+/** How one node shut down, as the nemesis records it in the evidence of its history entry. */
 export interface Shutdown extends Pick<Terminated, 'how' | 'orphans' | 'behindShell'> {
   readonly signal: string;
   /** When the signal was sent, by the cluster's clock: subtract the history's `originNs`. */

@@ -10,9 +10,12 @@ import { evidenceOf, type FaultEvidence } from './evidence.ts';
 import { type Miss, missedFaults } from './fault-effect.ts';
 
 export interface Fault {
+  /** The name of its nemesis, such as `partition`. */
   readonly family: string;
   readonly outcome: (typeof faultOutcomes)[keyof typeof faultOutcomes];
+  /** The details that the nemesis recorded about what it did. */
   readonly evidence: FaultEvidence;
+  /** Why the fault hit nothing; undefined if it did, or if that was not measured. */
   readonly miss: Miss | undefined;
   readonly start: Step;
   /** The first attempt to heal it. */
@@ -23,6 +26,7 @@ export interface Fault {
   readonly healedNs: number;
 }
 
+/** One operation of a nemesis. It has no completion if the history ended first. */
 interface Step {
   readonly invoke: Entry;
   readonly completion: Entry | undefined;
@@ -37,6 +41,7 @@ export const faultOutcomes = { ok: 'installed', fail: 'skipped', info: 'indeterm
 export function faultTimeline(marks: readonly Entry[]): Fault[] {
   const missed = missedFaults(marks);
   const faults: Fault[] = [];
+  // By nemesis: what follows the current position of the backward walk below.
   const endings = new Map<string, Pick<Fault, 'stop' | 'next' | 'healedNs'>>();
   const pairs = [...pairsOf(marks, ({ process }) => isNemesis(process))];
   // Walks backwards, so that each `start` finds the later steps of its nemesis in `endings`.

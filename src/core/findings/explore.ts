@@ -1,9 +1,18 @@
-/** The details of the findings of `dsp explore`, and its statement of coverage. */
+/**
+ * The details of the findings of `dsp explore`, and its statement of coverage.
+ *
+ * `dsp explore` tests a subject: one request, or a pair of requests. A trial executes the subject
+ * with one forced interleaving or one injected failure. Its outcome is compared with the
+ * references, which are undisturbed executions.
+ */
 import type { Coverage, Subject } from '../model/explore.ts';
 
 /** A table of the replies, rows and reads of a trial, next to those of the reference executions. */
 export interface Comparison {
-  /** The trial first: `race`, `buy, then restock`, …; or `after the failure`, `nothing`, `once`. */
+  /**
+   * The headings. The trial comes first, then the references: `race`, `buy, then restock`, … for a
+   * pair, or `after the failure`, `nothing`, `once` for a failure.
+   */
   readonly columns: readonly string[];
   /** The replies, then only what differs. A label is like `products.stock (id = 7)`. */
   readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];

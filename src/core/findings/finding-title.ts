@@ -1,6 +1,7 @@
 /**
- * A finding's type and title identify its kind of failure across runs. Fingerprints are made of
- * them, shrinking preserves them, and a list of findings that is cut short keeps one of each.
+ * A finding's type and title identify its kind of failure across runs. Fingerprints (the ids by
+ * which users list failures in `--known` files) are made of them, shrinking a failed run preserves
+ * them, and a list of findings that is cut short keeps one of each.
  */
 import { placeholders } from '../redaction/placeholder.ts';
 import type { Finding } from './verdict.ts';
@@ -18,6 +19,8 @@ export const titleOf = ({ type, title, summary }: TitleSource): string =>
 export function titleFromSummary(type: string, summary: string): string {
   if (type === 'not-linearizable') return anomalies.exec(summary)?.[0] ?? unclassified;
   if (type !== 'log-pattern' && type !== 'unexpected-exit') return '';
+  // The title is the text between the first `: ` and the next `;`. The placeholders of redacted
+  // secrets and all words with a digit become `_`, because they differ from run to run.
   const [message] = summary.slice(summary.indexOf(': ') + 1).split(';', 1);
   return message!
     .replaceAll(placeholders, '0')
@@ -25,7 +28,10 @@ export function titleFromSummary(type: string, summary: string): string {
     .slice(0, 200);
 }
 
-/** A closed list, because keys and values may be any words. */
+/**
+ * The anomalies that a summary may begin with. They are listed, because the keys and values that
+ * follow them may be any words.
+ */
 const anomalies = /^(stale read|lost update|impossible (read|update))/;
 
 /** The title of every other violation of linearizability. */

@@ -12,6 +12,7 @@ export function headlineLines(
   summary: string,
   { checks, findings }: Readonly<Record<'checks' | 'findings', readonly Summarised[]>>,
 ): [headline: string, ...rest: string[]] {
+  // Looks for the finding or check that the summary was cut from: the first finding, or any check.
   const source = [...findings.slice(0, 1), ...checks]
     .map((each) => headlineAndRest(each.summary))
     .find(([headline, rest]) => headline === summary && rest !== undefined);

@@ -30,6 +30,7 @@ export interface StepResult extends SweepStep {
   readonly replay?: string;
 }
 
+/** Whether this is the first step, which runs without a fault as a baseline. */
 export const isCalm = ({ id }: Pick<SweepStep, 'id'>): boolean => id === 'calm';
 
 export const outcomeText = ({ outcome }: StepResult): string => outcome.replace('-', ' ');
@@ -57,6 +58,7 @@ export interface StepGrid {
 /** One grid each for roles, their links and the clients' links, which have different faults. */
 export function gridsOf(steps: readonly StepResult[]): StepGrid[] {
   const planned = steps.filter((step) => !isCalm(step) && step.outcome !== 'not-tried');
+  // The kind is `clients` for the clients' links, `→` for other links, and undefined for a role.
   const kindOf = ({ target }: StepResult) => /^clients(?= |$)|→/.exec(target)?.[0];
   return Array.from(Map.groupBy(planned, kindOf).values(), (group) => {
     const faults = [...new Set(group.map(({ fault }) => fault))];

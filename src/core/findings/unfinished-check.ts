@@ -1,7 +1,7 @@
 /**
- * A check that found a violation and then ran out of budget, or crashed, is still `invalid`. A note
- * records that it did not finish, so that a gate which excuses the violation does not pass the rest
- * of the history unchecked.
+ * The note for a check that found a violation and then ran out of time or memory, or crashed. Its
+ * verdict is still `invalid`. A user may excuse that violation as known, and the note then prevents
+ * the unchecked rest of the history from passing.
  */
 import type { Finding, UnknownReason } from './verdict.ts';
 

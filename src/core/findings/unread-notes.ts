@@ -1,6 +1,7 @@
 /**
- * Selects the notes about traffic that is missing from the wire log, and therefore from every
- * explanation and diagram.
+ * Selects the notes that say that traffic is missing from the wire log (dsp's record of the
+ * requests on the links), and therefore from every explanation and diagram. Either dsp could not
+ * parse a link, or the log was full.
  */
 import type { Finding } from './verdict.ts';
 
@@ -11,6 +12,7 @@ const linksMax = 3;
 export const isUnreadNote = ({ type }: Note): boolean =>
   type === 'link-not-read' || type === 'wire-log-full';
 
+/** Their summaries: a few about links, a count of the other links, and then about a full log. */
 export function unreadNotes({ findings }: { readonly findings: readonly Note[] }): string[] {
   const summariesOf = (noteType: string): string[] =>
     findings.filter(({ type }) => type === noteType).map(({ summary }) => summary);

@@ -14,25 +14,30 @@ export function any(...generators: readonly Generator[]): Generator {
 function interleave(generators: readonly Generator[]): Generator {
   const self: Generator = {
     step(context) {
-      /** Undefined while all polled generators are unchanged, which is the usual case. */
-      let waiting: Generator[] | undefined;
+      /**
+       * The continuations of the generators polled so far, without those that are done. It stays
+       * undefined while they are all unchanged, which is the usual case and saves a copy.
+       */
+      let continuations: Generator[] | undefined;
+      // The earliest time at which one of the generators wants to be polled again.
       let untilNs: number | undefined;
       const { timeNs } = context;
       for (let index = 0; index < generators.length; index++) {
         const step = generators[index]!.step(context);
         if (step.kind === 'operation') {
-          const polled = waiting ?? generators.slice(0, index);
+          const polled = continuations ?? generators.slice(0, index);
+          // The generator that supplied the operation moves to the end of the list.
           const rotated = generators.slice(index + 1).concat(polled, [step.next]);
           return operationStep(step.operation, interleave(rotated));
         }
         if (step.kind === 'done' || step.next !== generators[index])
-          waiting ??= generators.slice(0, index);
+          continuations ??= generators.slice(0, index);
         if (step.kind === 'done') continue;
-        waiting?.push(step.next);
+        continuations?.push(step.next);
         untilNs = earliest(timeNs, untilNs, step.untilNs);
       }
-      if ((waiting ?? generators).length === 0) return done;
-      return pending(waiting === undefined ? self : interleave(waiting), untilNs);
+      if ((continuations ?? generators).length === 0) return done;
+      return pending(continuations === undefined ? self : interleave(continuations), untilNs);
     },
     update(context, entry) {
       const updated = updateChildren(generators, context, entry);

@@ -105,6 +105,7 @@ export function threadIndex(threads: readonly ThreadId[], thread: ThreadId): num
   return threads[index] === thread ? index : threads.indexOf(thread);
 }
 
+/** The chosen threads, the other ones, and a fast test for whether a thread is chosen. */
 interface Selection {
   readonly threads: readonly ThreadId[];
   readonly others: readonly ThreadId[];
@@ -127,12 +128,14 @@ function selector(chosen: ThreadChoice, label: string): Selector {
     const members = new Set(selected);
     const others = threads.filter((thread) => !members.has(thread));
     cachedFor = threads;
+    // If exactly the clients are chosen, a test of the type replaces the lookup in the set.
     const areClients = threads.every((thread) => members.has(thread) === isClient(thread));
     const has = areClients ? isClient : (thread: ThreadId) => members.has(thread);
     return (selection = { threads: selected, others, has });
   };
 }
 
+/** Runs `generator` in a context that has only the selected threads. */
 function restricted(select: Selector, generator: Generator): Generator {
   const self: Generator = {
     step(context) {
@@ -140,6 +143,7 @@ function restricted(select: Selector, generator: Generator): Generator {
       const step = mapNext(generator.step(inner), (next) =>
         next === generator ? self : restricted(select, next),
       );
+      // An operation without a thread could run on any free one, so it is bound to a selected one.
       if (step.kind !== 'operation' || step.operation.thread !== undefined) return step;
       return operationStep({ ...step.operation, thread: inner.free[0]! }, step.next);
     },
@@ -157,7 +161,10 @@ function restricted(select: Selector, generator: Generator): Generator {
 const narrow = (context: GeneratorContext, selection: Selection): GeneratorContext =>
   restrict(context, selection.threads, () => freeOf(context, selection));
 
-/** Removing a few nemeses is faster than testing thousands of clients. */
+/**
+ * The free threads among the selected ones, longest free first. If only a few threads are excluded
+ * (nemeses), removing them is faster than testing thousands of clients.
+ */
 function freeOf(
   { free }: GeneratorContext,
   { threads, others, has }: Selection,

@@ -57,6 +57,7 @@ function intervalOf(opsPerSec: number): number {
 interface Pace {
   /** The interval after the n-th operation. */
   intervalNs(n: number): number;
+  /** How far the schedule may lag behind the clock. Any further delay is not made up for. */
   readonly latenessNsMax: number;
 }
 
@@ -68,6 +69,7 @@ interface Paced {
   readonly dueNs?: number;
 }
 
+/** Holds each operation of `state.generator` back until it is due, unless it has `atOnce`. */
 function paced(pace: Pace, state: Paced): Generator {
   const { generator, n } = state;
   const self: Generator = {

@@ -82,6 +82,10 @@ function freshSlot({ keys, operationsMax, generator }: PerKeyOptions, n: number)
     : { key, generator: limit(operationsMax, generator(key, n)) };
 }
 
+/**
+ * Steps the generator of the key whose turn it is. If that is done, the next new key takes its
+ * slot, or the slot is removed when no keys are left, and the loop tries again.
+ */
 function stepOf(options: PerKeyOptions, state: Turns, context: GeneratorContext): Step {
   let { slots, keysStarted } = state;
   let turn = state.turn;

@@ -22,13 +22,15 @@ export interface PerThreadOptions {
 interface ThreadState {
   readonly generator: Generator;
   /**
-   * When to call the generator again; infinite if only an entry of its thread can change its
-   * result.
+   * When to poll the generator again: 0 for at once, and infinite if only an entry of its thread
+   * can change its result.
    */
   readonly dueNs: number;
+  /** The thread has an operation that has not completed yet. */
   readonly isOpen: boolean;
 }
 
+/** The state of all threads. It is immutable, like the generator that holds it. */
 interface Work {
   /** By the thread's index; absent for a thread that has not started. */
   readonly states: PersistentArray<ThreadState>;
@@ -51,6 +53,7 @@ function fromState(options: PerThreadOptions, work: Work): Generator {
     step(context) {
       const { threads, timeNs } = context;
       let updated = work;
+      // Polls one due thread after another, until one has an operation or none is due.
       for (;;) {
         const { thread, untilNs } = nextDue(options.first, updated, context);
         if (thread === undefined)
@@ -66,6 +69,8 @@ function fromState(options: PerThreadOptions, work: Work): Generator {
           const next = { ...withThreadState(updated, index, state), turn: index + 1 };
           return operationStep({ ...step.operation, thread }, fromState(options, next));
         }
+        // The thread has no operation now. A finished one continues as `nothing`. Without a time in
+        // the future to wake up at, it sleeps until its next entry.
         const { next, untilNs: dueNs = 0 } = step.kind === 'pending' ? step : { next: nothing };
         updated = withThreadState(updated, index, {
           generator: next,
@@ -80,10 +85,13 @@ function fromState(options: PerThreadOptions, work: Work): Generator {
       if (thread === undefined || index < 0) return self;
       const state = work.states.at(index);
       const generator = generatorOf(state, thread);
-      const isFree = () => (context.free.includes(thread) ? [thread] : []);
-      const next = generator.update(restrict(context, [thread], isFree), entry);
+      const freeThreads = () => (context.free.includes(thread) ? [thread] : []);
+      const next = generator.update(restrict(context, [thread], freeThreads), entry);
+      // The operation stays open through its own invocation entry, and its completion closes it.
       const isOpen = state?.isOpen === true && entry.type === 'invoke';
       const isSame = next === generator && isOpen === (state?.isOpen ?? false);
+      // An entry makes the thread due at once. So an unchanged thread needs no new state only if it
+      // has not started, is due already, or has finished.
       if (isSame && (state === undefined || state.dueNs === 0 || next === nothing)) return self;
       return fromState(
         options,
@@ -100,14 +108,16 @@ function nextDue(
   { states, ended, open, turn }: Work,
   { threads, free, timeNs }: GeneratorContext,
 ): { readonly thread?: ThreadId; readonly untilNs?: number } {
+  // Every thread is finished or busy.
   if (ended + open === threads.length) return {};
   const isDue = (index: number) => (states.at(index)?.dueNs ?? 0) <= timeNs;
+  // Fast path for round-robin order: the thread whose turn it is can go.
   const inTurn = threads[turn % threads.length]!;
   if (first === 'next-in-turn' && isDue(turn % threads.length) && free.includes(inTurn))
     return { thread: inTurn };
   let soonestNs = Infinity;
   let next: ThreadId | undefined;
-  let distanceMin = Infinity;
+  let rankMin = Infinity;
   for (const thread of free) {
     const index = threadIndex(threads, thread);
     const dueNs = states.at(index)?.dueNs ?? 0;
@@ -116,9 +126,10 @@ function nextDue(
       continue;
     }
     if (first === 'longest-free') return { thread };
-    const distance = index < turn ? index + threads.length : index;
-    if (distance < distanceMin) {
-      distanceMin = distance;
+    // Threads before `turn` have had their turn, so they rank behind all others.
+    const rank = index < turn ? index + threads.length : index;
+    if (rank < rankMin) {
+      rankMin = rank;
       next = thread;
     }
   }
@@ -126,10 +137,12 @@ function nextDue(
   return soonestNs === Infinity ? {} : { untilNs: soonestNs };
 }
 
+/** Replaces one thread's state, and adjusts the counts of finished and of busy threads. */
 function withThreadState(work: Work, index: number, newState: ThreadState): Work {
   const oldState = work.states.at(index);
+  // Both helpers return 1 or 0, so that they can be added to the counts.
   const hasEnded = (state: ThreadState | undefined) => Number(state?.generator === nothing);
-  const waits = (state: ThreadState | undefined) =>
+  const isBusy = (state: ThreadState | undefined) =>
     Number(state?.isOpen === true && !hasEnded(state));
   return {
     states: work.states.with(
@@ -137,7 +150,7 @@ function withThreadState(work: Work, index: number, newState: ThreadState): Work
       hasEnded(newState) ? { ...newState, dueNs: Infinity } : newState,
     ),
     ended: work.ended + hasEnded(newState) - hasEnded(oldState),
-    open: work.open + waits(newState) - waits(oldState),
+    open: work.open + isBusy(newState) - isBusy(oldState),
     turn: work.turn,
   };
 }

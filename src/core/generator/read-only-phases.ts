@@ -13,6 +13,7 @@ const periodSeconds = 8;
 /** After skipping this many writes in a row, waits for a completion or the end of the phase. */
 const skippedMax = 50;
 
+/** `sinceNs` is when the first period began. Callers leave it out; the first `step` sets it. */
 export function withReadOnlyPhases(
   random: Random,
   isRead: (operation: OperationSpec) => boolean,
@@ -28,7 +29,8 @@ export function withReadOnlyPhases(
           : withReadOnlyPhases(random, isRead, next, startNs);
       const period = Math.floor((context.timeNs - startNs) / nsPerSecond / periodSeconds);
       const endNs = startNs + (period + 1) * periodSeconds * nsPerSecond;
-      const isReadOnly = endNs - context.timeNs < (2 + 3 * random.fractionAt(period)) * nsPerSecond;
+      const readOnlySeconds = 2 + 3 * random.fractionAt(period);
+      const isReadOnly = endNs - context.timeNs < readOnlySeconds * nsPerSecond;
       let current = generator;
       for (let skipped = 0; skipped < skippedMax; skipped++) {
         const step = current.step(context);

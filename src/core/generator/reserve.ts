@@ -14,14 +14,15 @@ export function reserve(
   shares: readonly (readonly [threads: number, generator: Generator])[],
   rest: Generator,
 ): Generator {
-  let first = 0;
+  let reservedCount = 0;
   const parts = shares.map(([count, generator]) => {
-    const from = first;
-    const to = (first += count);
+    const from = reservedCount;
+    reservedCount += count;
+    const to = reservedCount;
     return onThreads((_, index) => index >= from && index < to, generator, 'reserved');
   });
   return any(
     ...parts,
-    onThreads((_, index) => index >= first, rest, 'remaining'),
+    onThreads((_, index) => index >= reservedCount, rest, 'remaining'),
   );
 }

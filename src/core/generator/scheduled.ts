@@ -25,33 +25,38 @@ export const secondsOf = (operations: readonly ScheduledOperation[]): number =>
   operations.reduce((last, { atNs }) => Math.max(last, atNs), 0) / nsPerSecond;
 
 interface IndexedOperation extends ScheduledOperation {
+  /** Its position in the schedule. */
   readonly index: number;
 }
 
 interface Playback {
+  /** All operations of each thread, in order. */
   readonly queues: ReadonlyMap<ThreadId, readonly IndexedOperation[]>;
   /** The number of operations that each thread has started. */
   readonly taken: ReadonlyMap<ThreadId, number>;
+  /** The number of operations that no thread has started yet. */
   readonly left: number;
 }
 
+/** `sinceNs` is the time of the first `step`, and undefined until then. */
 function playing(playback: Playback, sinceNs: number | undefined): Generator {
   const self: Generator = {
     step(context) {
       if (playback.left === 0) return done;
       const startNs = sinceNs ?? context.timeNs;
       const heads = headsOf(playback, context);
-      const first = heads.find(({ atNs }) => startNs + atNs <= context.timeNs);
-      if (first === undefined || mustWait(first, startNs, playback, context)) {
+      const firstDue = heads.find(({ atNs }) => startNs + atNs <= context.timeNs);
+      if (firstDue === undefined || mustWait(firstDue, startNs, playback, context)) {
         const times = heads
           .map(({ atNs }) => startNs + atNs)
           .filter((timeNs) => timeNs > context.timeNs);
-        const wakeTimes = first === undefined ? times : [...times, context.timeNs + 1];
+        // If a due operation must wait, it waits for this moment only: 1 ns later it may start.
+        const wakeTimes = firstDue === undefined ? times : [...times, context.timeNs + 1];
         const next = sinceNs === undefined ? playing(playback, startNs) : self;
         return pending(next, wakeTimes.length === 0 ? undefined : Math.min(...wakeTimes));
       }
-      const { atNs: _, index: __, ...operation } = first;
-      return operationStep(operation, playing(afterTaking(playback, first.thread), startNs));
+      const { atNs: _, index: __, ...operation } = firstDue;
+      return operationStep(operation, playing(afterTaking(playback, firstDue.thread), startNs));
     },
     update: () => self,
   };

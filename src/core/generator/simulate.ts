@@ -51,6 +51,8 @@ export interface Simulated {
 export function simulate(simulation: Simulation): Simulated {
   const world = new World(simulation);
   let ended: Simulated['ended'] | undefined;
+  // Alternates between starting operations and advancing time. Once the generator has ended,
+  // nothing more is started, and the loop only completes the open operations.
   for (;;) {
     const dispatched = ended === undefined ? world.dispatch() : {};
     ended ??= dispatched.ended;
@@ -63,6 +65,7 @@ export function simulate(simulation: Simulation): Simulated {
   };
 }
 
+/** The state of one simulation: its clock, its threads, the open operations and the history. */
 class World {
   readonly entries: Entry[] = [];
   readonly #threads: Threads;

@@ -15,7 +15,9 @@ import {
 
 export const encodeHeader = (header: HistoryHeader): string => `${JSON.stringify(header)}\n`;
 
-/** Short field names would save little space and make the file hard to read. */
+/**
+ * One line of JSON with the full field names: short ones would save little, and be hard to read.
+ */
 export const encodeEntry = (entry: Entry): string => `${JSON.stringify(entry)}\n`;
 
 /** The entries of a history file, given its lines including the header. */
@@ -25,6 +27,7 @@ export function* decodeEntries(lines: Iterable<string>, source: string): Generat
     line++;
     if (line === 1) continue;
     const entry = decodeEntry(text, source, line);
+    // Lines count from 1 and the first is the header, so entry 0 is on line 2.
     if (entry.index !== line - 2)
       throw dataError(`${source}:${line}: index is ${entry.index}: expected ${line - 2}`);
     yield entry;

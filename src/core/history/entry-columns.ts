@@ -31,7 +31,7 @@ export const absent = -1;
 export const indexAt = ({ index }: Pick<EntryColumns, 'index'>, row: number): number =>
   index === undefined ? row : index[row]!;
 
-/** In nanoseconds, like the entry's. */
+/** The time of the entry in a row, in nanoseconds. Without a time column it is the row itself. */
 export const timeAt = ({ timeNs }: EntryColumns, row: number): number =>
   timeNs === undefined ? row : timeNs[row]!;
 
@@ -61,7 +61,7 @@ export function entryAt(columns: EntryColumns, row: number): Entry {
   return entry;
 }
 
-/** Approximate memory use, without V8's overhead. */
+/** Approximate memory use, without V8's overhead. A time takes 8 bytes, and a list item 4. */
 export const bytesOfColumns = ({ length, lists, timeNs }: EntryColumns): number =>
   length * (timeNs === undefined ? bytesPerEntry : bytesPerEntry + 8) + 4 * lists.length;
 
@@ -119,6 +119,7 @@ export interface GrowingColumns extends Writable<EntryColumns> {
   readonly numberings: Numberings;
 }
 
+/** For each interned field, the table that assigns numbers to its values. */
 interface Numberings {
   readonly processes: Numbering<ProcessId>;
   readonly functions: Numbering<string>;
@@ -157,6 +158,7 @@ export function growingColumns(
     key: new Int32Array(capacity),
     node: new Int32Array(capacity),
     value: new Int32Array(capacity),
+    // The limit is converted from bytes to list items of 4 bytes each.
     lists: noLists(Math.min(listCapacity, listBytesMax / 4), listBytesMax / 4),
     errors: new Map(),
     requests: new Map(),
@@ -205,8 +207,8 @@ export function newRow(columns: GrowingColumns): number {
 }
 
 /**
- * The number of a value. Objects and numbers that are not small always get a new one, because they
- * rarely repeat.
+ * Encodes a value as one integer for the `value` column. A list is stored in `columns.lists` item
+ * by item, and any other value in `columns.values`.
  */
 export function numberOfValue(columns: GrowingColumns, value: unknown, depth = 0): number {
   if (!Array.isArray(value) || depth === depthMax)
@@ -216,7 +218,10 @@ export function numberOfValue(columns: GrowingColumns, value: unknown, depth = 0
   return endList(columns.lists, begin);
 }
 
-/** The number of a value that is not a list. */
+/**
+ * The index in `values` of a value that is not a list. Equal values share an index, except for
+ * objects and numbers that are not small integers, which rarely repeat.
+ */
 export function numberOfPlain(numbering: Numbering<unknown>, value: unknown): number {
   const isInterned =
     typeof value === 'number'
@@ -247,7 +252,10 @@ function grow(columns: GrowingColumns): void {
   columns.timeNs.set(timeNs);
 }
 
-/** A history backed by columns. A copy with other entries has no columns. */
+/**
+ * A history backed by columns, which builds `entries` on first access. `columns` is not enumerable,
+ * so a copy such as `{ ...history, entries }` does not keep columns that no longer match.
+ */
 export function historyInColumns(
   header: HistoryHeader,
   columns: EntryColumns,

@@ -24,17 +24,18 @@ export function columnsOfEntries(entries: readonly Entry[]): EntryColumns {
   const columns = growingColumns(Math.max(1, entries.length));
   addTimeColumn(columns);
   const indexes = new Int32Array(entries.length);
-  let last = -1;
+  let lastIndex = -1;
   for (const [row, entry] of entries.entries()) {
     const { index } = entry;
-    if (!(index > last && index <= indexMax && Number.isInteger(index)))
+    if (!(index > lastIndex && index <= indexMax && Number.isInteger(index)))
       throw dataError(`entry ${index}: indexes of entries must be whole numbers that grow`);
     if (!Object.hasOwn(typeNumbers, entry.type))
       throw dataError(`entry ${index}: type is ${entry.type}, not invoke, ok, fail or info`);
-    indexes[row] = last = index;
+    indexes[row] = lastIndex = index;
     pushEntry(columns, entry, numberOfValue(columns, entry.value), entry.timeNs);
   }
-  const indexesMatchRows = last === entries.length - 1;
+  // Indexes grow, so the last one shows whether there are gaps. Without any, no column is needed.
+  const indexesMatchRows = lastIndex === entries.length - 1;
   if (!indexesMatchRows) columns.index = indexes;
   return columns;
 }
@@ -55,11 +56,11 @@ export function pairEntries(columns: EntryColumns): PairedEntries {
   const invoked = new Int32Array(length);
   const completed = new Int32Array(length);
   const clientFlags = clientsIn(columns);
-  /** By process: its open operation + 1, or 0 for none. */
+  /** By process number: the index in `invoked` of its open operation plus 1, or 0 for none. */
   const open = new Int32Array(processes.length);
   const pairingError = (row: number, problem: string) =>
     dataError(`entry ${indexAt(columns, row)}: process ${processes[process[row]!]} ${problem}`);
-  let next = 0;
+  let operationCount = 0;
   for (let row = 0; row < length; row++) {
     const processNumber = process[row]!;
     if (clientFlags[processNumber] === 0) continue;
@@ -69,16 +70,19 @@ export function pairEntries(columns: EntryColumns): PairedEntries {
         const earlier = indexAt(columns, invoked[operation]!);
         throw pairingError(row, `invokes while its operation ${earlier} is open`);
       }
-      completed[next] = absent;
-      invoked[next++] = row;
-      open[processNumber] = next;
+      completed[operationCount] = absent;
+      invoked[operationCount++] = row;
+      open[processNumber] = operationCount;
     } else {
       if (operation < 0) throw pairingError(row, 'completes an operation that it did not invoke');
       completed[operation] = row;
       open[processNumber] = 0;
     }
   }
-  return { invoked: invoked.subarray(0, next), completed: completed.subarray(0, next) };
+  return {
+    invoked: invoked.subarray(0, operationCount),
+    completed: completed.subarray(0, operationCount),
+  };
 }
 
 /** The operations of clients in columns, in invocation order. */

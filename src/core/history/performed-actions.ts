@@ -30,11 +30,13 @@ export interface PerformedAction<Name extends string = string, K extends Key = K
   readonly returnNs: number;
 }
 
+/** Builds the list of actions from a history's entries, which are passed to `note` in order. */
 export class ActionLog {
   /** In invocation order. Later entries extend and update it in place. */
   readonly actions: PerformedAction[] = [];
   /** Whether any fault has started. */
   hasFaults = false;
+  /** The running action of each client, by process. */
   readonly #open = new Map<number, Writable<PerformedAction>>();
 
   note({ process, type, f, key, value, error, node, requests, index, timeNs }: Entry): void {
@@ -66,6 +68,10 @@ export class ActionLog {
     if (requests !== undefined) ended.requests = requests;
   }
 
+  /**
+   * Handles the mark `read-back-failed`: the action with this id failed only when it read its
+   * acknowledged writes again.
+   */
   #noteReadBack(mark: unknown): void {
     const { id, requests } = fields(mark);
     const action = this.actions.findLast((each) => each.id === id);

@@ -1,4 +1,7 @@
-/** Splits the history of a sweep into one span for each step. A step tries one fault. */
+/**
+ * Splits the history of a sweep into one span for each step. A sweep is a run that tries one fault
+ * per step. Its steps are delimited by marks: entries that are not a client's operation.
+ */
 import { fields } from '../data/fields.ts';
 import type { SweepMarks, SweepStep } from '../model/sweep.ts';
 import { type Entry, phaseProcess } from './entry.ts';
@@ -11,6 +14,7 @@ export interface StepSpan extends SweepStep {
   readonly toNs: number;
   /** The entries of phases and nemeses in this span. */
   readonly marks: readonly Entry[];
+  /** The value of its `sweep-step-ended` mark; undefined if the step was cut off. */
   readonly ended: Partial<SweepMarks['sweep-step-ended']> | undefined;
 }
 
@@ -23,11 +27,13 @@ export function stepSpans(marks: readonly Entry[]): StepSpan[] {
       ({ index }) => index >= from && index < (next?.index ?? Infinity),
     );
     const [ended] = sweepMarks(stepMarks, 'sweep-step-ended');
-    // The last span ends at the heal phase if its step passed and was not the only fault, because
-    // any step may have caused what shows only later.
-    const isClosed =
+    // A span ends where the next one begins. The last one normally lasts to the end of the history,
+    // so it is blamed for what the final checks find. It ends at the heal phase instead if its step
+    // passed (it recovered and was inspected) and an earlier step had a fault too, because then any
+    // step may have caused what shows only later.
+    const endsAtHealing =
       stepIndex > 1 && ended?.isInspected === true && ended.recoverySeconds !== undefined;
-    const end = next ?? (isClosed ? stepMarks.find(isMark('heal')) : undefined);
+    const end = next ?? (endsAtHealing ? stepMarks.find(isMark('heal')) : undefined);
     const to = end?.index ?? Infinity;
     const toNs = end?.timeNs ?? Infinity;
     return Object.assign(stepIn(value), { from, to, fromNs, toNs, marks: stepMarks, ended });

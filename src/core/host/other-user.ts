@@ -22,8 +22,9 @@ export const otherUserId = 65_534;
 const inNamespace = ['unshare', `--map-user=${otherUserId}`, `--map-group=${otherUserId}`];
 
 /**
- * The server keeps root's access to files, as it does in a namespace, because its folders are often
- * below /root. Without the securebit, access(2) would ignore that capability.
+ * The command prefix that switches from root to the other user. The server keeps root's access to
+ * files (`dac_override`), as it does in a namespace, because its folders are often below /root.
+ * Without the securebit, access(2) would ignore that capability.
  */
 const withSetuid = [
   'setpriv',
@@ -35,7 +36,10 @@ const withSetuid = [
   '--ambient-caps=+dac_override',
 ];
 
-/** To start that user's processes, end them, and remove their files. Docker grants all of them. */
+/**
+ * The capabilities that root needs to start that user's processes, end them, and remove their
+ * files. Docker grants all of them.
+ */
 const neededForSetuid: readonly Capability[] = [
   'SETUID',
   'SETGID',
@@ -51,6 +55,7 @@ let chosen: OtherUser | undefined;
 /** Throws an environment error if root can use neither a user namespace nor setuid. */
 export const otherUser = (): OtherUser => (chosen ??= choose());
 
+/** Tries the methods in order: a user namespace, nothing if the caller is not root, and setuid. */
 function choose(): OtherUser {
   if (failureOf(['unshare', '--mount', ...userNamespaceFlags, ...inNamespace]) === undefined)
     return { method: 'namespace', prefix: inNamespace };
@@ -67,6 +72,9 @@ function choose(): OtherUser {
   );
 }
 
+/**
+ * Tests a command prefix by running `true` with it. Returns the error, or undefined if it works.
+ */
 function failureOf([file, ...args]: readonly string[]): string | undefined {
   const { status, error, stderr } = spawnSync(file!, [...args, 'true'], { encoding: 'utf8' });
   return status === 0 ? undefined : (error?.message ?? stderr.trim());

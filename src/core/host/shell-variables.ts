@@ -11,6 +11,10 @@ export const withoutConnections = (shell: Variables): Variables =>
     Object.entries(shell).filter(([name, value = '']) => !isConnectionSetting(name, value)),
   );
 
+/**
+ * Whether the variable may lead to a real service. Its name mentions a database, a cloud service,
+ * an address or a credential, or its value has a URL with a user, or a database's address.
+ */
 export const isConnectionSetting = (name: string, value: string): boolean =>
   !locatesTools.test(name) &&
   (productIn(name) !== undefined ||
@@ -18,6 +22,7 @@ export const isConnectionSetting = (name: string, value: string): boolean =>
     /:\/\/[^\s/@]+@/.test(value) ||
     databaseAddresses(name, value).length > 0);
 
+/** Exceptions: names that mention a product, but only hold the path of an installation. */
 const locatesTools = /^(ORACLE|KAFKA)_HOME$|^PRISMA_\w+_(BINARY|LIBRARY)$/;
 const serviceNames =
   /^(PG|MYSQL|REDIS|MONGO|ETCD|KUBE|CONNECTIONSTRINGS|(AWS|AZURE|ARM|GOOGLE|GCP|GCLOUD|CLOUDSDK|CLOUDFLARE|S3|VAULT|SMTP|MAIL|STRIPE|TWILIO|SENTRY)_)/i;

@@ -1,20 +1,27 @@
 /**
- * The marks that a workload of actions writes to the history. A mark is an entry that is not an
- * operation, such as the result of an invariant. The checkers read only these marks, so `dsp check`
- * needs neither the cluster nor the configuration.
+ * The marks that a workload of actions writes to the history. An action is an operation in the
+ * user's terms, such as `deposit`. A mark is an entry that is not an operation, such as the result
+ * of an invariant. The checkers read only these marks, so `dsp check` needs neither the cluster nor
+ * the configuration.
+ *
+ * `once.ACTION` is the user's function that lists the ids of the actions whose effect the system
+ * has stored, so that dsp can find lost and repeated ones.
  */
 import { type Entry, phaseProcess } from '../history/entry.ts';
 
+/** The value of each mark, by the mark's name. */
 export interface ActionMarks {
   /** The last result of `once.ACTION`, without the ids that existed before any action. */
   readonly once: Ending & {
     readonly action: string;
     readonly ids: readonly number[];
-    /** The instance that gave this result, if another instance passed. */
+    /**
+     * Every instance of the service is asked. This names the one that failed, if another passed.
+     */
     readonly node?: string;
     /** `ids` must also contain the actions that failed only when they read their writes back. */
     readonly coversReadBacks?: true;
-    /** The effect of a failed action was given until the recovery bound to be undone. */
+    /** dsp waited for the time allowed for recovery, so that a failed action could be undone. */
     readonly awaitsUndo?: true;
   };
   /** The last result of an invariant, or its first failure under load. */
@@ -55,9 +62,12 @@ export interface ActionMarks {
   readonly 'workload-error': { readonly message: string };
 }
 
-/** Why a failing result is inconclusive. */
+/** Why a failing result is inconclusive: the system might have passed with more time. */
 export interface Ending {
-  /** `cut-short`: the run did not wait for the bound. `catching-up`: it was still improving. */
+  /**
+   * `cut-short`: the run did not wait for the whole time allowed for recovery. `catching-up`: the
+   * result was still improving.
+   */
   readonly unfinished?: 'cut-short' | 'catching-up';
 }
 
@@ -80,6 +90,7 @@ export const amountColumn = /^(n|count|total|sum|balance)$/i;
  */
 export const refusedHalfway = ' after another request';
 
+/** Writes a mark to the history. */
 export type NoteMark = <Name extends keyof ActionMarks>(
   name: Name,
   value: ActionMarks[Name],

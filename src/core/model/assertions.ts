@@ -1,4 +1,8 @@
-/** Assertions and failpoints inside the nodes, as a run records them. */
+/**
+ * Assertions and failpoints inside the nodes' code, as a run records them. A failpoint is a named
+ * line at which dsp can make the program fail. A mark is a history entry that is not an operation,
+ * and a campaign is a series of runs.
+ */
 import { fields } from '../data/fields.ts';
 import { type Entry, nemesisProcess, phaseProcess } from '../history/entry.ts';
 
@@ -12,7 +16,7 @@ export interface Assertion {
 /** One assertion event reported by a node. */
 export interface AssertionReport extends Assertion {
   readonly node: string;
-  /** Undefined for an entry of a catalog, which only says that the assertion exists. */
+  /** Whether it held. Undefined if the node only announces that the assertion exists. */
   readonly condition: boolean | undefined;
   /** Whether a campaign should satisfy it at least once. */
   readonly isGoal: boolean;
@@ -52,6 +56,7 @@ export interface AssertionTotals {
 export const totalsIn = (marks: readonly Entry[]): Partial<AssertionTotals> =>
   fields(marks.find(({ process, f }) => process === phaseProcess && f === assertionTotals)?.value);
 
+/** One occasion on which a failpoint fired. */
 export interface Firing {
   readonly name: string;
   readonly node: string;
@@ -59,7 +64,10 @@ export interface Firing {
   readonly atNs: number;
 }
 
-/** The evidence of each `stop` lists the firings during its fault, up to a limit. */
+/**
+ * All recorded firings. Each `stop` of the `failpoint` nemesis lists those of its fault, up to a
+ * limit.
+ */
 export const firingsIn = (entries: readonly Entry[]): Firing[] =>
   entries
     .filter(({ process, type }) => process === nemesisProcess('failpoint') && type !== 'invoke')

@@ -1,4 +1,7 @@
-/** A system's performance bounds without faults, and the marks that record the measurements. */
+/**
+ * A system's performance bounds without faults, and the marks (history entries that are not
+ * operations) that record the measurements.
+ */
 export interface CalmBounds {
   /** The longest time that an operation takes without any fault. */
   readonly responseMsMax?: number;
@@ -10,7 +13,7 @@ export interface CalmBounds {
   readonly agreeWithinSeconds?: number;
 }
 
-/** The value of `calm` in the mark of the load. */
+/** The bounds for the load. They are recorded as `calm` in the mark that begins the load. */
 export interface CalmLoad extends Pick<CalmBounds, 'responseMsMax' | 'failureShareMax'> {
   /** The simulator's network or disks were slow or unreliable, so the bounds do not apply. */
   readonly isHarsh?: true;
@@ -22,7 +25,9 @@ export const idleTraffic = 'idle-traffic';
 export interface IdleTraffic {
   /** The messages in the quietest second of the measurement. */
   readonly perSecond: number;
+  /** How long the measurement took. */
   readonly seconds: number;
+  /** The bound for `perSecond`. */
   readonly max: number;
 }
 

@@ -17,6 +17,10 @@ export const nodeCount = (plan: Sized): number => serviceNodes(topologyOf(plan))
 export const followsNodes = ({ roles }: Sized): boolean =>
   roles?.some(({ count }) => count === 'nodes') ?? true;
 
+/**
+ * `10 clients`, or `calibrated load` for a sweep (a run that tries one fault after another) that
+ * chooses the number itself. `sweep.fixed` lists the settings that the user has set.
+ */
 export const describeClients = ({
   concurrency,
   sweep,

@@ -9,6 +9,7 @@
 import type { Exchange } from '../wire/exchange.ts';
 
 export interface ExploreSettings {
+  /** How often an interleaving may interrupt one request in favour of the other. */
   readonly preemptions: number;
   /** Ids of subjects. An action's name stands for all its requests. */
   readonly only?: readonly string[];
@@ -36,6 +37,7 @@ export interface Subject {
 /** An index into a subject's requests. */
 export type Actor = number;
 
+/** A database statement or an HTTP call that the service sent, with its reply. */
 export interface Statement extends Exchange {
   /**
    * Derived from its actor, its text without values and its occurrence, so stable across trials.
@@ -54,6 +56,7 @@ export interface Statement extends Exchange {
   readonly isSpared?: true;
   /** It waited for a lock of the other request. */
   readonly wasBlocked?: true;
+  /** The failure that dsp injected into it, if any. */
   readonly failure?: Failure['kind'];
   /** For an HTTP call: a digest of its method, target, body and idempotency key. */
   readonly digest?: string;
@@ -72,6 +75,7 @@ export interface Race {
 export interface Failure {
   /** A `cut` resets the connection before the statement arrives. */
   readonly kind: 'cut' | 'lost-reply' | 'error';
+  /** The id of the statement that fails. */
   readonly statement: string;
   /** One of its `possibleErrors`. */
   readonly error?: string;
@@ -103,6 +107,7 @@ export interface RowChange {
 export interface TableShape {
   /** Empty without a primary key. */
   readonly key: readonly string[];
+  /** The columns that hold dates or times. */
   readonly times: readonly string[];
   /** The columns that a sequence or a random default fills. */
   readonly generated: readonly string[];
@@ -117,7 +122,7 @@ export interface Observation {
   readonly rows: readonly RowChange[];
   /** The result of each reading action afterwards. */
   readonly reads: Readonly<Record<string, unknown>>;
-  /** The problem of each `once` and invariant that failed afterwards. */
+  /** The workload's checks (`once` and invariants) that failed afterwards, with their problems. */
   readonly broken: Readonly<Record<string, string>>;
   /** In the order in which their receivers got them. */
   readonly statements: readonly Statement[];
@@ -176,10 +181,15 @@ export interface ExploreMarks {
     /** The instances have just been restarted, to confirm a violation. */
     readonly isRestarted: boolean;
   };
-  /** A difference counts only in a repetition, and a violation only after a restart. */
+  /**
+   * One trial. A trial that differs from the references is repeated, and only the repetition
+   * counts. A violation counts only if it also shows after the instances were restarted.
+   */
   'explore-trial': Trial & {
     readonly isRepetition: boolean;
-    /** Its grade before redaction, which can hide the numbers that decide it. */
+    /**
+     * It was judged a violation before secrets were redacted, which can hide the deciding numbers.
+     */
     readonly isViolation?: true;
   };
   /**

@@ -1,7 +1,11 @@
 /**
- * A run has one of three modes: random faults, a sweep or an exploration. This table describes
- * them, for reports, campaigns and commands, which read it instead of testing `plan.sweep` or
- * `plan.explore`. How each mode is planned, run and judged is in `src/run/modes`.
+ * A run has one of three modes. It injects random faults under load; or it is a sweep, which tries
+ * one fault on one target in each step; or an exploration, which runs trials: single requests or
+ * pairs, with a forced interleaving or failure.
+ *
+ * This table describes the modes, for reports, campaigns and commands, which read it instead of
+ * testing `plan.sweep` or `plan.explore`. How each mode is planned, run and judged is in
+ * `src/run/modes`.
  */
 import type { Plan, PlannedExploration } from './plan.ts';
 import type { DerivedSetting } from './sweep.ts';
@@ -52,7 +56,10 @@ export const faultNamesOf = (plan: Pick<Plan, 'nemeses' | 'explore'>): readonly 
 export const derivesSetting = (plan: Pick<Plan, 'sweep'>, setting: DerivedSetting): boolean =>
   plan.sweep !== undefined && !plan.sweep.fixed.includes(setting);
 
-/** What a watchdog must allow for the load. A sweep has up to about ten steps for each role. */
+/**
+ * The longest time that the load may take, for a watchdog. Without a time limit it is estimated as
+ * ten steps of a sweep for each role, each with 10 s plus the time allowed for recovery.
+ */
 export const loadSecondsMaxOf = (plan: Plan): number =>
   modeTraitsOf(plan).hasTimeLimit
     ? plan.timeLimitSeconds
@@ -92,5 +99,6 @@ const explorationTraits = (plan: Plan, explore: PlannedExploration): ModeTraits 
   usesSetting: (path) => explorationSettings.test(path),
 });
 
+/** Matches the paths of the settings that apply to an exploration. */
 const explorationSettings =
   /^(system|workload|runtime|seed|recoveryBound|options\.|explore\.(?!overrides))/;

@@ -1,8 +1,7 @@
 /**
  * The plan: everything that a run depends on, as data. It is validated once and written to the
- * run's folder before anything starts; the same plan can be run again. `src/run/plan/plan.ts` makes
  * run's folder before anything starts; the same plan can be run again. `src/run/plan/plan.ts`
- * builds
+ * builds it from the settings.
  */
 import type { ExploreSettings } from './explore.ts';
 import type { Schedule } from './schedule.ts';
@@ -43,7 +42,10 @@ export interface Plan {
   readonly workload: string;
   /** Families, in the order given; empty for none. */
   readonly nemeses: readonly string[];
-  /** Present for the built-in sweep. `fixed`: the settings that it must not derive. */
+  /**
+   * Present for a sweep, which tries one fault after another and chooses settings such as the rate
+   * itself. `fixed` lists those that the user has set, which it must keep.
+   */
   readonly sweep?: { readonly fixed: readonly DerivedSetting[] };
   /** Present for `dsp explore`, which ignores the settings of load and faults. */
   readonly explore?: PlannedExploration;
@@ -64,6 +66,7 @@ export interface Plan {
   /** Planted bugs, `pattern/name`. */
   readonly bugs: readonly string[];
   readonly options: Readonly<Record<string, string>>;
+  /** How long faults last, and the pauses between them. */
   readonly stability: Stability;
   /**
    * Whether the first partition, kill and the like target the leader. Absent in plans of older
@@ -125,6 +128,7 @@ export const defaultReadyTimeoutMs = 15_000;
 /** How long a node that stays active may take to start, unless the user has set a timeout. */
 export const slowStartSecondsMax = 600;
 
+/** Whether the user has left `readyTimeoutMs` unset, so that dsp may wait longer for slow nodes. */
 export const hasDefaultReadyTimeout = ({ readyTimeoutMs, given }: Plan): boolean =>
   readyTimeoutMs === defaultReadyTimeoutMs && given?.settings.includes('readyTimeoutMs') !== true;
 

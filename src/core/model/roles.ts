@@ -1,4 +1,7 @@
-/** Looks up the role settings that apply to a node or a link. */
+/**
+ * Looks up the role settings that apply to a node or a link. A role is one program of the system
+ * with its nodes, and a link is the directed network path from a node or the clients to a node.
+ */
 import { isDatabasePort } from '../host/database-addresses.ts';
 import { clientsHost, type Link, type NodeId } from './ids.ts';
 import type { Role, ServerPorts } from '../seams/role.ts';
@@ -21,13 +24,14 @@ export const usesEnv = ({ roles }: Pick<System, 'roles'>): boolean =>
 export const roleAt = ({ system, topology }: Deployment, node: NodeId): Role =>
   system.roles[roleOf(topology, node)!.name]!;
 
-/** Whether some of its nodes already run. */
+/** Whether some of its nodes already run, so that dsp does not start them. */
 export const hasExternalRoles = ({ roles }: Pick<System, 'roles'>): boolean =>
   Object.values(roles).some(({ external }) => external !== undefined);
 
 export const startsNoNode = ({ roles }: Pick<System, 'roles'>): boolean =>
   Object.values(roles).every(({ external }) => external !== undefined);
 
+/** The roles that are databases or the like, and not the user's own programs. */
 export const readyMadeRoles = ({ roles }: Pick<System, 'roles'>): readonly string[] =>
   Object.keys(roles).filter((name) => roles[name]!.readyMade);
 

@@ -5,7 +5,11 @@
  * named setting here, and code checks that setting instead of the number.
  */
 
-/** The first version in which each setting is on. */
+/**
+ * The first version in which each setting is on. Each comment describes the behaviour with the
+ * setting on. In it, `once` is a workload's check that every action took effect exactly once, and
+ * an inspection is one evaluation of such a check.
+ */
 const introducedIn = {
   trials: 2, // The load waits until writes work, and recovery until every kind of operation does.
   faultEffects: 2, // A fault counts when it hit something, not once it is installed.
@@ -41,6 +45,10 @@ const introducedIn = {
   indirectDates: 10, // `date.constructor` and `File.lastModified` use the program's clock.
 };
 
+/**
+ * The settings of one plan. `isCurrent`: its version is the newest that this dsp has. `isKnown`: it
+ * is not newer than that.
+ */
 export type Rules = Readonly<Record<keyof typeof introducedIn | 'isCurrent' | 'isKnown', boolean>>;
 
 export const currentRules = Math.max(...Object.values(introducedIn));

@@ -5,9 +5,13 @@
 
 export const sweepName = 'sweep';
 
+/** The name of the option that lets a sweep continue after a step has failed. */
 export const sweepKeepGoing = 'sweep.keep-going';
 
-/** What a sweep derives unless the user sets it: the plan's fields, by configuration key. */
+/**
+ * The settings that a sweep chooses from what it measures, unless the user has set them. Maps each
+ * key of the configuration to its field in the plan.
+ */
 export const derivedSettings = {
   concurrency: 'concurrency',
   rate: 'rateOpsPerSec',
@@ -30,6 +34,7 @@ export const leftoverTypes = ['idle-in-transaction', 'pool-shrunk', 'consumer-st
 /** Damage that outlasts a fault. */
 export interface Leftover {
   readonly type: (typeof leftoverTypes)[number];
+  /** The two ends of the link on which it was seen. */
   readonly from: string;
   readonly to: string;
   /** One short sentence with the evidence. */
@@ -60,7 +65,7 @@ export interface SweepMarks {
     readonly id: string;
     /** From healing until every action worked at every instance; absent if that never happened. */
     readonly recoverySeconds?: number;
-    /** Whether `once` and all invariants gave a result. */
+    /** Whether all checks of the workload (`once` and invariants) gave a result. */
     readonly isInspected: boolean;
   };
 }

@@ -1,4 +1,7 @@
-/** Live statistics about the connections of a link. They exclude probes, and are not redacted. */
+/**
+ * Live statistics about the connections of a link (the network path from one host to a node). They
+ * exclude dsp's own probes, and secrets in them are not redacted.
+ */
 import type { Link } from '../model/ids.ts';
 import type { ProtocolName } from '../wire/exchange.ts';
 
@@ -15,17 +18,20 @@ export interface LinkActivity extends Link {
   readonly consumers: readonly Consumer[];
 }
 
+/** A database transaction that is open while its connection sends nothing. */
 export interface IdleTransaction {
   /** Changes with the connection's next statement. */
   readonly id: number;
   /** Its first statement that wrote or locked, or else its last one. */
   readonly text: string;
+  /** `text` without its values. */
   readonly shape: string;
   readonly hasLocks: boolean;
 }
 
 /** A group of requests that may fetch work from a queue, and differ only in their values. */
 export interface Consumer {
+  /** The text of these requests without their values. */
   readonly shape: string;
   /** One example of these requests. */
   readonly text: string;

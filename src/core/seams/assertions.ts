@@ -1,8 +1,11 @@
-/** The runtime's interface to the assertions and failpoints inside the nodes' code. */
+/**
+ * The runtime's interface to the assertions and failpoints inside the nodes' code. A failpoint is a
+ * named line at which dsp can make the program fail; it then fires.
+ */
 import type { AssertionReport, Firing } from '../model/assertions.ts';
 
 export interface Assertions {
-  /** Also replays the reports that arrived before this call. */
+  /** Passes every report to the listener, including those that arrived before this call. */
   listen(listener: (report: AssertionReport) => void): void;
   /** Reports everything that the nodes have written. Returns where a line was damaged, if any. */
   flush(): string | undefined;
@@ -23,7 +26,9 @@ export interface Assertions {
 
 /** Has the same shape as `FailpointFault` in `src/assert/protocol.ts`. */
 export interface ActiveFailpoints {
+  /** The chance that a call of an active failpoint fires. */
   readonly share: number;
   readonly names: readonly string[] | 'all' | 'half';
+  /** A random number that selects the active failpoints if `names` is `half`. */
   readonly draw: number;
 }

@@ -1,6 +1,7 @@
 /** The runtime's interface for making a service's dependencies respond with errors. */
 import type { Link } from '../model/ids.ts';
 
+/** The nemeses that use this interface. */
 export const errorFamilies = ['error-reply', 'failover'] as const;
 export type ErrorFamily = (typeof errorFamilies)[number];
 
@@ -18,6 +19,7 @@ export interface ErrorFault {
   readonly moments?: readonly (typeof errorMoments)[number][];
 }
 
+/** A connection that a service kept writing to after a simulated failover made it read-only. */
 export interface KeptConnection extends Link {
   /** From its first refused write to its last. */
   readonly seconds: number;
@@ -27,7 +29,10 @@ export interface KeptConnection extends Link {
 export interface Errors {
   /** Replaces the active fault. An empty list of links ends it. */
   failRequests(links: readonly Link[], fault: ErrorFault): Promise<void>;
-  /** The connections that are open on these links refuse writes for as long as they last. */
+  /**
+   * Simulates a failover: the connections that are open on these links refuse writes for as long as
+   * they last.
+   */
   demote(links: readonly Link[]): Promise<void>;
   /** The read-only connection that has been written to for the longest time in the run. */
   keptConnection(): Promise<KeptConnection | undefined>;

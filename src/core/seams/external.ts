@@ -37,8 +37,12 @@ export interface ExternalFault {
   isDisturbed?(): Promise<boolean>;
 }
 
+/** Tracks the external faults of a run, so that each is undone before the run ends. */
 export interface FaultLedger {
-  /** Checks the state before a fault is injected. Rejects like `inject` if that is not possible. */
+  /**
+   * Whether the fault is active even before it is injected. Rejects like `inject` if its state
+   * cannot be read.
+   */
   isActiveAlready(fault: ExternalFault): Promise<boolean>;
   /** Resolves when the fault was read back. After a rejection it must still be undone. */
   inject(fault: ExternalFault): Promise<void>;

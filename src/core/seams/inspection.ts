@@ -1,7 +1,7 @@
 /**
- * The interface of an inspection: a check of the system's state outside any client operation, such
- * as a workload's `once` or an invariant. The run decides when to inspect and how long to wait
- * (`src/run/phases/inspector.ts`).
+ * The interface of an inspection: a check of the system's state outside any client operation. It
+ * evaluates an invariant, or a workload's `once`, which checks that each action took effect exactly
+ * once. The run decides when to inspect and how long to wait (`src/run/phases/inspector.ts`).
  */
 import type { Ending, NoteMark } from '../model/action-marks.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';
@@ -13,8 +13,10 @@ export interface InspectionContext {
   readonly nodes: NodeAddresses;
   /** A node that serves clients. */
   readonly node: NodeId;
+  /** The actions that clients have started so far. */
   readonly operations: readonly PerformedAction[];
   readonly signal: AbortSignal;
+  /** Switches that are off for plans of older versions, so that those replay unchanged. */
   readonly rules: Rules;
   /** Reports a request to `node`. The inspection is then repeated for the other instances. */
   readonly onRequest: () => void;
@@ -45,15 +47,19 @@ export type InspectionResult =
       readonly missing?: number;
       /** Only data is missing, which a service may delete after a while. */
       readonly mayHaveExpired?: true;
-      /** See `unread`. */
+      /** The result may also mean a violation, as for the state `unread` below. */
       readonly isSuspect?: true;
       readonly record: RecordResult;
     }
-  /** An error that may be temporary. `isSuspect`: it may also mean a violation. */
+  /** The system could not be read, perhaps temporarily. `isSuspect`: it may also be a violation. */
   | { readonly state: 'unread'; readonly problem: string; readonly isSuspect?: true }
   /** A bug in the user's code, so a retry would not help. */
   | { readonly state: 'mistaken'; readonly problem: string };
 
+/**
+ * Writes the result to the history through `note`. The run calls it for the result that counts, and
+ * adds how it was obtained: under load, after how many evaluations, and at which node.
+ */
 export type RecordResult = (
   note: NoteMark,
   circumstances: Ending & {

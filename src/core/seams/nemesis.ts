@@ -21,7 +21,7 @@ export interface FaultReport<Evidence = FaultEvidence | readonly { readonly lead
    * be active.
    */
   readonly outcome: 'installed' | 'skipped' | 'indeterminate';
-  /** A list for `succession`, with one item per leader. */
+  /** What was done. The nemesis `succession` cuts off leader after leader, and lists each one. */
   readonly evidence: Evidence;
   /**
    * Reads back whether the fault has hit anything so far. Absent where installing it is the effect,
@@ -51,6 +51,7 @@ export interface NemesisContext {
   /** The roles that are databases or the like, and not the user's own programs. */
   readonly readyMade?: readonly string[];
   readonly random: Random;
+  /** How long faults last, and the pauses between them. */
   readonly stability: Stability;
   readonly options: Readonly<Record<string, string>>;
   /** Whether the first partition, kill and the like target the leader, if the options allow it. */
@@ -77,6 +78,7 @@ export interface CustomNemesis {
   preview(topology: Topology, node: NodeId, addressOf: (node: NodeId) => Address): string[];
 }
 
+/** In the comments below, `all` means `--nemesis all`. */
 export interface Nemesis {
   /** Names its thread in the history and its value of `--nemesis`: `partition`. */
   readonly family: string;

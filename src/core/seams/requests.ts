@@ -7,6 +7,7 @@ import type { PerformedAction } from '../history/performed-actions.ts';
 import type { Reply } from '../model/explore.ts';
 import type { NodeId } from '../model/ids.ts';
 
+/** One execution of an action: an operation in the user's terms, such as `deposit`. */
 export interface ActionCall {
   readonly action: string;
   /** The client's number, from 1. */
@@ -26,16 +27,21 @@ export interface PausedAction {
   send(timeoutMs: number, node?: NodeId): Promise<Reply>;
   /** Sends the request, and lets the action run up to its next one. */
   advance(timeoutMs: number): Promise<Reply>;
-  /** For `once` and invariants: the action so far, or with this reply from `send`. */
+  /**
+   * The action as the workload's checks (`once` and invariants) see it: as far as it has run, or
+   * with this reply from `send`.
+   */
   performed(reply?: Reply): PerformedAction;
 }
 
 export interface Requests {
   /** The actions that have a weight, in the order of their definition. */
   readonly actions: readonly string[];
+  /** The actions that may be sent twice. */
   readonly idempotent: readonly string[];
+  /** The tables and `table.column` names that are not compared. */
   readonly ignore: readonly string[];
-  /** The nth key to use: a new one if keys are fresh, and if possible none of `used`. */
+  /** The nth key to use, if possible none of `used`. If keys work only once, it is a new one. */
   key(n: number, used: readonly Key[]): Key;
   /** Logs in and prepares the key where needed. */
   ready(call: ActionCall): Promise<void>;

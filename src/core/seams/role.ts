@@ -18,7 +18,7 @@ export type RuntimeName = 'process' | 'docker' | 'sim';
 
 export interface Role extends Program {
   /**
-   * One of dsp's own programs, written against Env, instead of an image and a command. It reads its
+   * The module of one of dsp's own demo programs, instead of an image and a command. It reads its
    * `NodeConfig` from the `DSP_NODE` environment variable.
    */
   readonly module?: URL;
@@ -55,6 +55,7 @@ export interface Role extends Program {
   readonly stopGraceSeconds?: number;
   /** A database or the like, which deployments of the user's code do not restart. */
   readonly readyMade?: boolean;
+  /** Present if the simulator can run its real server. */
   readonly stepped?: SteppedServer;
   /** Whether a snapshot of its databases may replace this job; by default dsp decides. */
   readonly snapshot?: boolean;
@@ -75,7 +76,9 @@ export interface Role extends Program {
   readonly clientProbe?: ProbeScript;
   /** Requests a node's status without a link; rejects when it has not responded in time. */
   readonly status: HealthRequest<NodeStatus>;
-  /** Replaces `status` on a new node, where that only works after the system's `setUp`. */
+  /**
+   * The readiness check for a new node, because `status` may only work after the system's `setUp`.
+   */
   readonly canBeSetUp?: HealthRequest<unknown>;
   /**
    * Whether its nodes are ready for clients, judged by the statuses of those that respond: for
@@ -142,8 +145,8 @@ export interface ComposeService {
 }
 
 /**
- * Returns a command prefix that isolates these init files from the user's databases. Unless the
- * prefix is empty, they run as root in a namespace.
+ * Returns a command prefix under which a database's init scripts cannot reach the user's real
+ * databases. Unless the prefix is empty, the scripts run as root in a namespace.
  */
 export type Confine = (
   initFiles: readonly string[],
@@ -215,7 +218,10 @@ export interface PrepareContext<Option extends string = string> {
   readonly options: OptionValues<Option>;
   /** For the ready-made databases. */
   readonly confine?: Confine;
-  /** For the ready-made databases: false in the replay of a simulation with older rules [true]. */
+  /**
+   * Whether the ready-made databases apply the settings of their images. False only in the replay
+   * of a simulation that an older version recorded [true].
+   */
   readonly followsImages?: boolean;
   /** Writes a line about the role to the terminal and to the run's log. */
   readonly note?: (line: string) => void;

@@ -2,6 +2,10 @@
  * The interface of a runtime. Only a runtime knows how nodes run: as processes, in containers or
  * simulated. It gives access to the nodes and links of a cluster, to clocks and disks where it can,
  * and declares which faults it supports.
+ *
+ * A link is the directed network path from a node, or from the clients, to a node. It runs through
+ * a proxy, which injects its faults. A relay is a proxy that also parses the traffic. A role is one
+ * program with its nodes, and a job is a role that runs once before the load.
  */
 import type { StorageWatch } from '../host/storage-watch.ts';
 import type { BlockedCall } from '../model/blocked-calls.ts';
@@ -43,7 +47,10 @@ export interface ClusterSpec {
   /** The name of the run's workload. */
   readonly workload?: string;
   readonly seed: string;
-  /** The rules of the run's plan (`src/core/model/rules.ts`); 1 if absent. */
+  /**
+   * The version of the run procedure, which lets old plans replay unchanged
+   * (`src/core/model/rules.ts`); 1 if absent.
+   */
   readonly rules?: number | undefined;
   readonly bugs: readonly string[];
   readonly options: Readonly<Record<string, string>>;
@@ -52,18 +59,24 @@ export interface ClusterSpec {
   /** The run's folder; the runtime writes `nodes/<id>/` and `toxiproxy.log` in it. */
   readonly runFolder: string;
   readonly readyTimeoutMs: number;
-  /** Start periods and activity extend `readyTimeoutMs`. */
+  /** Whether a node gets more than `readyTimeoutMs` if its role asks for it or it is still busy. */
   readonly awaitsSlowStarts?: boolean;
   /** Timeout of a status request to a node. */
   readonly statusTimeoutMs: number;
   /** The faults that the run's nemeses need; some runtimes must prepare for them. */
   readonly needs: readonly Capability[];
-  /** The nemeses without which the run must not start. A sweep has none: it skips a step. */
+  /**
+   * The nemeses without which the run must not start. A sweep, which tries one fault per step, has
+   * none: it skips that step.
+   */
   readonly requiredFaults?: readonly {
     readonly family: string;
     readonly needs: readonly Capability[];
   }[];
-  /** Whether the links should have a `wire`. If absent, they are read only to name lost replies. */
+  /**
+   * Whether the links should record their traffic (`Links.wire`). If absent, they parse it only to
+   * name the requests whose replies were lost.
+   */
   readonly readsLinks?: boolean | undefined;
   /** Selects the links to MySQL on which the relay terminates TLS. */
   readonly decrypts?: ((link: Link) => boolean) | undefined;
@@ -77,8 +90,9 @@ export interface ClusterSpec {
   readonly warn?: ((line: string) => void) | undefined;
   /** Ends the run if one of its disks or folders vanishes. */
   readonly storage?: StorageWatch | undefined;
-  /** Present if the system has external roles. */
+  /** Tracks faults that must be undone. Present if the system has nodes that already run. */
   readonly ledger?: FaultLedger;
+  /** A check that some roles' nodes must pass before the others may use them. */
   readonly guard?: StartGuard | undefined;
 }
 
@@ -122,7 +136,10 @@ export interface Cluster extends WithDatabases, AsyncDisposable {
   readonly hasHarshConditions?: boolean;
   /** Whether nodes can write files outside their data folders, where no fault reaches them. */
   readonly hasOtherStorage?: boolean;
-  /** Absent where nodes can write only to the run's storage, as in containers. */
+  /**
+   * Returns a test for paths of the node that lie outside the run's storage. Absent where nodes can
+   * write only to that storage, as in containers.
+   */
   readonly foreignPathOf?: (node: NodeId) => ForeignPath;
   /**
    * Called once the system is set up, before any fault. What the nodes have written until then
@@ -239,8 +256,9 @@ export interface Nodes {
   readonly supervision?: Supervision | undefined;
 }
 
+/** Restarts the user's services when they exit by themselves. */
 export interface Supervision {
-  /** A fault has started, so an exit with 0 no longer shows that a service is a job. */
+  /** Called at the first fault. Until then, a service that exits with 0 is taken for a job. */
   endStartup(): void;
   /** It is a worker that exits with 0 and is started again, so it need not stay up. */
   isPeriodic(node: NodeId): boolean;
@@ -357,6 +375,7 @@ export interface Links {
   readonly errors?: Errors;
   /** Present if real links have a relay. */
   readonly wire?: Wire;
+  /** Holds single statements back, for `dsp explore`. */
   readonly scheduler?: StatementScheduler;
   /** Present, like `Cluster.messageCounts`, where dsp passes the messages itself. */
   readonly messages?: MessageFaults;

@@ -13,6 +13,7 @@ export interface GuardedNode {
   readonly node: NodeId;
   /** Its direct address, not a proxy's. */
   readonly address: Address;
+  /** Undefined where the node can write only to the run's storage. */
   readonly foreignPath: ForeignPath | undefined;
 }
 

@@ -1,6 +1,10 @@
 /**
  * The interface of a workload: its operations, the client that performs them, and the checks that
  * judge them.
+ *
+ * An actions workload is one that the user writes in their own terms, such as `deposit`. Its
+ * inspections check the system's state outside any operation. A mark is a history entry that is not
+ * an operation. A trial is one operation of each kind, to see whether the system works.
  */
 import type { NoteMark } from '../model/action-marks.ts';
 import type { Key } from '../history/entry.ts';
@@ -24,7 +28,10 @@ export interface WorkloadContext {
   readonly options: Readonly<Record<string, string>>;
   /** Calls of the workload that the system does not offer; absent if it offers all. */
   readonly lacks?: readonly string[];
-  /** The rules of the run's plan (`src/core/model/rules.ts`); 1 if absent. */
+  /**
+   * The version of the run procedure, which lets old plans replay unchanged
+   * (`src/core/model/rules.ts`); 1 if absent.
+   */
   readonly rules?: number | undefined;
 }
 
@@ -51,15 +58,20 @@ export interface ClientContext {
   /** The node of the session. */
   readonly node: NodeId;
   readonly nodes: NodeAddresses;
+  /** Writes a mark to the history. */
   readonly note: NoteMark;
   /**
-   * See `Cluster`. The session's calls add it; a client that uses `rawSession` must do so itself.
+   * Precedes every key, in a cluster that has the data of earlier runs. The session's calls add it;
+   * a client that uses `rawSession` must do so itself.
    */
   readonly keyPrefix?: string | undefined;
-  /** `describe` is called when an operation ends, or is abandoned. */
+  /**
+   * Registers a function that lists the requests of the current operation for the history. It is
+   * called when the operation ends, or is abandoned.
+   */
   describeRequests(describe: () => readonly string[]): void;
   onClose(close: () => void): void;
-  /** See `Client.prepare`. */
+  /** Registers work that runs before an operation and its timeout begin, such as a login. */
   onPrepare(prepare: (operation: OperationSpec) => Promise<void> | undefined): void;
 }
 
@@ -88,13 +100,19 @@ export interface WorkloadRun extends Disposable {
   /** Called before the first inspection and the first operation. */
   readonly setUp?: (signal: AbortSignal) => Promise<void>;
   client(session: Session, context: ClientContext): Perform;
-  /** How many clients of a sweep have logged in, if the service refused the next one. */
+  /**
+   * How many clients have logged in, if the service refused the next one. A sweep (a run that tries
+   * one fault per step) then uses no more than that.
+   */
   clientLimit?(): number | undefined;
-  /** For an exploration. Actions may begin only after the warm-up. */
+  /**
+   * Lets `dsp explore` run the actions request by request. They may begin only after the warm-up.
+   */
   requests(): Requests;
   afterRecovery(): void;
 }
 
+/** When a trial runs: before the load, or after the faults were healed. */
 export type TrialPhase = 'warm-up' | 'recover';
 
 export interface Workload<Calls extends object = object> {
@@ -120,8 +138,8 @@ export interface Workload<Calls extends object = object> {
   /** An endless stream of operations under load; the run sets rate and time limit. */
   generator(context: WorkloadContext): Generator;
   /**
-   * An endless stream of attempts by client thread `thread` after healing. Runs of rules 1 follow
-   * it until the first `ok`.
+   * An endless stream of attempts by client thread `thread` after healing. Plans of the first
+   * version, which have no trials, follow it until the first `ok`.
    */
   recovery(context: WorkloadContext, thread: number): Generator;
   /**

@@ -1,5 +1,6 @@
 /** Converts hand-written JSON, with comments and trailing commas, to strict JSON. */
 
+/** A line or block comment. It is sticky, so it matches only at its `lastIndex`. */
 export const comment = /\/\/[^\n]*|\/\*[^]*?\*\//y;
 
 const backslash = 92;
@@ -8,11 +9,15 @@ const newline = 10;
 
 /** Blanks comments and trailing commas, which editors allow and `JSON.parse` does not. */
 export function strictJson(text: string): string {
+  // Most texts have nothing that looks like a comment or a trailing comma.
   if (!/\/[/*]|,\s*[\]}]/.test(text)) return text;
+  // The output is collected in `parts`, which cover `text` up to the index `copied`. A comma after
+  // a value is a part of its own, so that it can be erased if a closing bracket follows.
   const parts: string[] = [];
   let copied = 0;
-  /** The last character that is neither space nor comment, and its part if it is a comma. */
+  // The last character that is neither white space nor in a comment.
   let last = '';
+  // The index in `parts` of that character if it is a comma after a value, or else -1.
   let commaPart = -1;
   for (let i = 0; i < text.length; i++) {
     const character = text[i]!;
@@ -24,9 +29,13 @@ export function strictJson(text: string): string {
     } else if (character > ' ') {
       if (character === '"') i = textEnd(text, i);
       else if (commaPart >= 0 && ']}'.includes(character)) parts[commaPart] = '';
-      const followsValue = character === ',' && !'[{,'.includes(last);
-      commaPart = followsValue ? parts.push(text.slice(copied, i), ',') - 1 : -1;
-      if (followsValue) copied = i + 1;
+      const isCommaAfterValue = character === ',' && !'[{,'.includes(last);
+      commaPart = -1;
+      if (isCommaAfterValue) {
+        parts.push(text.slice(copied, i), ',');
+        commaPart = parts.length - 1;
+        copied = i + 1;
+      }
       last = character;
     }
   }

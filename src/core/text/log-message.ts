@@ -9,6 +9,9 @@
 import { placeholders } from '../redaction/placeholder.ts';
 
 export function messageTitle(line: string): string {
+  // The steps are: drop Node's boilerplate about uncaught errors; replace what varies between runs
+  // (redacted secrets, paths, numbers, dates) with `valueMark`; merge neighbouring marks; drop the
+  // line's prefix; and show the remaining marks as `_`.
   return (fieldsOfJson(line) ?? line)
     .replace(/^\s*Uncaught (?!exception)/, '')
     .replace(/This error originated either by .* The promise rejected with the reason /, '')
@@ -40,13 +43,16 @@ const titleLengthMax = 200;
 /** Marks a removed value. Unlike `_`, it does not occur in identifiers. */
 const valueMark = '\ue000';
 
-/** `mkdtemp` makes names that may have no digit. */
+/** A temporary folder with a random suffix. That may have no digit, so `isValue` would miss it. */
 const temporaryFolder = /(?<![\w.-])\/tmp\/[\w.-]*[-._][a-zA-Z\d]{6,}(?![\w./-])/g;
 
 /** An absolute path without its last segment. */
 const folders = /(?<![\w.:/-])(file:\/\/)?(\/[^\s/'"`:,()]+)+\/(?=[^\s/])/g;
 
-/** Times, pids, ports, offsets, ids and hashes, but not `Base64Error`. */
+/**
+ * Whether a word varies between runs: it has a digit, or is a hash of the letters a to f. This
+ * covers times, pids, ports, offsets and ids. Names such as `Base64Error` are kept.
+ */
 const isValue = (word: string): boolean =>
   /\d/.test(word) ? !/(Error|Exception)$/.test(word) : /^[a-f]{8,}$/.test(word);
 
@@ -68,7 +74,7 @@ const redisRole = new RegExp(`${valueMark}:[MSCX] ${valueMark}`, 'g');
 /** The time and the process at the start of a line. */
 const prefix = new RegExp(`^(\\[${valueMark}\\]|${valueMark}|[\\s|:-])+`);
 
-/** In a `--known` file they would begin a comment. */
+/** `#` at the start of a word. It is removed, because it begins a comment in a `--known` file. */
 const commentSigns = /(?<=^|\s)#+/g;
 
 /** The message and the error of a structured log line, without its other fields. */

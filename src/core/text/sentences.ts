@@ -9,6 +9,7 @@ export const lineLengthMax = 160;
 /** Leaves room for `invalid (liveness): `. */
 export const headlineLengthMax = 140;
 
+/** The start of quoted JSON, such as `{"` or `[[`. A headline ends before it. */
 const jsonStart = /[[{]+"|\[[[{]/;
 
 export const isHeadline = (text: string): boolean =>
@@ -18,6 +19,7 @@ export const isHeadline = (text: string): boolean =>
 export const firstHeadline = (...wordings: readonly string[]): string =>
   wordings.find(isHeadline) ?? wordings.at(-1)!;
 
+/** Adds a full stop, and capitalises the first word unless it is a name such as `n1`. */
 export const asSentence = (clause: string): string =>
   `${clause.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())}.`;
 
@@ -25,17 +27,20 @@ export const asSentence = (clause: string): string =>
 export function headlineAndRest(summary: string): [headline: string, ...rest: string[]] {
   if (isHeadline(summary)) return [summary];
   const jsonAt = summary.search(jsonStart);
-  // The punctuation at the end is dropped, and an ellipsis may be added.
+  // The headline may be cut one character later if punctuation lies at the limit, because that is
+  // dropped. Otherwise it is cut one earlier, to leave room for an ellipsis.
   const aroundLimit = summary.slice(headlineLengthMax - 1, headlineLengthMax + 2);
-  const room = headlineLengthMax + (/[,:;] /.test(aroundLimit) ? 1 : -1);
+  const cutMax = headlineLengthMax + (/[,:;] /.test(aroundLimit) ? 1 : -1);
   const [head, rest] = splitAtClause(
     summary,
-    jsonAt < clauseLengthMin ? room : Math.min(jsonAt, room),
+    jsonAt < clauseLengthMin ? cutMax : Math.min(jsonAt, cutMax),
   );
+  // A cut at the end of a clause needs no ellipsis.
   const isClause = /[.,:;…]$/.test(head) || rest === '' || rest.startsWith('(');
   return [isClause ? head.replace(/[,:;]$/, '') : `${head}…`, ...linesOf(rest)];
 }
 
+/** Wraps the text into lines of at most `lineLengthMax`, if possible between clauses. */
 export function linesOf(text: string): string[] {
   const lines: string[] = [];
   let rest = text;
@@ -52,6 +57,8 @@ export function sentencesOf(lines: readonly string[]): string[] {
   const sentences: string[] = [];
   for (const line of lines) {
     const last = sentences.at(-1) ?? '.';
+    // A line continues the previous one if that ends in mid-sentence, or if it is a further quoted
+    // log line (`⏎`), and only if the two were too long for one line.
     const isCut = /[,:;]$/.test(last) || (!last.endsWith('.') && !/^[A-Z]/.test(line));
     const continues = (isCut || line.startsWith('⏎')) && last.length + line.length >= lineLengthMax;
     sentences.push(continues ? `${sentences.pop()} ${line}` : line);
@@ -59,6 +66,7 @@ export function sentencesOf(lines: readonly string[]): string[] {
   return sentences;
 }
 
+/** A break must leave at least this many characters before it. */
 const clauseLengthMin = 16;
 /** Where to break, best first: between log lines, sentences, clauses outside parentheses, words. */
 const breaks = [
@@ -71,6 +79,7 @@ const breaks = [
   / /g,
 ];
 
+/** Splits off at most `lengthMax` characters, at the last break of the best kind that fits. */
 function splitAtClause(text: string, lengthMax: number): [string, string] {
   if (text.length <= lengthMax) return [text, ''];
   for (const pattern of breaks) {
@@ -79,6 +88,7 @@ function splitAtClause(text: string, lengthMax: number): [string, string] {
     if (breakIndex >= clauseLengthMin)
       return [text.slice(0, breakIndex), text.slice(breakIndex + 1)];
   }
+  // No break fits, so a word is cut. The ellipsis at the end of `head` is not part of `text`.
   const head = shortened(text, lengthMax);
   return [head, text.slice(head.length - 1)];
 }

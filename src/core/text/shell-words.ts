@@ -2,6 +2,8 @@
 import { usageError } from '../errors.ts';
 
 export function shellWords(line: string): string[] {
+  // One token: white space, '…', "…", an escaped character, or plain characters. Tokens without
+  // white space between them form one word.
   const part = /(\s+)|'([^']*)'|"((?:\\.|[^\\"])*)"|(\\.)|([^\s'"\\]+)/sy;
   const words: string[] = [];
   let isInWord = false;
@@ -16,7 +18,10 @@ export function shellWords(line: string): string[] {
   return words;
 }
 
-/** Unlike a shell, Compose knows `\n` and `\t`, and removes every other backslash. */
+/**
+ * Resolves backslash escapes as Docker Compose does in its commands. Unlike a shell, it knows `\n`
+ * and `\t`, and removes every other backslash.
+ */
 const unescape = (text: string): string =>
   text.replaceAll(/\\(.)/gs, (_, letter: string) => ({ n: '\n', t: '\t' })[letter] ?? letter);
 

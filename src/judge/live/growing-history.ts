@@ -25,24 +25,32 @@ export interface GrowingOptions extends Pick<LiveRequest, 'everyKind'> {
   readonly entriesMax?: number;
 }
 
+/**
+ * `checks` are those that can judge an unfinished history. `byKey` says whether a check judges each
+ * key separately.
+ */
 export function growingHistory(
   checks: readonly EarlyCheck[],
   budget: Budget,
   { everyKind = false, entriesMax = 1_000_000 }: GrowingOptions = {},
 ): GrowingHistory {
+  // The checks that have not stopped at a violation.
   const activeChecks = new Set(checks);
+  // The kinds of violations that were yielded: the checker with the finding's type and title.
   const reported = new Set<string>();
-  const keys = new Map<Key | undefined, Part>();
-  const allKeys = newPart();
+  // The entries of each key, for checks by key, and all entries, for the other checks.
+  const partsByKey = new Map<Key | undefined, Part>();
+  const wholeHistory = newPart();
   let entryCount = 0;
   const keep = (part: Part, entry: Entry): void => {
     if (part.entries === undefined) return;
+    // Each part is judged as a history of its own, so its entries are numbered from 0.
     part.entries.push({ ...entry, index: part.entries.length });
     entryCount += 1;
     if (entry.type === 'ok') part.hasGrown = true;
   };
   const forgetIdle = (): void => {
-    for (const part of [...keys.values(), allKeys]) {
+    for (const part of [...partsByKey.values(), wholeHistory]) {
       if (entryCount <= entriesMax) return;
       entryCount -= part.entries?.length ?? 0;
       part.entries = undefined;
@@ -51,21 +59,22 @@ export function growingHistory(
   return {
     add(entry) {
       if (!isClient(entry.process)) return;
-      const part = keys.get(entry.key) ?? newPart();
+      const part = partsByKey.get(entry.key) ?? newPart();
       // Reinserting keeps the map ordered from the least to the most recently used key.
-      keys.delete(entry.key);
-      keys.set(entry.key, part);
+      partsByKey.delete(entry.key);
+      partsByKey.set(entry.key, part);
       const needs = (byKey: boolean) => checks.some((check) => check.byKey === byKey);
       if (needs(true)) keep(part, entry);
-      if (needs(false)) keep(allKeys, entry);
+      if (needs(false)) keep(wholeHistory, entry);
       if (entryCount > entriesMax) forgetIdle();
     },
     async *judge() {
-      for (const part of [...keys.values(), allKeys]) {
+      for (const part of [...partsByKey.values(), wholeHistory]) {
         if (!part.hasGrown || part.entries === undefined) continue;
         part.hasGrown = false;
         for (const check of activeChecks) {
-          if (check.byKey === (part === allKeys)) continue;
+          // A check by key judges only the parts of single keys, and any other only the whole.
+          if (check.byKey === (part === wholeHistory)) continue;
           const checker = check.checker.name;
           const findings = await violationsIn(part.entries, check, budget);
           if (findings.length > 0 && !everyKind) activeChecks.delete(check);
@@ -81,9 +90,11 @@ export function growingHistory(
   };
 }
 
-/** The entries that one check judges together; undefined once they are forgotten. */
+/** The entries that a check judges together: those of one key, or all. */
 interface Part {
+  /** Undefined once they are forgotten. */
   entries: Entry[] | undefined;
+  /** An operation has succeeded since the part was last judged. */
   hasGrown: boolean;
 }
 

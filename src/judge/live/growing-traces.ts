@@ -27,14 +27,22 @@ export function growingTraces(request: LiveRequest): GrowingTraces {
   const wanted = new Set<TraceEventName>(invariants.flatMap(({ reads }) => reads));
   const sources =
     invariants.length === 0 ? [] : topologyOf(request).nodes.map((node) => sourceOf(node));
+  // The violations that were found and not yet returned.
   const violations: Violation[] = [];
   const trace = readTraces(folder, request);
+  // `pass` feeds each event to all invariants, and calls back when one is decided. The outcome
+  // `alone` means that the invariant needs a separate pass over the whole trace, so it is skipped.
   const pass = openPass(invariants, { trace, healedNs: () => undefined }, ({ name }, outcome) => {
     if (outcome === 'alone' || outcome instanceof Error || outcome.kind !== 'violated') return;
     violations.push({ checker: name, type: name, summary: outcome.summary });
   });
+  // All events up to this time have been judged.
   let judgedNs = Number.NEGATIVE_INFINITY;
 
+  /**
+   * The state of one node's trace. `waiting` has the events that are still too recent to judge.
+   * `isLate` is set once an event arrives for a time that was already judged.
+   */
   function sourceOf(node: string) {
     const file = new GrowingFile(tracePath(folder, node));
     return { file, reader: new TraceReader(node, wanted), waiting: [] as Traced[], isLate: false };

@@ -5,7 +5,10 @@
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
 import { tracedEvidence } from './occurrence.ts';
 
-/** Adds the invariant that broke first to the story of each check's first violation. */
+/**
+ * Adds the invariant that broke first to the story (the sentences below the headline) of each
+ * check's first violation, together with its clues: facts from the nodes' traces.
+ */
 export function withInsideStory(checks: readonly CheckResult[]): readonly CheckResult[] {
   const [firstBroken] = brokenInvariants(checks.flatMap(({ findings }) => findings));
   if (firstBroken === undefined) return checks;
@@ -13,13 +16,15 @@ export function withInsideStory(checks: readonly CheckResult[]): readonly CheckR
   const invariantClues = firstBroken.clues ?? [];
   const extend = (check: CheckResult): CheckResult => {
     const [first, ...others] = check.findings;
+    // Only safety violations that clients observed are extended, not the invariants themselves.
     if (first?.kind !== 'safety' || brokenAtNs(first) !== undefined) return check;
     const findingClues = first.clues ?? [];
     const clues = [
       ...invariantClues,
       ...findingClues.filter(({ name }) => !invariantClues.some((clue) => clue.name === name)),
     ];
-    // A story begins with the sentences of its clues.
+    // A story begins with one sentence for each of its clues. These are replaced by the merged
+    // list.
     const story = [
       sentence,
       ...clues.map((clue) => clue.sentence),
@@ -42,12 +47,14 @@ export function causesFirst(findings: readonly Finding[]): Finding[] {
   const exit = findings.find(({ type }) => type === 'unexpected-exit');
   if (exit !== undefined && findings[0]!.kind === 'liveness')
     return [...new Set([exit, ...findings])];
+  // A lost append is a cycle too, but its summary does name the damage.
   const harm = findings
     .slice(0, 1)
     .filter(({ type, summary }) => !cycleType.test(type) || summary.startsWith('lost append'));
   return [...new Set([...harm, ...brokenInvariants(findings), ...findings])];
 }
 
+/** Adya's names for cycles of dependencies between transactions. */
 const cycleType = /^G(0|1c|2|-single|-nonadjacent)/;
 
 const brokenInvariants = (findings: readonly Finding[]): Finding[] =>

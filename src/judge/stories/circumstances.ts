@@ -33,10 +33,13 @@ export function withCircumstances(
   const summary = result.summary.replace(first.summary, () => findings[0]!.summary);
   return { ...result, summary, findings };
 
-  /** Empty if the finding does not begin with a client's operation, or if neither is known. */
+  /**
+   * Up to two phrases: the node (`at n4`) and the faults (`during …`). Empty if the finding does
+   * not begin with a client's operation, or if neither is known.
+   */
   function circumstancesOf({ type, entries }: Finding): string[] {
-    // For a lost element, the node that acknowledged the write and the faults at that time are more
-    // informative than those of the read.
+    // The entries of a lost element are the read and then the write. The node that acknowledged the
+    // write and the faults at that time are more informative than those of the read.
     const isLoss = type === 'lost-element' && entries.length > 1;
     const index = entries[isLoss || blamesSecond.has(type) ? 1 : 0];
     const invoke = index === undefined ? undefined : eachEntry(history, index).next().value;
@@ -98,6 +101,7 @@ function groupsOf(nodes: readonly string[], cut: ReadonlySet<string>): string[][
     const group = [node];
     const isNext = (from: string) => (to: string) =>
       !group.includes(to) && !(cut.has(`${from}→${to}`) && cut.has(`${to}→${from}`));
+    // A breadth-first search: the loop also visits the members that it appends.
     for (const member of group) group.push(...nodes.filter(isNext(member)));
     groups.push(nodes.filter((each) => group.includes(each)));
   }

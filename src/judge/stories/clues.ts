@@ -10,7 +10,10 @@ import type { Clue, Finding } from '../../core/findings/verdict.ts';
 import { relayedFrom, roleEvents } from './leadership.ts';
 import type { Occurrence } from './occurrence.ts';
 
-/** About ten minutes of an ordinary run. More could exhaust the budget of a finished check. */
+/**
+ * The most trace events that are read: about ten minutes of an ordinary run. More could exhaust the
+ * time or memory of a check that has already finished.
+ */
 const eventsMax = 500_000;
 const cluesMax = 3;
 
@@ -43,6 +46,7 @@ function readEvents(trace: Trace): Traced[] {
   }
 }
 
+/** At most one clue from each finder. `occurrence` says when and where the finding happened. */
 export function cluesOf(
   finding: Finding,
   occurrence: Occurrence,
@@ -61,12 +65,14 @@ export function cluesOf(
     }));
     return [{ name: finder.name, sentence: `${found.sentence}.`, moments }];
   });
+  // The general clue `restart` is dropped if another clue already mentions a restart.
   const restarts = clues.filter(({ sentence }) => sentence.includes('restarted')).length;
   return clues.filter(({ name }) => name !== 'restart' || restarts === 1).slice(0, cluesMax);
 }
 
 /**
- * Ignores errors: a user's nodes may record anything, and an explanation must not lose a verdict.
+ * The clues of one finder. Its errors are ignored: a user's nodes may record anything, and a failed
+ * explanation must not cost the verdict.
  */
 function foundBy(finder: ClueFinder, events: readonly Traced[], subject: Subject): TracedClue[] {
   try {
@@ -77,6 +83,7 @@ function foundBy(finder: ClueFinder, events: readonly Traced[], subject: Subject
   }
 }
 
+/** Describes the finding for the finders, with its times converted to the clock of the traces. */
 function subjectOf(
   { type, summary, story = [] }: Finding,
   { calls, evidence, fromNs, toNs }: Occurrence,
@@ -87,6 +94,7 @@ function subjectOf(
   return {
     type,
     summary,
+    // The word after `key` in the finding's text, as in `key "x"`, but not after `a key`.
     key: /(?<!\ba )\bkey "?([^\s":,]+)/i.exec([summary, ...story].join(', '))?.[1],
     evidence,
     calls: calls.map((call) => ({

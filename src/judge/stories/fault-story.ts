@@ -9,8 +9,14 @@ import type { CheckInput } from '../../core/seams/checker.ts';
 import { faultInWords } from './circumstances.ts';
 import type { Call, Occurrence } from './occurrence.ts';
 
+/** The most faults that a sentence names. */
 const faultsMax = 3;
 
+/**
+ * Returns one sentence, or none. In `occurrence`, the first call is the operation that observed the
+ * violation, and `missed` is the one whose effect it should have seen. `faults` also has unexpected
+ * exits of nodes, which have no `source`.
+ */
 export function faultStory(
   occurrence: Occurrence,
   faults: readonly Disturbance[],
@@ -30,6 +36,7 @@ export function faultStory(
     return faults.some(({ what }) => what !== 'exit')
       ? ['It happened before the first fault.']
       : [];
+  // No client observed it: the evidence is inside the nodes.
   if (observer === undefined) {
     // Damage to a node's state outlasts its fault, so earlier faults of these nodes count too.
     const relevant = started.filter(
@@ -51,12 +58,14 @@ export function faultStory(
       `No fault was active ${period}; the last one, ${name(last)}, had ended ${offsetText(last.toNs, fromNs)}.`,
     ];
   }
+  // The start of each fault is given relative to the end of the earlier operation. That is called
+  // by its function, such as `the write`, or `the first` if both have the same one.
   const first = missed ?? observer;
-  const origin = missed?.invoke.f === observer.invoke.f ? 'first' : first.invoke.f;
-  const ended = first.answer.type === 'ok' ? 'returned' : 'ended';
+  const referenceName = missed?.invoke.f === observer.invoke.f ? 'first' : first.invoke.f;
+  const endVerb = first.answer.type === 'ok' ? 'returned' : 'ended';
   const named = mostVaried(active).map(
     (fault) =>
-      `${name(fault)}, started ${offsetText(fault.fromNs, first.answer.timeNs)} the ${origin} ${ended}`,
+      `${name(fault)}, started ${offsetText(fault.fromNs, first.answer.timeNs)} the ${referenceName} ${endVerb}`,
   );
   const more = active.length - named.length;
   return [
@@ -103,6 +112,8 @@ function faultName(
   const completion = fault.source.start.completion;
   if (completion?.type !== 'ok') return `${fault.what} (unconfirmed)`;
   if (fault.what === 'succession') return 'succession (one leader after another is cut off)';
+  // The effects are recorded by node. A fault without any, such as a partition, is named as a
+  // whole.
   const effects = effectsIn(completion.value);
   const targets: string[] = nodes.filter((node) => Object.hasOwn(effects, node));
   if (targets.length === 0)
@@ -114,6 +125,7 @@ function faultName(
     .replace(/^clock$/, 'clock skew');
   const loss = lossText(targets.map((target) => effects[target]));
   if (loss !== undefined) {
+    // Besides the total, says which files the involved node lost or got back.
     const showsNodeEffect =
       targets.length > 1 && involved.includes(node) && effect?.includes(' file') === true;
     return `${family} of ${targets.join(' ')} (${loss}${showsNodeEffect ? `; ${node} ${effect}` : ''})`;

@@ -9,6 +9,7 @@ import { grouped } from '../../core/text/numbers.ts';
 import type { Injected, InjectedReset } from '../../core/model/simulated-record.ts';
 import { accessOf } from '../../core/wire/access.ts';
 
+/** The period of a finding, and the operations that show it. */
 interface Span {
   readonly fromNs: number;
   readonly toNs: number;
@@ -27,6 +28,8 @@ export function withInjected(
   const simulatorSentences =
     injected === undefined ? [] : [...resetStory(injected, span), ...delayStory(injected)];
   if (simulatorSentences.length === 0) return nemesisSentences;
+  // "No fault" would be wrong beside the simulator's faults, so it becomes "no fault of a nemesis".
+  // If that happens, the simulator's faults are the only ones, and come first.
   const qualified = nemesisSentences.map((sentence) =>
     sentence.replace(/\b(no|first) fault\b/i, '$1 fault of a nemesis'),
   );
@@ -39,12 +42,16 @@ export function withInjected(
   ];
 }
 
-/** The damage of a reset may be seen much later, so an earlier one is named too. */
+/**
+ * Names the most relevant reset during the finding. The damage of a reset may be seen much later,
+ * so an earlier one is named too, if it is more relevant.
+ */
 function resetStory({ resets }: Injected, { fromNs, toNs, calls }: Span): string[] {
   const before = resets.filter(({ atNs }) => atNs < fromNs);
   const during = resets.filter(({ atNs }) => fromNs <= atNs && atNs <= toNs);
   const key = calls?.[0]?.invoke.key;
-  // Prefers resets between nodes, because a client knows that its request may have taken effect.
+  // A reset is relevant if it lost the reply to a write, most of all one on the finding's key. One
+  // between nodes ranks higher, because a client knows that its request may have taken effect.
   const weight = (reset: InjectedReset): number =>
     hasLostWrite(reset)
       ? 1 + Number(reset.from !== clientsHost) + 2 * Number(mentionsKey(reset, key))

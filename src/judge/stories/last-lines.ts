@@ -20,7 +20,7 @@ export function lastLines({ type, entries }: Finding, { history, logs }: CheckIn
   const exit = eachEntry(history, entries[0]).next().value;
   const { node } = fields(exit?.value);
   if (exit === undefined || typeof node !== 'string') return [];
-  // Healing may restart the node, which then writes to the same log.
+  // Healing may restart the node, which then writes to the same log. So the quote ends before that.
   const healing = marksIn(history).find(
     ({ index, process, type, f }) =>
       index > exit.index && isNemesis(process) && type === 'invoke' && f === 'stop',
@@ -33,12 +33,16 @@ export function lastLines({ type, entries }: Finding, { history, logs }: CheckIn
     .flatMap((log) => log.until?.(history.header.originNs + Math.max(exit.timeNs, untilNs)) ?? [])
     .toSorted((a, b) => a.timeNs - b.timeNs)
     .map(({ text }) => stripVTControlCharacters(text).replaceAll(/\s+/g, ' ').trim())
+    // Drops lines without any letter, and filler.
     .filter((text, i, all) => /\p{L}/u.test(text) && !isFiller(text, all[i - 1] ?? ''))
     .slice(-linesMax)
     .map((text) => shortened(text, lineLengthMax));
   return lines.length === 0 ? [] : [`Last lines of ${node}: ${lines.join(lineBreak)}`];
 }
 
-/** Only the first frame of a stack is kept, or the frames would displace the message. */
+/**
+ * Whether the line is a further frame of a stack, or Node's version after a crash. These would
+ * displace the message.
+ */
 const isFiller = (text: string, previous: string): boolean =>
   (text.startsWith('at ') && previous.startsWith('at ')) || /^Node\.js v\d/.test(text);

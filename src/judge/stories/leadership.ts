@@ -27,32 +27,40 @@ interface Leadership {
 /** `Client 7 asked n3, served by n5, which no longer led; n2 had been elected 0.28 s before.` */
 export function whoAnswered(call: Call, events: readonly Traced[], originNs: number): string[] {
   const { invoke, answer } = call;
+  // Up to three nodes take part: the client began at `firstTarget`, got its response from
+  // `reached`, and that may have forwarded the response of the leader, `servedBy`.
   const reached = answer.node ?? invoke.node;
   if (reached === undefined) return [];
-  const node = relayedFrom(call, events, originNs) ?? reached;
+  const servedBy = relayedFrom(call, events, originNs) ?? reached;
   const firstTarget = invoke.node ?? reached;
   const tried =
-    reached === firstTarget || reached === node
+    reached === firstTarget || reached === servedBy
       ? firstTarget
       : `${firstTarget} and then ${reached}`;
-  const intro = `Client ${invoke.process} asked ${tried}${tried === node ? '' : `, served by ${node}`}`;
+  const intro = `Client ${invoke.process} asked ${tried}${tried === servedBy ? '' : `, served by ${servedBy}`}`;
   const fromNs = originNs + invoke.timeNs;
   const leadership = leadershipAt(
     only(events, ...roleEvents),
-    node,
+    servedBy,
     fromNs,
     originNs + answer.timeNs,
   );
   if (leadership === undefined) return [`${intro}.`];
   const { leader, successor } = leadership;
   if (successor === undefined)
-    return [`${intro}, which ${leader === node ? 'acted as the leader' : `followed ${leader}`}.`];
-  const belief = leader === node ? 'no longer led' : `still believed that ${leader} led`;
+    return [
+      `${intro}, which ${leader === servedBy ? 'acted as the leader' : `followed ${leader}`}.`,
+    ];
+  const belief = leader === servedBy ? 'no longer led' : `still believed that ${leader} led`;
   const election = `${successor.node} had been elected ${durationText(fromNs - successor.timeNs)} before`;
   return [`${intro}, which ${belief}; ${election}.`];
 }
 
-/** The leader whose reply the client's node forwarded. A request's id contains `/CLIENT@`. */
+/**
+ * The leader whose reply the client's node forwarded during the call, if any. A traced request
+ * belongs to this client if its id contains `/CLIENT@`. `originNs` converts the history's times to
+ * those of the traces.
+ */
 export function relayedFrom(
   { invoke, answer }: Call,
   events: readonly Traced[],
@@ -74,6 +82,7 @@ function leadershipAt(
   fromNs: number,
   toNs: number,
 ): Leadership | undefined {
+  // The node's belief is its last event about leadership, unless that came during the operation.
   const last = events.findLast((each) => each.node === node && each.timeNs <= toNs);
   if (last === undefined || last.timeNs > fromNs) return undefined;
   if (last.event !== 'leader-elected' && last.event !== 'leader-followed') return undefined;

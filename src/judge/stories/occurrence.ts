@@ -5,6 +5,7 @@ import type { Traced } from '../../core/model/trace.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { answerTo } from './circumstances.ts';
 
+/** A client's operation: the entries of its invocation and of its completion. */
 export interface Call {
   readonly invoke: Entry;
   readonly answer: Entry;
@@ -16,6 +17,7 @@ export interface Occurrence {
   readonly calls: readonly Call[];
   /** The operation that the first of `calls` should have seen, or whose effect it repeated. */
   readonly missed: Call | undefined;
+  /** The trace events that broke an invariant; empty if `calls` show the violation. */
   readonly evidence: readonly Traced[];
   readonly nodes: readonly string[];
   readonly fromNs: number;
@@ -49,8 +51,10 @@ export function occurrenceOf(finding: Finding, history: History): Occurrence | u
   );
   const completed = entries.flatMap((entry) => callOf(entry, history) ?? []);
   const calls = completed.filter(({ answer }) => answer.type === 'ok');
+  // If the evidence begins with a successful operation, a client has observed the violation.
   if (calls.length > 0 && calls[0]!.invoke === entries[0])
     return ofCalls(finding, calls, completed);
+  // Otherwise the period is stated in the details, or spans all entries and events of the evidence.
   const evidence = tracedEvidence(finding);
   const { fromNs, toNs, node } = (finding.details ?? entries[0]?.value ?? {}) as Record<
     string,
@@ -84,11 +88,15 @@ export function tracedEvidence({ details }: Finding): Traced[] {
     .slice(-evidenceMax);
 }
 
+/**
+ * The occurrence of a violation that a client observed. `completed` also has unsuccessful calls.
+ */
 function ofCalls(
   { type }: Finding,
   successful: readonly Call[],
   completed: readonly Call[],
 ): Occurrence {
+  // Puts the observer first. Where the evidence may be in either order, it is the later of the two.
   const calls = earlierFirst.has(type)
     ? [
         ...successful.slice(0, 2).toSorted((a, b) => b.answer.index - a.answer.index),
@@ -96,11 +104,14 @@ function ofCalls(
       ]
     : successful;
   const observer = calls[0]!;
+  // The calls that ended before the observer began, the latest first. For some types only the
+  // second call of the evidence is a candidate.
   const earlier = calls
     .slice(1, type === 'lost-element' || earlierFirst.has(type) ? 2 : undefined)
     .filter(({ answer }) => answer.index < observer.invoke.index)
     .toSorted((a, b) => b.answer.index - a.answer.index);
-  // An operation that was applied twice was often retried, and ended without a response.
+  // For a repeated effect, `missed` is the other operation, even an unsuccessful one: it was often
+  // retried after it got no response. Otherwise it is the latest earlier write, or else read.
   const missed =
     duplicates.has(type) || type === 'counter-too-high'
       ? (calls[1] ?? completed[1])

@@ -16,8 +16,12 @@ import { occurrenceOf } from './occurrence.ts';
 import type { StoryInput } from './story-input.ts';
 import { inStep } from '../finding-steps.ts';
 
+/** Only this many findings of a check get a story. */
 const storiesMax = 20;
-/** Reading the traces of a longer history could exhaust the budget of a finished check. */
+/**
+ * A history with more entries gets stories without its traces, because reading them could exhaust
+ * the time or memory of a check that has already finished.
+ */
 const tracedEntriesMax = 200_000;
 
 /** A history without its run's folder gets no stories, because it has no traces and no nodes. */
@@ -29,14 +33,18 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
   const explainActions = actionTeller(input);
   const withStory = (finding: Finding, index: number): Finding => {
     if (index >= storiesMax || finding.kind === 'note') return finding;
+    // Findings about actions (operations in the user's terms) have their own kind of story.
     const ofActions = explainActions(finding);
     if (ofActions !== undefined) return ofActions;
     const occurrence = occurrenceOf(finding, history);
     if (occurrence === undefined) return finding;
+    // Clues are facts from the nodes' traces. Only the first finding of each type gets them.
     const isFirstOfType = result.findings.find(({ type }) => type === finding.type) === finding;
     const clues = isFirstOfType ? cluesOf(finding, occurrence, events, input) : [];
     const clueNodes = clues.flatMap(({ moments }) => moments.map(({ node }) => node));
     const [observer] = occurrence.calls;
+    // In order: a crashed node's last log lines, the clues, the checker's own sentences, the node
+    // that served the client, and the faults of nemeses and of the simulator.
     const story = [
       ...lastLines(finding, input),
       ...clues.map(({ sentence }) => sentence),

@@ -25,7 +25,9 @@ import { isOnTables, type FindingSubject } from './actions/wire/subject.ts';
 /** A statement whose `action` is the index of its column. */
 type ColumnStatement = LoggedStatement & Recorded & { readonly action: number };
 
-/** Later findings keep fewer rows, so that the verdict stays small. */
+/**
+ * The row limit of the finding at this position. Later ones keep fewer, so the verdict stays small.
+ */
 const rowsMaxAt = (position: number): number => (position < 5 ? 200 : 24);
 
 export function withTrialPictures(result: CheckResult, { history }: CheckInput): CheckResult {
@@ -40,12 +42,17 @@ export function withTrialPictures(result: CheckResult, { history }: CheckInput):
   return { ...result, findings };
 }
 
+/** The note on a statement into which dsp injected this kind of failure. */
 const injections: Record<Failure['kind'], string> = {
   cut: 'dsp cut the connection first',
   'lost-reply': 'dsp dropped the reply',
   error: 'dsp caused',
 };
 
+/**
+ * Builds the table. A statement's `actor` is the index of the request that sent it. The subject is
+ * the data that differs from the undisturbed executions.
+ */
 function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): Interleaving {
   const { requests } = details.subject;
   const statements = assignColumns(trial.observed.statements, requests.length);
@@ -59,10 +66,12 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
     const position = { column, relevance: ranked.get(statement)! };
     const rows = statementRows(statement, position, 'the other request', subject.columns);
     if (failure === undefined) return rows;
+    // The statement's last row notes the failure: `dsp caused error 40P01`, or `… this error`.
     const error = failure === 'error' && isError ? ` error ${result}` : '';
     const trouble = injections[failure] + (failure === 'error' ? error || ' this error' : '');
     return [...rows.slice(0, -1), { ...rows.at(-1)!, trouble }];
   };
+  // A reply has no time of its own, so it follows the last statement that was sent before it.
   const replies = trial.observed.replies.flatMap((reply, column): InterleavingRow[] => {
     const last = byColumn[column]?.findLast(({ isLate }) => !isLate) ?? statements.at(-1);
     if (reply === null || last === undefined) return [];
@@ -84,6 +93,8 @@ function trialPicture(trial: Trial, details: ExploreDetails, rowsMax: number): I
 function assignColumns(recorded: readonly Recorded[], workerColumn: number): ColumnStatement[] {
   const exchanges = recorded.map((statement) => {
     const { heldNs: _, injectedBy: __, ...each } = statement;
+    // A blocked statement waited for a lock. Its holder is taken to be the other request's last
+    // statement to the same node before the wait ended.
     const holder =
       each.wasBlocked &&
       recorded.findLast(
@@ -127,6 +138,7 @@ function rankTrial(
 ): Map<LoggedStatement, number> {
   const statements = columns.flat();
   const isRace = disturbance.kind === 'race';
+  // The statements at which dsp switched between the requests, or injected a failure.
   const targeted = statements.filter(({ id, failure }) =>
     isRace ? disturbance.switches.includes(id) : failure,
   );
@@ -157,6 +169,8 @@ function rankTrial(
     ...misses.flatMap(({ read, write }) => [read, write]),
   ];
   const ranked = rankStatements(columns, central, subject);
+  // Then raises a few more statements of each request: the repetition of its first write, the end
+  // of that write's transaction, and, if no race was found, the read before it.
   for (const column of columns) {
     const [write, ...later] = column.filter(
       (each) => tookEffect(each) && isOnTables(each, subject),

@@ -1,10 +1,14 @@
 /**
  * Explains a finding about actions (operations in the user's terms, such as `deposit 17`). From the
- * history and the wire log it adds a story (a few sentences), a sequence diagram, and a table of
- * interleaved statements.
+ * history and the wire log (the recorded requests and database statements) it adds a story (a few
+ * sentences), a sequence diagram, and a table of interleaved statements.
  *
  * The story starts with the request that caused the violation, not with the check that noticed it.
  * It states recorded facts, and never claims a cause.
+ *
+ * A `Strike` is one occurrence of a fault. Culprits are the actions that most likely broke an
+ * invariant, and the subject is the data that it names. A miss is a read of one action that did not
+ * see a write of another. An action's `copy` is the duplicate of its request that a nemesis sent.
  */
 import { fields } from '../../../core/data/fields.ts';
 import { present } from '../../../core/data/present.ts';
@@ -44,9 +48,11 @@ import {
 } from './wire/wire-story.ts';
 import { inStep, stepOf } from '../../finding-steps.ts';
 
+/** What all findings of a run share. It is read when the first one needs it. */
 interface RunData {
   readonly input: StoryInput;
   readonly performed: readonly PerformedAction[];
+  /** The part of the wire log around a time. The log is read in periods of `periodNs`. */
   readonly trafficAt: (atNs: number) => AttributedTraffic;
 }
 
@@ -57,12 +63,15 @@ const otherRowsMax = 24;
 /** Returns a function that explains a finding, or gives undefined if it is not about actions. */
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
   let run: RunData | undefined;
+  // The run's faults, with lost replies assigned to actions by that part of the wire log.
   const faultsByTraffic = new WeakMap<AttributedTraffic, readonly Strike[]>();
+  // By type and title: the summary of the first such finding, which identifies it.
   const firstSummaryByKind = new Map<string, string>();
   return (original) => {
     if (!actionFindings.has(original.type)) return undefined;
     const performed = run?.performed ?? actionsIn(eachEntry(input.history));
     run ??= { input, performed, trafficAt: trafficReader(input, performed) };
+    // A broken invariant names rows and not actions, so the actions are searched in the wire log.
     const culprits = original.type === 'invariant-broken' ? culpritsIn(original, run) : undefined;
     const entries = culprits?.actions.map(({ index }) => index) ?? original.entries;
     const summary = culprits ? withRow(original.summary, culprits) : original.summary;
@@ -104,13 +113,15 @@ function culpritsIn(
   if (wire === undefined || performed.length === 0) return undefined;
   const subjects = findingSubjectsOf(finding, history);
   const markIndex = Number(fields(finding.details)['markIndex']);
+  // Only actions between the start of the finding's sweep step and the failed check can be guilty.
   const range = { from: stepOf(finding, input)?.from ?? 0, to: markIndex };
   const lastNs = Math.min(performed.at(-1)!.callNs, wire.fullAtNs ?? Infinity);
   const strikes = strikesIn(input);
   const found: Culprits[] = [];
   for (let atNs = performed[0]!.callNs; atNs <= lastNs; atNs += periodNs)
     found.push(...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), range, strikes)));
-  // The culprit may have come after the end of the log, so only a race counts then.
+  // If the wire log filled up, the real culprit may be missing from it. Then only candidates that
+  // are known to have raced count.
   return found
     .filter(({ hasRaced }) => hasRaced || wire.fullAtNs === undefined)
     .toSorted(
@@ -130,21 +141,26 @@ interface FindingContext extends RunData {
   readonly isFirst: boolean;
 }
 
+/** Adds the story, the sequence diagram and the table to a finding with one or two actions. */
 function explainFinding(context: FindingContext, culprits: Culprits | undefined): Finding {
   const { finding, actions, traffic, performed, input, isFirst } = context;
   const [{ id }, other] = actions as [Action, Action?];
   const subject = culprits?.subject ?? { tables: [], columns: [], values: [String(id)] };
+  // If the finding names one action, looks for a second one that it may have raced with. An effect
+  // that happened twice, or in spite of a refusal, needs no second action.
   const mayHaveRival = !/took-effect/.test(finding.type) && traffic.actions.has(id);
-  const orWriter = finding.type === 'assertion-failed';
-  const second =
-    other?.id ?? (mayHaveRival ? rivalOf(traffic.actions.get(id)!, traffic, orWriter) : undefined);
-  const ids = second === undefined ? [id] : [id, second];
+  const acceptsAnyWriter = finding.type === 'assertion-failed';
+  const secondId =
+    other?.id ??
+    (mayHaveRival ? rivalOf(traffic.actions.get(id)!, traffic, acceptsAnyWriter) : undefined);
+  const ids = secondId === undefined ? [id] : [id, secondId];
   const misses = leadingMisses(
     ids.map((each) => traffic.statementsOf(each)),
     subject,
   );
   const race = raceSentences(misses, (each) => actionLabel(traffic, each));
   const singleStory = other === undefined ? singleActionStory(context) : undefined;
+  // The statements that the diagram and the table highlight.
   const central = [
     ...misses.flatMap(({ read, write }) => [read, write]),
     ...(singleStory?.named ?? []),
@@ -155,16 +171,18 @@ function explainFinding(context: FindingContext, culprits: Culprits | undefined)
     race,
     culprits ? othersSentence(culprits) : '',
   );
-  const from = stepOf(finding, input)?.from ?? 0;
+  // Without a race or a single writer, an action with an unknown outcome may be the real culprit.
+  const stepStartIndex = stepOf(finding, input)?.from ?? 0;
   const caveat =
     race.length > 0 || culprits?.isOnlyWriter
       ? undefined
       : unknownOutcomesSentence(
           finding,
           actions,
-          performed.filter(({ index }) => index >= from),
+          performed.filter(({ index }) => index >= stepStartIndex),
           input.history,
         );
+  // The diagram's steps. The client's request comes from the history if the wire log lacks it.
   const steps = actions.flatMap((action) => {
     const requests = traffic.requestsOf(action.id);
     const statements = traffic.statementsOf(action.id);
@@ -203,6 +221,8 @@ function singleActionStory({
     ...traffic.statementsOf(id),
     ...traffic.mentionsOf(id),
   ];
+  // `inDoubt` is about a write that got no good reply, and names two if it was sent again. For a
+  // double effect that neither this nor a duplicate explains, any repeated statement is sought.
   const inDoubt = doubtStory(statements, strikes);
   if (finding.type !== 'took-effect-twice' || inDoubt?.named.length === 2 || copy) return inDoubt;
   return repeatStory(statements, id) ?? inDoubt;
@@ -226,6 +246,7 @@ function storyOf(
     : [request, ...race, ...copied, ...(singleStory?.sentences ?? []), aboutOthers];
   const isExplained =
     isRepeat || (finding.type === 'invariant-broken' && singleStory !== undefined);
+  // If dsp itself made the decisive statement fail, the story already names the fault.
   if (
     isExplained &&
     (singleStory.named[0]!.injectedBy ?? strikeAt(singleStory.named[0]!, strikes)?.connection)
@@ -234,6 +255,7 @@ function storyOf(
   const logged = actions.flatMap(({ id }) =>
     traffic.requestsOf(id).concat(traffic.statementsOf(id)),
   );
+  // The faults that hit one of these statements, which the diagram shows with that statement.
   const drawn = new Set(logged.map((each) => strikeAt(each, strikes)));
   // If a sender's statements are all known, a broken connection without one was another action's.
   const senders = new Set(logged.map(({ from }) => from));
@@ -241,7 +263,9 @@ function storyOf(
   const relevant = strikes.filter(
     (strike) => drawn.has(strike) || !senders.has(strike.connection?.from ?? ''),
   );
-  // A step of a sweep has only one kind of fault.
+  // Comparing all failed actions with the others (`commonFault`) is done once per kind of finding,
+  // for a single action that neither its statements nor a duplicate explain. A step of a sweep has
+  // only one kind of fault, so there is nothing to compare.
   const isCompared =
     isFirst &&
     finding.step === undefined &&
@@ -267,6 +291,7 @@ function outlookOf(type: string, actions: readonly Action[]): Outlook {
   return isUnexplained || actions.some(({ outcome }) => outcome === 'info') ? 'near' : 'none';
 }
 
+/** Says whether two actions overlapped. Their requests are left out if the line gets too long. */
 function pairSentence(one: Action, other: Action): string {
   const sharedNs = overlapNs(one, other);
   const sentence = (detail: (action: Action) => string): string => {

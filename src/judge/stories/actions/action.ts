@@ -1,4 +1,7 @@
-/** Reads the actions that a finding is about from the history, and describes their requests. */
+/**
+ * Reads the actions that a finding is about from the history, and describes their requests. An
+ * action is an operation in the user's terms, such as `deposit`, which sends HTTP requests.
+ */
 import { durationText } from '../../../core/text/duration.ts';
 import { eachEntry } from '../../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient, type Key } from '../../../core/history/entry.ts';
@@ -31,6 +34,7 @@ export interface Request {
   readonly result: string;
 }
 
+/** A duplicate of an action's request. */
 export interface Copy {
   /** `at once` or `afterwards`. */
   readonly when: string;
@@ -41,6 +45,7 @@ export interface Copy {
 /** The ids of the actions that appear in the diagrams of an explained finding. */
 export function shownIds({ sequence = [], interleaving }: Finding): number[] {
   const names = [...sequence.map(({ action }) => action), ...(interleaving?.columns ?? [])];
+  // A name ends with its id, as in `deposit 17`.
   return [...new Set(names.flatMap((name) => / (\d+)$/.exec(name ?? '')?.[1] ?? []).map(Number))];
 }
 
@@ -70,6 +75,7 @@ export function actionsOf(finding: Finding, history: History): Action[] {
 export const overlapNs = (a: Action, b: Action): number =>
   Math.min(a.toNs, b.toNs) - Math.max(a.fromNs, b.fromNs);
 
+/** The action that this entry invokes. Undefined for other entries: an action's value is its id. */
 function actionAt(invoke: Entry | void, history: History): Action | undefined {
   if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   if (typeof invoke.value !== 'number') return undefined;
@@ -95,9 +101,13 @@ function requestOf(line: string): Request {
   return { text, result };
 }
 
+/** Whether the request got an HTTP response. */
 export const hasStatus = ({ result }: Request): boolean => /^\d/.test(result);
 
-/** `again at once at api-2: POST /orders → 201`. */
+/**
+ * The history's line for a duplicate: `again at once at api-2: POST /orders → 201`. It captures
+ * when it was sent, the node and the request.
+ */
 const copyPattern = /^again (at once|afterwards) at ([^\s:]+)(?:: (.*))?$/s;
 
 function copyIn(lines: readonly string[]): Copy | undefined {
@@ -134,6 +144,8 @@ export const copySentence = (name: string, { when, node, requests }: Copy): stri
 
 /** How many other operations were open at the action's node at that time. */
 export function othersInFlight({ invoke, node }: Action, atNs: number, history: History): number {
+  // By process: the operations invoked up to `atNs`. Each is counted at its completion, which names
+  // the node, so the loop continues until all have completed.
   const open = new Map<Entry['process'], Entry>();
   let count = 0;
   for (const entry of eachEntry(history)) {

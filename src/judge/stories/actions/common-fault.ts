@@ -1,9 +1,16 @@
 /**
- * Finds the kind of fault that sets the failed actions apart from the successful ones. With several
- * nemeses a single action meets many faults, and only a comparison shows which one matters.
+ * Finds the kind of fault that sets the failed actions apart from the successful ones. An action is
+ * an operation in the user's terms, such as `deposit 17`; here it has failed if it shows the
+ * finding's violation. With several nemeses a single action meets many faults, and only a
+ * comparison shows which one matters.
  *
  * For each kind of fault that the action met, and each time window, it computes the share of failed
- * actions and the share of other actions that met such a fault. The largest difference wins.
+ * actions and the share of other actions that met such a fault. The largest difference wins. For
+ * example, if 90 % of the lost deposits were followed by a kill within 250 ms, but only 5 % of the
+ * others, the story names that kill.
+ *
+ * A `Strike` is one occurrence of a fault. It has a `connection` if it broke a single connection,
+ * and its `whose` is `own` if the lost reply is known to be this action's.
  */
 import { compareEffects } from '../../../../checkers/actions/effects.ts';
 import { actionMarks } from '../../../core/model/action-marks.ts';
@@ -29,22 +36,29 @@ import {
   type Strike,
 } from './strikes.ts';
 
-/** How long after an action a fault may still reach its work. */
+/** The time windows that are compared: how long after an action's end a fault still counts. */
 const windowsNs = [0, 50, 250, 1000, 2500, 5000, 10_000].map((ms) => ms * nsPerMs);
 /** Fewer failures, or a smaller difference between the shares, may be chance. */
 const failuresMin = 3;
 const differenceMin = 0.4;
-/** Faults that coincide cannot be told apart, so one that explains almost as much is named too. */
+/**
+ * A second fault is named too if its score is at most this far behind the best, because faults that
+ * coincide cannot be distinguished.
+ */
 const runnerUpGapMax = 0.2;
-/** Replies are lost on many links at once, so those that the action's node awaited score higher. */
+/**
+ * Added to the score of a lost reply that the action's own node was waiting for. Replies are lost
+ * on many links at once, so the shares alone do not single that link out.
+ */
 const ownLinkBonus = 0.15;
 /** A fault that starts later than this after an action is usually a coincidence. */
 const shortLagNsMax = 250 * nsPerMs;
 /**
- * Work that is lost after its reply was usually in a process that ended, so such faults score
- * higher.
+ * Added to the score of a fault that ends a process, if acknowledged work was lost. Such work was
+ * usually in the memory of a process that ended.
  */
 const processEndBonus = 0.25;
+/** At most this many failed actions, and as many others, are compared. */
 const sampleMax = 300;
 
 /** A fault that overlapped or followed an action. */
@@ -78,18 +92,19 @@ export function commonFault(
   const others = sameKind.filter(({ id, outcome }) => outcome === 'ok' && !failedIds.has(id));
   if (failed.length < failuresMin || others.length < failuresMin) return undefined;
   const faultsOf = (each: TimedAction) => faultsMet(each, strikes, input);
-  const ofFailed = sample(failed).map(faultsOf);
-  const ofOthers = sample(others).map(faultsOf);
-  const ofAction = faultsOf({ ...action, callNs: action.fromNs, returnNs: action.toNs });
+  const metByFailed = sample(failed).map(faultsOf);
+  const metByOthers = sample(others).map(faultsOf);
+  const metByAction = faultsOf({ ...action, callNs: action.fromNs, returnNs: action.toNs });
   const isLost = finding.type === 'acknowledged-but-lost';
-  const ranked = [...ofAction]
+  // Scores each kind of fault that this action met in each window, and ranks the clear ones.
+  const ranked = [...metByAction]
     .flatMap(([kind, encounter]) =>
       windowsOf(encounter, finding, input).map((windowNs): Comparison => {
         const share = (all: readonly Map<string, Encounter>[]): number =>
           all.filter((each) => (each.get(kind)?.lagNs ?? Infinity) <= windowNs).length / all.length;
         const { strike, lagNs } = encounter;
-        const failedShare = share(ofFailed);
-        const otherShare = share(ofOthers);
+        const failedShare = share(metByFailed);
+        const otherShare = share(metByOthers);
         const bonus =
           (strike.connection?.from === action.node ? ownLinkBonus : 0) +
           (isLost && endsProcess(strike) ? processEndBonus : 0);
@@ -111,8 +126,9 @@ export function commonFault(
   const sentences = named.map((each, index) =>
     sentenceOf(each, index === 0 ? failed.length : undefined),
   );
-  const endings = isLost ? otherEndings([...ofAction.values()], named) : [];
+  const endings = isLost ? otherEndings([...metByAction.values()], named) : [];
   const also = endings.map(({ lagNs, strike }) => `${whenOf(lagNs)}: ${strike.text}.`);
+  // With more than two kinds of faults and no proof, the result may be a coincidence.
   const isInDoubt = best.strike.whose !== 'own' && new Set(strikes.map(familyOf)).size > 2;
   return {
     sentence: [...sentences, ...also, ...(isInDoubt ? [confirmationHint] : [])].join(' '),
@@ -131,6 +147,7 @@ function otherEndings(encounters: readonly Encounter[], named: readonly Encounte
 /** Failures come in clusters, which meet the same faults, so a high share may be a coincidence. */
 const confirmationHint = 'To be sure, run one nemesis at a time.';
 
+/** The windows that are long enough to contain this fault, and in which it can still matter. */
 const windowsOf = ({ strike, lagNs }: Encounter, finding: Finding, input: StoryInput): number[] =>
   windowsNs.filter((ns) => ns >= lagNs && ns <= reachNs(strike, finding, input));
 
@@ -144,10 +161,15 @@ function reachNs(strike: Strike, { type }: Finding, { topology }: StoryInput): n
   const isLost = type === 'acknowledged-but-lost';
   if (!isLost && type !== 'took-effect-twice') return endsProcess(strike) ? shortLagNsMax : 0;
   if (strike.connection !== undefined) return shortLagNsMax;
+  // A role that neither listens nor is a one-off job is a worker, which may work at any later time.
   const hasWorker = topology?.roles.some(({ listens, job }) => !listens && !job) === true;
   return hasWorker || (isLost && endsProcess(strike)) ? Infinity : shortLagNsMax;
 }
 
+/**
+ * Whether `other` deserves a mention besides `best`: a lasting fault of another nemesis, which
+ * scores almost as high, or which ends a process as `best` does.
+ */
 const isRunnerUp = (other: Comparison, best: Comparison): boolean =>
   other.strike.connection === undefined &&
   familyOf(other.strike) !== familyOf(best.strike) &&
@@ -172,6 +194,7 @@ const whenOf = (lagNs: number): string =>
 
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
+/** At most `sampleMax` evenly spaced items. */
 const sample = <T>(all: readonly T[]): T[] =>
   all.filter((_, index) => index % Math.ceil(all.length / sampleMax) === 0);
 
@@ -185,12 +208,14 @@ function failedIdsOf(
   { history }: StoryInput,
 ): readonly unknown[] {
   const marks = marksIn(history);
+  // An invariant's rejected rows are taken for action ids if their first column has this id.
   if (type === 'invariant-broken') {
     const { markIndex } = fields(details);
     const mark = actionMarks(marks, 'invariant').find(({ index }) => index === markIndex);
     const firstColumn = mark?.failure?.rows?.map(([first]) => first) ?? [];
     return firstColumn.includes(id) ? firstColumn : [];
   }
+  // The mark `once` lists the ids of the actions whose effects the system has stored.
   const ids = actionMarks(marks, 'once').findLast((mark) => mark.action === invoke.f)?.ids ?? [];
   const { repeated, missing, refused } = compareEffects(invoke.f, ids, operations);
   const failed = {
@@ -201,12 +226,13 @@ function failedIdsOf(
   return ids.length === 0 ? [] : (failed ?? []).map((each) => each.id);
 }
 
-/** The first fault of each kind, from the action's start on. */
+/** The first fault of each kind (see `kindsOf`), from the action's start to the longest window. */
 function faultsMet(
   { id, key, node, callNs, returnNs }: TimedAction,
   strikes: readonly Strike[],
   input: StoryInput,
 ): Map<string, Encounter> {
+  // The path is the action's node and the nodes behind it, such as its database.
   const path = pathOf({ node, copy: undefined }, input);
   const encounters = new Map<string, Encounter>();
   for (const candidate of strikes) {
@@ -232,7 +258,8 @@ function kindsOf(strike: Strike, path: ReadonlySet<string>, { topology }: StoryI
     const { from, to, request = '' } = strike.connection;
     if (from === clientsHost || !isOn(strike, path)) return [];
     const link = `${strike.whose ?? 'any'} ${roleOf(from)} ${roleOf(to)}`;
-    // A new connection follows a lost reply, and loses some replies of its handshake.
+    // A new connection follows a lost reply, and may lose replies of its handshake. That is a
+    // consequence and not a cause, so a handshake counts only for its link.
     const isHandshake = kindOfWords(request) === 'session';
     return [...(isHandshake ? [] : [`${link} ${request.replaceAll(/\d+/g, '')}`]), link];
   }

@@ -1,7 +1,11 @@
 /**
  * Describes the faults on an action's path (its node and the roles behind it), for when its
- * statements are not known. Several requests may use a link at once, so a lost reply may be another
- * action's unless its request contains this action's id.
+ * database statements are not known. An action is an operation in the user's terms, such as
+ * `deposit 17`. Several requests may use a link at once, so a lost reply may be another action's
+ * unless its request contains this action's id.
+ *
+ * A `Strike` is one occurrence of a fault. It has a `connection` if it broke a single connection;
+ * otherwise it is a lasting fault, such as a partition.
  */
 import { durationText, offsetText } from '../../../core/text/duration.ts';
 import { clientsHost } from '../../../core/model/ids.ts';
@@ -26,6 +30,7 @@ export interface PathStory {
   readonly strikes: readonly Strike[];
 }
 
+/** How many of the faults during the actions the sentence names. */
 const namedMax = 2;
 
 /** How long a node or a worker usually continues a request after its client has left. */
@@ -34,6 +39,7 @@ const lateNs = 2 * nsPerSecond;
 /** Which faults after the actions may matter: all, only nearby ones of a new kind, or none. */
 export type Outlook = 'all' | 'near' | 'none';
 
+/** Writes which faults hit the path while the actions ran, and which came first afterwards. */
 export function pathStory(
   actions: readonly Action[],
   faults: readonly Strike[],
@@ -43,15 +49,18 @@ export function pathStory(
   const path = new Set(actions.flatMap((action) => Array.from(pathOf(action, input))));
   const fromNs = Math.min(...actions.map((action) => action.fromNs));
   const endNs = Math.max(...actions.map((action) => action.toNs));
+  // `asMetBy` drops lost replies that are known to belong to unrelated actions.
   const onPath = faults
     .filter((strike) => isOn(strike, path) && mayAffect(strike, actions))
     .flatMap((strike) => asMetBy(strike, actions) ?? []);
   const during = onPath.filter((strike) => overlaps(strike, fromNs, endNs));
+  // Equal faults are named once. The most important ones are chosen, and listed by time.
   const byText = Map.groupBy(during, ({ text }) => text);
   const named = Array.from(byText.values(), ([first]) => first!)
     .toSorted((a, b) => weightOf(b) - weightOf(a))
     .slice(0, namedMax)
     .toSorted((a, b) => a.fromNs - b.fromNs);
+  // With `near`, a later fault matters if none came during the actions, or if it is close and new.
   const matters = (later: Strike): boolean =>
     outlook === 'all' ||
     (outlook === 'near' &&
@@ -65,6 +74,7 @@ export function pathStory(
   );
   const [it, its] = actions.length === 1 ? ['it', 'its'] : ['they', 'their'];
   const more = byText.size > named.length ? `; ${during.length} faults in all` : '';
+  // The simulator's random delays are mentioned only if there is no fault to name.
   const delays = input.injected === undefined ? [] : delayStory(input.injected);
   const hasOtherFault = delays.length > 0 || actions.some(({ copy }) => copy !== undefined);
   const duringSentence =
@@ -82,7 +92,10 @@ export function pathStory(
   };
 }
 
-/** False for a broken client connection if these actions got their replies: it was another's. */
+/**
+ * False for a broken connection of a client, unless one of these actions lacks a reply from that
+ * node. Otherwise the connection was another client's.
+ */
 function mayAffect({ connection, fromNs }: Strike, actions: readonly Action[]): boolean {
   if (connection?.from !== clientsHost) return true;
   const lacksReply = ({ node, requests }: Action | Copy, isOk: boolean): boolean =>
@@ -94,7 +107,10 @@ function mayAffect({ connection, fromNs }: Strike, actions: readonly Action[]): 
   );
 }
 
-/** Ranks faults for the story: a lost reply to a commit, a lasting fault, a write, then a read. */
+/**
+ * How important a fault is for the story: 3 for a lost reply to a commit, 2 for a lasting fault, 1
+ * for a lost reply to a possible write, and 0 for the rest, such as a read.
+ */
 function weightOf({ connection, whose }: Strike): number {
   if (connection === undefined) return 2;
   if (connection.request === undefined || whose === 'same key') return 0;
@@ -128,6 +144,7 @@ function describeDuring(
 const describeLater = ({ text, fromNs }: Strike, endNs: number): string =>
   `${text}, ${durationText(fromNs - endNs)} later`;
 
+/** A sentence that warns that a named lost reply may belong to another request at the same node. */
 function ownershipCaveat(
   named: readonly Strike[],
   actions: readonly Action[],

@@ -1,7 +1,8 @@
 /**
- * Finds the action whose reply was lost. The wire log may record it. Otherwise a request belongs to
- * an action if it contains the action's id, and that action was running at one end of the
- * connection or ended recently.
+ * Finds the action (an operation in the user's terms, such as `deposit 17`) whose reply was lost.
+ * The wire log of recorded statements may name it. Otherwise a request belongs to an action if it
+ * contains the action's id, and that action was running at one end of the connection or ended
+ * recently. A `Strike` is one occurrence of a fault.
  */
 import type { Key } from '../../../core/history/entry.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
@@ -16,6 +17,9 @@ import { strikeAt } from './wire/wire-story.ts';
  */
 const backlogNs = 10 * nsPerSecond;
 
+/**
+ * Adds `owners` to each fault that broke a connection: the actions that the lost reply may be for.
+ */
 export function withOwners(
   strikes: readonly Strike[],
   actions: readonly PerformedAction[],
@@ -28,9 +32,11 @@ export function withOwners(
   const addOwners = (strike: Strike): Strike => {
     const { connection, fromNs } = strike;
     if (connection === undefined) return strike;
+    // First choice: the wire log knows the statement's action for certain.
     const { action, isGuess, transaction = [] } = statementByFault.get(strike) ?? {};
     const owner = isGuess ? undefined : byId.get(action!);
     if (owner !== undefined) return { ...strike, connection: { ...connection, owners: [owner] } };
+    // Otherwise every number that the request or its transaction sent may be an action's id.
     const sent = isGuess ? [] : transaction.flatMap((each) => valuesOf(each).sent);
     const { from, to, numbers = sent.map(([, value]) => Number(value)) } = connection;
     const named = numbers.flatMap((number) => byId.get(number) ?? []);
@@ -38,6 +44,7 @@ export function withOwners(
       ({ node, callNs, returnNs }) =>
         (node === from || node === to) && callNs <= fromNs && fromNs <= returnNs,
     );
+    // A worker may handle an action after its end. A number that is also a key proves too little.
     const ended = named.filter(
       ({ id, returnNs }) => !keys.has(id) && returnNs < fromNs && fromNs < returnNs + backlogNs,
     );

@@ -1,6 +1,7 @@
 /**
- * Builds the steps of the sequence diagram of a finding's actions, from the wire log if there is
- * one, and otherwise from the history.
+ * Builds the steps of the sequence diagram of a finding's actions (operations in the user's terms,
+ * such as `deposit 17`). They come from the wire log of recorded requests and statements if there
+ * is one, and otherwise from the history.
  */
 import { clientsHost } from '../../../core/model/ids.ts';
 import { present } from '../../../core/data/present.ts';
@@ -15,7 +16,11 @@ import { fateOf, framesOf } from './wire/wire-story.ts';
 /** The number of steps that fit on the first screen of the report. */
 const stepsMax = 14;
 
-/** The history has the times of an action's start and end only. */
+/**
+ * One request and one reply for the action, and another pair for its `copy`, the duplicate that a
+ * nemesis sent. The history only has the times of the action's start and end, so steps in between
+ * are `untimed`.
+ */
 export function stepsOfHistory(action: Action): SequenceStep[] {
   const { name, client, outcome, copy, fromNs, toNs } = action;
   const exchange = ({ node = 'service', requests }: Action | Copy): SequenceStep[] => {
@@ -49,6 +54,9 @@ export function stepsOfHistory(action: Action): SequenceStep[] {
       ];
 }
 
+/**
+ * Draws a fault: as a lost reply between two nodes if its request is known, or else as a banner.
+ */
 export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike): SequenceStep {
   if (connection?.request === undefined || connection.from === clientsHost)
     return { timeNs, kind: 'fault', text };
@@ -63,7 +71,11 @@ export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike)
   };
 }
 
-/** A normal reply shares the row of its request, unless other calls of the action lie between. */
+/**
+ * The steps of an action's recorded statements; those in `stressed` are highlighted. A normal reply
+ * shares the row of its request, unless it goes to the client or other calls of the action lie
+ * between.
+ */
 export function stepsOfStatements(
   { name: action, client }: Action,
   statements: readonly LoggedStatement[],
@@ -84,6 +96,7 @@ export function stepsOfStatements(
       return [step, { ...replyBase, kind: 'lost', text: fateOf(each, strikes) }];
     if (each.injectedBy !== undefined)
       return [step, { ...replyBase, kind: 'reply', text: fateOf(each, strikes), stressed: true }];
+    // An HTTP result begins with its status of three digits.
     const reply = isServiceCall(each.protocol) ? result.slice(0, 3) : shortened(result, 30);
     if (from === client || (statements[i + 1]?.arrivedNs ?? Infinity) < replyBase.timeNs)
       return [step, { ...replyBase, kind: 'reply', text: reply || 'reply' }];
@@ -100,16 +113,19 @@ export function arranged(steps: readonly SequenceStep[]): SequenceStep[] {
   const anchors = sorted.flatMap((step, i) => (isAnchor(step) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((each) => Math.abs(each - i)));
   const byDistance = [...sorted.keys()].toSorted((a, b) => distance(a) - distance(b));
+  // `kept` has indexes into `sorted`. Up to two extra steps stay, as notes would save no room.
   const kept = new Set(sorted.length <= stepsMax + 2 ? byDistance : byDistance.slice(0, stepsMax));
   return sorted.flatMap((step, i): SequenceStep[] => {
     if (kept.has(i)) return [step];
+    // Only the first step of a gap produces output. A gap of one step shows that step itself.
     if (i > 0 && !kept.has(i - 1)) return [];
-    const count = Math.min(sorted.length, ...[...kept].filter((each) => each > i)) - i;
-    return count === 1
+    const gapLength = Math.min(sorted.length, ...[...kept].filter((each) => each > i)) - i;
+    return gapLength === 1
       ? [step]
-      : [{ timeNs: step.timeNs, kind: 'note', text: `${count} more steps` }];
+      : [{ timeNs: step.timeNs, kind: 'note', text: `${gapLength} more steps` }];
   });
 }
 
+/** The important steps: highlighted ones, faults, and the client's requests and replies. */
 const isAnchor = ({ stressed, kind, from = '', to = '' }: SequenceStep): boolean =>
   stressed === true || kind === 'fault' || from.startsWith('client ') || to.startsWith('client ');

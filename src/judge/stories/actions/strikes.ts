@@ -29,7 +29,10 @@ export interface Strike {
   readonly text: string;
   /** `kill of db`, or `lost-reply api-1 → db`. */
   readonly name: string;
-  /** Nodes and links, as in `Disturbance`. */
+  /**
+   * The affected nodes (`n1`) and links (`n1→n2`). Undefined if they are unknown, and for a fault
+   * of one connection.
+   */
   readonly touched: ReadonlySet<string> | undefined;
   /** Set for a fault of one connection. Its `request`, if any, is known to have lost its reply. */
   readonly connection?: Connection;
@@ -49,6 +52,7 @@ export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
   const resets = (injected?.resets ?? []).map(ofReset);
   const restarts = shutdownsIn(marks).map((each) => ofShutdown(each, history.header.originNs));
   const firings = firingsIn(marks).map((each) => ofFiring(each, history.header.originNs));
+  // The other faults of nemeses, without those that hit nothing (`miss`).
   const faults = disturbancesIn(marks, nodes)
     .filter((fault) => fault.source?.miss === undefined && !isReportedInDetail(fault))
     .map((fault) => {
@@ -102,7 +106,8 @@ function ofShutdown(
 const instant = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefined });
 
 /**
- * Whether the fault is reported in more detail elsewhere. The single hits of lost replies and
+ * Whether the fault is left out as a whole, because its single hits are listed or a story has them
+ * anyway: duplicates, lost replies, failpoints and restarts. The hits of lost replies and
  * failpoints are recorded only if the fault has ended.
  */
 const isReportedInDetail = ({ what, toNs, touched }: Disturbance): boolean =>
@@ -116,7 +121,10 @@ function nameOf(fault: Disturbance, nodes: readonly string[]): string {
   return `${fault.what.split(' ', 1)[0]} of ${targets.join(' ')}`;
 }
 
-/** The action's node and the roles behind it. Without roles, any node may work for any other. */
+/**
+ * The nodes that may work for an action: its own node, that of its duplicate (`copy`), and all
+ * nodes of other roles. Without roles, or with replicas, any node may work for any other.
+ */
 export function pathOf(
   { node, copy }: Pick<Action, 'node' | 'copy'>,
   { topology, nodes }: StoryInput,
@@ -142,8 +150,12 @@ export const overlaps = (strike: Strike, fromNs: number, toNs: number): boolean 
 export const endsProcess = ({ name }: Strike): boolean =>
   /^(kill|restart|power-loss|vanish) /.test(name);
 
-/** Classifies a request by its summary. `a request` stands for bytes that could not be parsed. */
+/**
+ * Classifies a request by its summary, such as `COMMIT`. Logins, `PREPARE` and `a request` (bytes
+ * that could not be parsed) count as `session`, which means that they only set up a connection.
+ */
 export const kindOfWords = (request: string): Access['kind'] =>
   /^(a request|login|PREPARE)\b/.test(request) ? 'session' : accessOf(undefined, request).kind;
 
+/** The first word of the fault's name, which is usually its nemesis: `kill`. */
 export const familyOf = ({ name }: Strike): string => name.split(' ', 1)[0]!;

@@ -13,7 +13,10 @@ import { grouped } from '../../../core/text/numbers.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
 import type { Action } from './action.ts';
 
-/** Undefined if the invariant names the shown actions, or if no other outcome is unknown. */
+/**
+ * The warning, for a story that shows the actions in `shown`. Undefined if the invariant names
+ * these actions by their ids, or if no other action on their key has an unknown outcome.
+ */
 export function unknownOutcomesSentence(
   { type, details }: Finding,
   shown: readonly Action[],
@@ -23,10 +26,12 @@ export function unknownOutcomesSentence(
   if (type !== 'invariant-broken') return undefined;
   const { markIndex } = fields(details);
   const mark = actionMarks(marksIn(history), 'invariant').find(({ index }) => index === markIndex);
-  const named = new Set<unknown>([mark?.failure?.rows ?? []].flat(2));
+  // All values in the rows that the invariant rejected, which may be keys and action ids.
+  const rejectedValues = new Set<unknown>([mark?.failure?.rows ?? []].flat(2));
   const { key } = shown[0]!;
   // A number that equals the key is not a mention of the action with that id.
-  if (shown.every(({ id }) => named.has(id) && String(id) !== String(key))) return undefined;
+  if (shown.every(({ id }) => rejectedValues.has(id) && String(id) !== String(key)))
+    return undefined;
   const cutOff = performed.filter(
     (each) =>
       each.key === key &&
