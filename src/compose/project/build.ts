@@ -1,4 +1,7 @@
-/** Finds and reads the Dockerfile of a service. */
+/**
+ * Finds and reads the Dockerfile of a Compose service. `at` prefixes an error with the file or key
+ * in which it occurred.
+ */
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { usageError } from '../../core/errors.ts';

@@ -19,27 +19,39 @@ export interface Placed {
 export const sourceIn = ({ source, target }: Placed, path: string): string[] =>
   isWithin(path, target) ? [join(source, relative(target, path))] : [];
 
-/** Limits the list, which stages that copy each other twice would double with each stage. */
+/**
+ * The most mappings that a stage keeps. If every stage copies the previous one twice, the list
+ * would otherwise double with each stage.
+ */
 const mappingsMax = 1000;
 
-/** Lists the copied files in the order of the instructions, skipping any that the context lacks. */
+/**
+ * Lists the files that end up in the stage `last`, in the order of the instructions. `context` is
+ * the build context; a source that it lacks is skipped.
+ */
 export function copiedFiles(last: Stage, context: string): readonly Placed[] {
   const cache = new Map<Stage, readonly Placed[]>();
   const filesOf = (stage: Stage): readonly Placed[] => {
     if (!cache.has(stage))
-      cache.set(stage, (stage.copies ?? []).flatMap(apply).slice(-mappingsMax));
+      cache.set(stage, (stage.copies ?? []).flatMap(mappingsOfCopy).slice(-mappingsMax));
     return cache.get(stage)!;
   };
-  // Files that `RUN` builds in a stage are assumed to be where the same command puts them here.
+  // Returns what a `COPY --from` can find in a stage: its copied files, and its `WORKDIR`. dsp does
+  // not execute `RUN`, so it assumes that the user has built the same files in the matching host
+  // folder.
   const withOutput = (stage: Stage): readonly Placed[] => {
     const [source = context] = foldersFor(stage.workingFolder, filesOf(stage));
     return [{ source, target: stage.workingFolder }, ...filesOf(stage)];
   };
-  const apply = ({ from, pattern, target, intoFolder }: Copy): Placed[] => {
+  // Returns the mappings that one `COPY` adds.
+  const mappingsOfCopy = ({ from, pattern, target, intoFolder }: Copy): Placed[] => {
     const available = from ? withOutput(from) : [{ source: context, target: '/' }];
     return available.flatMap((each) => {
+      // A mapping that lies inside the copied folder moves along with that folder.
       if (each.target !== pattern && isWithin(each.target, pattern))
         return [{ source: each.source, target: join(target, relative(pattern, each.target)) }];
+      // Otherwise the pattern may select files inside the mapping. Symbolic links must not lead out
+      // of the build context.
       return matches(each, pattern)
         .filter((source) => isWithin(realPath(source), realPath(context)))
         .map((source) => {
@@ -51,12 +63,15 @@ export function copiedFiles(last: Stage, context: string): readonly Placed[] {
   return filesOf(last);
 }
 
+/**
+ * The existing host paths in `mapping` that match `pattern`, an image path that may have wildcards.
+ */
 function matches(mapping: Placed, pattern: string): readonly string[] {
   const [path] = sourceIn(mapping, pattern);
   if (path === undefined) return [];
   if (existsSync(path)) return [path];
   if (!/[*?[]/.test(pattern) || !isFolder(mapping.source)) return [];
-  // Docker has no `**` and no braces.
+  // Docker's patterns have no `**`, braces or groups, so Node.js's glob must not see any.
   const glob = relative(mapping.target, pattern).replaceAll(/\*+/g, '*').replaceAll(/[{(]/g, '?');
   return globSync(glob, { cwd: mapping.source })
     .map((name) => join(mapping.source, name))
@@ -75,6 +90,7 @@ export function foldersFor(folder: string, mappings: readonly Placed[]): readonl
     const tail = `/${relative(folder, target)}`;
     return isWithin(target, folder) && source.endsWith(tail) ? [source.slice(0, -tail.length)] : [];
   });
+  // The folder that accounts for the most parts comes first.
   const votes = [...Map.groupBy(byParts, (path) => path)];
   return [...whole, ...votes.toSorted((a, b) => b[1].length - a[1].length).map(([path]) => path)];
 }

@@ -11,6 +11,10 @@ import { interpolate } from './interpolate.ts';
 import { shellWords } from '../../core/text/shell-words.ts';
 import { own, unique } from './values.ts';
 
+/**
+ * The settings of one build stage (from one `FROM` to the next), including those that it inherits
+ * from an earlier stage.
+ */
 export interface Stage {
   /** The image that it starts from. */
   readonly base: string;
@@ -44,13 +48,16 @@ export function parseDockerfile(
   args: Readonly<Record<string, string>> = {},
   target?: string,
 ): Stage {
+  // Each stage is stored under its name and under its index, since `--from` accepts both.
   const stages = new Map<string, Stage>();
-  const declared = new Map<string, string>();
+  const declaredArgs = new Map<string, string>();
   let stage = emptyStage('');
-  let name = '';
-  let index = -1;
+  let stageName = '';
+  let stageIndex = -1;
+  // Whether the current stage has a `CMD` of its own.
   let hasCommand = false;
-  const get = (key: string) => own(stage.environment, key) ?? declared.get(key);
+  // Variables come from `ENV` first, then from `ARG`.
+  const get = (key: string) => own(stage.environment, key) ?? declaredArgs.get(key);
   const expand = (word: string): string => orElse(word, () => interpolate(word, { get }));
   for (const [instruction, operands] of instructionsIn(text)) {
     const words = orElse(operands.split(/\s+/), () => shellWords(protectDollars(operands))).map(
@@ -59,13 +66,13 @@ export function parseDockerfile(
     if (instruction === 'FROM') {
       const [base = '', , alias = ''] = words.filter((word) => !word.startsWith('--'));
       stage = stages.get(base.toLowerCase()) ?? emptyStage(base);
-      name = alias.toLowerCase();
+      stageName = alias.toLowerCase();
       hasCommand = false;
-      index += 1;
+      stageIndex += 1;
     } else if (instruction === 'ARG') {
       for (const [key = '', fallback] of words.map((word) => word.split(/=(.*)/s))) {
         const value = own(args, key) ?? fallback;
-        if (value !== undefined) declared.set(key, value);
+        if (value !== undefined) declaredArgs.set(key, value);
       }
     } else if (instruction === 'CMD') {
       stage = { ...stage, command: commandOf(operands, stage) };
@@ -81,7 +88,7 @@ export function parseDockerfile(
       const list = jsonList(operands.replace(/^(--\S+\s+)+/, ''))?.map(expand);
       stage = withCopies(stage, words, list, stages);
     } else stage = apply(stage, instruction, jsonList(operands)?.map(expand) ?? words);
-    stages.set(name, stage).set(String(index), stage);
+    stages.set(stageName, stage).set(String(stageIndex), stage);
   }
   const chosen = target === undefined ? stage : stages.get(target.toLowerCase());
   if (chosen === undefined) throw usageError(`there is no stage ${target}`);
@@ -107,6 +114,10 @@ const instructionsIn = (text: string): (readonly [string, string])[] =>
     .filter((match) => match !== null)
     .map(([, instruction = '', operands = '']) => [instruction.toUpperCase(), operands.trim()]);
 
+/**
+ * Returns the stage after an instruction that needs only its own words. Unknown instructions change
+ * nothing.
+ */
 function apply(stage: Stage, instruction: string, words: readonly string[]): Stage {
   const [first = '', ...others] = words;
   switch (instruction) {
@@ -139,7 +150,7 @@ function apply(stage: Stage, instruction: string, words: readonly string[]): Sta
   }
 }
 
-/** Far more than the number of layers that an image can have. */
+/** The most copies that a stage records. It is far more than the layers that an image can have. */
 const copiesMax = 1000;
 
 /**
@@ -155,10 +166,14 @@ function withCopies(
   const { copies = [], workingFolder } = stage;
   const name = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
   const from = name === undefined ? undefined : stages.get(name.toLowerCase());
-  if ((name !== undefined && (from ?? stage) === stage) || copies.length > copiesMax) return stage;
+  // `--from` must name an earlier stage of this file.
+  const hasUnavailableSource = name !== undefined && (from === undefined || from === stage);
+  if (hasUnavailableSource || copies.length > copiesMax) return stage;
   const paths = list ?? words.filter((word) => !word.startsWith('--'));
   const last = paths.at(-1) ?? '';
   const target = posix.resolve(workingFolder, last);
+  // The target is a folder if it ends in `/`, `.` or `..`, or is the `WORKDIR` or one of its
+  // parents.
   const intoFolder = /(^|\/)\.{0,2}$/.test(last) || isWithin(workingFolder, target);
   // With --parents, every file keeps its path relative to the root.
   const sources = words.includes('--parents') ? ['.'] : paths.slice(0, -1);
@@ -174,6 +189,7 @@ function withCopies(
 const commandOf = (operands: string, { usesBash }: Stage): readonly string[] =>
   jsonList(operands) ?? [usesBash ? '/bin/bash' : '/bin/sh', '-c', operands];
 
+/** Parses operands in the JSON form, `["a", "b"]`. Undefined for the shell form. */
 function jsonList(operands: string): readonly string[] | undefined {
   try {
     const list: unknown = JSON.parse(operands);
@@ -183,7 +199,10 @@ function jsonList(operands: string): readonly string[] | undefined {
   }
 }
 
-/** A dollar sign after a backslash or between single quotes is literal. */
+/**
+ * Rewrites each literal dollar sign (after a backslash, or between single quotes) as `$$`, so that
+ * `interpolate` does not expand it.
+ */
 const protectDollars = (operands: string): string =>
   operands.replaceAll(/\\.|"(?:\\.|[^\\"])*"|'[^']*'/g, (part) =>
     part.replaceAll(part.startsWith("'") ? '$' : String.raw`\$`, () => '$$'),

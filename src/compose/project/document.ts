@@ -17,6 +17,10 @@ export interface ComposeDocument {
   readonly replaced: readonly KeyPath[];
 }
 
+/**
+ * Reads a text file, or throws a usage error. With `isLimited`, a file that is too large is
+ * refused, as is an endless device such as `/dev/zero`.
+ */
 export function readText(path: string, { isLimited = true } = {}): string {
   try {
     const stats = statSync(path);
@@ -29,8 +33,11 @@ export function readText(path: string, { isLimited = true } = {}): string {
   }
 }
 
+/** Parses a Compose file and substitutes `variables` in its values. */
 export function parseComposeDocument(text: string, variables: Variables): ComposeDocument {
   const replaced: KeyPath[] = [];
+  // Converts one parsed value recursively. It also takes out the keys that `markReplaced` added,
+  // and records their paths in `replaced`.
   const convert = (value: unknown, path: KeyPath, ancestors: readonly unknown[]): unknown => {
     // An alias inside its own anchor would recurse forever.
     if (ancestors.includes(value)) throw usageError(`${path[0]} contains itself`);
@@ -53,11 +60,18 @@ export function parseComposeDocument(text: string, variables: Variables): Compos
   return { content: asMapping(convert(parsed, [], [])), replaced };
 }
 
-/** Keys that the format defines may have any case; the names that users choose keep theirs. */
+/**
+ * Whether the keys below `parent` are defined by the Compose format: those at the top and those of
+ * a service. They may have any case, whereas names that users choose keep theirs.
+ */
 const isFormatKey = (parent: KeyPath): boolean =>
   parent.length === 0 || (parent.length === 2 && parent[0] === 'services');
 
-/** A tag becomes an extra key beside the tagged one, so that it follows aliases and merge keys. */
+/**
+ * Records each `!reset` or `!override` tag as an extra key, `marker` plus the tagged key's name. A
+ * tag would be lost when the document becomes a plain value, but a key survives and follows aliases
+ * and merge keys. `!reset` also drops the tagged value.
+ */
 function markReplaced(document: Document): void {
   visit(document, {
     Map(_, map) {
@@ -71,4 +85,5 @@ function markReplaced(document: Document): void {
   });
 }
 
+/** The prefix of the keys that `markReplaced` adds. */
 const marker = '\0';

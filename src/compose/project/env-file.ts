@@ -6,20 +6,27 @@ import { usageError } from '../../core/errors.ts';
 import { interpolate, type Variables } from './interpolate.ts';
 import { at } from './values.ts';
 
-/** A value may refer to `outer` and to earlier lines; `outer` wins. `raw` takes values verbatim. */
+/**
+ * Returns the file's variables. A value may refer to the variables of `outer` and of earlier lines;
+ * `outer` wins. With `raw`, values are taken verbatim.
+ */
 export function parseEnvFile(text: string, outer: Variables, raw = false): Map<string, string> {
   const parsed = new Map<string, string>();
   const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? parsed.get(name) };
   const lines = text.split('\n');
+  // The offset in `text` at which each line ends. A quoted value may span lines, so it is read from
+  // `text` rather than from its line.
   let offset = -1;
   const lineEnds = lines.map(({ length }) => (offset += length + 1));
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index]!.trimStart();
     if (line === '' || line.startsWith('#')) continue;
     at(`line ${index + 1}`, () => {
+      // `NAME=value`, `NAME: value` or just `NAME`, each optionally after `export`.
       const match = /^(?:export\s+)?([\p{L}\p{N}_.[\]-]+)\s*(?:[=:]([^]*))?$/u.exec(line);
       if (match === null) throw usageError('expected NAME=value');
       const [, name = '', rawValue] = match;
+      // A name without a value takes its value from `outer`.
       let value = rawValue ?? outer.get(name);
       if (rawValue !== undefined && !raw) {
         const quoted = quotedValue(
@@ -27,6 +34,7 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
           variables,
         );
         index += quoted?.extraLines ?? 0;
+        // An unquoted value ends at a comment, which is a `#` after a space.
         value = quoted?.value ?? interpolate(rawValue.trim().replace(/(?<! ) +#.*/, ''), variables);
       }
       if (value !== undefined) parsed.set(name, value);
@@ -35,13 +43,17 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
   return parsed;
 }
 
-/** Undefined for a value without quotes. A quoted one may span lines. */
+/**
+ * Reads the quoted value at the start of `rest`, the remainder of the file. `extraLines` counts the
+ * further lines that it spans. Undefined for a value without quotes.
+ */
 function quotedValue(
   rest: string,
   variables: Variables,
 ): { readonly value: string; readonly extraLines: number } | undefined {
   const quote = rest[0];
   if (quote !== '"' && quote !== "'") return undefined;
+  // Everything up to the next quote of the same kind that is not escaped.
   const body = new RegExp(String.raw`^.((?:\\.|[^\\${quote}])*)${quote}`, 's').exec(rest)?.[1];
   if (body === undefined) throw usageError(`the quote ${quote} is not closed`);
   const value =
@@ -54,6 +66,10 @@ function quotedValue(
   return { value, extraLines: body.split('\n').length - 1 };
 }
 
+/**
+ * The backslash escapes between double quotes. `\$` becomes `$$`, which `interpolate` turns into a
+ * dollar sign.
+ */
 const escapes: Readonly<Record<string, string>> = {
   n: '\n',
   r: '\r',

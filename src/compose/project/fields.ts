@@ -43,6 +43,7 @@ export function readFields(service: Mapping, folder: string, location: string): 
 
 export const isKnownKey = (key: string): boolean => Object.hasOwn(readers, key);
 
+/** For each service key that dsp reads, the function that validates and normalises its value. */
 const readers = {
   image: asString,
   build: readBuild,
@@ -142,7 +143,10 @@ function readNetwork(network: Mapping) {
   return withOthers(network, { aliases: optional(network['aliases'], asStrings) });
 }
 
-/** The names of secrets or configs, by their path in the container. */
+/**
+ * Reads a service's `secrets` or `configs`, and returns their names by their path in the container.
+ * A relative target is below `base`.
+ */
 function readGrants(value: unknown, base: string): Readonly<Record<string, string>> {
   const grants = asList(value).map((entry) => {
     const grant = isMapping(entry) ? entry : { source: entry };

@@ -6,6 +6,7 @@ import { own } from './values.ts';
 export interface KnownImage {
   /** The client port. */
   readonly port: number;
+  /** The protocol in which dsp can test whether the server responds. */
   readonly probe?:
     | 'etcd'
     | 'kafka'
@@ -16,29 +17,37 @@ export interface KnownImage {
     | 'rabbitmq'
     | 'redis'
     | 'zookeeper';
+  /** Where the image stores its data. */
   readonly dataFolder?: string;
 }
 
+/**
+ * The databases for which dsp has a ready-made role, which can run an installed server instead of
+ * the image.
+ */
 export type ReadyMade = 'postgres' | 'mysql' | 'redis';
 
 /** Looks an image up by the last part of its name, whatever its publisher. */
 export const knownImage = (image: string | undefined): KnownImage | undefined =>
-  own(known, imageName(image ?? ''));
+  own(knownImages, imageName(image ?? ''));
 
 /**
  * The ready-made role that can replace the image: an official one, or one built on it, also from a
  * mirror. Bitnami's images are excluded, because they use other variables.
  */
 export const readyMadeFor = (image: string | undefined): ReadyMade | undefined =>
-  extensionOf(image) ? 'postgres' : own(official, nameOf(image));
+  extensionOf(image) ? 'postgres' : own(readyMadeByRepository, nameOf(image));
 
 export type Extension = 'vector' | 'postgis' | 'timescaledb';
 
 /** The extension that this image adds to PostgreSQL. */
 export const extensionOf = (image: string | undefined): Extension | undefined =>
-  own(extended, nameOf(image));
+  own(extensionByRepository, nameOf(image));
 
-/** From tags such as `16.2-alpine`, PostGIS's `16-3.4` and Timescale's `2.14.2-pg16`. */
+/**
+ * Reads PostgreSQL's major version from tags such as `16.2-alpine`, PostGIS's `16-3.4` and
+ * Timescale's `2.14.2-pg16`.
+ */
 export function postgresMajorOf(image = ''): number | undefined {
   const [, major] = /\bpg(\d+)/.exec(tagOf(image)) ?? /^(\d+)/.exec(tagOf(image)) ?? [];
   return major === undefined ? undefined : Number(major);
@@ -46,7 +55,8 @@ export function postgresMajorOf(image = ''): number | undefined {
 
 export function postgresDataFolderOf(image: string | undefined): string {
   if (nameOf(image) === 'timescale/timescaledb-ha') return '/home/postgres/pgdata';
-  // From version 18 on, the image has a folder for each version below this one.
+  // Before version 18, the data is in `/var/lib/postgresql/data`. From 18 on, the image has a
+  // folder for each version below `/var/lib/postgresql`.
   const isOlder = nameOf(image) === 'ankane/pgvector' || (postgresMajorOf(image) ?? Infinity) < 18;
   return `/var/lib/postgresql${isOlder ? '/data' : ''}`;
 }
@@ -63,9 +73,10 @@ const nameOf = (image = ''): string =>
 /** `postgres` for `docker.io/library/postgres:16-alpine`. */
 export const imageName = (image: string): string => repositoryOf(image).replace(/.*\//, '');
 
+/** The image reference without its digest and tag. */
 const repositoryOf = (image: string): string => image.replace(/@.*/, '').replace(/:[^/]*$/, '');
 
-const official: Readonly<Record<string, ReadyMade>> = {
+const readyMadeByRepository: Readonly<Record<string, ReadyMade>> = {
   postgres: 'postgres',
   mysql: 'mysql',
   mariadb: 'mysql',
@@ -74,7 +85,7 @@ const official: Readonly<Record<string, ReadyMade>> = {
   'valkey/valkey': 'redis',
 };
 
-const extended: Readonly<Record<string, Extension>> = {
+const extensionByRepository: Readonly<Record<string, Extension>> = {
   'pgvector/pgvector': 'vector',
   'ankane/pgvector': 'vector',
   'postgis/postgis': 'postgis',
@@ -89,7 +100,7 @@ const redis = { port: 6379, probe: 'redis' } as const;
 const kafka = { port: 9092, probe: 'kafka' } as const;
 const zookeeper = { port: 2181, probe: 'zookeeper' } as const;
 
-const known: Readonly<Record<string, KnownImage>> = {
+const knownImages: Readonly<Record<string, KnownImage>> = {
   postgres,
   postgresql: postgres,
   postgis: postgres,

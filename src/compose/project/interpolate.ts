@@ -13,10 +13,13 @@ export interface Variables {
   readonly countCharacters?: (length: number) => void;
 }
 
+/** Returns `template` with its variables substituted. `depth` counts the enclosing `${…}`. */
 export function interpolate(template: string, variables: Variables, depth = 0): string {
   checkLimit('depth', depth);
+  // Matches `$$`, `$NAME`, or the opening `${`.
   const reference = /\$(?:\$|([A-Za-z_]\w*)|\{)/g;
   let result = '';
+  // The offset up to which the template is consumed. The search resumes there.
   let end = 0;
   for (let match; (match = reference.exec(template)) !== null; reference.lastIndex = end) {
     result += template.slice(end, match.index);
@@ -34,7 +37,10 @@ export function interpolate(template: string, variables: Variables, depth = 0): 
   return result + template.slice(end);
 }
 
-/** Braces nest, so that a default may be JSON: `${A:-{"b":1}}`. */
+/**
+ * Returns the index of the `}` that closes a `${` whose content begins at `start`. Braces nest, so
+ * that a default may be JSON: `${A:-{"b":1}}`. If they do not balance, the last `}` is used.
+ */
 function closingBrace(template: string, start: number): number {
   let depth = 1;
   for (let index = start; index < template.length; index++) {
@@ -46,6 +52,7 @@ function closingBrace(template: string, start: number): number {
   throw usageError('"${" is not closed', dollarHint);
 }
 
+/** Evaluates the text between `${` and `}`. */
 function evaluate(expression: string, variables: Variables, depth: number): string {
   const match = /^([A-Za-z_]\w*)(?:(:?)([-+?])([^]*))?$/.exec(expression);
   if (match === null)
@@ -53,6 +60,7 @@ function evaluate(expression: string, variables: Variables, depth: number): stri
   const [, name = '', colon, operator, operand = ''] = match;
   if (operator === undefined) return valueOf(name, variables);
   const value = variables.get(name);
+  // With a colon, an empty value counts as unset.
   const isSet = value !== undefined && (colon === '' || value !== '');
   if (operator === '+') return isSet ? interpolate(operand, variables, depth) : '';
   if (isSet) return value;

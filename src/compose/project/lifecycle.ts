@@ -6,10 +6,15 @@ import type { ServiceFields } from './fields.ts';
 import { secondsOf } from './shutdown.ts';
 
 export interface Lifecycle {
+  /** The health check's `start_period`. */
   readonly startPeriodSeconds: number | undefined;
   readonly restart: RestartPolicy | undefined;
 }
 
+/**
+ * Maps the values of `restart` and `restart_policy.condition` to dsp's conditions. Undefined means
+ * that the service is never restarted.
+ */
 const conditions = new Map<unknown, RestartPolicy['condition'] | undefined>([
   ['always', 'always'],
   ['unless-stopped', 'always'],
@@ -18,8 +23,10 @@ const conditions = new Map<unknown, RestartPolicy['condition'] | undefined>([
   ...['no', 'none', '', false].map((never) => [never, undefined] as const),
 ]);
 
+/** `ignored` in the result lists the keys that have no effect, for a note to the user. */
 export function lifecycleOf(service: ServiceFields): Lifecycle & { ignored: string[] } {
   const ignored: string[] = [];
+  // Parses a duration into seconds. If it is invalid, its key is added to `ignored`.
   const duration = (key: string, value: unknown): number | undefined => {
     const seconds = typeof value === 'string' ? secondsOf(value) : undefined;
     if (value !== undefined && seconds === undefined) ignored.push(key);
@@ -29,9 +36,11 @@ export function lifecycleOf(service: ServiceFields): Lifecycle & { ignored: stri
   const { condition: name = 'any', max_attempts = 0, delay, ...otherKeys } = policy;
   const attempts = typeof max_attempts === 'object' ? Number.NaN : Number(max_attempts);
   const isUsable = conditions.has(name) && Number.isSafeInteger(attempts) && attempts >= 0;
+  // Of a usable policy only the unknown keys are ignored; an unusable one is ignored as a whole.
   ignored.push(...(isUsable ? Object.keys(otherKeys).map((other) => `${key}.${other}`) : [key]));
   const condition = isUsable ? conditions.get(name) : undefined;
   const limits = {
+    // Zero attempts means that there is no limit.
     attemptsMax: attempts || undefined,
     delaySeconds: duration(`${key}.delay`, delay),
   };
@@ -43,7 +52,10 @@ export function lifecycleOf(service: ServiceFields): Lifecycle & { ignored: stri
   };
 }
 
-/** The key that applies, and its value in the form of `restart_policy`. */
+/**
+ * Returns the name of the key that sets the restart policy, and its value in the form of
+ * `restart_policy`. `deploy.restart_policy` wins over `restart`, whose form is `on-failure:3`.
+ */
 function policyIn({ deploy, restart = 'no' }: ServiceFields): [string, Record<string, unknown>] {
   const policy = fields(deploy)['restart_policy'];
   if (policy !== undefined && policy !== null) return ['deploy.restart_policy', fields(policy)];

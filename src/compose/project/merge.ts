@@ -18,6 +18,10 @@ export const pathsBelow = (paths: readonly KeyPath[], ...prefix: KeyPath): KeyPa
     .filter((path) => prefix.every((key, index) => path[index] === key))
     .map((path) => path.slice(prefix.length));
 
+/**
+ * The key paths, written as `.a.b`, at which the override replaces the value instead of merging
+ * with it.
+ */
 const replacedWhole = /^\.(command|entrypoint|healthcheck\.test|(volumes|secrets|configs)\..*)$/;
 
 function mergeAt(base: unknown, override: unknown, path: string): unknown {

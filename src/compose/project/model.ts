@@ -1,4 +1,7 @@
-/** Combines Compose files into one model: `extends`, `include`, and later files over earlier. */
+/**
+ * Combines Compose files into one model: `extends`, `include`, and later files over earlier. `at`
+ * prefixes an error with the file or key in which it occurred.
+ */
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { usageError } from '../../core/errors.ts';
@@ -39,6 +42,7 @@ export interface Scope {
   readonly trail: readonly string[];
   /** The file to read for an env file. `dsp init` reads a sample for one that is missing. */
   readonly envFileFor?: ((path: string, isRequired: boolean) => string) | undefined;
+  /** Counts the includes of the whole project, and throws when there are too many. */
   readonly countIncludes?: (count: number) => void;
 }
 
@@ -70,12 +74,16 @@ interface ComposeFile extends ComposeDocument {
   readonly services: Mapping;
 }
 
+/**
+ * Merges one file over the model of the earlier files: first its includes, then its own content.
+ */
 function applyFile(earlier: Model, path: string, scope: Scope): Model {
   const file = readFile(path, scope);
   const { services: _, include, ...sections } = file.content;
   const base = at(`${file.name}: include`, () =>
     (optional(include, asList) ?? []).map((entry) => loadIncluded(entry, path, scope)),
   ).reduce(mergeModels, earlier);
+  // Drop the earlier values of the keys that this file tags with `!reset` or `!override`.
   const kept = {
     services: without(base.services, pathsBelow(file.replaced, 'services')),
     sections: without(base.sections, file.replaced),
@@ -90,7 +98,10 @@ function applyFile(earlier: Model, path: string, scope: Scope): Model {
   });
 }
 
-/** Caches parsed files, because many services may extend services of the same file. */
+/**
+ * Caches parsed files by path, because many services may extend services of the same file. Parsing
+ * substitutes variables, so each set of variables has its own cache.
+ */
 const parsedFiles = new WeakMap<Variables, Map<string, ComposeFile>>();
 
 function readFile(path: string, scope: Scope): ComposeFile {
@@ -114,6 +125,10 @@ const mergeModels = (base: Model, override: Model): Model => ({
   sections: merge(base.sections, override.sections),
 });
 
+/**
+ * Loads one entry of the `include` list of the file `from`, with the entry's own folder and env
+ * files.
+ */
 function loadIncluded(entry: unknown, from: string, scope: Scope): Model {
   const include = isMapping(entry) ? entry : { path: entry };
   const pathsOf = (value: unknown): string[] =>
@@ -128,6 +143,7 @@ function loadIncluded(entry: unknown, from: string, scope: Scope): Model {
   return loadModel(paths, withEnvFiles({ ...scope, folder, trail }, envFiles));
 }
 
+/** Reads a service, merged over the service that it `extends`. */
 function loadService(file: ComposeFile, name: string, scope: Scope): ServiceFields {
   const location = `${file.name}: services.${name}`;
   const { extends: parent, ...raw } = at(location, () => asMapping(file.services[name]));

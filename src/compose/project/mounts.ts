@@ -11,7 +11,7 @@ export interface Mount {
   readonly source: string;
   readonly target: string;
   readonly readOnly: boolean;
-  /** The folder of the volume that is mounted. */
+  /** The folder within the volume, if only that folder is mounted. */
   readonly subpath?: string;
 }
 
@@ -39,15 +39,20 @@ export function parseMount(entry: unknown, folder: string): Mount {
   };
 }
 
+/** Makes a host path absolute: `~` is the home folder, and a relative path starts at `folder`. */
 export const hostPath = (path: string, folder: string): string =>
   resolve(folder, path.replace(/^~(?=\/|$)/, homeFolder()));
 
+/** Parses `TARGET` or `SOURCE:TARGET[:MODE]`. */
 function parseShortForm(entry: string): Mount {
-  // Splits at colons, except the colon of a Windows drive letter.
+  // Splits at colons, except the colon of a Windows drive letter (`C:\data`). The alternatives
+  // match a colon that follows no single letter, one that no slash follows, and the colon in
+  // `v:/data`, where `v` is a volume's name.
   const parts = entry.split(/(?<!(?:^|:)[A-Za-z]):|:(?![\\/])|(?<=^[A-Za-z]):(?=\/[^:]*$)/);
   if (parts.length > 3 || parts.includes('')) throw expected('SOURCE:TARGET[:MODE]', entry);
   const [source = '', target, mode = ''] = parts;
   if (target === undefined) return { type: 'volume', source: '', target: source, readOnly: false };
+  // A source that looks like a path is a bind mount. Anything else names a volume.
   const type = /^([./~]|[A-Za-z]:|\\\\)/.test(source) ? 'bind' : 'volume';
   return { type, source, target, readOnly: mode.split(',').includes('ro') };
 }

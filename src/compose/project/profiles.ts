@@ -12,6 +12,11 @@ interface Selection {
 
 export const noServiceEnabled = 'no service is enabled';
 
+/**
+ * Returns the model with only the services that are not excluded, and that have no profile or an
+ * active one (`*` activates all). `defaultProfiles` apply if the selection names none. Throws a
+ * usage error for an unknown profile, a missing dependency or a cycle.
+ */
 export function enabledServices(
   model: Model,
   selection: Selection,
@@ -19,10 +24,13 @@ export function enabledServices(
 ): Model {
   const { profiles: active = defaultProfiles, exclude = [] } = selection;
   const all = Object.entries(model.services);
-  const known = profilesIn(model);
+  const knownProfiles = profilesIn(model);
   for (const profile of selection.profiles ?? [])
-    if (profile !== '*' && !known.includes(profile))
-      throw usageError(`no service has the profile ${profile}`, nearestHint(profile, known));
+    if (profile !== '*' && !knownProfiles.includes(profile))
+      throw usageError(
+        `no service has the profile ${profile}`,
+        nearestHint(profile, knownProfiles),
+      );
   const enabled = all.filter(
     ([name, { profiles = [] }]) =>
       !exclude.includes(name) &&
@@ -33,8 +41,8 @@ export function enabledServices(
       ? usageError('there are no services')
       : usageError(
           noServiceEnabled,
-          known.length > 0
-            ? `check \`exclude\`, or set \`profiles\` to some of: ${known.join(', ')}`
+          knownProfiles.length > 0
+            ? `check \`exclude\`, or set \`profiles\` to some of: ${knownProfiles.join(', ')}`
             : 'check `exclude`',
         );
   const services = Object.fromEntries(enabled);

@@ -78,6 +78,10 @@ export function readProject(
   };
 }
 
+/**
+ * Returns the absolute paths of the files to read. A single file with a standard name brings along
+ * the override file beside it; a list is taken as it is.
+ */
 export function pathsOf(files: ComposeOptions['files'], root: string): string[] {
   if (typeof files !== 'string') {
     if (files.length === 0) throw usageError('the list of Compose files is empty');
@@ -92,6 +96,10 @@ export function pathsOf(files: ComposeOptions['files'], root: string): string[] 
   return override === undefined ? [path] : [path, override];
 }
 
+/**
+ * Loads the files with the variables of `environment` and of `.env`. The names of variables that
+ * are used without a value are added to `unset`.
+ */
 function load(
   paths: readonly string[],
   root: string,
@@ -100,14 +108,15 @@ function load(
   envFileFor: Scope['envFileFor'],
 ): { readonly model: Model; readonly scope: Scope } {
   const folder = dirname(paths[0]!);
-  const shell = new Map(Object.entries(environment));
+  const shellVariables = new Map(Object.entries(environment));
   const onUnset = (name: string): void => void unset.add(name);
   const variables = {
-    get: (name: string) => shell.get(name),
+    get: (name: string) => shellVariables.get(name),
     onUnset,
     countCharacters: counterFor('characters'),
   };
   const outer = withEnvFiles({ folder, root, trail: [], variables, envFileFor });
+  // Returns a scope in which COMPOSE_PROJECT_NAME defaults to `project`.
   const scopeForProject = (project: string): Scope => ({
     ...outer,
     countIncludes: counterFor('includes'),
@@ -117,6 +126,7 @@ function load(
         outer.variables.get(name) ?? (name === 'COMPOSE_PROJECT_NAME' ? project : undefined),
     },
   });
+  // The default project name is derived from the folder's name.
   const scope = scopeForProject(
     basename(folder)
       .toLowerCase()
@@ -129,6 +139,7 @@ function load(
   return { model: loadModel(paths, scopeForProject(name)), scope: scopeForProject(name) };
 }
 
+/** The top-level keys that dsp does not read. For `volumes`, these are each volume's settings. */
 const ignoredIn = ({ sections }: Model): string[] =>
   Object.entries(sections).flatMap(([key, section]) => {
     if (['name', 'version', 'secrets', 'configs'].includes(key)) return [];

@@ -115,10 +115,12 @@ export const settingsOf = (services: readonly Service[]): string =>
     ])
     .join(' ');
 
+/** Merges the service's `env_file`s and its `environment`, which wins. */
 function environmentOf(service: ServiceFields, scope: Scope): Service['environment'] {
   const { variables, root } = scope;
   const inline = resolveAssignments(service.environment ?? {}, variables);
   const loaded = new Map<string, string>();
+  // The variables to which a value in an env file may refer.
   const visible: Variables = {
     ...variables,
     get: (name) => variables.get(name) ?? own(inline, name) ?? loaded.get(name),
@@ -130,10 +132,12 @@ function environmentOf(service: ServiceFields, scope: Scope): Service['environme
     for (const [name, value] of at(location, () => parseEnvFile(readText(file), visible, raw)))
       loaded.set(name, value);
   }
+  // `environment` hides an env file's value even if it lists the name without any value.
   for (const name of Object.keys(service.environment ?? {})) loaded.delete(name);
   return { ...Object.fromEntries(loaded), ...inline };
 }
 
+/** Fills in each name without a value from `variables`, and drops it if it is not set there. */
 const resolveAssignments = (
   assignments: Assignments,
   variables: Variables,
@@ -164,6 +168,10 @@ function grantsOf(service: ServiceFields, { sections }: Model) {
   return { mounts, ignored };
 }
 
+/**
+ * The other host names of a service: network aliases, `hostname`, `container_name`, and the aliases
+ * in `links` to it. The name of a service is never an alias.
+ */
 function aliasesOf(name: string, { services }: Model): string[] {
   const { networks = {}, hostname, container_name } = services[name]!;
   const linked = Object.values(services)

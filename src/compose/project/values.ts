@@ -12,7 +12,8 @@ export function at<T>(location: string, read: () => T): T {
     return read();
   } catch (thrown) {
     if (!(thrown instanceof DspError)) throw thrown;
-    // A long chain of includes keeps its start and its end.
+    // Keep only the last ten `: `-separated parts of the message, so that a long chain of includes
+    // shows just its start (`location`) and its end.
     const inner = thrown.message.replace(/^.*(?=(: [^:]*){10}$)/, '…');
     throw usageError(`${location}: ${inner}`, thrown.hint, thrown);
   }

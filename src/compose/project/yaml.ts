@@ -22,7 +22,10 @@ interface YamlOptions {
   readonly edit?: (document: Document) => void;
 }
 
-/** Throws a usage error. With an alias inside its own anchor, the value contains itself. */
+/**
+ * Parses `text` into a plain value, or throws a usage error. Callers must expect a cyclic value,
+ * which results from an alias inside its own anchor.
+ */
 export function parseYaml(
   text: string,
   { intAsBigInt = false, uniqueKeys = false, edit }: YamlOptions = {},
@@ -65,15 +68,20 @@ function refuseDuplicateKeys(document: Document, source: string): void {
 
 /** Walks the document as if its aliases were written out, and stops at the first limit. */
 function checkExpansion(document: Document): void {
+  // The latest node for each anchor name.
   const anchors = new Map<string, unknown>();
+  // The node that each alias refers to. It is fixed at the first visit, since a name may be reused.
   const targets = new Map<unknown, unknown>();
-  const open = new Set<unknown>();
+  // The collections that enclose the current node. They reveal a cycle, and their count is the
+  // depth.
+  const ancestors = new Set<unknown>();
   const countAliases = counterFor('aliases');
   const countValues = counterFor('aliasedValues');
   const countCharacters = counterFor('characters');
+  // `isAliased` is true for a node that was reached through an alias.
   const walk = (node: unknown, isAliased: boolean): void => {
     if (isPair(node)) for (const part of [node.key, node.value]) walk(part, isAliased);
-    if (!isNode(node) || open.has(node)) return;
+    if (!isNode(node) || ancestors.has(node)) return;
     if (isAlias(node)) {
       countAliases(1);
       if (!targets.has(node)) targets.set(node, anchors.get(node.source));
@@ -88,9 +96,10 @@ function checkExpansion(document: Document): void {
       anchors.set(node.anchor, node);
     }
     if (!isCollection(node)) return;
-    checkLimit('depth', open.add(node).size);
+    ancestors.add(node);
+    checkLimit('depth', ancestors.size);
     for (const item of node.items) walk(item, isAliased);
-    open.delete(node);
+    ancestors.delete(node);
   };
   walk(document.contents, false);
 }

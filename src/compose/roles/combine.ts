@@ -1,8 +1,15 @@
-/** Combines role definitions: the members of a cluster, and a role with the user's changes. */
+/**
+ * Combines role definitions: the members of a cluster, and a role with the user's changes. A role
+ * describes a set of nodes of the same kind. Many of its fields may be a function of the node.
+ */
 import type { PrepareContext, RoleNode } from '../../core/seams/role.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 
-/** One role whose nodes keep the names, commands and environments of these members. */
+/**
+ * Builds one role with a node for each member. `members` maps each Compose service's name, which
+ * becomes the node's id, to its own role. Each node keeps its member's command, mounts, environment
+ * and container settings; the other fields come from the first member.
+ */
 export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleDefinition {
   const all = [...members.values()];
   const memberOf = ({ id }: RoleNode): RoleDefinition => members.get(id) ?? all[0]!;
@@ -30,6 +37,8 @@ export function clusterRole(members: ReadonlyMap<string, RoleDefinition>): RoleD
  * `container` are merged entry by entry.
  */
 export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleDefinition {
+  // Some of the role's fields are dropped if the changes contradict them: `image` and `build`
+  // exclude each other, `platform` belongs to the original image, and a job has no ports.
   const { build, image, platform, ports, ...rest } = role;
   const keepsImage = changes.image === undefined && changes.build === undefined;
   return {
@@ -38,7 +47,8 @@ export function overridden(role: RoleDefinition, changes: RoleDefinition): RoleD
     ...(changes.image === undefined && build && { build }),
     ...(changes.build === undefined && image !== undefined && { image }),
     ...(changes.job !== true && ports && { ports }),
-    // A custom command does not start the ready-made server, so nothing needs preparing.
+    // A role with `stepped` is a ready-made database, whose `prepare` sets up the installed server.
+    // A custom command does not start that server, so `prepare` is disabled.
     ...(changes.command && role.stepped && { prepare() {} }),
     ...changes,
     ...(changes.environment && {

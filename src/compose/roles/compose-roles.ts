@@ -1,6 +1,7 @@
 /**
- * Turns the services of a Compose project into roles. Only the keys that `src/compose/project`
- * reads can have an effect, so `privileged`, `network_mode` and the like never reach a container.
+ * Turns the services of a Compose project into roles, dsp's definitions of a set of nodes of the
+ * same kind. Only the keys that `src/compose/project` reads can have an effect, so `privileged`,
+ * `network_mode` and the like never reach a container.
  */
 import { join, relative, resolve } from 'node:path';
 import { stageOf } from '../project/build.ts';
@@ -28,7 +29,13 @@ export interface ComposeRoles {
   readonly notes: (runtime: RuntimeName) => readonly string[];
 }
 
-/** `overrides` changes fields of roles, or adds roles. File names are relative to `folder`. */
+/**
+ * Reads the project and converts it. `overrides` changes fields of roles, or adds roles. File names
+ * are relative to `folder`.
+ *
+ * `followsImages` is off for runs that older versions recorded, so that they replay unchanged. dsp
+ * then does not share volumes, follow `COPY` instructions or replace mail catchers.
+ */
 export function rolesFromCompose(
   compose: ComposeSource,
   overrides: Readonly<Record<string, RoleDefinition>>,
@@ -53,18 +60,22 @@ export function rolesFromCompose(
       service: { ...serviceOf(group, project), ...(!command && shell && { shell }) },
     };
   });
-  const shared = [...volumes]
+  const sharedVolumeNames = [...volumes]
     .filter(([, { content }]) => content === 'image' || content === 'empty')
     .map(([name]) => relative(project.folder, resolve(project.folder, name)));
+  // `service.shell` is set if the image would start the program under a shell that stays its
+  // parent.
   const behindShell = converted.filter(({ role, service }) => service.shell && !role.job);
   const roles = new Map(
     converted.map(({ name, role }) => [name, overridden(role, own(overrides, name) ?? {})]),
   );
+  // An override that matches no service adds a role.
   for (const [name, role] of Object.entries(overrides)) {
     if (roles.has(name)) continue;
     if (!(role.command ?? role.image ?? role.build)) throw unknownRole(name, file, groups);
     roles.set(name, role);
   }
+  // A role on which others depend probably listens, so the user gets a note if it has no port.
   const needed = new Set([...roles.values()].flatMap(({ dependsOn = [] }) => dependsOn));
   const portless = [...roles].filter(
     ([name, { ports, job }]) => needed.has(name) && !ports && !job,
@@ -77,7 +88,7 @@ export function rolesFromCompose(
     notes: (runtime) => [
       ...note('not set, so empty', project.unset),
       ...note('ignored', project.ignored),
-      ...note("volumes that are shared, and so on no node's disk", shared),
+      ...note("volumes that are shared, and so on no node's disk", sharedVolumeNames),
       ...note(
         'a shell without `exec` keeps the stop signal from the program',
         traitsOf(runtime).usesImages ? [] : behindShell.map(({ name }) => name),
@@ -96,6 +107,10 @@ const serviceOf = ({ members }: Group, { file, folder }: Project): ComposeServic
   environment: members[0].environment,
 });
 
+/**
+ * Converts a group (one service, or the members of a cluster) into a role. `ignoredIn` in the
+ * result lists the keys that have no effect in a runtime.
+ */
 function groupRole(group: Group, groups: readonly Group[], project: Project, files: FileSettings) {
   const { name, members } = group;
   const [first] = members;
@@ -139,8 +154,8 @@ function sinkRole(
 ): ReturnType<typeof groupRole> | undefined {
   const { command, image, build, mailSink } = own(overrides, name) ?? {};
   const port = mailCatcherPort(members[0]);
-  if (!mailSink && (port === undefined || members.length > 1 || (command ?? image ?? build)))
-    return undefined;
+  const isPlainCatcher = port !== undefined && members.length === 1 && !(command ?? image ?? build);
+  if (!mailSink && !isPlainCatcher) return undefined;
   const role = { ...mail({ port }), aliases: members[0].aliases.filter((each) => each !== name) };
   return { name, role, shell: undefined, ignoredIn: () => ["image (dsp's mail sink stands in)"] };
 }

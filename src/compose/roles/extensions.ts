@@ -5,7 +5,10 @@ import { extensionOf } from '../project/images.ts';
 import type { Settings } from '../../databases/options.ts';
 import type { PostgresService } from '../../databases/postgres.ts';
 
-/** `mounted` are the paths of the service's init files in the container. */
+/**
+ * Returns the image's extension, its default settings, and the SQL that stands in for its own init
+ * script. `mounted` are the container paths of the service's init files.
+ */
 export function additionsOf(
   image: string,
   mounted: readonly string[],
@@ -17,6 +20,7 @@ export function additionsOf(
   const path = `/docker-entrypoint-initdb.d/${name}`;
   // A mount of the whole folder hides the image's own script.
   if (mounted.some((each) => path.startsWith(each))) return { extension, defaults };
+  // Init scripts run in the order of their names. This many of the user's run before the image's.
   const position = mounted.filter((each) => each < path).length;
   return { extension, defaults, script: { sql, position } };
 }
@@ -24,6 +28,7 @@ export function additionsOf(
 const create = (name: string): string => `CREATE EXTENSION IF NOT EXISTS ${name} CASCADE;\n`;
 const postgis = ['postgis', 'postgis_topology', 'fuzzystrmatch'].map(create).join('');
 
+/** For each image: the file name of its init script, equivalent SQL, and its server settings. */
 const images = {
   postgis: {
     name: '10_postgis.sh',

@@ -15,7 +15,7 @@ import { commandOf } from './shell.ts';
 import { looksLikeData, reachesHost } from './storage.ts';
 
 export interface ImageLayout {
-  /** The working folder, on this host and in the image. */
+  /** The working folder: `source` is its path on this host, and `target` its path in the image. */
   readonly home: Placed;
   /** The copied files that `home` does not already have at the right path. */
   readonly moved: readonly Placed[];
@@ -23,13 +23,16 @@ export interface ImageLayout {
   readonly ignored: readonly string[];
   /** The path on this host, which need not exist, for a path of the image. */
   readonly sourceOf: (path: string) => string | undefined;
-  /** The existing host path of a file or folder that only a mount puts at this path. */
+  /**
+   * For a path of the image whose file is moved or bind-mounted there, the existing host path that
+   * it comes from. Otherwise undefined.
+   */
   readonly originalOf: (path: string) => string | undefined;
   /** The host paths to which relative references to a path of the image resolve. */
   readonly aliasesOf: (path: string) => readonly string[];
 }
 
-/** Each moved file costs one mount at every start of a node. */
+/** The most files and folders that are moved. Each costs one mount at every start of a node. */
 const movedMax = 100;
 
 /** Without `followsCopies`, the build context is used as the `WORKDIR`. */
@@ -39,10 +42,12 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
   const home = followsCopies
     ? homeOf(service, stage, copied)
     : { source: context, target: stage.workingFolder };
+  // A copied file is hidden if one of the service's mounts covers it.
   const visible = movedFrom(home, copied).filter(
     ({ target }) => !service.mounts.some((mount) => isWithin(target, mount.target)),
   );
-  // After `COPY .env.production .env`, a program would use databases that dsp has not checked.
+  // `.env` files are never moved: after `COPY .env.production .env`, a program would use databases
+  // that dsp has not checked.
   const moved = visible
     .filter(({ target }) => !basename(target).startsWith('.env'))
     .slice(0, movedMax);
@@ -65,8 +70,11 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
     },
     aliasesOf(path) {
       if (isWithin(home.target, path)) return [];
+      // `beside` is where a relative reference from the working folder leads on this host. Outside
+      // the working folder, it is used only if nothing of the build context is there.
       const beside = join(home.source, relative(home.target, path));
       const isFree = followsCopies && isWithin(beside, context) && !existsSync(beside);
+      // `inOuter` is the path's location within a mapped folder that contains it.
       const inOuter = lookUp([home, ...moved.filter(({ target }) => target !== path)], path);
       return unique([inOuter ?? [], isFree || isWithin(path, home.target) ? beside : []].flat());
     },
@@ -80,6 +88,7 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
 function homeOf(service: Service, stage: Stage, copied: readonly Placed[]): Placed {
   const { context } = service.build!;
   const { workingFolder: cwd = stage.workingFolder } = service;
+  // The service's `working_dir` replaces the `WORKDIR`, unless it is relative or lies below it.
   const isBelow = stage.workingFolder !== '/' && isWithin(cwd, stage.workingFolder);
   const target = isBelow || !cwd.startsWith('/') ? stage.workingFolder : cwd;
   const mounted = service.mounts
@@ -87,13 +96,16 @@ function homeOf(service: Service, stage: Stage, copied: readonly Placed[]): Plac
     .flatMap((mount) => sourceIn(mount, target))
     .findLast((path) => isFolder(path) && !reachesHost(path, context));
   const folders = foldersFor(target, copied).filter((path) => isWithin(path, context));
+  // The words of the command, in which a package manager stands for the `package.json` that it
+  // reads.
   const words = commandOf(service, stage)
     .join(' ')
     .replace(/\b(npm|yarn|pnpm) /, 'package.json ')
     .split(/\s+/);
   const hasFile = (folder: string, word: string): boolean =>
     /\w\.\w/.test(word) && existsSync(join(folder, word));
-  // From the last word on, because the first is often an entrypoint script from another folder.
+  // Search from the last word backwards, because the first is often an entrypoint script from
+  // another folder.
   const [withProgram] = words
     .toReversed()
     .flatMap((word) => folders.filter((each) => hasFile(each, word)));
@@ -108,11 +120,17 @@ function movedFrom(home: Placed, copied: readonly Placed[]): readonly Placed[] {
   let moved: readonly Placed[] = [];
   const add = (next: Placed): void => {
     const { source, target } = next;
+    // Forget the moved files that this copy overwrites.
     const isReplaced = (each: Placed): boolean =>
       !isFolder(each.source) && sourceIn(next, each.target).some((path) => existsSync(path));
     moved = moved.filter((each) => !isReplaced(each));
+    // `current` is the host path that the target shows so far. If that is the source, nothing
+    // moves.
     const current = lookUp([home, ...moved], target);
     if (current === source || moved.length > 2 * movedMax) return;
+    // If the target is not an existing folder, the source is moved as a whole. Otherwise a file
+    // goes into that folder, and a folder is merged entry by entry, except for installed packages
+    // and `.git`.
     if (!isFolder(current ?? target)) moved = [...moved, next];
     else if (!isFolder(source)) add({ source, target: join(target, basename(source)) });
     else if (!/^(node_modules|\.?venv|\.git)$/.test(basename(target)))

@@ -19,10 +19,15 @@ export interface MountedFiles {
   readonly isUsed: (target: string) => boolean;
 }
 
+/**
+ * The most reads for one service. More are taken as a sign of configuration files that include each
+ * other.
+ */
 const readsMax = 200;
 
 /** `mounts` maps container paths to host paths. */
 export function mountedFiles(mounts: Readonly<Record<string, string>>): MountedFiles {
+  // Longest first, so that the innermost mount of a path is found.
   const targets = Object.keys(mounts).toSorted((a, b) => b.length - a.length);
   const used = new Set<string>();
   let reads = 0;
@@ -46,6 +51,8 @@ export function mountedFiles(mounts: Readonly<Record<string, string>>): MountedF
     },
     list(folder, ending) {
       const source = locate(folder, 'isDirectory');
+      // Single files may be mounted into the folder too. `find` below drops the names that are
+      // elsewhere.
       const names = [
         ...(source ? readdirSync(source) : []),
         ...targets.map((each) => posix.basename(each)),

@@ -7,10 +7,13 @@ import type { Service } from '../project/service.ts';
 
 /** Variables that expire root's password, or limit the hosts from which root may connect. */
 const restriction = /^(MYSQL|MARIADB)_(ONETIME_PASSWORD|ROOT_HOST(_FILE)?)$/;
-const random = /^(MYSQL|MARIADB)_RANDOM_ROOT_PASSWORD$/;
-const chosen = /^(MYSQL|MARIADB)_ROOT_PASSWORD(_FILE)?$/;
+const randomPassword = /^(MYSQL|MARIADB)_RANDOM_ROOT_PASSWORD$/;
+const chosenPassword = /^(MYSQL|MARIADB)_ROOT_PASSWORD(_FILE)?$/;
 
-/** Replaces a random password. An empty one would make `mysql -p"$MYSQL_ROOT_PASSWORD"` prompt. */
+/**
+ * The password that root gets instead of a random one. It is not empty, because `mysql
+ * -p"$MYSQL_ROOT_PASSWORD"` would then prompt.
+ */
 const substitutePassword = 'dsp-root-password';
 
 export interface WithRoot {
@@ -19,14 +22,19 @@ export interface WithRoot {
   readonly dropped: readonly string[];
 }
 
+/**
+ * Removes the variables that would lock dsp out of the root account. A root host of `%` allows
+ * every host, so it stays.
+ */
 export function withUsableRoot(original: Service['environment']): WithRoot {
   // The images treat any non-empty value as true, even `no`.
   const names = Object.keys(original).filter((name) => original[name] !== '');
   const dropped = names.filter(
-    (name) => random.test(name) || (restriction.test(name) && original[name] !== '%'),
+    (name) => randomPassword.test(name) || (restriction.test(name) && original[name] !== '%'),
   );
   const needsPassword =
-    names.some((name) => random.test(name)) && !names.some((name) => chosen.test(name));
+    names.some((name) => randomPassword.test(name)) &&
+    !names.some((name) => chosenPassword.test(name));
   const kept = Object.entries(original).filter(([name]) => !dropped.includes(name));
   return {
     environment: {

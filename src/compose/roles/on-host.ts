@@ -19,7 +19,11 @@ import type { ImageLayout } from './image-layout.ts';
 import { commandOf, isInit, shellOfImage, withShellOf } from './shell.ts';
 import type { Storage } from './storage.ts';
 
-/** Undefined if neither the service nor its Dockerfile has a command. */
+/**
+ * Returns the role's working folder, command and environment, with the image's paths translated to
+ * host paths. `shell` is set if a shell would stand between a stop signal and the program.
+ * Undefined if neither the service nor its Dockerfile has a command.
+ */
 export function builtOnHost(
   service: Service,
   stage: Stage,
@@ -28,44 +32,56 @@ export function builtOnHost(
 ): { role: RoleDefinition; shell: ComposeService['shell'] } | undefined {
   const { command: imageCommand, shell } = withShellOf(stage.base, commandOf(service, stage));
   if (imageCommand.length === 0) return undefined;
-  const inContext = (path: string): string | undefined => {
+  // Returns the existing host path for a path of the image.
+  const existingHostPath = (path: string): string | undefined => {
     // In an image without a WORKDIR, `/api` is more likely the path of a URL.
     if (home.target === '/' && /^\/[^/.]*$/.test(path)) return undefined;
     const source = sourceOf(path);
     return source !== undefined && existsSync(source) ? source : undefined;
   };
   const cwd = service.workingFolder ?? stage.workingFolder;
-  const workingFolder = inContext(cwd) ?? home.source;
-  // Programs, and the simulator's modules, are looked up outside the node's mounts, so they need
-  // their original paths.
-  const original = (word: string, folders: readonly string[]): string =>
+  const workingFolder = existingHostPath(cwd) ?? home.source;
+  // Returns the host file that `word` names in one of the image's `folders`, if only a mount puts
+  // it there, or else `word`. Programs, and the simulator's modules, are looked up outside the
+  // node's mounts, so they need their original paths.
+  const originalPathOf = (word: string, folders: readonly string[]): string =>
     folders.map((folder) => originalOf(posix.resolve(folder, word))).find(Boolean) ?? word;
   const hasDash = shellOfImage(stage.base) === 'dash';
+  // Replaces each absolute path of the image in `text` with its host path, if it has one.
   const translate = (text: string, node: RoleNode): string =>
     text.replaceAll(
       absolutePath,
-      (path) => hostPathOf(path, storage, node) ?? inContext(path) ?? path,
+      (path) => hostPathOf(path, storage, node) ?? existingHostPath(path) ?? path,
     );
+  // The image's HOME is dropped. Of its PATH, only the folders that map to host folders are kept.
   const { PATH, HOME: _, ...environment } = { ...stage.environment, ...service.environment };
-  const searched = (PATH ?? '').split(':').flatMap((folder) => (folder && inContext(folder)) || []);
+  const pathFolders = (PATH ?? '')
+    .split(':')
+    .flatMap((folder) => (folder && existingHostPath(folder)) || []);
   const role: RoleDefinition = {
     workingFolder,
     command(node) {
+      // `isVirtual` is true in the simulator.
       const { isVirtual } = traitsOf(node.runtime);
       return unwrap(imageCommand, isVirtual ? workingFolder : undefined).map((imageWord, index) => {
         const word = translate(imageWord, node);
         if (word !== imageWord) return word;
-        if (index === 0) return original(word, word.includes('/') ? [cwd] : programFolders);
-        return isVirtual && /\w[./]\w/.test(word) ? original(word, [cwd]) : word;
+        // The first word is the program. In the simulator, an argument that looks like a file may
+        // be a module.
+        if (index === 0) return originalPathOf(word, word.includes('/') ? [cwd] : programFolders);
+        return isVirtual && /\w[./]\w/.test(word) ? originalPathOf(word, [cwd]) : word;
       });
     },
     environment: (node) => ({
-      // Unlike this host's dash, the image's shell replaces itself with a script's program.
+      // npm runs scripts with `sh`. The image's shell replaces itself with the script's program,
+      // but this host's dash does not, so npm is made to use bash, which does.
       ...(!hasDash &&
         !traitsOf(node.runtime).isVirtual &&
         existsSync('/bin/bash') && { npm_config_script_shell: '/bin/bash' }),
       ...mapValues(environment, (value) => translate(value, node)),
-      ...(searched.length > 0 && { PATH: [...searched, process.env['PATH']].join(delimiter) }),
+      ...(pathFolders.length > 0 && {
+        PATH: [...pathFolders, process.env['PATH']].join(delimiter),
+      }),
     }),
   };
   return { role, shell: shell ?? shellOfNpm(imageCommand, stage.base, workingFolder) };
@@ -73,7 +89,11 @@ export function builtOnHost(
 
 const programFolders = ['/usr/local/bin', '/usr/bin', '/bin'];
 
-/** npm passes a signal on to the shell of its script, and exits when that has died. */
+/**
+ * Returns `dies` if the command is an npm script whose shell stays the program's parent. npm passes
+ * a stop signal on to that shell and exits when the shell has died, so the program never gets the
+ * signal.
+ */
 function shellOfNpm(command: readonly string[], image: string, folder: string): 'dies' | undefined {
   const name = /^npm (?:run )?([\w:-]+)$/.exec(unwrap(command, undefined).join(' '))?.[1];
   const script = name && scriptIn(folder, name);
@@ -124,6 +144,7 @@ function unwrap(command: readonly string[], scriptsIn: string | undefined): read
   return plainWords(scriptIn(scriptsIn, script)) ?? command;
 }
 
+/** The script called `name` in the folder's `package.json`, or an empty string. */
 function scriptIn(folder: string, name: string): string {
   try {
     const manifest: unknown = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));

@@ -27,7 +27,11 @@ export interface Converted {
   readonly ignored: readonly string[];
 }
 
-/** Undefined if the service uses the image for another program, such as `psql`. */
+/**
+ * Converts the service's variables, command, configuration files and init scripts into the options
+ * of the role. If some of that cannot be translated, the role runs only in containers. Undefined if
+ * the service uses the image for another program, such as `psql`.
+ */
 export function readyMadeRole(
   kind: ReadyMade,
   service: Service,
@@ -41,9 +45,11 @@ export function readyMadeRole(
   const scripts = Object.keys(storage.files)
     .filter((path) => initScript.test(path))
     .toSorted();
-  const init = scripts.length === 0 ? undefined : scripts.map((path) => storage.files[path]!);
+  const initFiles = scripts.length === 0 ? undefined : scripts.map((path) => storage.files[path]!);
+  // The variables that nothing has read yet; those that remain are reported as ignored. Init
+  // scripts may read any variable that is passed on to them.
   const unused = new Set(
-    Object.keys(environment).filter((name) => !init || notForScripts.test(name)),
+    Object.keys(environment).filter((name) => !initFiles || notForScripts.test(name)),
   );
   // Returns the first variable that has a value, and marks all of them as used.
   const variable = (...names: readonly string[]): string | undefined => {
@@ -51,18 +57,28 @@ export function readyMadeRole(
     return names.map((name) => valueOf(name, service, files)).find((value) => value);
   };
   const convert = (settings: readonly Setting[], variables?: ServiceVariables): RoleDefinition =>
-    converters[kind]({ image, environment, settings, variable, variables, init, scripts });
+    converters[kind]({
+      image,
+      environment,
+      settings,
+      variable,
+      variables,
+      init: initFiles,
+      scripts,
+    });
   try {
     const words = serverArguments(service, files.read);
     if (words === undefined) return undefined;
     const ignored: string[] = [];
     const command = settingsInCommand(kind, words, ignored);
     const settings = withFiles(kind, command, { image, files, ignored });
+    // Replaces each value that is the target of a mount with the mount's host path.
     const asMounted = ([name, ...values]: Setting): Setting => [
       name,
       ...values.map((value) => own(storage.files, value) ?? value),
     ];
-    const current = convert(settings, init && scriptVariables(service, files));
+    const current = convert(settings, initFiles && scriptVariables(service, files));
+    // Report what had no effect. A variable that the command mentions counts as used.
     const inScript = [service.entrypoint, service.command].join(' ').matchAll(/\$\{?(\w+)/g);
     for (const [, name] of inScript) unused.delete(name!);
     for (const name of unused) ignored.push(`environment.${name}`);
@@ -80,6 +96,7 @@ const initScript = /^\/docker-entrypoint-initdb\.d(\/[^/]+\.(sql|sql\.gz|sh))?$/
 const notForScripts =
   /^(PATH|HOME|TZ|LANG|(LC|LD|POSTGRES_INITDB)_\w+|PG(HOST|HOSTADDR|SERVICE)|(MYSQL|MARIADB)_HOST)$/;
 
+/** The variables that init scripts get. A value that names a mounted file becomes its host path. */
 function scriptVariables({ environment }: Service, { find }: MountedFiles): ServiceVariables {
   const entries = Object.entries(environment).filter(([name]) => !notForScripts.test(name));
   return {
@@ -88,15 +105,18 @@ function scriptVariables({ environment }: Service, { find }: MountedFiles): Serv
   };
 }
 
-/** `NAME_FILE` is the path of a secret with the value. */
+/**
+ * Returns the value of a variable, or else the content of the secret file that `NAME_FILE` names.
+ */
 function valueOf(name: string, { environment }: Service, files: MountedFiles): string | undefined {
   const path = environment[`${name}_FILE`] ?? '';
   return environment[name] || (files.find(path) && files.read(path).replace(/\n+$/, ''));
 }
 
 /**
- * Simulations that were recorded under older rules replay with `older`, which has only the settings
- * from the command.
+ * Returns a role that behaves as `current`, but switches to `older` when it replays a simulation
+ * that an older version of dsp recorded (`followsImages` is then false). `older` has only the
+ * settings from the command, so that such a run replays unchanged.
  */
 function replayable(current: RoleDefinition, older: () => RoleDefinition): RoleDefinition {
   let active = current;
@@ -137,9 +157,11 @@ interface Input extends Pick<Service, 'environment'> {
   readonly settings: readonly Setting[];
   /** The first of these variables that has a value. */
   readonly variable: (...names: readonly string[]) => string | undefined;
+  /** The environment for the init scripts. */
   readonly variables: ServiceVariables | undefined;
+  /** The host paths of the init scripts. */
   readonly init: string[] | undefined;
-  /** The paths of `init` in the container. */
+  /** The paths of the init scripts in the container. */
   readonly scripts: readonly string[];
 }
 
@@ -151,6 +173,7 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> 
     const trusts = variable('POSTGRES_HOST_AUTH_METHOD') === 'trust';
     const database = variable('POSTGRES_DB') ?? user;
     const port = variable('PGPORT');
+    // Only marks the variable as used, since dsp decides where the data is.
     variable('PGDATA');
     const options = {
       image,
@@ -168,6 +191,7 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> 
     // MySQL's image ignores MariaDB's variables, and MariaDB's prefers them.
     const prefixes = imageName(image) === 'mysql' ? ['MYSQL', 'MARIADB'] : ['MARIADB', 'MYSQL'];
     const either = (name: string) => variable(...prefixes.map((prefix) => `${prefix}_${name}`));
+    // Only marks these variables as used.
     variable('MYSQL_ALLOW_EMPTY_PASSWORD', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD');
     const user = either('USER');
     const password = either('PASSWORD');

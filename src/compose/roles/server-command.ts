@@ -23,12 +23,17 @@ export function serverArguments(
   // Sentinel is another program, and writes to its configuration file.
   if (all.some((word) => word.includes('--sentinel'))) return undefined;
   const [first, ...rest] = all;
+  // Without a program, the image's entrypoint passes all words to the server.
   if (first === undefined || first.startsWith('-') || first.endsWith('.conf')) return all;
   if (isServer(first)) return rest;
-  const flag = rest.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word));
-  const script = /^(ba|a|da)?sh$/.test(basename(first)) && flag >= 0 ? (rest[flag + 1] ?? '') : '';
+  // What remains is `sh -c SCRIPT` (or `-ec` and the like), in which some line must start the
+  // server.
+  const flagIndex = rest.findIndex((word) => /^-[a-z]*c[a-z]*$/.test(word));
+  const script =
+    /^(ba|a|da)?sh$/.test(basename(first)) && flagIndex >= 0 ? (rest[flagIndex + 1] ?? '') : '';
   if (!script.split(/[;&\n]/).some((line) => isServer(programOf(line.trim().split(/\s+/))[0])))
     return undefined;
+  // The server must be the last command, and the earlier ones must be safe to skip.
   const commands = commandsIn(script, environment, read);
   const [program, ...words] = programOf(commands.pop() ?? []);
   if (isServer(program) && commands.every(([name]) => preparesContainer.test(name!))) return words;
@@ -36,11 +41,15 @@ export function serverArguments(
 }
 
 const entrypointScript = /^\S*docker-entrypoint\.sh$/;
+/** Commands that only set up the container, and so can be skipped. */
 const preparesContainer = /^(set|echo|mkdir|chown|chmod|sysctl|ulimit|sleep)$/;
 
 const isServer = (word = ''): boolean =>
   /^(postgres|mysqld|mariadbd|(redis|valkey)-server)$/.test(basename(word));
 
+/**
+ * Drops what precedes the program in a command: `exec`, `then`, `else` and the entrypoint script.
+ */
 const programOf = (words: readonly string[]): readonly string[] =>
   words.slice(
     words.findIndex((word) => !/^(exec|then|else)$/.test(word) && !entrypointScript.test(word)),
@@ -48,13 +57,24 @@ const programOf = (words: readonly string[]): readonly string[] =>
 
 const needsShell = (): Error => usageError('its script does more than start the server');
 
-/** Unicode noncharacters mark the structure of an expanded script. `quote` keeps `""` a word. */
+/**
+ * These Unicode noncharacters mark the ends of words and commands in an expanded script. `quote`
+ * marks a quoted part, so that an empty `""` still is a word.
+ */
 const wordEnd = '\uFDD0';
 const commandEnd = '\uFDD1';
 const quote = '\uFDD2';
 
+/**
+ * The tokens that are special even between double quotes: a backslash escape, `$A`, `${…}`, `$(cat
+ * FILE)` or `$(<FILE)`, and any other `$` or backtick.
+ */
 const escapeOrExpansion =
   /\\[^]|\$[A-Za-z_]\w*|\$\{(?:[^{}]|\{\w+\})*\}|\$\((?:cat |<)[\w /."${}-]+\)|[$`]/g;
+/**
+ * The tokens outside quotes: a quoted string, a comment, `&&`, a single space or operator
+ * character, and all of the above.
+ */
 const unquotedToken = new RegExp(
   String.raw`'[^']*'|"(?:\\[^]|[^\\"])*"|(?<!\S)#.*|&&|[\s;&|<>()'"]|${escapeOrExpansion.source}`,
   'g',
@@ -69,20 +89,26 @@ function commandsIn(
   variables: Command['environment'],
   read: (path: string) => string,
 ): string[][] {
-  let length = 0;
+  // The total length of the substituted values, which is limited.
+  let expandedLength = 0;
+  // Replaces each token with its value or with a marker.
   const expand = (text: string, isQuoted: boolean): string =>
     text.replaceAll(isQuoted ? escapeOrExpansion : unquotedToken, (token) => {
       if (token === '\\\n' || token[0] === '#') return '';
+      // Between double quotes, a backslash escapes only a few characters.
       if (token[0] === '\\') return isQuoted && !/["$`\\]/.test(token[1]!) ? token : token[1]!;
       if (/^(&&|;|\n)$/.test(token)) return commandEnd;
       if (token.trim() === '') return wordEnd;
+      // Any other single character is unsupported: a pipe, a redirection, an unclosed quote and so
+      // on.
       if (token.length === 1) throw needsShell();
       if (token[0] === "'") return quote + token.slice(1, -1);
       return token[0] === '"' ? quote + expand(token.slice(1, -1), true) : valueOf(token, isQuoted);
     });
+  // Expands `$(cat FILE)` or a variable. Outside quotes, whitespace splits the value into words.
   const valueOf = (token: string, isQuoted: boolean): string => {
     const split = (value = ''): string => {
-      checkLimit('valueLength', (length += value.length));
+      checkLimit('valueLength', (expandedLength += value.length));
       return isQuoted ? value : value.replaceAll(/\s/g, wordEnd);
     };
     const path = /^\$\((?:cat |<)(.*)\)$/.exec(token)?.[1]?.replaceAll('"', '').trim();
@@ -93,6 +119,7 @@ function commandsIn(
     const value = own(variables, name);
     const isSet = colon ? Boolean(value) : value !== undefined;
     if (operator === '?' && !isSet) throw usageError(`its script requires the variable ${name}`);
+    // The operand applies for `+` if the variable is set, and for `-` if it is not.
     return operator === (isSet ? '+' : '-') ? expand(operand, isQuoted) : split(value);
   };
   return expand(script, false)

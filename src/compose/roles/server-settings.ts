@@ -21,6 +21,7 @@ export function settingsInCommand(
   const settings: [string, ...string[]][] = [];
   const rest = [...words];
   for (let word; (word = rest.shift()) !== undefined;) {
+    // Redis takes `[FILE] --name value value …`.
     if (kind === 'redis') {
       if (word.startsWith('--')) settings.push([word.slice(2)]);
       else if (settings.length === 0) settings.push(['', word]);
@@ -46,7 +47,10 @@ const reservedSettings = {
   redis: /^(dir|bind)$/,
 };
 
-/** Settings that depend on the image's locales and programs, or only make the template large. */
+/**
+ * Settings that are dropped from configuration files. They depend on the image's locales and
+ * programs, or only enlarge the template, the initialised data folder that each node starts from.
+ */
 const ignoredInFiles =
   /^(lc_\w+|\w+_command|logging_collector|supervised|skip-networking|innodb-(log-file-size|redo-log-capacity))$/;
 
@@ -68,24 +72,29 @@ export function withFiles(
   command: readonly Setting[],
   { image, files, ignored }: Source,
 ): Setting[] {
+  // The command's settings that name a configuration file. Such a file replaces the default files,
+  // unless it is MySQL's `defaults-extra-file`.
   const namesFile = /^(|include|config[-_]file|defaults(-extra)?-file)$/;
-  const named = command.filter(([name]) => namesFile.test(name));
-  const isExtra = named.every(([name]) => name === 'defaults-extra-file');
+  const fileSettings = command.filter(([name]) => namesFile.test(name));
+  const readsDefaultFiles = fileSettings.every(([name]) => name === 'defaults-extra-file');
   const paths = [
-    ...(isExtra ? defaultConfigFiles(kind, files) : []),
-    ...named.map(([, path = '']) => path),
+    ...(readsDefaultFiles ? defaultConfigFiles(kind, files) : []),
+    ...fileSettings.map(([, path = '']) => path),
   ];
   const ignore = (name: string): Setting[] => {
     ignored.push(`setting ${name}`);
     return [];
   };
+  // Translates a setting whose value is a container path, or drops it. A password may begin with a
+  // slash without being a path, and the binary log keeps only its file name.
   const onHost = (setting: Setting): Setting[] => {
     const [name, value = '', ...rest] = setting;
     if (!value.startsWith('/') || /pass$|auth$/.test(name)) return [setting];
     if (/^log[-_]bin$/.test(name)) return [[name, posix.basename(value)]];
     const path = namesInput.test(name) ? files.find(value) : undefined;
     if (path !== undefined) return [[name, path, ...rest]];
-    // These files are required, so `read` throws: without them, the service would be blamed.
+    // The server cannot work without these files, so `read` is called to throw for the missing one.
+    // Otherwise the failures that follow would be blamed on the service.
     if (/^(aclfile|loadmodule)$/.test(name)) files.read(value);
     return ignore(name);
   };
@@ -96,7 +105,7 @@ export function withFiles(
     .flatMap((setting) => (ignoredInFiles.test(setting[0]) ? ignore(setting[0]) : onHost(setting)));
   return [
     ...(kind === 'mysql' ? inFiles.map(loosely) : inFiles),
-    ...command.filter((setting) => !named.includes(setting)).flatMap(onHost),
+    ...command.filter((setting) => !fileSettings.includes(setting)).flatMap(onHost),
   ];
 }
 
@@ -121,9 +130,11 @@ function defaultConfigFiles(kind: ReadyMade, { find, list }: MountedFiles): read
 
 type Reader = (path: string, files: MountedFiles, image: string) => Setting[];
 
+/** For each database, a parser of its configuration file that follows includes. */
 const readers: Readonly<Record<ReadyMade, Reader>> = {
   postgres: (path, files, image) =>
     linesOf(files.read(path)).flatMap((line): Setting[] => {
+      // `name = value` or `name = 'value'`; the equals sign is optional.
       const [, key, quoted, plain = ''] =
         /^([\w.]+)\s*=?\s*(?:'((?:''|\\.|[^'\\])*)'|([^\s#]*))/.exec(line) ?? [];
       if (key === undefined) return [];
@@ -136,6 +147,7 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
         .flatMap((each) => readers.postgres(each, files, image));
     }),
   mysql(path, files, image) {
+    // The `[group]` sections that the server reads.
     const groups = new Set([
       'mysqld',
       'server',
@@ -149,6 +161,7 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
           readers.mysql(each, files, image),
         );
       group = /^\[(.*?)\]/.exec(line)?.[1]?.toLowerCase() ?? group;
+      // `name`, `name = value` or `name = "value"`, without any `loose-` prefix.
       const [, name, , quoted, plain = 'ON'] =
         /^(?:loose[-_])?([\w.-]+)\s*(?:=\s*(?:(["'])(.*?)\2|([^#]*)))?/.exec(line) ?? [];
       if (name === undefined || !groups.has(group)) return [];
@@ -157,11 +170,13 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
   },
   redis: (path, files, image) =>
     linesOf(files.read(path)).flatMap((line): Setting[] => {
+      // A line is a list of words, each of which may be in double or single quotes.
       const [name = '', ...values] = Array.from(
         line.matchAll(/"((?:\\.|[^"\\])*)"|'([^']*)'|\S+/g),
         ([plain, double, single]) => double?.replaceAll(/\\(.)/g, '$1') ?? single ?? plain,
       );
       if (name !== 'include') return [[name.toLowerCase(), ...values]];
+      // `include folder/*.conf` includes all files with that ending.
       const [other = '', ending] = posix.resolve('/data', values[0] ?? '').split('/*');
       return (ending === undefined ? [other] : files.list(other, ending)).flatMap((each) =>
         readers.redis(each, files, image),
@@ -169,6 +184,7 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
     }),
 };
 
+/** The trimmed lines, without empty ones and comments. */
 const linesOf = (text: string): string[] =>
   text
     .split('\n')

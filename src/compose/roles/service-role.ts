@@ -1,6 +1,7 @@
 /**
- * Converts one Compose service into a role. In a container it runs as written. Otherwise it runs as
- * a ready-made role, or with its Dockerfile's command.
+ * Converts one Compose service into a role, dsp's definition of a set of nodes. In a container it
+ * runs as written. Without containers ("on the host") it runs as a ready-made role, which starts an
+ * installed database server, or with its Dockerfile's command.
  */
 import { existsSync } from 'node:fs';
 import { buildOf } from '../project/build.ts';
@@ -24,6 +25,7 @@ import { type SharedVolumes, storageOf, type Storage } from './storage.ts';
 
 export interface ServiceRole {
   readonly role: RoleDefinition;
+  /** Set if a shell stands between a stop signal and the program. */
   readonly shell?: ComposeService['shell'];
   /** The keys that have no effect. */
   readonly ignored: {
@@ -46,13 +48,13 @@ export function serviceRole(
   { volumes, followsCopies }: FileSettings,
 ): ServiceRole {
   const build = buildOf(original, project);
-  const kind = build || original.isJob ? undefined : readyMadeFor(original.image);
-  const root = kind === 'mysql' ? withUsableRoot(original.environment) : undefined;
+  const databaseKind = build || original.isJob ? undefined : readyMadeFor(original.image);
+  const root = databaseKind === 'mysql' ? withUsableRoot(original.environment) : undefined;
   const service = { ...original, build, environment: root?.environment ?? original.environment };
   const storage = storageOf(service, stage?.volumes ?? [], project.folder, volumes);
   const layout = stage && imageLayoutOf(service, stage, followsCopies);
   const built = stage && builtOnHost(service, stage, layout!, storage);
-  const readyMade = kind && readyMadeRole(kind, service, storage);
+  const readyMade = databaseKind && readyMadeRole(databaseKind, service, storage);
   // Other images' commands, such as `chown -R 1000 /data`, are never run on this host.
   const onHost = readyMade?.role ?? built?.role;
   const inContainers = [
@@ -61,10 +63,12 @@ export function serviceRole(
     ...(root?.dropped ?? []).map((name) => `environment.${name}`),
   ];
   const { healthCheck, user, environment } = service;
-  // A ready-made server writes only to its disk.
+  // A ready-made server writes only to its node's disk, so it needs no mounts.
   const mounts = readyMade
     ? undefined
     : hostMountsOf(service, stage, layout, storage, project.folder);
+  // Whether a key of `storage.ignored`, of the form `volume PATH (reason)`, does get a mount on the
+  // host.
   const isMounted = (key: string): boolean =>
     mounts?.some(({ paths }) => paths.some((path) => key.startsWith(`volume ${path} (`))) === true;
   return {
@@ -86,6 +90,7 @@ export function serviceRole(
     shell: built?.shell,
     ignored: {
       inContainers,
+      // On the host, the health check is reported once as a whole, and not key by key.
       onHost: [
         ...inContainers.filter(
           (key) => !isMounted(key) && !(healthCheck && key.startsWith('healthcheck.')),
@@ -101,6 +106,9 @@ export function serviceRole(
   };
 }
 
+/**
+ * The volumes that nodes share, by container path. Shared copies of host files are not included.
+ */
 const volumesOf = ({ shared }: Storage): Record<string, SharedVolume> =>
   Object.fromEntries(
     [...shared]
@@ -111,14 +119,17 @@ const volumesOf = ({ shared }: Storage): Record<string, SharedVolume> =>
       ]),
   );
 
+/** The fields of the role that say how to run it in a container. */
 function containerRole(service: Service, storage: Storage): RoleDefinition {
   const { dataFolder, files, readOnly } = storage;
   const volumes = volumesOf(storage);
   const { image, build, command = [], entrypoint, user, workingFolder, healthCheck } = service;
+  // Read-only host files are mounted. Writable ones are copied, so that the originals never change.
   const { mounted = [], copied } = Object.groupBy(Object.entries(files), ([target]) =>
     readOnly.includes(target) ? 'mounted' : 'copied',
   );
-  // `COPY . .` puts the user's data into the image, from which Docker fills a new volume.
+  // Whether the data folder is bound to an existing folder of the build context. `COPY . .` then
+  // puts the user's data into the image, from which Docker would fill the node's new volume.
   const mayHaveData = service.mounts.some(
     ({ source, target }) =>
       target === dataFolder && build && isWithin(source, build.context) && existsSync(source),
@@ -126,7 +137,8 @@ function containerRole(service: Service, storage: Storage): RoleDefinition {
   return {
     ...(build ? { build: { ...present(build), context: build.context } } : { image: image! }),
     ...present({ platform: service.platform }),
-    // A node's disk is mounted in any case, by default at /data.
+    // A node's disk is always mounted, by default at /data. If another mount is there, it goes to
+    // /dsp-data.
     ...present({
       dataFolder: dataFolder ?? ('/data' in { ...files, ...volumes } ? '/dsp-data' : undefined),
     }),

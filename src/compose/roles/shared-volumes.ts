@@ -1,6 +1,7 @@
 /**
- * Finds the volumes and bind mounts that several nodes use, as services or as replicas. They cannot
- * be on a node's disk, which fails with its node.
+ * Finds the volumes and bind mounts that several nodes use, as services or as replicas, and decides
+ * how they are shared. Each node has its own disk, on which dsp injects faults and which fails with
+ * that node, so shared files cannot be on it.
  */
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -26,11 +27,18 @@ import {
 interface Use {
   readonly service: Service;
   readonly mount: Mount;
+  /** Whether several nodes run this service. */
   readonly hasReplicas: boolean;
+  /** Whether the mount is the service's data folder. */
   readonly isData: boolean;
+  /** Whether each node must have this folder on its own disk, so that it cannot be shared. */
   readonly needsDisk: boolean;
 }
 
+/**
+ * Returns the way of sharing for each volume or host path that more than one node mounts.
+ * `overrides` are the user's changes to the roles.
+ */
 export function sharedVolumesOf(
   project: Project,
   groups: readonly Group[],
@@ -51,12 +59,22 @@ export function sharedVolumesOf(
   );
 }
 
-function usesOf(original: Service, role: RoleDefinition, members: number, project: Project): Use[] {
+/**
+ * Lists a service's named volumes and bind mounts. `role` is the user's override for its role, and
+ * `memberCount` the number of services in that role.
+ */
+function usesOf(
+  original: Service,
+  role: RoleDefinition,
+  memberCount: number,
+  project: Project,
+): Use[] {
   const service = { ...original, build: buildOf(original, project) };
   const { count = service.replicas } = role;
   const hasReplicas =
-    count === 'nodes' || (typeof count === 'number' ? count : count.length) > members;
+    count === 'nodes' || (typeof count === 'number' ? count : count.length) > memberCount;
   const { dataFolder } = storageOf(service, [], project.folder);
+  // A store is a known server image, or a role with a status function or peer ports.
   const isStore =
     role.status !== undefined || Boolean(knownImage(service.image) ?? role.ports?.peers?.length);
   return service.mounts
@@ -65,6 +83,8 @@ function usesOf(original: Service, role: RoleDefinition, members: number, projec
     )
     .map((mount) => {
       const isData = mount.target === dataFolder;
+      // A disk is needed for a data folder that the user names, for the data of a role without
+      // private files, and for the data of a store.
       const needsDisk =
         mount.target === role.dataFolder ||
         (isData &&
@@ -74,13 +94,19 @@ function usesOf(original: Service, role: RoleDefinition, members: number, projec
     });
 }
 
+/**
+ * Decides what a shared volume holds: `disks` (each node uses its own disk after all), `image` (the
+ * image's files at that path), `empty`, or a `copy` of the host's files. Undefined if nothing needs
+ * to be shared.
+ */
 function sharingOf(uses: readonly Use[], project: Project): Sharing | undefined {
   const { type, source } = uses[0]!.mount;
   if (uses.some(({ needsDisk }) => needsDisk)) return { content: 'disks' };
   if (type === 'volume')
     return { content: 'image', seed: uses.map((use) => seedOf(use, project)).find(Boolean) };
   if (uses.every(({ mount }) => mount.readOnly)) return undefined;
-  // An empty folder instead of a missing `.env` would only make the program fail.
+  // A data folder starts empty, and so does a missing folder. A missing path with a dot is probably
+  // a file, such as `.env`, and a folder instead of it would only make the program fail.
   const isData = uses.some((use) => use.isData) && !isWithin(project.folder, source);
   if (isData || (!existsSync(source) && !basename(source).includes('.')))
     return { content: 'empty' };

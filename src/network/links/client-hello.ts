@@ -15,8 +15,8 @@ export function clientHello(): Uint8Array {
   ];
   const body = vector(
     3,
-    hex('0303'),
-    Buffer.alloc(32, 'dsp-probe'),
+    hex('0303'), // The legacy version, 1.2.
+    Buffer.alloc(32, 'dsp-probe'), // The random value.
     vector(1), // No session to resume.
     // The suites of 1.3, ECDHE with AES-GCM for 1.2, and the signal for secure renegotiation.
     vector(2, hex('1301 1302 1303 c02b c02c c02f c030 00ff')),
@@ -30,6 +30,7 @@ export function clientHello(): Uint8Array {
 
 const hex = (digits: string): Buffer => Buffer.from(digits.replaceAll(' ', ''), 'hex');
 
+/** Serves as the client's public key, since it is a valid point of the curve. */
 const x25519BasePoint = Buffer.concat([Buffer.of(9)], 32);
 
 const extension = (type: number, data: Buffer): Buffer =>

@@ -1,5 +1,6 @@
 /**
- * Translates a fault of a directed link into toxics, and finds the proxies that they belong to.
+ * Translates a fault of a directed link (from host A to host B) into toxics, which are Toxiproxy's
+ * faults on one stream of a proxy, and finds the proxies that they belong to.
  *
  * Messages from A to B take two paths, called lanes: upstream through the proxy A→B, on connections
  * that A opened, and downstream through the proxy B→A, on connections that B opened. A fault of the

@@ -1,6 +1,7 @@
 /**
- * Installs and removes the faults of one link in Toxiproxy. Removal relies only on the server's
- * state: toxics that are named after the link, and disabled proxies.
+ * Installs and removes the faults of one directed link in Toxiproxy. A fault is a toxic on each of
+ * the link's lanes (the proxy streams that carry its messages), or a disabled proxy. Removal relies
+ * only on the server's state: toxics that are named after the link, and disabled proxies.
  */
 import type { HostPair } from '../../core/model/ids.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
@@ -11,6 +12,7 @@ import { changeChain } from './toxic-chain.ts';
 import type { Toxiproxy } from './toxiproxy.ts';
 import { ToxiproxyRefusal } from './transport.ts';
 
+/** The keys of an object, so that the compiler reports a missing kind. */
 export const allFaultKinds = Object.keys({
   blackhole: 0,
   disconnect: 0,
@@ -46,8 +48,10 @@ export async function installFault(
 }
 
 /**
- * Replaces the disabled proxies of a link with ones that close every connection at once, as a proxy
- * does in front of a dead node. The server logs those connections; refused ones leave no trace.
+ * Makes the connection attempts on a disconnected link visible in the server's log, from which dsp
+ * learns whether the link is used. A disabled proxy refuses connections without logging them. So a
+ * stand-in proxy takes over its address, and closes every connection at once, as a proxy does in
+ * front of a dead node.
  */
 export async function logRefusals(toxiproxy: Toxiproxy, lanes: readonly Lane[]): Promise<void> {
   const states = await toxiproxy.proxies();
@@ -63,9 +67,12 @@ export async function logRefusals(toxiproxy: Toxiproxy, lanes: readonly Lane[]):
   );
 }
 
+/** The name of the stand-in that `logRefusals` creates for a proxy. */
 export const refusingProxy = (proxy: string): string => `${proxy}:refusing`;
 
-/** It has no port, so dialling fails before any packet is sent. */
+/**
+ * The upstream of a stand-in proxy. It has no port, so dialling fails before any packet is sent.
+ */
 const invalidAddress = 'nowhere';
 
 /** Removes every fault of these kinds that the server lists; there may be none. */
@@ -90,7 +97,10 @@ export async function undoFaults(
   }
 }
 
-/** Whether there is nothing to undo. False if one of the link's proxies is missing. */
+/**
+ * Whether the link has no fault of these kinds, so that there is nothing to undo. False if one of
+ * the link's proxies is missing.
+ */
 export const isWhole = (
   link: HostPair,
   lanes: readonly Lane[],

@@ -1,7 +1,8 @@
 /**
- * The links of a run: every directed link is one proxy, named after it and created before any node
- * starts. A link to a server with several ports has a proxy for each, and every change of the link
- * applies to all of them.
+ * The links of a run. A link is the directed route from one host (a node, or the clients) to
+ * another. Every link is one Toxiproxy proxy, named after it and created before any node starts. A
+ * link to a server with several ports has a proxy for each, and every change of the link applies
+ * to all of them.
  *
  * The server is the only record of faults. So healing also removes a fault that was installed
  * partially, twice, or by a call whose response was lost, and healing a healthy link changes
@@ -40,7 +41,9 @@ export interface LinksOptions {
   /** Whether `wasUsed` must also see a sender that connects only while it is disconnected. */
   readonly countsRefusals?: boolean;
   /**
-   * The relay listens at the links' addresses, which must be fixed, and the proxies at free ports.
+   * The relay is an optional hop of dsp's own in front of the proxies, which observes the traffic
+   * and can hold it. With a relay, the links' addresses must be fixed: the relay listens at them,
+   * and the proxies at free ports.
    */
   readonly relay?: RelayOptions | undefined;
 }
@@ -63,7 +66,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
   const { server, links, prober, proxyAddresses, countsRefusals = false } = options;
   const traffic = trafficIn(server.logFile);
   const toxiproxy = toxiproxyAt(server.apiUrl);
-  const { known, relayed } = await openProxies(toxiproxy, options).catch((error: unknown) => {
+  const { byName, relayed } = await openProxies(toxiproxy, options).catch((error: unknown) => {
     toxiproxy[Symbol.dispose]();
     throw error instanceof ToxiproxyRefusal && error.status === 500
       ? environmentError(`the links cannot be opened: ${error.reason}`, undefined, error)
@@ -71,7 +74,7 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
   });
 
   function linkOf(link: HostPair): OpenLink {
-    const found = known.get(linkName(link));
+    const found = byName.get(linkName(link));
     if (found === undefined) throw harnessError(`unknown link ${linkName(link)}`);
     return found;
   }
@@ -101,18 +104,21 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
       const { lanes, mutex } = linkOf(link);
       await mutex(async () => {
         if (fault.kind !== 'disconnect') return installFault(toxiproxy, link, lanes, fault);
-        // The relay goes first, or a sender that reconnects at once would be reset, not refused.
+        // The relay must refuse before the proxy is disabled. Otherwise it would accept a sender
+        // that reconnects at once, which would then be reset instead of refused.
         await relayed?.setRefused(link, true);
         await installFault(toxiproxy, link, lanes, fault);
         if (!countsRefusals || (await traffic.wasUsed(link))) return;
+        // The link has not been used yet. Let attempts through to a proxy that logs and closes
+        // them.
         await logRefusals(toxiproxy, lanes);
         await relayed?.setRefused(link, false);
       });
     },
     heal,
     async healAll(kinds = allFaultKinds) {
-      const all = [...known.values()];
-      // A change in progress may still install a fault.
+      const all = [...byName.values()];
+      // Wait for the changes in progress, which may still install a fault.
       await Promise.all(all.map(({ mutex }) => mutex(async () => {})));
       const states = await toxiproxy.proxies();
       const faulty = all.filter(
@@ -130,8 +136,10 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
     wasUsed: (link) => traffic.wasUsed(link),
     async closedPorts(link, timeoutMs) {
       const upstreams = proxyAddresses(link).map(({ upstream }) => upstream);
-      const open = await Promise.all(upstreams.map((each) => prober.accepts(each, timeoutMs)));
-      return upstreams.filter((_, i) => !open[i]).map(({ port }) => port);
+      const isAccepting = await Promise.all(
+        upstreams.map((each) => prober.accepts(each, timeoutMs)),
+      );
+      return upstreams.filter((_, i) => !isAccepting[i]).map(({ port }) => port);
     },
     async [Symbol.asyncDispose]() {
       toxiproxy[Symbol.dispose]();
@@ -144,14 +152,16 @@ export async function openLinks(options: LinksOptions): Promise<OpenLinks> {
 interface OpenLink {
   readonly link: HostPair;
   readonly address: Address;
+  /** The proxy streams that carry the link's messages, and so get its faults. */
   readonly lanes: readonly Lane[];
   readonly mutex: Mutex;
 }
 
+/** Creates the proxies and starts the relay, if any. `byName` has each link's state by its name. */
 async function openProxies(
   toxiproxy: Toxiproxy,
   { links, proxyAddresses, relay }: Pick<LinksOptions, 'links' | 'proxyAddresses' | 'relay'>,
-): Promise<{ known: ReadonlyMap<string, OpenLink>; relayed: Relayed | undefined }> {
+): Promise<{ byName: ReadonlyMap<string, OpenLink>; relayed: Relayed | undefined }> {
   const addressesOf = (link: Link) =>
     proxyAddresses(link).map(relay ? atFreePort : (addresses) => addresses);
   const proxies = new Map(
@@ -160,6 +170,7 @@ async function openProxies(
   const states = await toxiproxy.populate([...proxies.values()].flat());
   const proxiesOf = (link: HostPair) => (proxies.get(linkName(link)) ?? []).map(({ name }) => name);
   const listenOf = (proxy: string): Address => parseAddress(states.get(proxy)!.listen);
+  // One route for each proxy: the address that the sender uses, and the proxy's actual address.
   const routes = links.flatMap((link) =>
     proxyAddresses(link).map(({ listen }, i) => ({
       link,
@@ -170,18 +181,19 @@ async function openProxies(
   const relayed = relay && (await openRoutes(relay, routes).catch(relay.onFailure));
   // The relay failed to start, so the proxies are moved to the addresses that it would have had.
   if (relay && !relayed) return openProxies(toxiproxy, { links, proxyAddresses });
-  const known = new Map(
+  const byName = new Map(
     hostPairsOf(links).map((pair) => {
       const name = linkName(pair);
       const back = linkName({ from: pair.to, to: pair.from });
       const routeOf = (wanted: string) => routes.find(({ link }) => linkName(link) === wanted);
+      // A pair without a proxy of its own, such as a node to the clients, uses the reverse route.
       const { listen, proxy } = (routeOf(name) ?? routeOf(back))!;
       const address = relay ? listen : proxy;
       const lanes = lanesOf(pair, proxiesOf);
       return [name, { link: pair, address, lanes, mutex: createMutex() }];
     }),
   );
-  return { known, relayed };
+  return { byName, relayed };
 }
 
 const atFreePort = ({ listen, upstream }: ProxyAddresses): ProxyAddresses => ({

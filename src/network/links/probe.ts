@@ -1,5 +1,6 @@
 /**
- * Probes a link: opens a connection through it to find out what gets through in each direction.
+ * Probes a link (the proxy through which one host reaches another): opens a connection through it
+ * to find out what gets through in each direction.
  *
  * The backward direction, from the node to the prober, is proved by the greeting that the node
  * sends on accepting. The forward direction is proved by the response to a request. A response
@@ -40,7 +41,10 @@ export const proberFor = (scripts: ProbeScripts): Prober => ({
   accepts: acceptsConnection,
 });
 
-/** The link's script, with its request repeated up to `bytesMin` bytes. */
+/**
+ * The link's probe script: whether the server speaks first (`greets`), and the request (`ask`). The
+ * request is repeated until it has at least `bytesMin` bytes.
+ */
 export function scriptFor(scripts: ProbeScripts, link: Link, bytesMin = 0): ProbeScript {
   const { greets, ask } = scripts(link);
   const times = Math.max(1, Math.ceil(bytesMin / ask.length));

@@ -1,6 +1,7 @@
 /**
  * Probe requests for well-known protocols. Each makes a server respond on a new connection, and
- * none authenticates or changes anything.
+ * none authenticates or changes anything. In a script, `ask` is the request, and `greets` says that
+ * the server speaks first.
  */
 import type { ProbeScript } from '../../core/seams/system.ts';
 import { clientHello } from './client-hello.ts';
@@ -12,7 +13,10 @@ const hex = (ask: string): Uint8Array => Buffer.from(ask.replaceAll(' ', ''), 'h
 export const httpProbe = (host: string): ProbeScript =>
   text(`GET / HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`);
 
-/** Frameworks log an error for a host that they do not know, and proxies may not respond at all. */
+/**
+ * Uses `localhost`, because frameworks log an error for a host that they do not know, and proxies
+ * may not respond at all.
+ */
 const http = httpProbe('localhost');
 
 /**
@@ -25,7 +29,7 @@ function mysqlLogin(): Uint8Array {
     hex('00 82 08 00'), // CLIENT_PROTOCOL_41, CLIENT_SECURE_CONNECTION, CLIENT_PLUGIN_AUTH
     hex('00 00 00 01'), // The largest packet that the client takes.
     hex('2d'), // utf8mb4
-    Buffer.alloc(23),
+    Buffer.alloc(23), // Reserved.
     Buffer.from('dsp-probe\0'),
     hex('00'), // No password.
     Buffer.from('caching_sha2_password\0'),
@@ -42,7 +46,9 @@ function mongodbHello(): Uint8Array {
   const flags = 0;
   const responseTo = 0;
   const requestId = 1;
-  const header = int32s(21 + documentLength, requestId, responseTo, opMsg, flags);
+  // Five 32-bit fields, and one byte for the kind of section.
+  const bytesBeforeDocument = 21;
+  const header = int32s(bytesBeforeDocument + documentLength, requestId, responseTo, opMsg, flags);
   const sectionKind = Buffer.of(0);
   return Buffer.concat([header, sectionKind, int32s(documentLength), elements]);
 }

@@ -6,8 +6,9 @@
  * real Toxiproxy keeps running when its port is taken. So the first request contains a marker,
  * which must appear in this process's log.
  *
- * The embedded server exits when its stdin ends. The real one does not notice that the controller
- * is gone, so the caller must kill its process group, which it receives through `onSpawn`.
+ * The server is either the real Toxiproxy or dsp's embedded imitation. The embedded one exits when
+ * its stdin ends. The real one does not notice that dsp's main process (the controller) is gone, so
+ * the caller must kill its process group, which it receives through `onSpawn`.
  */
 import { randomUUID } from 'node:crypto';
 import { execa } from 'execa';
@@ -93,6 +94,7 @@ async function start(
     child.kill();
     await ended;
   };
+  // The process is ended on every way out, unless `move` below hands it over to the caller.
   await using starting = new AsyncDisposableStack();
   starting.defer(end);
   const outcome = await ready({ program, apiUrl, log, hasEnded: () => state.gone }, signal);
@@ -110,7 +112,9 @@ async function start(
   };
 }
 
-/** In a separate group, so that the controller handles Ctrl-C in the terminal. */
+/**
+ * Spawns the server in a separate process group, so that Ctrl-C in the terminal reaches only dsp.
+ */
 const spawn = (
   program: ServerProgram,
   { host, port, seed, prefix = [] }: ToxiproxyOptions,
@@ -151,6 +155,7 @@ async function ready(
   const deadline = AbortSignal.timeout(readyMsMax);
   for (;;) {
     signal.throwIfAborted();
+    // Checked before the log is read, so that the log of an ended server is complete.
     const ended = hasEnded();
     const result = await requestVersion(apiUrl, mark, transport);
     const written = await log.written();

@@ -34,7 +34,10 @@ export async function serverProgram(choice: string): Promise<ServerProgram> {
   return found === undefined ? embeddedProgram : realProgram(found, found);
 }
 
-/** The same extension as this module, so that it is found both in the sources and in the build. */
+/**
+ * The embedded server's entry point. It has this module's extension, so that it is found both in
+ * the sources and in the build.
+ */
 const embeddedMain = new URL(`../toxiproxy/main${extname(import.meta.url)}`, import.meta.url);
 
 const embeddedProgram: ServerProgram = {
@@ -47,7 +50,11 @@ const embeddedProgram: ServerProgram = {
   ],
 };
 
-/** The real server's seed is a number. (2.12 accepts it, but draws from another source.) */
+/**
+ * Checks that `file` is a Toxiproxy server, and describes how to start it. `label` names it in
+ * errors. The seed is hashed, because the real server takes a number. (Version 2.12 accepts a seed,
+ * but draws from another source.)
+ */
 async function realProgram(file: string, label: string): Promise<ServerProgram> {
   await mustBeToxiproxy(file, label);
   return {

@@ -1,5 +1,5 @@
 /**
- * Keeps the toxics on one stream of a proxy in a safe order.
+ * Keeps the toxics (Toxiproxy's faults) on one stream of a proxy in a safe order.
  *
  * Toxiproxy 2.12 appends each new toxic, and some orders cause problems. If a toxic that ends
  * connections (`limit_data`) follows one that delays data (`latency`), the latter has no reader,
@@ -34,9 +34,11 @@ export async function changeChain(
 ): Promise<void> {
   const before: Chain = toxics.filter((toxic) => toxic.stream === stream);
   const after = change(before).toSorted((a, b) => order.indexOf(a.type) - order.indexOf(b.type));
+  // The common prefix stays. The remaining toxics are removed from the end, and the new ones added.
   const firstChanged = before.findIndex((toxic, i) => toxic !== after[i]);
-  const kept = firstChanged === -1 ? before.length : firstChanged;
-  for (const { name } of before.slice(kept).toReversed()) await toxiproxy.removeToxic(proxy, name);
+  const keptCount = firstChanged === -1 ? before.length : firstChanged;
+  for (const { name } of before.slice(keptCount).toReversed())
+    await toxiproxy.removeToxic(proxy, name);
   // The server lists them in the order in which they were added.
-  for (const toxic of after.slice(kept)) await toxiproxy.addToxic(proxy, toxic as ToxicSpec);
+  for (const toxic of after.slice(keptCount)) await toxiproxy.addToxic(proxy, toxic as ToxicSpec);
 }

@@ -1,9 +1,10 @@
 /**
- * Finds out which links have carried connections other than probes, from Toxiproxy's log.
+ * Finds out which links (the proxies between two hosts) have carried connections other than dsp's
+ * own probes, from Toxiproxy's log. A link is used if it has accepted more connections than probes.
  *
- * Both servers log `Accepted client` with the proxy's name for every connection. The real server's
- * metrics cannot replace that: they count the bytes of a connection only when it ends, so members
- * that keep their connections open would seem silent.
+ * The real and the embedded server log `Accepted client` with the proxy's name for every
+ * connection. The real server's metrics cannot replace that: they count the bytes of a connection
+ * only when it ends, so members that keep their connections open would seem silent.
  */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { fields } from '../../core/data/fields.ts';
@@ -18,13 +19,21 @@ export interface Traffic {
 
 /** Ignores what the log contains already: it may be from an earlier server. */
 export function trafficIn(logFile: string): Traffic {
+  /** The byte offset up to which the log has been read. */
   let position = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
+  /** The number of accepted connections, by link name. */
   const accepted = new Map<string, number>();
-  /** Probes count from their start, because the log may show them before they end. */
+  /**
+   * The number of probes, by link name. A probe counts from its start, because the log may show it
+   * before it ends.
+   */
   const probes = new Map<string, number>();
   const used = new Set<string>();
 
-  /** Synchronous: on a busy host, each turn of the event loop would delay the start of a fault. */
+  /**
+   * Counts the log's new lines and updates `used`. It is synchronous because, on a busy host, each
+   * turn of the event loop would delay the start of a fault.
+   */
   function readLog(): void {
     let partialLine = Buffer.alloc(0);
     for (const chunk of chunksOf(logFile, position)) {
@@ -44,6 +53,7 @@ export function trafficIn(logFile: string): Traffic {
     async discount(link, probe) {
       add(probes, linkName(link), 1);
       const result = await probe();
+      // A probe that never connected is not in the log.
       if (result.unconnected) add(probes, linkName(link), -1);
       return result;
     },
@@ -75,7 +85,10 @@ function* chunksOf(file: string, start: number): Generator<Buffer> {
 const add = (counts: Map<string, number>, link: string, count: number): void =>
   void counts.set(link, (counts.get(link) ?? 0) + count);
 
-/** A proxy's name is that of its link, and may have suffixes after a colon. */
+/**
+ * Returns the name of the link if the line reports an accepted client. A proxy's name is that of
+ * its link, and may have suffixes after a colon.
+ */
 function acceptingLink(line: string): string | undefined {
   if (!line.includes('"Accepted client"')) return undefined;
   try {

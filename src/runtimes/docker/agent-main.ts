@@ -1,7 +1,8 @@
 /**
- * The entry point of the agent (see `agent.ts`). It shares the Toxiproxy container's network, where
- * the links' addresses are reachable, and mounts the nodes' disks if they have faults. It serves
- * `AgentServices` to the controller over HTTP.
+ * The entry point of the agent, a helper container that probes links, runs the relay, and injects
+ * clock and disk faults. It shares the Toxiproxy container's network, where the links' addresses
+ * are reachable, and mounts the nodes' disks if they have faults. It serves `AgentServices` over
+ * HTTP to the controller, dsp's main process, whose client is in `agent.ts`.
  */
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
@@ -29,6 +30,7 @@ const services: Partial<AgentServices> = {
   ...(injector && {
     clocks: injector.clocks,
     disks: {
+      // The agent has no control over the nodes' processes, so the hooks for them do nothing extra.
       ...injector.disks({ whileDead: (_, act) => act(), mayExit() {} }),
       empty: (node) => injector.emptyDisk(node),
     },
@@ -36,6 +38,7 @@ const services: Partial<AgentServices> = {
 };
 
 createLocalServer((request, response) => {
+  // `POST /NAME` calls a method of that service. Any other request is a readiness check.
   void (async () => {
     if (request.method !== 'POST') return response.end();
     const service = services[request.url!.slice(1) as keyof AgentServices]!;

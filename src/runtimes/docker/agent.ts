@@ -1,7 +1,7 @@
 /**
- * The controller's client for the agent, a helper container inside a run's network with access to
- * the nodes' disks. The agent does what this host cannot: it probes links, runs the relay, and
- * injects clock and disk faults.
+ * The client with which dsp's main process calls the agent, a helper container inside a run's
+ * network with access to the nodes' disks. The agent does what this host cannot: it probes links,
+ * runs the relay (which observes the traffic on the links), and injects clock and disk faults.
  */
 import { environmentError } from '../../core/errors.ts';
 import { remote } from '../../core/host/rpc.ts';
@@ -34,6 +34,9 @@ export interface AgentServices {
   readonly disks: Disks & { empty(node: NodeId): Promise<boolean> };
 }
 
+/**
+ * A probe's script in a form that JSON can carry: whether the server speaks first, and the request.
+ */
 interface JsonScript {
   readonly greets: boolean;
   readonly askBase64: string;
@@ -43,9 +46,9 @@ export interface Agent extends AgentServices, Disposable {
   isReady(): Promise<boolean>;
 }
 
-/** Added to the timeout of the request itself. */
+/** The time limit for each call to the agent. */
 const responseMsMax = 20_000;
-/** All links of a cluster are probed at once. */
+/** The most concurrent calls. It is high because all links of a cluster are probed at once. */
 const concurrencyMax = 512;
 
 /** A client of the agent that listens at `url`. */

@@ -18,14 +18,15 @@ import { type ContainerPlaces, type NodeContainers, placesBehind } from './node-
 
 export interface Connected extends AsyncDisposable {
   readonly links: OpenLinks;
+  /** The addresses and network settings that each node's container gets. */
   readonly addressing: ContainerPlaces;
-  /** See `Cluster`. */
+  /** A description of the Toxiproxy server, with its version. */
   readonly toxiproxy: string;
-  /** Changes the clocks and disks of dsp's own nodes. */
+  /** The helper container that changes the clocks and disks of dsp's own demo nodes. */
   readonly agent?: Agent;
   /** Aborted when the controller can no longer reach the containers. */
   readonly lost?: AbortSignal | undefined;
-  /** Members of the cluster that depend on the network. */
+  /** Returns the properties of the `Cluster` object that depend on the network. */
   members(
     containers: NodeContainers,
   ): Pick<Cluster, 'directlyConnected' | 'network' | 'explain' | 'blockedCalls' | 'listeningPorts'>;
@@ -42,13 +43,17 @@ export async function connectByProxyContainer(
 ): Promise<Connected> {
   const { docker, runId, spec, images, network } = run;
   await using starting = new AsyncDisposableStack();
+  // A keeper is an idle container that owns a node's network namespace, and so keeps its IP address
+  // across restarts. Keepers start after the proxy, so `hostOf` reads the variable lazily.
   let keepers: Keepers | undefined;
   const hostOf = (node: NodeId) => keepers?.ipAddresses.get(node) ?? nameOf(runId, node);
   const proxy = starting.use(await startProxyContainer(run, hostOf, signal));
   const addressing = placesBehind(proxy, run);
-  // Podman resolves the names of containers only with an optional plugin.
+  // Keepers are needed to hold the firewall rules of a closed network. Podman needs their fixed
+  // addresses too, because it resolves the names of containers only with an optional plugin.
   if (isClosed || (await isPodman(docker)))
     keepers = await startKeepers(run, addressing, isClosed ? ['NET_ADMIN'] : []);
+  // `closeBridge` installs the firewall that blocks connections to the outside.
   const egress = isClosed ? starting.use(await closeBridge(run, keepers!)) : undefined;
   const links = starting.use(
     await openLinks({
@@ -70,10 +75,11 @@ export async function connectByProxyContainer(
     members: ({ all }) => ({
       ...egress?.members,
       listeningPorts: (node) => listeningPortsOf((keepers?.all ?? all).get(node)!, network),
+      // Finds the nodes that have connected to each other directly, bypassing the proxies.
       async directlyConnected() {
-        const owners = keepers?.all ?? all;
+        const networkOwners = keepers?.all ?? all;
         const running = serviceNodes(spec.topology).map(
-          (node) => [node, owners.get(node)!] as const,
+          (node) => [node, networkOwners.get(node)!] as const,
         );
         return directlyConnected(await hostedNodes(new Map(running), network));
       },

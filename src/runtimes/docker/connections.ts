@@ -1,4 +1,7 @@
-/** Lists the TCP connections of a container with the container's own `cat`. */
+/**
+ * Lists the TCP connections and listening ports of a container, by reading `/proc/net/tcp` with the
+ * container's own `cat`. dsp uses this to detect nodes that bypass its proxies (links).
+ */
 import { text } from 'node:stream/consumers';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { HostedNode } from '../direct-connections.ts';
@@ -6,7 +9,10 @@ import { listenersAt, readTcpTable } from '../tcp-table.ts';
 import type { RunningContainer } from './container.ts';
 import type { RunNetwork } from './network.ts';
 
-/** The nodes as their peers could reach them without a link. */
+/**
+ * For each node, its container's own IP address and a way to list the hosts that it is connected
+ * to.
+ */
 export const hostedNodes = async (
   containers: ReadonlyMap<NodeId, RunningContainer>,
   { name }: RunNetwork,
@@ -40,7 +46,10 @@ export async function listeningPortsOf(
   return listenersAt(await tablesIn(running.container), host);
 }
 
-/** In an image without `cat` the output is an error message, which has no connections. */
+/**
+ * Returns the kernel's TCP tables. In an image without `cat` the output is an error message, in
+ * which the parser finds no connections.
+ */
 async function tablesIn(container: RunningContainer['container']): Promise<string> {
   const Cmd = ['cat', '/proc/net/tcp', '/proc/net/tcp6'];
   const reading = await container.exec({ Cmd, AttachStdout: true, Tty: true });

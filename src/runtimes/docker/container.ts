@@ -70,6 +70,7 @@ export async function startContainer(
   spec: ContainerSpec,
 ): Promise<RunningContainer> {
   const { DspContainer } = await import('./generic-container.ts');
+  // The callback runs between the container's creation and its start, so that no output is missed.
   const attached = Promise.withResolvers<StartedContainer>();
   const starting = new DspContainer(spec, async (id) => {
     await spec.beforeStart?.();
@@ -110,6 +111,7 @@ export async function killContainer({ container, ended }: RunningContainer): Pro
   try {
     await kill();
   } catch (error) {
+    // The daemon may refuse to kill a paused container.
     if ((await stateOf(container)) === 'paused') {
       await container.unpause();
       await kill().catch(() => {});
@@ -173,6 +175,7 @@ async function toRunningContainer({
   const { State, NetworkSettings } = await container.inspect();
   const status = State.ExitCode;
   return {
+    // A container that has exited already is reported with the exit code from the inspection.
     container,
     ended: State.Running ? ended : Promise.resolve({ status, how: `exit code ${status}` }),
     hostPort: (port) => Number(NetworkSettings.Ports[`${port}/tcp`]?.[0]?.HostPort ?? 0),

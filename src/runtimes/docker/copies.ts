@@ -25,7 +25,7 @@ type ByMountPoint = Readonly<Record<string, string>>;
 /** Maps host paths to mount sources. `image` is any image that the daemon has. */
 type Mounter = (sources: ByMountPoint, image: string) => Promise<ByMountPoint>;
 
-/** Writable copies. */
+/** Returns a mounter whose sources are writable copies of the host's files. */
 export const copiesFor = (run: DockerRun): Mounter =>
   oncePerSource('_copy', async (source, name, image) => {
     if (fs.statSync(source).isDirectory()) return copyIntoVolume(run, source, name, image);
@@ -39,11 +39,16 @@ export const readOnlyFilesFor = (run: DockerRun): Mounter =>
     : oncePerSource('_upload', (source, name, image) => upload(run, source, name, image));
 
 /**
- * A remote daemon may have the results folder mounted but different files at all other paths, so a
- * shared loopback is required too.
+ * Whether the daemon can mount the project's files directly. `sharesFiles` was tested only in the
+ * results folder, and a remote daemon may have that mounted but different files at all other paths.
+ * So a shared loopback, the sign of a local daemon, is required too.
  */
 const seesProject = ({ daemon }: DockerRun): boolean => daemon.sharesFiles && daemon.sharesLoopback;
 
+/**
+ * Builds a mounter that calls `copy` once for each real path, with a unique name that starts with
+ * `prefix`.
+ */
 function oncePerSource(
   prefix: string,
   copy: (source: string, name: string, image: string) => Promise<string>,
@@ -70,7 +75,7 @@ function oncePerSource(
   };
 }
 
-/** Returns the path of the copy on the daemon's host. */
+/** Copies a file or folder into a volume, and returns the path of the copy on the daemon's host. */
 async function upload(
   run: DockerRun,
   source: string,
@@ -86,7 +91,10 @@ async function upload(
 
 const uploadName = 'upload';
 
-/** The copy is in the run's folder, which a daemon in a virtual machine can reach. */
+/**
+ * Copies a file into the run's folder, which a daemon in a virtual machine can reach, and returns
+ * the copy's path.
+ */
 function copyFileOnHost({ spec }: DockerRun, source: string, name: string): string {
   const folder = copiesFolder(spec.runFolder);
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -106,6 +114,7 @@ async function copyIntoVolume(
   path = '.',
 ): Promise<string> {
   const name = nameOf(runId, suffix);
+  // dsp's own results folder is left out of the copy.
   const entries = entriesOf(source, [resultsAround(spec.runFolder)]);
   const Labels = { ...labels, [label.role]: `copy of ${source}` };
   await docker.createVolume({ Name: name, Labels });
@@ -119,14 +128,15 @@ async function copyIntoVolume(
   });
   // Imported here, because every run loads this module and few need a copy.
   const archive = (await import('tar-stream')).pack();
-  // Podman writes into a volume only if that is the destination. Docker ignores the owner and mode
-  // of the destination's own entry.
+  // Podman writes into a volume only if that is the upload's destination. Docker ignores the owner
+  // and mode of the destination's own entry, so there the archive is unpacked at the root, with the
+  // mount point as a prefix.
   const [destination, prefix] = (await isPodman(docker)) ? [mountPoint, ''] : ['', mountPoint];
   await Promise.all([
     container.putArchive(Readable.from(archive), { path: `/${destination}` }),
     fillArchive(archive, { source, target: join(prefix, path) }, entries, daemon).catch(
       (error: unknown) => {
-        // The daemon locks the container until the upload ends.
+        // End the upload, because the daemon locks the container until then.
         archive.push(null);
         throw error;
       },
@@ -138,6 +148,10 @@ async function copyIntoVolume(
 
 const mountPoint = 'dsp-copy';
 
+/**
+ * Writes the entries of `source` into the tar archive below `target`, with owners and modes as a
+ * bind mount would show them.
+ */
 async function fillArchive(
   archive: Pack,
   { source, target }: { readonly source: string; readonly target: string },
@@ -151,8 +165,10 @@ async function fillArchive(
     const { mtime, size } = stats;
     const uid = mapped(stats.uid, process.getuid?.(), user.uid);
     const gid = mapped(stats.gid, process.getgid?.(), user.gid);
-    // Docker Desktop lets every user of a container use a bind mount as its owner.
-    const mode = process.platform === 'linux' ? stats.mode : ((stats.mode >> 6) & 7) * 0o111;
+    // Docker Desktop lets every user of a container use a bind mount as its owner. So outside
+    // Linux, the owner's permissions are repeated for the group and for others.
+    const ownerPermissions = (stats.mode >> 6) & 7;
+    const mode = process.platform === 'linux' ? stats.mode : ownerPermissions * 0o111;
     const header = { name: join(target, name), mode, uid, gid, mtime };
     const path = join(source, name);
     if (stats.isDirectory()) archive.entry({ ...header, type: 'directory' });

@@ -1,6 +1,7 @@
 /**
- * The courier, in a container that mounts a volume of each node; see `courier.ts`. It serves
- * `CourierApi` as JSON lines on standard input and output.
+ * The entry point of the courier, a helper container that mounts a volume of each node and reads
+ * the nodes' traces and assertions for dsp's main process (`courier.ts`). It serves `CourierApi` as
+ * JSON lines on standard input and output.
  */
 import { createInterface } from 'node:readline';
 import { invoke, type RpcRequest } from '../../core/host/rpc.ts';

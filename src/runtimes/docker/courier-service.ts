@@ -1,6 +1,7 @@
 /**
- * The file operations of the courier, the helper container that reads the nodes' volumes for the
- * controller; see `courier.ts`.
+ * The file operations of the courier, a helper container that dsp's main process (the controller)
+ * uses when the Docker daemon cannot write into the run's folder. Each node writes its trace and
+ * its assertion results to a volume, and the courier reads them; see `courier.ts`.
  */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
@@ -14,8 +15,9 @@ export const volumesMount = '/nodes';
 export const traceName = 'trace.jsonl';
 
 export interface CourierApi {
-  /** `files` are put into the node's folder, by name. */
+  /** Prepares the node's folder before each start, and writes `files` into it, by name. */
   beforeStart(node: NodeId, files: Readonly<Record<string, string>>): void;
+  /** Switches on failpoints, the points in a node's own code at which a fault can be injected. */
   activate(nodes: readonly NodeId[], fault: ActiveFailpoints): void;
   deactivate(nodes: readonly NodeId[]): void;
   /** Returns new assertions and trace data, and after `finish` all other files too. */
@@ -25,10 +27,14 @@ export interface CourierApi {
 }
 
 export interface Delivery {
+  /** The new lines that the nodes' assertions have written. */
   readonly lines: readonly { readonly node: NodeId; readonly line: string }[];
   /** New bytes, which the controller appends to its copy of each file. */
   readonly chunks: readonly Chunk[];
-  /** A file had more than fits into one chunk. */
+  /**
+   * Whether a file may have more than fitted into one chunk, so that `collect` must be called
+   * again.
+   */
   readonly hasMore: boolean;
 }
 
@@ -38,6 +44,7 @@ export interface Chunk {
   readonly base64: string;
 }
 
+/** `root` has one folder for each node. */
 export function courierService(root: string, chunkBytesMax = 2 ** 20): CourierApi {
   const lines: Delivery['lines'][number][] = [];
   const folders = new NodeFolders(
@@ -45,6 +52,7 @@ export function courierService(root: string, chunkBytesMax = 2 ** 20): CourierAp
     (line, node) => lines.push({ node, line }),
   );
   const nodes = new Set<NodeId>();
+  // The number of bytes that have been delivered, by path.
   const offsets = new Map<string, number>();
   let isFinished = false;
   const namesIn = (node: NodeId): readonly string[] => {
@@ -71,6 +79,7 @@ export function courierService(root: string, chunkBytesMax = 2 ** 20): CourierAp
           const path = join(root, node, name);
           const offset = offsets.get(path) ?? 0;
           const bytes = readFrom(path, offset, chunkBytesMax);
+          // An empty file is delivered once, so that the controller creates it.
           if (bytes === undefined || (bytes.length === 0 && offsets.has(path))) continue;
           offsets.set(path, offset + bytes.length);
           chunks.push({ node, name, base64: bytes.toString('base64') });

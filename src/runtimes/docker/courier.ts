@@ -2,7 +2,7 @@
  * Collects the nodes' traces and assertions when the daemon cannot write into the run's folder.
  *
  * Each node writes to a volume instead, which also survives a kill. The courier, a helper
- * container, reads the volumes, and the controller polls it for new data throughout the run. If
+ * container, reads the volumes, and dsp's main process polls it for new data throughout the run. If
  * anything cannot be fetched, the run ends with an error and its traces are marked as incomplete.
  */
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
@@ -30,7 +30,10 @@ const pollMs = 50;
 const responseMsMax = 60_000;
 const description = "the helper that copies the nodes' traces and assertions";
 
-/** `image` is dsp's own image, in which the courier runs. */
+/**
+ * Creates the volumes, starts the courier, and polls it until disposal. `image` is dsp's own image,
+ * in which the courier runs.
+ */
 export async function filesByCourier(
   run: DockerRun,
   image: string,
@@ -43,6 +46,8 @@ export async function filesByCourier(
   const mounts = nodes.map((node) => [`${volumesMount}/${node}`, volumeOf(node)] as const);
   const courier = await startCourier(run, image, Object.fromEntries(mounts));
   const collector = new Collector();
+  // Fetches everything new: file chunks go to the run's folder, and assertion lines to the
+  // collector.
   const sync = async (): Promise<void> => {
     for (let hasMore = true; hasMore;) {
       const delivery = await courier.api.collect();
@@ -53,6 +58,8 @@ export async function filesByCourier(
   };
   // Any error is fatal, even a full disk on this host: a chunk is never sent twice.
   const syncOrFail = (): Promise<void> => sync().catch(courier.fail);
+  // The poll in progress; polls never overlap. After a failure it stays set, which stops the
+  // polling.
   let polling: Promise<unknown> | undefined;
   const timer = setInterval(() => {
     polling ??= syncOrFail().then(
@@ -139,6 +146,10 @@ async function startCourier(
   };
 }
 
+/**
+ * Implements `Assertions` through the courier: receives the nodes' assertion results, and switches
+ * their failpoints (faults inside a node's own code) on and off.
+ */
 function remoteAssertions(
   { topology }: ClusterSpec,
   api: Remote<CourierApi>,
@@ -161,7 +172,10 @@ function remoteAssertions(
   };
 }
 
-/** Names come from another machine, so they must not lead out of the node's folder. */
+/**
+ * Appends a chunk to this host's copy of its file. The names come from another machine, so they
+ * must not lead out of the node's folder.
+ */
 function append(spec: ClusterSpec, { node, name, base64 }: Chunk): void {
   if (!spec.topology.nodes.includes(node)) return;
   const path =
@@ -172,6 +186,7 @@ function append(spec: ClusterSpec, { node, name, base64 }: Chunk): void {
   appendFileSync(path, base64, 'base64');
 }
 
+/** Only dsp's own demo nodes, whose roles have a `module`, write a trace. */
 const hasTrace = (spec: ClusterSpec, node: NodeId): boolean =>
   roleAt(spec, node).module !== undefined;
 

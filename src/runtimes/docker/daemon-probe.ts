@@ -30,8 +30,10 @@ const reportMsMax = 60_000;
 const connectMsMax = 2000;
 
 /**
- * Copies the token in the mounted folder, as root and as our user id. Then it prints the highest
- * id that containers can use, and sends its first argument to each connection.
+ * The program of the probe container. It copies the file `token` in the mounted folder twice: to
+ * `root` as root, and to `user` as our user id. The owners of these copies on this host show how
+ * ids are mapped. Then it prints the highest id that containers can use, and sends its first
+ * argument to each connection.
  */
 const script = `
   const fs = require('node:fs');
@@ -49,6 +51,7 @@ const script = `
     .listen(${port}, () => console.log('id-max ' + Math.max(...ends) + ';'));
 `;
 
+/** Runs the probe container, derives the daemon's traits from what it did, and removes it. */
 export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<DaemonTraits> {
   const folder = runFile(run.spec, 'docker-probe');
   using cleanUp = new DisposableStack();
@@ -70,7 +73,7 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
     user: '0:0',
     output: { stdout: log, stderr: log },
   });
-  // A daemon that lacks the folder refuses the container.
+  // A daemon that cannot see the shared folder refuses the container, so try again without it.
   const probe = await startContainer(run.docker, {
     ...specOf('_probe'),
     role: 'the probe',
@@ -83,7 +86,9 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
   const idMax = await reportedIdMax(probe, log, options.image);
   const ownerOf = (name: string): number | undefined =>
     fs.statSync(join(shared, name), { throwIfNoEntry: false })?.uid;
+  // Under a rootless daemon, what root creates in a container belongs to our user on this host.
   const rootMapsToUser = ownerOf('user') !== ownUser.uid && ownerOf('root') === ownUser.uid;
+  // Our ids may be beyond the range that containers can use.
   const isUnmapped = Math.max(ownUser.uid, ownUser.gid) > idMax;
   const traits: DaemonTraits = {
     sharesFiles: ownerOf('root') !== undefined,
@@ -95,11 +100,13 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
     showsProcesses: (await visiblePidOf(probe)) !== undefined,
     pauseError: options.triesPause ? await pauseErrorOf(probe) : undefined,
   };
-  // While it is being removed, its network cannot be. The run's clean-up retries a failure.
+  // Wait for the removal, because the network cannot be removed during it. If it fails, the run's
+  // clean-up tries again.
   await probe.container.remove({ force: true }).catch(() => {});
   return traits;
 }
 
+/** Waits until the probe prints its highest id, which also shows that it is ready. */
 async function reportedIdMax(probe: RunningContainer, log: string, image: string): Promise<number> {
   let exit: string | undefined;
   void probe.ended.then((end) => (exit = end.how));
@@ -122,7 +129,10 @@ const cannotRunNode = (image: string, why: string, cause?: unknown): Error =>
     cause,
   );
 
-/** Sends nothing, because on this host the port may be another program's. */
+/**
+ * Reads what the port sends on a new connection. It sends nothing itself, because on this host the
+ * port may be another program's.
+ */
 const greetingAt = (hostPort: number): Promise<string | undefined> =>
   text(
     connect({ host: '127.0.0.1', port: hostPort, signal: AbortSignal.timeout(connectMsMax) }),

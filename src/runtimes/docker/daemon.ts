@@ -44,8 +44,9 @@ export async function connectDocker(): Promise<Docker> {
 let context: DockerContext | undefined;
 
 /**
- * testcontainers reads `DOCKER_HOST`. The reaper inherits it, and so cleans the same daemon even if
- * the user switches contexts during the run.
+ * Sets `DOCKER_HOST` from the current Docker context, because testcontainers reads only that
+ * variable. The reaper, the process that removes a run's leftovers, inherits it, and so cleans the
+ * same daemon even if the user switches contexts during the run.
  */
 function adoptContext(): void {
   const current = currentContext(process.env);
@@ -63,7 +64,10 @@ function refuseSsh(): void {
   );
 }
 
-/** testcontainers would hide the reason, such as a wrong certificate. */
+/**
+ * Throws if `DOCKER_HOST` is a TCP address that does not work. testcontainers would hide the
+ * reason, such as a wrong certificate.
+ */
 async function checkTcpDaemon(): Promise<void> {
   const why = await tcpDaemonError(process.env);
   if (why === undefined) return;
@@ -104,7 +108,10 @@ function namedSocket(): string | undefined {
   return named?.startsWith(socketScheme) === true ? named.slice(socketScheme.length) : undefined;
 }
 
-/** Tries the socket itself, because its error has details that testcontainers' error lacks. */
+/**
+ * Builds the error that explains why no daemon was found. It tries the socket itself, because that
+ * error has details that testcontainers' error lacks.
+ */
 async function noDocker(): Promise<DspError> {
   const { DOCKER_HOST: named } = process.env;
   const socket = namedSocket() ?? defaultSocket;
@@ -136,6 +143,7 @@ async function noDocker(): Promise<DspError> {
   }
 }
 
+/** Connects to a Unix socket. Resolves with the error's code, or undefined on success. */
 const connectError = (path: string): Promise<string | undefined> =>
   new Promise((resolve) => {
     const socket = connect({ path });

@@ -22,30 +22,36 @@ export const temporaryFolder = '/tmp/dsp';
 export function dataFolderIn(spec: ClusterSpec, role: string, declared: readonly string[]): string {
   const { module, dataFolder } = spec.system.roles[role]!;
   if (module !== undefined || dataFolder !== undefined) return dataFolder ?? defaultDataFolder;
+  // Work out how the role's first node would be launched, with placeholder addresses.
   const node = spec.topology.roles.find(({ name }) => name === role)!.nodes[0]!;
   const placement = { ...trialPlacement(spec, node, 'docker', defaultDataFolder), temporaryFolder };
   const launched = launchSpec(spec, node, placement);
+  // Volumes that the role mounts itself are shared between nodes, and so are not candidates.
   const volumes = declared.filter((folder) => !launched.container.volumes?.[folder]);
   const paths = pathsIn(launched);
-  const named = [defaultDataFolder, ...volumes].filter((folder) =>
+  // The candidates that the command or environment mentions.
+  const mentioned = [defaultDataFolder, ...volumes].filter((folder) =>
     paths.some((path) => `${path}/`.startsWith(`${folder}/`)),
   );
   // In order of preference. The first list with exactly one folder decides.
   const choices = [
     // A volume in the default folder hides that part of it.
-    named.filter((folder) => folder.startsWith(`${defaultDataFolder}/`)),
-    named.filter((folder) => folder === defaultDataFolder),
-    named,
+    mentioned.filter((folder) => folder.startsWith(`${defaultDataFolder}/`)),
+    mentioned.filter((folder) => folder === defaultDataFolder),
+    mentioned,
     volumes,
   ];
   const [found] = choices.find((folders) => new Set(folders).size === 1) ?? [];
   if (found !== undefined) return found;
+  // The folder is unknown. The default will do, unless the run depends on the right one.
   // In a system with several roles, most roles other than the database keep no data.
   if (spec.system.plannedRoles !== undefined && volumes.length === 0) return defaultDataFolder;
-  // A new container for the next version gets only the volume of the data folder.
+  // The folder matters for disk faults, for emptying the disk, and for an upgrade, because the new
+  // container gets only the volume of the data folder.
   const needsExactFolder =
     spec.options['kill.disk'] === 'empty' || spec.needs.includes('nodes.upgrade');
-  if (!needServedDisks(spec) && !(needsExactFolder && volumes.length > 0)) return defaultDataFolder;
+  const dependsOnFolder = needServedDisks(spec) || (needsExactFolder && volumes.length > 0);
+  if (!dependsOnFolder) return defaultDataFolder;
   const name = nameOfRole(spec.system, role);
   const why =
     volumes.length === 0

@@ -60,6 +60,10 @@ export async function emptyDiskOf(run: DockerRun, node: NodeId, since: Date): Pr
 }
 
 const noFilesStatus = 3;
+/**
+ * Deletes the content of the folder `$0`. Exits with `noFilesStatus` if no file was newer than the
+ * time `$1`.
+ */
 const emptyScript = [
   'file=$(find "$0" -type f -newermt "$1" -print -quit)',
   'find "$0" -mindepth 1 -delete || exit 1',

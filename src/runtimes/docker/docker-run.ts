@@ -44,7 +44,10 @@ export interface DaemonTraits {
   readonly pauseError: string | undefined;
 }
 
-/** The user of dsp's own nodes, such that the user who started dsp owns their traces. */
+/**
+ * The `uid:gid` under which dsp's own demo nodes run, so that the user who started dsp owns their
+ * traces.
+ */
 export const userOfNodes = ({ user }: DaemonTraits): string => `${user.uid}:${user.gid}`;
 
 /** A run whose containers are in a network of Docker's. */

@@ -16,7 +16,10 @@ export interface ExecStreams {
   readonly stderr: Readable;
 }
 
-/** The container must be of dsp's own image. */
+/**
+ * Starts `program`, a module of dsp, with Node in the running container, and returns its streams.
+ * The container must be of dsp's own image.
+ */
 export async function execProgram(
   { container }: RunningContainer,
   program: URL,
@@ -61,6 +64,7 @@ export async function openChannel<Sent>(
     if (!stdout.readableEnded) onMessage(JSON.parse(line));
   });
   const lost = new AbortController();
+  // stderr ends when the program does. Its first `…Error` line is taken as the reason.
   void text(stderr).then((log) => {
     const why = /^\w*Error\b.*/m.exec(log)?.[0] ?? 'its container or the connection to it ended';
     return lost.abort(environmentError(`${what} stopped during the run: ${why}`));

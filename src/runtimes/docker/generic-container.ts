@@ -15,8 +15,9 @@ class NoWait extends StartupCheckStrategy {
 }
 
 /**
- * Removal is left to dsp's reaper, because testcontainers' reaper needs an extra image, a socket
- * and a privilege.
+ * A testcontainers container that is configured from a `ContainerSpec`. Its removal is left to
+ * dsp's reaper, the process that cleans up after a run, because testcontainers' reaper needs an
+ * extra image, a socket and a privilege.
  */
 export class DspContainer extends GenericContainer {
   readonly #created: (id: string) => Promise<void>;
@@ -48,8 +49,8 @@ export class DspContainer extends GenericContainer {
     if (spec.noExternalDns === true) {
       Object.assign(this.hostConfig, { Dns: ['127.0.0.1'], DnsSearch: ['.'] });
     }
-    // A path with a colon cannot be a bind, so it becomes a mount. Unlike a bind, a mount does not
-    // create a missing folder on the host.
+    // Docker's `Binds` are strings of the form `source:target`, so a source with a colon goes into
+    // `Mounts` instead. Unlike a bind, a mount does not create a missing folder on the host.
     const { binds = [], mounts = [] } = Object.groupBy(
       Object.entries(spec.mounts ?? {}),
       ([, outside]) => (outside.includes(':') ? 'mounts' : 'binds'),

@@ -1,10 +1,11 @@
 /**
- * Injects clock and disk faults into dsp's own nodes in containers.
+ * Injects clock and disk faults into dsp's own demo nodes in containers, by forwarding each call to
+ * the agent, a helper container (`agent.ts`).
  *
- * As on this host, a node's Env reads the faults from its disk. The agent (`agent.ts`) writes them
- * there, because it has the same view as the nodes: the same kernel clock, and the same files with
- * the same inode numbers, whichever user owns them. None of that is certain on this host: Docker
- * may run in a virtual machine, or map users.
+ * A demo node reaches its clock and files through dsp's `Env` interface, which reads the active
+ * faults from the node's disk. The agent writes them there, because it has the same view as the
+ * nodes: the same kernel clock, and the same files with the same inode numbers, whichever user owns
+ * them. None of that is certain on this host: Docker may run in a virtual machine, or map users.
  */
 import type { NodeId } from '../../core/model/ids.ts';
 import type { HostFaultInjector } from '../host-faults.ts';
@@ -30,6 +31,8 @@ export function containerFaults({ clocks, disks }: Agent): ContainerFaults {
       heal: (node) => clocks.heal(node),
       read: (node) => clocks.read(node),
     },
+    // `whileDead` runs an action while the node is down. `mayExit` announces that the node may
+    // exit.
     disks: ({ whileDead, mayExit }) => ({
       fail: (node, errors) => disks.fail(node, errors),
       fill: (node) => disks.fill(node),

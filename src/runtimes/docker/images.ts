@@ -61,7 +61,10 @@ export async function volumesOf(docker: Docker, image: string): Promise<readonly
   return Object.keys(Config.Volumes ?? {});
 }
 
-/** Resolves when the daemon reports the end of its work; rejects with the error that it reports. */
+/**
+ * Follows the progress stream of a build or pull. Resolves when the daemon reports the end of its
+ * work, and rejects with the error that it reports.
+ */
 export const followed = (docker: Docker, stream: NodeJS.ReadableStream): Promise<void> =>
   new Promise((resolve, reject) => {
     docker.modem.followProgress(stream, (error, steps: readonly { error?: string }[]) => {
@@ -74,8 +77,8 @@ export const followed = (docker: Docker, stream: NodeJS.ReadableStream): Promise
 
 export interface RunImages {
   /**
-   * dsp's own image, for its nodes and helper containers. It is just the base image if only the
-   * network's keepers need it.
+   * dsp's own image, for its demo nodes and helper containers. It is just the base image if it is
+   * needed only for keepers, the idle containers that hold the nodes' network namespaces.
    */
   readonly node: string;
   readonly toxiproxy: string;

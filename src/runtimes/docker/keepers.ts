@@ -19,7 +19,10 @@ import type { ContainerPlaces } from './node-containers.ts';
 export const keeperName = ({ runId }: DockerRun, node: NodeId): string =>
   nameOf(runId, `${node}-network`);
 
-/** A keeper's hosts file and resolver apply to all containers that share its network. */
+/**
+ * Starts the keeper of one node. Its hosts file and resolver apply to all containers that share its
+ * network.
+ */
 export const startKeeper = (
   run: DockerRun,
   node: NodeId,
@@ -40,6 +43,7 @@ export interface Keepers {
   /** The keepers' addresses. Unlike a restarted node's, they stay the same for the whole run. */
   readonly ipAddresses: ReadonlyMap<NodeId, string>;
   readonly gateway: string;
+  /** The nodes' addressing, changed so that each node's container joins its keeper. */
   readonly addressing: ContainerPlaces;
 }
 
@@ -48,7 +52,8 @@ export async function joiningKeepers(
   { docker }: DockerRun,
   keepers: ReadonlyMap<NodeId, RunningContainer>,
 ): Promise<ContainerPlaces['in']> {
-  // Docker shares the host name with the network, and refuses another. Podman does neither.
+  // Under Docker, a container that joins a network gets its host name too, and may not set another.
+  // Podman does neither, so the name must be set.
   const needsHostname = await isPodman(docker);
   return (node) => ({
     network: `container:${keepers.get(node)!.container.id}`,
@@ -67,7 +72,8 @@ export async function startKeepers(
     const { NetworkSettings } = await keeper.container.inspect();
     return { node, keeper, endpoint: NetworkSettings.Networks[run.network.name]! };
   });
-  // A container that is still being created would escape the clean-up after a failure.
+  // Wait for all starts before a failure is thrown: a container that is still being created would
+  // escape the clean-up.
   await Promise.allSettled(starts);
   const started = await Promise.all(starts);
   const all = new Map(started.map(({ node, keeper }) => [node, keeper]));
@@ -84,14 +90,17 @@ export async function startKeepers(
 }
 
 /**
- * Blocks connections from the nodes to the outside. The keepers need NET_ADMIN for that, but dsp
- * needs no privilege on this host.
+ * Blocks connections from the nodes to the outside, by running a guard program in each keeper,
+ * which installs a firewall. The keepers need NET_ADMIN for that, but dsp needs no privilege on
+ * this host.
  */
 export function closeBridge(
   run: NetworkedRun,
   { all, gateway, addressing }: Keepers,
 ): Promise<Egress> {
   const boundary = { subnet: run.network.subnet, hostAddress: gateway };
+  // The address that the name `to` has on the node `from`. A node without a link from there has
+  // none.
   const ipAddressOf = ({ from, to }: Link): string | undefined =>
     from === to || receiversOf(run.spec.topology, from).includes(to)
       ? addressing.ipAddress({ from, to })

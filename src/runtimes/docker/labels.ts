@@ -1,6 +1,6 @@
 /**
- * The labels that every Docker object of a run gets at its creation. They are enough for the
- * reaper, `dsp clean` and users to find the objects again.
+ * The labels that every Docker object of a run gets at its creation. They are enough for users,
+ * `dsp clean` and the reaper (the process that cleans up after a run) to find the objects again.
  */
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
@@ -9,6 +9,7 @@ import { type ControllerState, controllerState, thisController } from '../leftov
 /** The label names; `dsp.run` is the one to search for. */
 export const label = {
   run: 'dsp.run',
+  /** Identifies the controller, the dsp process that started the run. */
   controller: 'dsp.controller',
   /** The run's results folder. */
   folder: 'dsp.folder',

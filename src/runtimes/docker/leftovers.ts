@@ -44,7 +44,8 @@ export async function resourcesOf(
       name: Name,
       labels: Labels ?? {},
       async remove() {
-        // A controller that was killed while a container started may have left the disk there.
+        // For disk faults, dsp mounts a disk over the volume's folder while a container starts. If
+        // dsp was killed at that moment, the mount is still there.
         await unmountFrom(Mountpoint);
         await docker.getVolume(Name).remove();
       },
@@ -58,9 +59,10 @@ const kinds: readonly DockerResource['kind'][] = ['container', 'network', 'volum
 export async function removeResources(resources: readonly DockerResource[]): Promise<void> {
   for (const kind of kinds) {
     const ofKind = resources.filter((resource) => resource.kind === kind);
-    const first = await Promise.allSettled(ofKind.map((resource) => resource.remove()));
-    // Podman keeps a container until those that share its network are gone.
-    const refused = ofKind.filter((_, index) => first[index]!.status === 'rejected');
+    const firstOutcomes = await Promise.allSettled(ofKind.map((resource) => resource.remove()));
+    // Try the failed ones again, because Podman keeps a container until those that share its
+    // network are gone.
+    const refused = ofKind.filter((_, index) => firstOutcomes[index]!.status === 'rejected');
     for (const outcome of await Promise.allSettled(refused.map((resource) => resource.remove()))) {
       if (outcome.status === 'rejected' && !isGone(outcome.reason)) throw outcome.reason;
     }

@@ -29,7 +29,10 @@ export async function createWatchedDisks(run: DockerRun): Promise<AsyncDisposabl
   };
 }
 
-/** Docker creates a missing volume for the next container that mounts it, but without labels. */
+/**
+ * Reports each node's volume that is missing or lacks the run's label. Docker recreates a missing
+ * volume for the next container that mounts it, but without labels.
+ */
 async function reportLostVolumes(run: DockerRun, isClosed: () => boolean): Promise<void> {
   const { storage, topology } = run.spec;
   await Promise.all(

@@ -1,4 +1,7 @@
-/** The private network of a run, and the links' addresses in it. */
+/**
+ * Creates the private Docker network of a run, and assigns an IP address in it to each link, the
+ * proxy through which one node reaches another.
+ */
 import { type Link, linkName } from '../../core/model/ids.ts';
 import { environmentError } from '../../core/errors.ts';
 import { daemonSaid, type Docker } from './daemon.ts';
@@ -45,7 +48,7 @@ export async function createNetwork(
  * Addresses besides those of nodes and links: network, gateway, broadcast, Toxiproxy and a margin.
  * Docker assigns the lowest free address, so restarts use none up.
  */
-const reserved = 8;
+const reservedAddressCount = 8;
 
 /**
  * An address for every link, by link name. They are taken from the top of the range, because Docker
@@ -55,8 +58,8 @@ export function linkAddresses(subnet: string, links: readonly Link[]): ReadonlyM
   const [base = '', bits = ''] = subnet.split('/');
   const first = base.split('.').reduce((number, part) => number * 256 + Number(part), 0);
   const size = 2 ** (32 - Number(bits));
-  const nodes = new Set(links.map(({ to }) => to)).size;
-  if (links.length + nodes + reserved > size) {
+  const nodeCount = new Set(links.map(({ to }) => to)).size;
+  if (links.length + nodeCount + reservedAddressCount > size) {
     throw environmentError(
       `the range ${subnet} that Docker gave the run is too small for ${links.length} links`,
       "use fewer nodes, or widen the daemon's default-address-pools",
@@ -66,5 +69,6 @@ export function linkAddresses(subnet: string, links: readonly Link[]): ReadonlyM
   return new Map(links.map((link, i) => [linkName(link), dotted(broadcast - 1 - i)]));
 }
 
+/** Formats a 32-bit number as an IPv4 address. */
 const dotted = (number: number): string =>
   [24, 16, 8, 0].map((shift) => Math.floor(number / 2 ** shift) % 256).join('.');

@@ -1,6 +1,8 @@
 /**
  * Launches the nodes of a run as containers. Each has a volume as its disk, and a hosts file that
- * maps each peer's name to the link to that peer.
+ * maps each peer's name to the link to that peer. A link is a proxy on which dsp injects network
+ * faults. A node is either one of dsp's own demo programs (its role has a `module`) or a
+ * third-party server.
  */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
@@ -58,6 +60,7 @@ export interface NodeContainers {
 
 /** How a node's container is connected with its peers, its clients and the controller. */
 export interface ContainerPlaces {
+  /** The network settings of the node's container. */
   in(node: NodeId): Pick<ContainerSpec, 'network' | 'hostname' | 'hosts' | 'ports'>;
   /** The address at which a link's sender reaches its receiver, which may be itself. */
   ipAddress(link: Link): string;
@@ -91,9 +94,13 @@ export function placesBehind(proxy: ProxyContainer, run: NetworkedRun): Containe
 export interface Equipment {
   /** Clock and disk faults, for dsp's own nodes. */
   readonly faults: ContainerFaults | undefined;
-  /** Served disks, for servers. */
+  /**
+   * Disk faults for servers, through file systems that dsp serves and mounts over their volumes.
+   */
   readonly disks: DisksOfContainers | undefined;
+  /** Which version of its role each node must run; an upgrade changes it. */
   readonly versions: Versions;
+  /** How the nodes' traces and assertions reach the run's folder. */
   readonly files: NodeFiles;
   /** True time minus the containers' monotonic clock. */
   readonly clockOffsetNs: number;
@@ -108,10 +115,12 @@ export function nodeContainers(
   const { docker, spec } = run;
   const { faults, disks, versions } = support;
   const containers = new Map<NodeId, RunningContainer>();
+  // The version for which each node's container was created. Another version needs a new container.
   const createdVersions = new Map<NodeId, Version>();
   const copiesOf = copiesFor(run);
   const volumesOf = sharedVolumesFor(run);
   const readOnlyOf = readOnlyFilesFor(run);
+  // Starts a container, and then unmounts the served disk that `beforeStart` mounted on this host.
   const startOnDisk = async (node: NodeId, start: () => Promise<RunningContainer>) => {
     try {
       return await start();
@@ -125,11 +134,14 @@ export function nodeContainers(
       const isNewVersion = createdVersions.has(node) && createdVersions.get(node) !== version;
       if (isNewVersion) await containers.get(node)!.container.remove({ force: true, v: true });
       const existing = isNewVersion ? undefined : containers.get(node);
+      // Resolve the container's mounts: shared volumes, writable copies and read-only files.
       const settings = containerOf(run, addressing, support, node, version);
       const { healthCheck, startPeriodMs, copies = {}, emptyDataFolder, ...base } = settings;
       const shared = await volumesOf(base.volumes ?? {}, base.image);
       const mounts = { ...(await copiesOf(copies, base.image)), ...shared, ...base.mounts };
       const beforeStart = async (): Promise<void> => {
+        // Before the first start, remove the data with which Docker filled the volume from the
+        // image.
         if (emptyDataFolder && !containers.has(node)) await emptyDiskOf(run, node, new Date(0));
         await disks?.show(node);
       };
@@ -143,6 +155,7 @@ export function nodeContainers(
       );
       containers.set(node, started);
       await disks?.check(started);
+      // Before the end is reported, record whether a disk fault may explain it.
       const ended = started.ended.then(async ({ how }) => {
         await faults?.examine(node).catch(() => {});
         return how;
@@ -165,6 +178,7 @@ export function nodeContainers(
   };
 }
 
+/** The controls of a node that runs in this container. */
 function nodeIn(running: RunningContainer, address: NodeAddress): Omit<RunningNode, 'ended'> {
   const { container } = running;
   return {
@@ -192,6 +206,7 @@ type NodeContainer = ContainerSpec &
     'healthCheck' | 'startPeriodMs' | 'copies' | 'volumes' | 'emptyDataFolder'
   >;
 
+/** Describes the node's container: the common settings, and those of a demo node or a server. */
 function containerOf(
   run: DockerRun,
   addressing: ContainerPlaces,
@@ -221,7 +236,9 @@ function containerOf(
 
 const assertionsMount = '/dsp-assertions';
 
-/** A mount point, so that traces outlive the container. */
+/**
+ * Where a demo node writes its trace. It is a mount point, so that traces outlive the container.
+ */
 const traceFolder = '/run/dsp';
 
 function demoContainer(
@@ -268,7 +285,8 @@ function serverContainer(
   };
   const { command, environment, container } = launchSpec(run.spec, node, placement, version);
   const { command: commandArguments, copies = {}, volumes = {}, ...settings } = container;
-  // The configuration may replace a mount of the Compose file.
+  // Drops the Compose file's mounts whose target the configuration uses for the data folder or a
+  // file.
   const kept = <T>(mounts: Readonly<Record<string, T>>): Record<string, T> =>
     Object.fromEntries(
       Object.entries(mounts).filter(([to]) => to !== dataFolder && !settings.files?.[to]),

@@ -8,10 +8,12 @@ import type { Assertions } from '../../core/seams/assertions.ts';
 /** Disposal must follow the end of all nodes. It throws if their files are not complete. */
 export interface NodeFiles extends AsyncDisposable {
   readonly assertions: Assertions;
-  /** This and `assertionsFolder` return a mount source: a folder of this host, or a volume. */
+  /** What to mount for the node's trace: a folder of this host, or a volume. */
   traceFolder(node: NodeId): string;
+  /** What to mount for the results of the node's assertions, in the same form. */
   assertionsFolder(node: NodeId): string;
   /** Must be called before each start of the node, while it is down. */
   beforeStart(node: NodeId): Promise<void>;
+  /** Aborted when the files can no longer be fetched. */
   readonly lost: AbortSignal;
 }

@@ -12,6 +12,7 @@ import { environmentError, harnessError } from '../../core/errors.ts';
 import { daemonSaid, type Docker } from './daemon.ts';
 import { followed, imageId, presentImage } from './images.ts';
 
+/** Where the image has dsp's code. */
 const codeFolder = '/dsp';
 
 /** The folder that holds `src` and `nodes`: the checkout, or `dist` in the package. */

@@ -1,6 +1,6 @@
 /**
- * Chooses how the nodes' traces and assertions reach the run's folder: through bind mounts, or
- * through the courier (`courier.ts`) if the daemon cannot write there.
+ * Chooses how the nodes' traces and assertions reach the run's folder: through bind mounts, or, if
+ * the daemon cannot write there, through the courier, a helper container (`courier.ts`).
  */
 import { usesEnv } from '../../core/model/roles.ts';
 import { AssertionFiles, assertionsFolder } from '../assertions/real-nodes.ts';
@@ -16,8 +16,8 @@ export async function openNodeFiles(
   clockOffsetNs: number,
 ): Promise<NodeFiles> {
   const { spec, daemon } = run;
-  // Traces are created by the nodes, so their owner matters. The controller creates assertion
-  // files.
+  // dsp's own demo nodes (`usesEnv`) create trace files, which must belong to our user. Third-party
+  // servers only write to assertion files that dsp has created, so sharing the folder is enough.
   const canMount = usesEnv(spec.system) ? daemon.writesAsUser : daemon.sharesFiles;
   if (!canMount) return filesByCourier(run, await ownImage(), clockOffsetNs);
   const assertions = new AssertionFiles(spec, clockOffsetNs);

@@ -1,7 +1,7 @@
 /**
  * Connects containers for `--network own`: with the same separate network namespaces
- * (`../network/namespaces`) as servers that run as processes. A keeper container holds each node's
- * namespace.
+ * (`../network/namespaces`) as servers that run as processes. An idle container, the keeper, holds
+ * each node's namespace, and the node's container joins it.
  */
 import type { NodeId } from '../../core/model/ids.ts';
 import { hostEntries } from '../network/host-entries.ts';
@@ -16,6 +16,7 @@ import type { DockerRun } from './docker-run.ts';
 import { joiningKeepers, startKeeper } from './keepers.ts';
 import { pidOf } from './pid.ts';
 
+/** Starts the keepers, builds the network between them, and starts Toxiproxy on this host. */
 export async function connectDirectly(
   run: DockerRun,
   supervisor: Supervisor,
@@ -25,6 +26,7 @@ export async function connectDirectly(
   await using starting = new AsyncDisposableStack();
   const onSpawn = (pid: number, description: string) => supervisor.started(pid, description);
   const keepers = new Map<NodeId, RunningContainer>();
+  // Called by `openNetwork`. Returns a pid in each node's namespace.
   const openNodes = async (addresses: NetworkAddresses): Promise<ReadonlyMap<NodeId, number>> => {
     const hosts = hostEntries(spec, spec.topology.nodes, (each) => addresses.of(each));
     const opened = spec.topology.nodes.map(async (node) => {

@@ -13,7 +13,10 @@ export async function pidOf(running: RunningContainer): Promise<number> {
   throw hiddenProcesses();
 }
 
-/** Like `pidOf`, but undefined where that throws. */
+/**
+ * Like `pidOf`, but undefined where that throws. The pid of a container that has ended is not
+ * checked.
+ */
 export async function visiblePidOf({
   container,
 }: Pick<RunningContainer, 'container'>): Promise<number | undefined> {
@@ -30,7 +33,11 @@ export function hiddenProcesses(): NoSeparateNetworks {
   );
 }
 
-/** Docker mounts some files into each container from a folder named after the container's id. */
+/**
+ * Whether the process with this pid on this host belongs to the container. Docker mounts some files
+ * into each container from a folder named after its id, so the id appears among the process's
+ * mounts.
+ */
 function isOfContainer(pid: number, id: string): boolean {
   try {
     return readFileSync(`/proc/${pid}/mountinfo`, 'utf8').includes(id);

@@ -1,4 +1,7 @@
-/** How the controller reaches ports in a run's network: published on loopback, or by a tunnel. */
+/**
+ * How the controller (dsp's main process) reaches ports in a run's Docker network: published on
+ * loopback, or, if the daemon does not share this host's loopback, by a tunnel.
+ */
 import type { NodeId } from '../../core/model/ids.ts';
 import { clientPortsOf, roleAt } from '../../core/model/roles.ts';
 import type { RunningContainer } from './container.ts';
@@ -10,7 +13,7 @@ export interface PortAccess extends Disposable {
   ofProxy(port: number): number;
   /** `running` is the container that has the node's address. */
   ofNode(node: NodeId, running: RunningContainer, port: number): number;
-  /** Absent without a tunnel. */
+  /** Aborted when the tunnel breaks. Absent without a tunnel. */
   readonly lost?: AbortSignal;
 }
 
@@ -20,7 +23,11 @@ export const publishedPorts = (
   ports: readonly number[],
 ): readonly number[] => (daemon.sharesLoopback ? ports : []);
 
-/** `agent` shares the network of `proxy`. `hostOf` gives a node's name or address there. */
+/**
+ * Gives access to `proxyPorts` of the Toxiproxy container `proxy`, and to the nodes' client ports.
+ * A tunnel ends in the helper container `agent`, which shares the network of `proxy`. `hostOf`
+ * gives a node's name or address there.
+ */
 export async function accessPorts(
   { daemon, spec }: DockerRun,
   proxy: RunningContainer,

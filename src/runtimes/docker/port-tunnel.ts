@@ -31,7 +31,7 @@ export async function openPortTunnel(container: RunningContainer): Promise<PortT
     (message) => tunnel.receive(message as TunnelMessage),
   );
   const servers: Server[] = [];
-  let connections = 0;
+  let lastConnectionId = 0;
   const close = (): void => {
     for (const server of servers.splice(0)) server.close();
     tunnel[Symbol.dispose]();
@@ -40,11 +40,13 @@ export async function openPortTunnel(container: RunningContainer): Promise<PortT
   return {
     async forward(to) {
       const server = createServer((socket) => {
-        channel.send({ kind: 'open', id: ++connections, to: to() });
-        tunnel.join(connections, socket);
+        lastConnectionId += 1;
+        channel.send({ kind: 'open', id: lastConnectionId, to: to() });
+        tunnel.join(lastConnectionId, socket);
       });
       servers.push(server);
-      await once(server.listen(0, '127.0.0.1', 4096), 'listening');
+      const backlog = 4096;
+      await once(server.listen(0, '127.0.0.1', backlog), 'listening');
       return (server.address() as AddressInfo).port;
     },
     lost: channel.lost,

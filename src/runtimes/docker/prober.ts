@@ -1,4 +1,8 @@
-/** Probes links from inside a run's network, with the system's own protocol. */
+/**
+ * Probes links (the proxies between two hosts) from inside a run's Docker network. The agent, a
+ * helper container there, sends a request in the protocol of the system under test and reports what
+ * got through.
+ */
 import { type Prober, scriptFor, type ProbeScripts } from '../../network/links/probe.ts';
 import type { Agent } from './agent.ts';
 

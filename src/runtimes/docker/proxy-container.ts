@@ -1,10 +1,13 @@
 /**
- * Starts the Toxiproxy container of a run, and sets it up so that each link has its own proxy.
+ * Starts the Toxiproxy container of a run, and sets it up so that each link (the directed route
+ * from
+ * a node, or the clients, to a node) has its own proxy.
  *
  * The container gets an additional IP address for each link between nodes. A short-lived helper
  * adds them; it shares the container's network and has the single capability NET_ADMIN. The
  * clients' links are ports on the container's main address, published on loopback or reached
- * through a tunnel. The agent (`agent.ts`) shares the same network and probes links from inside.
+ * through a tunnel. The agent, another helper container, shares the same network and probes links
+ * from inside.
  */
 import { readFileSync } from 'node:fs';
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
@@ -52,7 +55,7 @@ export interface ProxyContainer extends Disposable {
   clientAddress(node: NodeId): NodeAddress;
   /** The node's address without a link. `running` is the container that has that address. */
   nodeAddress(node: NodeId, running: RunningContainer): NodeAddress;
-  /** Absent without a tunnel. */
+  /** Aborted when the tunnel breaks. Absent without a tunnel. */
   readonly lost: AbortSignal | undefined;
 }
 
@@ -74,14 +77,15 @@ export async function startProxyContainer(
     network.subnet,
     spec.topology.links.filter(({ from }) => from !== clientsHost),
   );
-  const published = spec.topology.nodes.flatMap((node) =>
+  // Every client port of every node, as `node:port`. Its index determines its proxy's port.
+  const clientPortKeys = spec.topology.nodes.flatMap((node) =>
     clientPortsOf(roleAt(spec, node).ports).map((port) => `${node}:${port}`),
   );
   /** The port at which Toxiproxy listens for clients of the node's port. */
   const proxyPort = (node: NodeId, port: number) =>
-    clientPortFirst + published.indexOf(`${node}:${port}`);
+    clientPortFirst + clientPortKeys.indexOf(`${node}:${port}`);
   const log = runFile(spec, 'toxiproxy.log');
-  const ports = [apiPort, agentPort, ...published.map((_, i) => clientPortFirst + i)];
+  const ports = [apiPort, agentPort, ...clientPortKeys.map((_, i) => clientPortFirst + i)];
   const toxiproxy = await startContainer(docker, {
     ...sidecarSpec(run, 'toxiproxy'),
     image: images.toxiproxy,
@@ -95,7 +99,8 @@ export async function startProxyContainer(
     startAgent(run, toxiproxy),
     addLinkAddresses(run, toxiproxy, [...addresses.values()]),
   ] as const;
-  // A container that is still being created would escape the clean-up after a failure.
+  // Wait for both before a failure is thrown: a container that is still being created would escape
+  // the clean-up.
   await Promise.allSettled(helpers);
   const [agentContainer] = await Promise.all(helpers);
   using starting = new DisposableStack();
@@ -168,6 +173,7 @@ function startAgent(run: DockerRun, { container }: RunningContainer): Promise<Ru
     topology: { nodes },
     seed,
   } = run.spec;
+  // The agent injects clock and disk faults only into dsp's own demo nodes (`usesEnv`).
   const isFaulty = usesEnv(run.spec.system) && hasHostFaults(run.spec);
   const program = new URL(`./agent-main${ownExtension}`, import.meta.url);
   const faulty = isFaulty ? { nodes, seed, disksIn: disksOfAgent } : null;

@@ -23,7 +23,10 @@ export function namedImageOf(
   return images[nameOfRole(system, role)] ?? (build === undefined ? image : undefined);
 }
 
-/** `ownImage` is dsp's own image, for roles that neither name nor build one. */
+/**
+ * Returns each role's images and data folder, by role name. `ownImage` is dsp's own image, for
+ * roles that neither name nor build one.
+ */
 export async function roleImages(
   docker: Docker,
   spec: ClusterSpec,

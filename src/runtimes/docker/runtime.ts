@@ -1,8 +1,11 @@
 /**
- * The `docker` runtime: nodes are containers, and all traffic between them goes through links.
+ * The `docker` runtime: nodes are containers, and all traffic between them goes through links, the
+ * Toxiproxy proxies on which dsp injects network faults.
  *
- * Start order: reaper, network, Toxiproxy, all links, nodes. They are stopped in reverse order;
- * last, everything with the run's label is removed.
+ * Start order: the reaper (a process that cleans up if dsp dies), network, Toxiproxy, all links,
+ * nodes. They are stopped in reverse order; last, everything with the run's label is removed.
+ *
+ * `usesEnv` is true for dsp's own demo programs, as opposed to third-party servers.
  */
 import { mkdirSync } from 'node:fs';
 import { clockOffsetNs } from '../../core/clock-offset.ts';
@@ -88,6 +91,11 @@ export const dockerRuntime = ({ network = 'auto' }: Planned = {}): Runtime<Addre
   },
 });
 
+/**
+ * Sets up everything that the nodes need, and registers its clean-up in `resources`. `choice` is
+ * `own` (a network namespace for each node), `shared` (one Docker network that is closed to the
+ * outside) or `host` (one that is open).
+ */
 async function openBackend(
   spec: ClusterSpec,
   choice: ChosenNetwork,
@@ -100,6 +108,8 @@ async function openBackend(
   const { newRun, daemonLost } = await beginRun(spec, resources, signal);
   const { run, network, unavailable } = await prepare(newRun, choice, signal);
   resources.use(await createWatchedDisks(run));
+  // The supervisor tracks helper processes on this host. Separate networks need some, and so do
+  // served disks, the file systems through which servers get disk faults.
   const supervisor =
     choice === 'own' || needServedDisks(spec)
       ? resources.use(superviseRun(spec.runFolder))
@@ -112,7 +122,8 @@ async function openBackend(
   const programFaults = hostFaultsOfPrograms(spec, agent);
   const versions = nodeVersions();
   const disks = needServedDisks(spec) ? await disksOfContainers(run, supervisor!) : undefined;
-  // Without an agent, the containers are in namespaces of this host, and have its clock.
+  // The offset of the containers' clock is measured through the agent, a helper container. Without
+  // an agent, the containers are in namespaces of this host, and have its clock.
   const offsetNs = agent ? await clockOffsetNs(() => agent.relay.nowNs()) : 0;
   const ownImage = () =>
     nodeImage(run.docker, baseImageOf(spec), userOfNodes(run.daemon), choice === 'shared');
@@ -154,7 +165,10 @@ async function openBackend(
   };
 }
 
-/** From here on, everything with the run's labels is removed however the run ends. */
+/**
+ * Connects to the daemon and starts the reaper. From here on, everything with the run's labels is
+ * removed however the run ends.
+ */
 async function beginRun(
   spec: ClusterSpec,
   resources: AsyncDisposableStack,
@@ -172,6 +186,7 @@ async function beginRun(
   return { newRun: { docker, runId, labels, spec }, daemonLost: watch.lost };
 }
 
+/** The injector of clock and disk faults for dsp's own demo programs, if the run needs one. */
 const hostFaultsOfPrograms = (
   spec: ClusterSpec,
   agent: Agent | undefined,
@@ -180,7 +195,10 @@ const hostFaultsOfPrograms = (
     ? containerFaults(agent)
     : undefined;
 
-/** If something cannot be removed, the reaper keeps trying after this process has ended. */
+/**
+ * Removes the run's Docker objects and dismisses the reaper. If something cannot be removed, the
+ * reaper keeps trying after this process has ended.
+ */
 async function removeAll(record: RunRecord, reaper: Reaper): Promise<void> {
   try {
     await removeRun(record);
@@ -204,7 +222,10 @@ interface Prepared {
   readonly unavailable: Unavailable;
 }
 
-/** Refuses what the daemon cannot do before it pulls or builds the images of nodes. */
+/**
+ * Creates the network, probes the daemon, and gets the images. It refuses what the daemon cannot do
+ * before it pulls or builds the images of nodes.
+ */
 async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal): Promise<Prepared> {
   const { docker, runId, labels, spec } = run;
   const networkLabels = { ...labels, [label.role]: 'network' };

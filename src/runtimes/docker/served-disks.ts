@@ -1,6 +1,6 @@
 /**
  * Disk faults for servers in containers. They use the same served disks (`../disks/served`) as
- * processes, each mounted over the folder of its node's volume.
+ * processes: FUSE file systems that dsp serves, each mounted over the folder of its node's volume.
  *
  * When a container starts, Docker binds the volume's folder into it, together with whatever is
  * mounted there at that moment. So the disk is mounted on this host only during the start. The
@@ -25,7 +25,7 @@ export interface DisksOfContainers extends ServedDisks {
   check(running: RunningContainer): Promise<void>;
 }
 
-/** The nodes' volumes must exist. */
+/** Prepares a served disk for each node. The nodes' volumes must exist. */
 export async function disksOfContainers(
   run: DockerRun,
   supervisor: Supervisor,
@@ -40,24 +40,26 @@ export async function disksOfContainers(
     ),
   );
   const served = serveDisks(run.spec, supervisor, (node) => folders.get(node)!);
-  const shown = new Set<NodeId>();
+  const mountedOnHost = new Set<NodeId>();
   return {
     ...served,
     async show(node) {
       const { disk } = served.of(node);
-      // Docker has copied what the image has in the data folder into the volume.
+      // The disk is opened only now, after Docker has filled the volume from the image's data
+      // folder.
       await disk.open();
-      shown.add(node);
+      mountedOnHost.add(node);
       await disk.show(process.pid);
     },
     async hide(node) {
-      if (shown.delete(node)) await served.of(node).disk.hide(process.pid);
+      if (mountedOnHost.delete(node)) await served.of(node).disk.hide(process.pid);
     },
     async check({ container }) {
       const isRunning = async () => (await container.inspect()).State.Running;
       const { State } = await container.inspect();
       if (mountsOf(State.Pid).includes(' - fuse dsp ')) return;
-      // A process that has just ended has no mounts, and Docker learns of its end a little later.
+      // The mount is missing. That is an error only if the container keeps running: a process that
+      // has just ended has no mounts, and Docker learns of its end a little later.
       for (let waitedMs = 0; await isRunning(); waitedMs += pollMs) {
         if (waitedMs >= exitNoticeMsMax) throw outOfReach();
         await setTimeout(pollMs);

@@ -12,10 +12,13 @@ type ByMountPoint<T> = Readonly<Record<string, T>>;
 export function sharedVolumesFor(
   run: DockerRun,
 ): (volumes: ByMountPoint<SharedVolume>, image: string) => Promise<ByMountPoint<string>> {
+  // Docker's name for each volume, by its name in the configuration.
   const names = new Map<string, string>();
+  // The preparations that have begun. An empty volume is prepared once, and any other once for each
+  // image and mount point that may fill it.
   const prepared = new Map<string, Promise<void>>();
   // One at a time, so that no node starts on a volume that Docker is still filling for another.
-  let last = Promise.resolve();
+  let lastPreparation = Promise.resolve();
   return async (volumes, image) => {
     const mounts: Record<string, string> = {};
     for (const [target, volume] of Object.entries(volumes)) {
@@ -23,17 +26,22 @@ export function sharedVolumesFor(
       names.set(volume.name, name);
       const key = volume.isEmpty ? name : `${name} ${image} ${target}`;
       if (!prepared.has(key)) {
-        last = last.then(() => prepare(run, volume, name, image, target));
-        prepared.set(key, last);
+        lastPreparation = lastPreparation.then(() => prepare(run, volume, name, image, target));
+        prepared.set(key, lastPreparation);
       }
       await prepared.get(key);
+      // `nocopy` keeps Docker from filling the volume again when the node's container is created.
       mounts[`${target}:nocopy${volume.readOnly ? ',ro' : ''}`] = name;
     }
     return mounts;
   };
 }
 
-/** Creating a container gives an empty volume the files and the owner of the image's folder. */
+/**
+ * Creates the volume, and a container that mounts it and never runs. That makes Docker give an
+ * empty volume the files and the owner of the image's folder. A volume that must stay empty is
+ * mounted at a path that no image has.
+ */
 async function prepare(
   { docker, labels }: DockerRun,
   volume: SharedVolume,
@@ -51,7 +59,7 @@ async function prepare(
       HostConfig: { Binds, NetworkMode: 'none' },
     });
     if (volume.isEmpty) {
-      // The containers may have different users.
+      // Make it writable for all, because the containers may have different users.
       const archive = (await import('tar-stream')).pack();
       archive.entry({ name: 'dsp-empty', type: 'directory', mode: 0o777 });
       archive.finalize();

@@ -1,4 +1,7 @@
-/** The part of `daemon-probe.ts` that needs no run, for `dsp doctor`. */
+/**
+ * Tests for `dsp doctor` whether this host can see the processes of containers, which separate
+ * networks and clock faults need. A run finds that out in `daemon-probe.ts`.
+ */
 import { hostname } from 'node:os';
 import type { Docker } from './daemon.ts';
 import { imageId } from './images.ts';

@@ -24,7 +24,8 @@ export async function tcpDaemonError(env: NodeJS.ProcessEnv): Promise<string | u
     return status === 200 ? undefined : `HTTP status ${status}`;
   } catch (error) {
     if (signal.aborted) return `no response within ${responseMsMax / 1000} s`;
-    // OpenSSL's messages are long, and the error for a name with two addresses has none.
+    // Prefer OpenSSL's short `reason` to its long message. The error for a name with two addresses
+    // has no message, only a code.
     const { reason, code } = error as { readonly reason?: string; readonly code?: string };
     return reason ?? (messageOf(error) || code);
   }

@@ -1,4 +1,8 @@
-/** The end of the port tunnel inside a run's network; see `port-tunnel.ts`. */
+/**
+ * The far end of the port tunnel (`port-tunnel.ts`), which runs in a container of a run's network.
+ * It exchanges JSON lines with dsp on standard input and output, and opens the connections that dsp
+ * requests.
+ */
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 import { Tunnel } from '../network/egress/tunnel.ts';

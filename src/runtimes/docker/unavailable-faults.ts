@@ -23,7 +23,10 @@ export const withHiddenProcesses: Unavailable = Object.fromEntries(
   ]),
 );
 
-/** Uses only the daemon's own report, for commands that start no container. */
+/**
+ * The faults that are unavailable according to the daemon's own report, for commands that start no
+ * container.
+ */
 export async function reportedUnavailable(docker: Docker): Promise<Unavailable> {
   const { CgroupDriver, CgroupVersion, Rootless } = (await docker.info()) as DaemonInfo;
   if (CgroupDriver !== 'none' && !(Rootless === true && CgroupVersion === '1')) return {};
@@ -33,7 +36,10 @@ export async function reportedUnavailable(docker: Docker): Promise<Unavailable> 
   };
 }
 
-/** Covers at least the faults that the run needs. */
+/**
+ * Returns the unavailable faults with their reasons, from the traits that a probe container found.
+ * Faults that the run does not need may go unchecked.
+ */
 export async function unavailableFaults(
   docker: Docker,
   { pauseError, showsProcesses }: DaemonTraits,
@@ -45,6 +51,8 @@ export async function unavailableFaults(
     unavailable['nodes.pause'] =
       (await reportedUnavailable(docker))['nodes.pause'] ??
       `this daemon cannot pause containers: ${pauseError}`;
+  // dsp's own demo programs (`usesEnv`) get clock and disk faults with any daemon. Third-party
+  // servers need dsp to see their processes.
   if (usesEnv(spec.system)) return unavailable;
   if (!showsProcesses) return { ...unavailable, ...withHiddenProcesses };
   const noDisks = needServedDisks(spec) ? await noDisksInContainers({ signal }) : undefined;

@@ -7,7 +7,7 @@ export interface HostEntry {
   readonly ipAddress: string;
 }
 
-/** A node without an address has no entry. */
+/** Returns an entry for each host name of each node. A node without an address has none. */
 export const hostEntries = (
   deployment: Deployment,
   nodes: readonly NodeId[],

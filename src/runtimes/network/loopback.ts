@@ -1,9 +1,9 @@
 /**
  * Chooses the addresses on this host at which nodes and links of a run listen.
  *
- * On Linux all of 127.0.0.0/8 is loopback, so each run gets its own address, derived from the
- * controller's pid: concurrent runs do not collide, and ports are the same in every run. On other
- * systems, free ports of 127.0.0.1 are used.
+ * On Linux all of 127.0.0.0/8 is loopback, so each run gets its own address, derived from dsp's
+ * pid: concurrent runs do not collide, and ports are the same in every run. On other systems, free
+ * ports of 127.0.0.1 are used.
  */
 import { createServer } from 'node:net';
 import { environmentError } from '../../core/errors.ts';
@@ -15,9 +15,10 @@ export async function freeAddresses(count: number): Promise<Address[]> {
 
 /** Returns `count` loopback addresses on each of which all the given ports are free. Linux only. */
 export async function freeHosts(count: number, ports: readonly number[]): Promise<string[]> {
+  // The ports that were taken at every address so far, for the error message.
   let takenEverywhere = new Set(ports);
   for (let attempt = 0; attempt < hostsTried; attempt++) {
-    const begin = (process.pid * 16 + runsOfThisProcess++) * hostsPerRun;
+    const begin = nextRunNumber() * hostsPerRun;
     const hosts = Array.from({ length: count }, (_, i) => loopbackHost(manyHosts, begin + i));
     const addresses = hosts.flatMap((host) => ports.map((port) => ({ host, port })));
     const taken = await Promise.all(addresses.map(isTaken));
@@ -34,28 +35,39 @@ export async function freeHosts(count: number, ports: readonly number[]): Promis
   );
 }
 
-/** The first three bytes of loopback subnets that a run may try to reserve, from 127.128 up. */
+/**
+ * Yields the first three bytes of loopback subnets that a run may try to reserve, from 127.128 up.
+ */
 export function* loopbackSubnets(): Generator<string> {
   for (let attempt = 0; attempt < hostsTried; attempt++) {
-    const begin = (process.pid * 16 + runsOfThisProcess++) * hostsPerRun;
+    const begin = nextRunNumber() * hostsPerRun;
     yield loopbackHost(manyHosts, begin).replace(/\.0$/, '');
   }
 }
 
 /**
- * A run that needs more addresses extends into the next run's range. If one of them is in use, the
- * following range is tried.
+ * The size of each run's range of addresses. A run that needs more extends into the next run's
+ * range. If one of its addresses is in use, the following range is tried.
  */
 const hostsPerRun = 256;
 
-/** Below the range that the system uses for outgoing connections. */
+/**
+ * The first port of a run with one address. It is below the range that the system uses for outgoing
+ * connections.
+ */
 const portFirst = 7001;
 const hostsTried = 64;
 let runsOfThisProcess = 0;
 
+/** How many run numbers a process can take before they overlap with those of the next pid. */
+const runNumbersPerPid = 16;
+
+/** Returns a new number at each call, from which an attempt's addresses are derived. */
+const nextRunNumber = (): number => process.pid * runNumbersPerPid + runsOfThisProcess++;
+
 async function portsOnFreeHost(count: number): Promise<Address[]> {
   for (let attempt = 0; attempt < hostsTried; attempt++) {
-    const host = loopbackHost(oneHost, process.pid * 16 + runsOfThisProcess++);
+    const host = loopbackHost(oneHost, nextRunNumber());
     const addresses = Array.from({ length: count }, (_, i) => ({ host, port: portFirst + i }));
     const taken = await Promise.all(addresses.map(isTaken));
     if (!taken.includes(true)) return addresses;
@@ -73,6 +85,10 @@ async function portsOnFreeHost(count: number): Promise<Address[]> {
 const oneHost = { from: 1, count: 127 };
 const manyHosts = { from: 128, count: 127 };
 
+/**
+ * The address with this number in the range, wrapping around. `range` gives the values of the
+ * second byte, each of which has 65,536 addresses.
+ */
 function loopbackHost(range: typeof oneHost, ordinal: number): string {
   const index = ordinal % (range.count * 65_536);
   return `127.${range.from + Math.floor(index / 65_536)}.${(index >>> 8) & 255}.${index & 255}`;

@@ -15,7 +15,10 @@ const causes = {
     '/proc/sys is read-only: in Docker, make it writable with --security-opt systempaths=unconfined',
 };
 
-/** Returns the failed command's last line of output, or a known cause if this host shows one. */
+/**
+ * Returns the failed command's last line of output, or a known cause if this host shows one.
+ * `setting` is the path of Ubuntu's restriction, and `status` the content of `/proc/self/status`.
+ */
 export function namespaceFailure(
   { error, stderr }: Pick<SpawnSyncReturns<string>, 'error' | 'stderr'>,
   setting = restriction,
@@ -23,6 +26,7 @@ export function namespaceFailure(
 ): string {
   const message = error?.message ?? stderr.trim().split('\n').at(-1) ?? '';
   if (/\/proc\/sys\/.*Read-only/.test(message)) return causes.readOnly;
+  // The remaining causes apply only to unprivileged processes. Seccomp mode 2 means a filter.
   if (hasCapability('SYS_ADMIN', status)) return message;
   if (/^Seccomp:\s*2/m.test(status) && message.includes('unshare failed: Operation not permitted'))
     return causes.seccomp;

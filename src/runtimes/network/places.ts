@@ -1,10 +1,11 @@
 /**
- * The address plan of a run: where its nodes, links and Toxiproxy listen on this host.
+ * The address plan of a run: where its nodes, links and Toxiproxy listen on this host. A link is
+ * the proxy through which one node, or the clients, reach a node.
  *
- * dsp's own nodes can listen at any configured address, so they and all links share one loopback
- * address, with different ports. A server keeps its fixed ports and knows its peers by name. So for
- * servers, every node and every link gets a separate loopback address, and each node has a hosts
- * file that maps a peer's name to the link to that peer.
+ * dsp's own demo nodes can listen at any configured address, so they and all links share one
+ * loopback address, with different ports. A third-party server keeps its fixed ports and knows its
+ * peers by name. So for servers, every node and every link gets a separate loopback address, and
+ * each node has a hosts file that maps a peer's name to the link to that peer.
  */
 import { clientsHost, type Link, linkName, type NodeId } from '../../core/model/ids.ts';
 import { addressAt, type Deployment, portsOfLink, roleAt } from '../../core/model/roles.ts';
@@ -58,7 +59,7 @@ export async function portsOfOneHost({ nodes, links }: Topology): Promise<Places
 
 export const toxiproxyPort = 8474;
 
-/** Differs from the name of every node and link. */
+/** The key of Toxiproxy's own address. It differs from the name of every node and link. */
 const proxyName = 'the proxy';
 
 /** Addresses for servers that keep their own ports. */
@@ -73,6 +74,7 @@ export async function loopbackPerNode(deployment: Deployment): Promise<Places> {
     toxiproxyIn: [],
     node: (node) => addressAt(hostOf(node), portsOf(node)),
     nodeIn: (node) => ({ listenHost: hostOf(node), prefix: [], clientHosts: [] }),
+    // A node without a link from the clients is given its own address.
     client: (to) =>
       addressAt(hostOf(linkName({ from: clientsHost, to })) ?? hostOf(to), portsOf(to)),
     link: (link) => ({ host: hostOf(linkName(link)), port: portsOfLink(deployment, link)[0]! }),
@@ -84,6 +86,7 @@ export async function loopbackPerNode(deployment: Deployment): Promise<Places> {
   };
 }
 
+/** Pairs names and values by index, and returns the look-up. */
 function tableOf<T>(names: readonly string[], values: readonly T[]): (name: string) => T {
   const table = new Map(names.map((name, i) => [name, values[i]!]));
   return (name) => table.get(name)!;

@@ -1,4 +1,7 @@
-/** Starts a run's Toxiproxy and opens all links through it. */
+/**
+ * Starts a run's Toxiproxy on this host and opens all links, the proxies through which one node, or
+ * the clients, reach a node.
+ */
 import { join } from 'node:path';
 import { probeScripts } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
@@ -12,15 +15,16 @@ import type { Places } from './places.ts';
 import { relayFor, startRelay } from './start-relay.ts';
 
 interface LinkSettings {
-  /** See `Plan`. */
+  /** Which server to use: `auto`, `embedded`, or the path of a Toxiproxy. */
   readonly toxiproxy: string;
   readonly addressPlan: Places;
+  /** The nodes' separate networks; undefined if they share the host's. */
   readonly network: Network | undefined;
   readonly onSpawn: (pid: number, what: string) => void;
 }
 
 interface StartedLinks extends AsyncDisposable {
-  /** See `Cluster`. */
+  /** A description of the server that was started. */
   readonly toxiproxy: string;
   readonly links: OpenLinks;
 }
@@ -33,6 +37,7 @@ export async function startLinks(
   const { topology, seed, runFolder } = spec;
   const scripts = probeScripts(spec);
   await using starting = new AsyncDisposableStack();
+  // The relay sits in front of the proxies to read connections. It starts only if the run needs it.
   const relay = relayFor(
     spec,
     () =>

@@ -22,13 +22,18 @@ export interface RelayProcess extends AsyncDisposable {
   readonly api: RelayApi;
 }
 
-/** Returns undefined, without calling `start`, if the run does not need a relay. */
+/**
+ * Starts the relay with `start` and returns its options, or returns undefined if the run has no use
+ * for one. If a fault needs the relay, a failure to open it ends the run. If it would only read the
+ * traffic (`readsLinks`), the run goes on with a warning.
+ */
 export function relayFor(spec: ClusterSpec, start: () => RelayApi): RelayOptions | undefined {
   const { seed, needs, readsLinks, decrypts, warn } = spec;
   if (!needsRelay(spec) && readsLinks !== true) return undefined;
   const onFailure = (error: unknown): undefined => {
     warn?.(`the links are not read, and no statement is held back: ${messageOf(error)}`);
   };
+  // Unless the plan decides, traffic is read only for the faults that must understand it.
   const reads =
     readsLinks ?? (needs.includes('links.lose-replies') || needs.includes('links.errors'));
   const options = { api: start(), scripts: probeScripts(spec), seed, reads, decrypts };

@@ -1,4 +1,7 @@
-/** Parses request paths like Go's `net/url` and gorilla/mux. */
+/**
+ * Parses request paths like Go's `net/url` and gorilla/mux, so that the embedded Toxiproxy routes
+ * requests as the real one does.
+ */
 import { posix } from 'node:path';
 
 /** Splits a request's target into its path, still escaped, and its query, including `?`. */
@@ -21,6 +24,7 @@ export function unescapePath(path: string): string | undefined {
 /** The path without `//`, `.` and `..`. Requests for other forms are redirected to it. */
 export const cleanPath = (path: string): string => posix.normalize(`/${path}`);
 
+/** Escapes a path as Go does, which escapes a few more characters than `encodeURI`. */
 export const escapePath = (path: string): string =>
   encodeURI(path).replaceAll(
     /[!'()*#?]/g,

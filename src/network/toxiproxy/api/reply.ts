@@ -1,4 +1,7 @@
-/** Responses of the server: status, headers and body, as Go's `net/http` would send them. */
+/**
+ * Responses of the embedded Toxiproxy's HTTP API: status, headers and body, as the real server's Go
+ * `net/http` would send them.
+ */
 import type { ServerResponse } from 'node:http';
 import type { ApiError } from '../errors.ts';
 import { encodeJson } from '../go/encode.ts';
@@ -46,7 +49,7 @@ export const malformedReply = [
   '400 Bad Request',
 ].join('\r\n');
 
-/** Up to this size Go knows the length of a body before it sends the headers. */
+/** Go sends a body up to this size with a `Content-Length`, and a larger one in chunks. */
 const knownLengthBytesMax = 2048;
 
 export function sendReply(response: ServerResponse, { status, headers, body }: Reply): void {
@@ -57,6 +60,7 @@ export function sendReply(response: ServerResponse, { status, headers, body }: R
   if (Buffer.byteLength(body) <= knownLengthBytesMax) {
     response.end(body);
   } else {
+    // A separate `write` makes Node use chunked encoding.
     response.write(body);
     response.end();
   }

@@ -1,4 +1,7 @@
-/** Maps paths and methods to handlers. The routes' names are the ones in the real server's log. */
+/**
+ * Maps the paths and methods of the embedded Toxiproxy's HTTP API to handlers. The routes' names
+ * are the ones in the real server's log.
+ */
 import { jsonReply } from './reply.ts';
 import type { Handler } from './request.ts';
 import {

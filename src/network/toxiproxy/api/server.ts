@@ -28,7 +28,7 @@ export interface ApiParts {
   /** Delays a change until the previous one is done. */
   readonly mutex: Mutex;
   readonly log: Log;
-  /** See `EmbeddedOptions`. */
+  /** The bearer token that every call needs, unless it is blank. */
   readonly token: string;
 }
 

@@ -14,4 +14,5 @@ export function tokenRefusal({ headers }: IncomingMessage, token: string): Reply
   return { ...reply, headers: { ...reply.headers, 'Www-Authenticate': 'Bearer' } };
 }
 
+/** Tokens are compared by their hashes, because `timingSafeEqual` needs inputs of equal length. */
 const digest = (data: Buffer | string): Buffer => hash('sha256', data, 'buffer');

@@ -64,9 +64,13 @@ function toxicOf(call: ApiCall): Toxic {
   return toxic;
 }
 
+/** The `attributes` object of a request body; empty if it is absent. */
 const settingsIn = (body: unknown) => membersOf(membersOf(body)['attributes'] ?? null);
 
-/** Throws an ApiError if the resulting attributes are invalid. */
+/**
+ * Returns `before` with the requested `settings` applied. Throws an ApiError if the result is
+ * invalid.
+ */
 function withSettings(kind: ToxicKind, before: Attributes, settings: unknown): Attributes {
   const type = kind.hasFractions ? 'number' : 'whole number';
   const fields = Object.fromEntries(kind.fields.map((field) => [field, type] as const));

@@ -1,6 +1,6 @@
 /**
- * The toxics of a proxy, per direction, in the order in which they were added, and the connections
- * that they affect.
+ * The toxics (faults) of a proxy of the embedded Toxiproxy, per direction, in the order in which
+ * they were added, and the connections that they affect. A flow is one direction of a connection.
  *
  * A change is applied first to the list, so that connections opened in the meantime include it, and
  * then to every open connection. Changes of one proxy must not overlap: see `mutex.ts`.

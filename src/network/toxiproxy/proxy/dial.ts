@@ -25,6 +25,7 @@ export function dial(address: string, client: Socket, handlers: DialHandlers): D
   client.on('error', () => {});
   upstream.on('error', (error) => (why = error));
 
+  // If the upstream closes before it is handed over, the attempt has failed.
   const onClose = () => {
     client.destroy();
     handlers.onRefused(why);

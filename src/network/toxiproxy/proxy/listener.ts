@@ -1,4 +1,7 @@
-/** The listening socket of a proxy. Accepted clients are passed on with reading paused. */
+/**
+ * The listening socket of a proxy of the embedded Toxiproxy. Accepted clients are passed on with
+ * reading paused, after `adopt` has switched them to faster reads.
+ */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { networkError } from '../errors.ts';

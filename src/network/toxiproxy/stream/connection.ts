@@ -37,11 +37,11 @@ export function join(parts: ConnectionParts): Connection {
     else socket.destroy();
   }
 
-  let open = 2;
+  let openSocketCount = 2;
   for (const socket of [client, upstream]) {
     socket.on('close', () => {
-      open -= 1;
-      if (open === 0) parts.onClosed();
+      openSocketCount -= 1;
+      if (openSocketCount === 0) parts.onClosed();
     });
   }
 

@@ -12,7 +12,10 @@ import { type OnReadOpts, Socket } from 'node:net';
 const readBuffer = Buffer.allocUnsafeSlow(65_536);
 const handleKey = '_handle';
 
-/** The socket emits `data` as usual, but buffers nothing: pause it until it has a listener. */
+/**
+ * Creates a socket with `create`, which must pass on the `onread` option. The socket emits `data`
+ * as usual, but buffers nothing: pause it until it has a listener.
+ */
 export function withFastReads(create: (onread: OnReadOpts) => Socket): Socket {
   const socket = create({
     buffer: readBuffer,
@@ -30,6 +33,7 @@ export function withFastReads(create: (onread: OnReadOpts) => Socket): Socket {
 export function adopt(accepted: Socket): Socket {
   const handle = handleOf(accepted);
   if (handle === undefined) return accepted;
+  // Move the handle from the accepted socket to a new one, which can be given `onread`.
   Reflect.set(accepted, handleKey, null);
   const options: object = { handle, allowHalfOpen: true, pauseOnCreate: true };
   const socket = withFastReads((onread) => new Socket({ ...options, onread }));
@@ -37,7 +41,10 @@ export function adopt(accepted: Socket): Socket {
   return socket.once('close', () => accepted.destroy());
 }
 
-/** Like `socket.write`. Call it only while the socket is writable: descriptors are reused. */
+/**
+ * Returns a function like `socket.write` that writes directly to the descriptor while nothing is
+ * queued. Call it only while the socket is writable, because descriptors are reused.
+ */
 export function fastWriter(socket: Socket): (data: Buffer) => void {
   const fd = handleOf(socket)?.fd ?? -1;
   return (data) => {

@@ -1,6 +1,7 @@
 /**
- * One direction of one connection: from the source socket, through one stage per toxic
- * (`stage.ts`), to the receiving socket.
+ * One direction of one connection through the embedded Toxiproxy: from the source socket, through
+ * one stage per toxic (a fault, such as latency), to the sink, which writes to the receiving
+ * socket.
  *
  * Without a toxic, bytes go directly from socket to socket; an added toxic applies from the next
  * byte that is read. Order is preserved through every change: a stage is removed only after it has
@@ -36,21 +37,22 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
   const sink = createSink(receiver, closeReceiver);
   const stages: Stage[] = [];
   /** Whether data from the source still enters the flow. */
-  let open = true;
+  let isReading = true;
 
   const outletAfter = (stage: Stage): Outlet => stages[stages.indexOf(stage) + 1] ?? sink;
 
   function onData(data: Buffer): void {
-    if (!open) return;
+    if (!isReading) return;
     const [first] = stages;
-    if (first?.write({ data, atMs: nowMs() }) ?? sink.writeData(data)) return;
+    const hasRoom = first?.write({ data, atMs: nowMs() }) ?? sink.writeData(data);
+    if (hasRoom) return;
     source.pause();
-    (first ?? sink).onceRoom(() => open && source.resume());
+    (first ?? sink).onceRoom(() => isReading && source.resume());
   }
 
   function onSourceEnd(): void {
-    if (!open) return;
-    open = false;
+    if (!isReading) return;
+    isReading = false;
     (stages[0] ?? sink).end();
   }
 
@@ -59,7 +61,7 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
    */
   function endAt(stage: Stage): void {
     const outlet = outletAfter(stage);
-    open = false;
+    isReading = false;
     source.pause();
     for (const cut of stages.splice(0, stages.indexOf(stage) + 1)) cut.abandon();
     outlet.end();
@@ -79,6 +81,7 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
   async function interrupt(toxic: Toxic): Promise<Stage | undefined> {
     const stage = stages.find((each) => each.toxic === toxic);
     await stage?.interrupt();
+    // The stage may have been removed during the wait.
     return stages.find((each) => each === stage);
   }
 
@@ -86,7 +89,7 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
   source.on('end', onSourceEnd);
   source.on('close', onSourceEnd);
   receiver.on('close', () => {
-    open = false;
+    isReading = false;
     for (const stage of stages.splice(0)) stage.abandon();
   });
   for (const toxic of toxics) append(toxic);
@@ -95,10 +98,11 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
 
   return {
     add(toxic) {
-      if (!open && stages.length === 0) return;
+      // The end of the stream has already reached the sink.
+      if (!isReading && stages.length === 0) return;
       append(toxic).run();
       // The source may have been paused for a slow receiver, which the new toxic now handles.
-      if (open) source.resume();
+      if (isReading) source.resume();
     },
     async update(toxic) {
       const stage = await interrupt(toxic);

@@ -1,5 +1,6 @@
 /**
- * The end of a stream: the receiver's socket.
+ * The last step of one direction of a proxied connection: it writes to the receiver's socket. The
+ * steps before it are stages, each of which applies one toxic (a fault, such as latency).
  *
  * When the stream ends, the socket is closed in both directions, after its last byte was passed to
  * the kernel: Toxiproxy does not support half-closed connections. Room is determined by
@@ -57,6 +58,7 @@ export function createSink(socket: Socket, close: () => void): Sink {
       if (ended) return;
       ended = true;
       if (socket.writableLength === 0) close();
+      // The callback of an empty write runs after all earlier writes.
       else socket.write(Buffer.alloc(0), close);
     },
     onceRoom(callback) {

@@ -1,6 +1,6 @@
 /**
- * A stage runs one toxic on one direction of one connection, and queues the chunks that wait for
- * it.
+ * A stage runs one toxic (a fault, such as latency) on one direction of one connection, and queues
+ * the chunks that wait for it. The toxic's code, its `pipe`, reads and writes through a `Stub`.
  *
  * An interrupt makes the toxic pass on its data and return. It can then be run again with new
  * settings, or removed. At every run, a random draw against the toxicity decides whether the toxic
@@ -36,11 +36,16 @@ export function createStage(toxic: Toxic, { random, next, onClosed }: StageSurro
   const chunksMax = toxic.kind.bufferChunks ?? 1;
   const pipe = toxic.kind.pipe();
   const waiting: Chunk[] = [];
-  let ended = false;
+  // Whether the end of the stream has arrived, behind the waiting chunks.
+  let inputEnded = false;
+  // The current run of the pipe, and the controller that interrupts it.
   let running = Promise.resolve();
-  let run = new AbortController();
+  let currentRun = new AbortController();
+  // Whether the toxic has ended the stream, or the stage was abandoned.
   let closed = false;
+  // Ends the pipe's current `wait`.
   let wake = (): void => {};
+  // The callback of a sender that waits for room in the queue.
   let onRoom = (): void => {};
   const hasRoom = (): boolean => waiting.length < chunksMax;
 
@@ -71,13 +76,13 @@ export function createStage(toxic: Toxic, { random, next, onClosed }: StageSurro
     },
     async read(withinMs = Infinity): Promise<Chunk | NoChunk> {
       const dueMs = nowMs() + withinMs;
-      while (!run.signal.aborted) {
+      while (!currentRun.signal.aborted) {
         const chunk = waiting.shift();
         if (chunk !== undefined) {
           announceRoom();
           return chunk;
         }
-        if (ended) return 'ended';
+        if (inputEnded) return 'ended';
         if (nowMs() >= dueMs) return 'late';
         await wait(dueMs);
       }
@@ -88,10 +93,10 @@ export function createStage(toxic: Toxic, { random, next, onClosed }: StageSurro
       const outlet = next();
       if (outlet.write(chunk)) return;
       outlet.onceRoom(() => wake());
-      while (!run.signal.aborted && !outlet.hasRoom()) await wait(Infinity);
+      while (!currentRun.signal.aborted && !outlet.hasRoom()) await wait(Infinity);
     },
     async sleepUntil(dueMs) {
-      while (!run.signal.aborted && nowMs() < dueMs) await wait(dueMs);
+      while (!currentRun.signal.aborted && nowMs() < dueMs) await wait(dueMs);
     },
     close() {
       if (closed) return;
@@ -100,10 +105,14 @@ export function createStage(toxic: Toxic, { random, next, onClosed }: StageSurro
     },
   };
 
+  /**
+   * Runs the toxic, or a plain pass-through if the draw spares this connection. If the input has
+   * ended and there was no interrupt, the end is then passed on.
+   */
   async function runOnce(): Promise<void> {
     const chosen = random.fraction() < toxic.toxicity ? pipe : noop.pipe();
     await chosen(stub, toxic.attributes, random);
-    if (!run.signal.aborted && ended) stub.close();
+    if (!currentRun.signal.aborted && inputEnded) stub.close();
   }
 
   return {
@@ -115,7 +124,7 @@ export function createStage(toxic: Toxic, { random, next, onClosed }: StageSurro
       return hasRoom();
     },
     end() {
-      ended = true;
+      inputEnded = true;
       wake();
     },
     onceRoom(callback) {
@@ -123,22 +132,22 @@ export function createStage(toxic: Toxic, { random, next, onClosed }: StageSurro
       announceRoom();
     },
     run() {
-      run = new AbortController();
+      currentRun = new AbortController();
       running = runOnce();
     },
     async interrupt() {
-      run.abort();
+      currentRun.abort();
       wake();
       await running;
     },
     flush() {
       for (const chunk of waiting.splice(0)) next().write(chunk);
-      if (ended) next().end();
+      if (inputEnded) next().end();
       announceRoom();
     },
     abandon() {
       closed = true;
-      run.abort();
+      currentRun.abort();
       wake();
     },
   };

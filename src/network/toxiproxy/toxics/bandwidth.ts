@@ -13,6 +13,7 @@ export const bandwidth = toxicKind({
   pipe:
     () =>
     async (stub, { rate }) => {
+      // The waiting time that carries over to the next chunk; negative after a late timer.
       let owedMs = 0;
       for await (const chunk of stub) {
         if (rate > 0) owedMs = await trickle(stub, chunk, rate, owedMs);
@@ -21,7 +22,10 @@ export const bandwidth = toxicKind({
     },
 });
 
-/** Sends one chunk; returns how much of its time is left to wait, negative if late. */
+/**
+ * Sends one chunk at the given rate (kilobytes a second are bytes a millisecond). Returns how much
+ * of its time is left to wait, negative if late.
+ */
 async function trickle(
   stub: Stub,
   chunk: Chunk,

@@ -9,6 +9,8 @@ export const slowClose = toxicKind({
     () =>
     async (stub, { delay }) => {
       for await (const chunk of stub) await stub.write(chunk);
+      // The loop also ends at an interrupt. Only a real end is delayed; it is passed on at the
+      // return.
       if ((await stub.read()) === 'ended') await stub.sleepUntil(nowMs() + delay);
     },
 });

@@ -16,6 +16,8 @@ export const timeout = toxicKind({
       const withinMs = timeout > 0 ? timeout : Infinity;
       for (;;) {
         const chunk = await stub.read(withinMs);
+        // `read` gives `late` at the timeout, and another string at the stream's end or an
+        // interrupt.
         if (chunk === 'late') return stub.close();
         if (typeof chunk === 'string') return;
       }

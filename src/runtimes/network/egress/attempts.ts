@@ -13,7 +13,12 @@ interface Destination {
   readonly concat: readonly [address: string, port: number];
 }
 
-/** `json` is the table of `egressRules`, as `nft --json --numeric` lists it. */
+/**
+ * Reads the blocked targets from the node's firewall. `json` is the table of `egressRules`, as `nft
+ * --json --numeric` lists it. Its sets record outbound TCP connections (`blocked`), UDP datagrams
+ * (`discarded`), and the loopback ports that `refused` or `accepted` a connection. `names` maps
+ * placeholder addresses back to the names that the node looked up.
+ */
 export function attemptsIn(
   json: string,
   names: OutsideNames,
@@ -32,6 +37,7 @@ export function attemptsIn(
   // Ports on which the node listens are ignored: it may poll them during startup and be refused.
   const listening = new Set([...ownPorts, ...elements('accepted')]);
   const local = (elements('refused') as readonly number[]).filter((port) => !listening.has(port));
+  // Names that were looked up but never connected to are listed without a port.
   const lookedUp = names.unknown.difference(new Set(remote.map(({ host }) => host)));
   return [
     ...remote,

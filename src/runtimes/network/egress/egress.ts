@@ -17,13 +17,17 @@ import { type Boundary, egressPolicy } from './policy.ts';
 export type EgressSpec = Pick<ClusterSpec, 'system' | 'topology' | 'warn'>;
 
 export interface Egress extends AsyncDisposable {
+  /** The properties that this adds to the `Cluster` object. */
   readonly members: Required<Pick<Cluster, 'blockedCalls' | 'explain'>>;
 }
 
 /** Runs `guardProgram` with this argument in the node's network, with the right to configure it. */
 type StartGuard = (node: NodeId, argument: string) => Promise<GuardProcess>;
 
-/** Resolves when the firewall of every node has been read back. */
+/**
+ * Starts a guard for each node, and resolves when every firewall has been read back. `ipAddressOf`
+ * gives the address that one node's name has on another, for the guards' DNS.
+ */
 export async function closeEgress(
   spec: EgressSpec,
   boundary: Boundary,
@@ -45,6 +49,7 @@ export async function closeEgress(
     const running = await start(node, JSON.stringify({ ...policy, hosts } satisfies GuardConfig));
     guards.set(node, starting.use(attachGuard(running, policy.routes, warn)));
   }
+  // This first request only verifies that each guard has installed its firewall.
   await collectBlockedCalls(guards, (node, why) => {
     throw environmentError(
       `cannot close the network of ${node} to the outside: ${why}`,
@@ -62,6 +67,7 @@ export async function closeEgress(
   };
   const blockedCalls = (): Promise<readonly BlockedCall[]> =>
     report((node, why) => warn(`cannot list the blocked calls of ${node}: ${why}`));
+  // If nothing has requested the blocked calls by the end of the run, they are logged at disposal.
   starting.defer(async () => {
     if (!isReported) await report(() => {});
   });
@@ -85,7 +91,10 @@ async function collectBlockedCalls(
   return (await Promise.all(calls)).flat();
 }
 
-/** Adds the blocked calls to an environment error's hint. They cannot cause other errors. */
+/**
+ * Adds the blocked calls to an environment error's hint. Other errors are returned unchanged,
+ * because blocked calls cannot cause them.
+ */
 async function withBlocked(
   thrown: unknown,
   blockedCalls: () => Promise<readonly BlockedCall[]>,
@@ -95,6 +104,7 @@ async function withBlocked(
   if (calls.length === 0) return thrown;
   // The error's own hint stays, because the blocked call may be harmless telemetry.
   const hints = [describeBlocked(calls), ...(thrown.hint === undefined ? [] : [thrown.hint])];
+  // For an unknown host, the error's own hint comes first.
   if (isUnknownHost(thrown.message)) hints.reverse();
   return environmentError(thrown.message, hints.join('; '), thrown);
 }

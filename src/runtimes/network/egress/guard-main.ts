@@ -1,7 +1,8 @@
 /**
- * The entry point of the guard, which runs in one node's network. It installs the firewall, serves
- * the node's DNS queries, and tunnels allowed connections to the controller as JSON lines on
- * standard input and output. It exits when its input ends; the firewall stays.
+ * The entry point of the guard, which runs in one node's network. It installs the firewall that
+ * blocks outbound connections, and serves the node's DNS queries. The firewall redirects allowed
+ * connections to the guard, which tunnels them to dsp's main process as JSON lines on standard
+ * input and output. It exits when its input ends; the firewall stays.
  */
 import { execFileSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';
@@ -31,7 +32,7 @@ const policy = JSON.parse(process.argv[2]!) as GuardConfig;
 const hosts = Map.groupBy(policy.hosts, ({ host }) => host.toLowerCase());
 const names = new OutsideNames(policy.names, hostname());
 const tunnel = new Tunnel(send);
-let connections = 0;
+let lastConnectionId = 0;
 
 const resolver = createSocket('udp4', (query, { address, port }) => {
   const response = dnsResponse(query, addressesOf);
@@ -50,21 +51,31 @@ for await (const line of createInterface(process.stdin)) {
 }
 process.exit();
 
+/**
+ * A name of the cluster resolves to its addresses, and an outside name to a placeholder, if any.
+ */
 function addressesOf(name: string): readonly string[] {
   return hosts.get(name)?.map(({ ipAddress }) => ipAddress) ?? [names.resolve(name) ?? []].flat();
 }
 
+/**
+ * Listens on a loopback port for the connections of one allowed route, whose index is `index`.
+ * Returns the firewall's redirect to that port, or none for `::1` without IPv6.
+ */
 async function listenFor(route: Route, index: number): Promise<readonly Redirect[]> {
   const { address } = route;
   if (address === '::1' && !networkInterfaces()['lo']?.some(({ family }) => family === 'IPv6'))
     return [];
-  // The network has no IPv6 route, without which a connection would fail before the firewall.
+  // The network has no IPv6 route, so a connection would fail before it reached the firewall.
+  // Adding the address to `lo` gives it one.
   if (isIPv6(address) && !isLoopback(address))
     run('ip', 'address', 'replace', address, 'dev', 'lo');
   const server = createServer((socket) => {
-    send({ kind: 'open', id: ++connections, route: index });
-    tunnel.join(connections, socket);
+    lastConnectionId += 1;
+    send({ kind: 'open', id: lastConnectionId, route: index });
+    tunnel.join(lastConnectionId, socket);
   });
-  await once(server.listen(0, isIPv6(address) ? '::1' : '127.0.0.1', 4096), 'listening');
+  const backlog = 4096;
+  await once(server.listen(0, isIPv6(address) ? '::1' : '127.0.0.1', backlog), 'listening');
   return [{ ...route, listenPort: (server.address() as AddressInfo).port }];
 }

@@ -1,5 +1,6 @@
 /**
- * The controller's side of one guard (`guard-main.ts`). It connects tunnelled connections to their
+ * dsp's side of one guard, the process in a node's network that blocks outbound connections and
+ * tunnels the allowed ones (`guard-main.ts`). This side connects tunnelled connections to their
  * real targets, and requests the list of blocked ones.
  */
 import { connect } from 'node:net';
@@ -40,6 +41,9 @@ export interface Guard extends Disposable {
 
 const responseMsMax = 30_000;
 
+/**
+ * Starts to exchange messages with a running guard. Its `open` messages refer to `routes` by index.
+ */
 export function attachGuard(
   { stdin, stdout, stderr }: GuardProcess,
   routes: readonly Route[],
@@ -54,6 +58,7 @@ export function attachGuard(
     const socket = connect(target, () => socket.off('error', onFailure));
     tunnel.join(id, socket.once('error', onFailure));
   };
+  // The callers that wait for a report, in the order of their requests.
   const waiting: ((targets: readonly BlockedTarget[]) => void)[] = [];
   const lines = createInterface(stdout).on('line', (line) => {
     // A guard that is killed may leave half a line.

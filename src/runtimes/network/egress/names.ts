@@ -4,11 +4,15 @@
  * queried.
  */
 
-/** From 240.0.0.0/4, which is reserved and never routed. */
+/**
+ * The placeholder address with this number. It is from 240.0.0.0/4, which is reserved and never
+ * routed.
+ */
 export const placeholder = (index: number): string => `240.${index >>> 8}.${index & 255}.1`;
 
 export const hasPlaceholder = (line: string): boolean => /\b240\.\d\.\d+\.1\b/.test(line);
 
+/** The most unknown names that are recorded. Further ones do not resolve. */
 const namesMax = 1024;
 
 export class OutsideNames {
@@ -24,6 +28,10 @@ export class OutsideNames {
     this.#ownName = ownName.toLowerCase();
   }
 
+  /**
+   * Returns the name's address, or undefined if the look-up must fail. Reverse look-ups and the
+   * node's own name fail without being recorded.
+   */
   resolve(name: string): string | undefined {
     const known = this.#addresses.get(name);
     if (known !== undefined) return known;
@@ -31,7 +39,8 @@ export class OutsideNames {
     if (name.endsWith('.arpa') || name === this.#ownName || this.unknown.size >= namesMax)
       return undefined;
     this.unknown.add(name);
-    // A single label is usually a missing role, for which "unknown host" is the clearer error.
+    // A name without a dot gets no address. It is usually a role that is missing from the
+    // configuration, for which "unknown host" is the clearer error.
     return name.includes('.') ? this.#assign(name) : undefined;
   }
 

@@ -1,4 +1,7 @@
-/** Translates `outside` of a system into the destinations that one node may connect to. */
+/**
+ * Translates a system's `outside`, the user's list of addresses that nodes may reach beyond the
+ * run, into the destinations that one node's firewall allows.
+ */
 import { isIP } from 'node:net';
 import type { OutsideAddress } from '../../../core/model/outside.ts';
 import type { Address } from '../../../core/seams/system.ts';
@@ -12,7 +15,9 @@ export interface Boundary {
 }
 
 export interface EgressPolicy extends Boundary {
-  /** Allowed host names; see `OutsideNames`. */
+  /**
+   * The allowed host names. The node's DNS resolves each to the placeholder address of its index.
+   */
   readonly names: readonly string[];
   readonly routes: readonly Route[];
   /** The declared ports of the node itself. */
@@ -31,6 +36,7 @@ const localhost = new Set(['localhost', '127.0.0.1', '::1']);
 export const isLoopback = (address: string): boolean =>
   address === '::1' || address.startsWith('127.');
 
+/** Builds a route for each address at which the node may dial an entry of `outside`. */
 export function egressPolicy(
   outside: readonly OutsideAddress[],
   boundary: Boundary,
@@ -39,13 +45,16 @@ export function egressPolicy(
   const names = allowedNames(outside);
   const addressOf = (host: string): string =>
     isIP(host) === 0 ? placeholder(names.indexOf(host)) : host;
+  // The developer's machine is reachable as loopback, as `host.docker.internal`, and at the host's
+  // address in the subnet.
   const addressesOf = (host: string): readonly string[] => {
     if (localhost.has(host)) return ['127.0.0.1', '::1', ...addressesOf(dockerHost)];
     return [addressOf(host), ...(host === dockerHost ? [boundary.hostAddress] : [])];
   };
   const routes = tcpAddresses(outside).flatMap(({ host, port }) => {
     const target = { host: host === dockerHost ? 'localhost' : host, port };
-    // A database that sets itself up through localhost:5432 must not reach the developer's.
+    // The node's own ports on loopback are never forwarded: a database that sets itself up through
+    // localhost:5432 must not reach the developer's.
     return addressesOf(host)
       .filter((address) => !(isLoopback(address) && ownPorts.includes(port)))
       .map((address) => ({ address, target }));
@@ -53,11 +62,15 @@ export function egressPolicy(
   return { ...boundary, names, routes, ownPorts };
 }
 
+/**
+ * The host names in `outside`, without IP addresses. `localhost` counts as `host.docker.internal`.
+ */
 export function allowedNames(outside: readonly OutsideAddress[]): readonly string[] {
   const hosts = tcpAddresses(outside).map(({ host }) => (localhost.has(host) ? dockerHost : host));
   return [...new Set(hosts.filter((host) => isIP(host) === 0))];
 }
 
+/** The entries that are not Unix sockets, without a trailing dot in their host names. */
 const tcpAddresses = (outside: readonly OutsideAddress[]): readonly Address[] =>
   outside.flatMap((each) =>
     'host' in each ? { ...each, host: each.host.replace(/\.$/, '') } : [],

@@ -12,8 +12,17 @@ export interface Redirect extends Route {
 }
 
 /**
- * Datagrams are redirected to a closed port, because dropping them would make `sendto` fail with
- * EPERM, which few metrics clients expect. The NAT chain runs before that of Docker's resolver.
+ * Returns the table. The guard is dsp's process in the node's network, which serves DNS at
+ * `dnsPort` and forwards allowed connections. Traffic within the run, on loopback and to multicast
+ * addresses passes.
+ *
+ * The chain `diverting` redirects allowed connections and DNS queries to the guard; its priority
+ * puts it before the NAT chain of Docker's resolver. It records other datagrams in `discarded` and
+ * redirects them to the closed port 9, because dropping them would make `sendto` fail with EPERM,
+ * which few metrics clients expect.
+ *
+ * `leaving` records other TCP connections in `blocked`, and resets them. `replying` records which
+ * loopback ports have `refused` or `accepted` a connection.
  */
 export function egressRules(
   { subnet, hostAddress }: Boundary,

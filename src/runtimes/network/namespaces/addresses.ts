@@ -2,10 +2,13 @@
  * The IP addresses in a run's network. Each run gets a /24 of 198.18.0.0/15, which RFC 2544
  * reserves for benchmarks, so that neither the internet nor a company's network uses it. Without
  * root, loopback addresses are used instead; see `../rootless/gateway.ts`.
+ *
+ * Nodes have the last bytes 1, 2, 3 and so on. Their traffic goes through links, the proxies on
+ * which dsp injects faults, one for each sender and receiver.
  */
 import { clientsHost, type HostId, type Link, type NodeId } from '../../../core/model/ids.ts';
 
-/** Nodes are numbered below this. A node's number plus this is its address that bypasses links. */
+/** Added to a node's last byte to give its direct address, which bypasses the links. */
 const directOffset = 100;
 
 export const nodesMax = directOffset - 1;

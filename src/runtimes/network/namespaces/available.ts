@@ -15,7 +15,8 @@ export const requirements =
 export function noNetworks(nodes = 1): string | undefined {
   if (process.platform !== 'linux') return 'only Linux has network namespaces';
   if (nodes > nodesMax) return `a network has at most ${nodesMax} nodes`;
-  // The root user of a user namespace can create networks, but cannot connect them to this host.
+  // With privileges, first test that this host's own network can be configured. The root user of a
+  // user namespace can create networks, but cannot connect them to this host.
   const script = `${isRootless ? '' : 'ip link set lo up && '}exec unshare "$@"`;
   const command = [...newNetworkFlags, 'sh', '-c', trialScript, 'sh', trialRules()];
   const tried = spawnSync('sh', ['-c', script, 'sh', ...command], {
@@ -44,6 +45,7 @@ const trialScript = [
   'nsenter --net=/proc/self/ns/net true',
 ].join(' && ');
 
+/** All kinds of firewall rules that a run installs, for a network without nodes. */
 function trialRules(): string {
   const addresses = addressesOf(prefixOf(0), []);
   const egress = egressRules({ subnet: addresses.subnet, hostAddress: addresses.clients }, 53, []);

@@ -30,7 +30,11 @@ export interface RuntimeNetworks {
   readonly whyNot: (nodes: number) => string | undefined;
 }
 
-/** Returns the function that opens the backend for `startCluster`. */
+/**
+ * Returns the function that opens the backend for `startCluster`. It calls `open` with separate
+ * networks if possible. With `auto`, it falls back to a shared network, also if the set-up fails
+ * halfway.
+ */
 export function inBestNetwork(
   spec: ClusterSpec,
   choice: NetworkChoice,
@@ -41,7 +45,8 @@ export function inBestNetwork(
   },
 ): (resources: AsyncDisposableStack) => Promise<Opened> {
   return async (resources) => {
-    const share = async (network: ChosenNetwork, why: string): Promise<Opened> => {
+    // Opens a network that all nodes share, and warns if it is not isolated. `why` is the reason.
+    const openShared = async (network: ChosenNetwork, why: string): Promise<Opened> => {
       const backend = await open(network, resources);
       const cluster = { ...backend.cluster, network: `all nodes use ${sharedName}: ${why}` };
       if (backend.isolated === true) return { ...backend, cluster };
@@ -52,20 +57,24 @@ export function inBestNetwork(
         withRemedy(error, `all nodes share ${sharedName} (${why})`);
       return { ...backend, cluster: { ...cluster, explain } };
     };
+    // dsp's own demo programs (`usesEnv`) need no isolation, and nor does a run that starts no
+    // node.
     if (usesEnv(spec.system) || startsNoNode(spec.system)) return open('host', resources);
-    if (hasExternalRoles(spec.system)) return share('host', 'a role has addresses');
-    if (choice === 'host') return share('host', '--network host');
+    // A role with `addresses` runs outside dsp.
+    if (hasExternalRoles(spec.system)) return openShared('host', 'a role has addresses');
+    if (choice === 'host') return openShared('host', '--network host');
     const why = whyNot(spec.topology.nodes.length);
     if (why !== undefined && choice === 'own')
       throw environmentError(`cannot give each node a separate network: ${why}`);
-    if (why !== undefined) return share('shared', why);
+    if (why !== undefined) return openShared('shared', why);
+    // The attempt has its own stack, so that its remains can be removed before the fallback.
     const attempt = resources.use(new AsyncDisposableStack());
     try {
       return await open('own', attempt);
     } catch (error) {
       if (!(error instanceof NoSeparateNetworks) || choice === 'own') throw error;
       await attempt.disposeAsync();
-      return share('shared', error.why);
+      return openShared('shared', error.why);
     }
   };
 }
@@ -77,7 +86,7 @@ function withRemedy(error: unknown, cause: string): unknown {
   return environmentError(error.message, hint, error);
 }
 
-/** The cluster members of a run in which each node has a separate network. */
+/** The properties of the `Cluster` object for a run in which each node has a separate network. */
 export const inOwnNetwork = ({
   egress,
   addresses,

@@ -1,7 +1,10 @@
 /**
- * Wraps the links so that cuts are made by the hub's firewall. The kernel drops packets of any port
- * and protocol without acknowledging them, which a proxy cannot do. All other faults are left to
- * the proxies.
+ * Wraps the links (the proxies between hosts) so that cuts are made by the firewall of the hub, the
+ * router between the nodes' networks. The kernel drops packets of any port and protocol without
+ * acknowledging them, which a proxy cannot do.
+ *
+ * A blackhole uses only the firewall. A disconnect uses the firewall and the proxies. All other
+ * faults are left to the proxies.
  */
 import { clientsHost, type HostPair, type NodeId } from '../../../core/model/ids.ts';
 import type { LinkFaultKind } from '../../../core/seams/runtime.ts';
@@ -24,7 +27,8 @@ export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: N
     exclusively(() => inNetwork(namespaces.hub, ['nft', '-f', '-'], rules));
   const setsOf = (kinds: readonly LinkFaultKind[] = ['blackhole', 'disconnect']): FirewallSet[] =>
     kinds.flatMap((kind) => setFor[kind] ?? []);
-  const setRefused = async (
+  // Without root, clients connect through a gateway on this host, which must refuse them too.
+  const setGatewayRefused = async (
     { from, to }: HostPair,
     kinds: readonly LinkFaultKind[] | undefined,
     isRefused: boolean,
@@ -32,10 +36,12 @@ export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: N
     if (from === clientsHost && to !== clientsHost && setsOf(kinds).includes('refused'))
       await gateway?.setRefused(isRefused, to);
   };
+  // The addresses that each node has contacted, as last read from its firewall.
   const contacted = new Map<NodeId, readonly unknown[]>();
   return {
     ...links,
-    // A cut also affects UDP and undeclared ports, which no proxy sees.
+    // A cut also affects UDP and undeclared ports, which no proxy sees. So for a cut, the sender's
+    // firewall decides whether the link was used.
     async wasUsed(link, kind) {
       const { from, to } = link;
       if (from === clientsHost || setFor[kind] === undefined) return links.wasUsed(link, kind);
@@ -48,13 +54,13 @@ export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: N
       const set = setFor[fault.kind];
       if (set !== undefined) await change(addPair(set, addresses, pair));
       if (fault.kind !== 'blackhole') await links.install(pair, fault);
-      await setRefused(pair, [fault.kind], true);
+      await setGatewayRefused(pair, [fault.kind], true);
     },
     async heal(pair, kinds) {
       const rules = setsOf(kinds).map((set) => removePair(set, addresses, pair));
       if (rules.length > 0) await change(rules.join(''));
       await links.heal(pair, kinds);
-      await setRefused(pair, kinds, false);
+      await setGatewayRefused(pair, kinds, false);
     },
     async healAll(kinds) {
       const rules = setsOf(kinds).map(removeAll);

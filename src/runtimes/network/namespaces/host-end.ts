@@ -1,4 +1,7 @@
-/** Connects a network's hub with this host: by a veth pair as root, otherwise by a gateway. */
+/**
+ * Connects the hub, the router namespace of a run's network, with this host. Root uses a veth pair.
+ * Other users cannot, and use a gateway that relays TCP connections (`../rootless/gateway.ts`).
+ */
 import type { NodeId } from '../../../core/model/ids.ts';
 import { type Gateway, openGateway } from '../rootless/gateway.ts';
 import { addressesOf, type NetworkAddresses, networksMax, prefixOf } from './addresses.ts';
@@ -19,6 +22,7 @@ export async function openHostEnd(
   onSpawn: (pid: number, what: string) => void,
 ): Promise<HostEnd> {
   await using starting = new AsyncDisposableStack();
+  // Builds the result, which takes over the clean-up from `starting`.
   const opened = (end: Pick<HostEnd, 'addresses' | 'gateway'>): HostEnd => {
     const started = starting.move();
     return { ...end, [Symbol.asyncDispose]: () => started.disposeAsync() };

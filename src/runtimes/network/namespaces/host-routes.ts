@@ -31,6 +31,10 @@ export async function configureHost(
   await refuseDiversion(hostInterface, addresses);
 }
 
+/**
+ * Throws unless the kernel routes packets for the hub, the network's router, through
+ * `hostInterface`.
+ */
 async function refuseDiversion(
   hostInterface: string,
   { hub, subnet }: NetworkAddresses,

@@ -25,8 +25,9 @@ export const inNetworkOf = (pid: number): readonly string[] => [
   `--net=/proc/${pid}/ns/net`,
 ];
 
-/** Not a valid name for a node. */
+/** The name under which the hub's keeper reports. It is not a valid name for a node. */
 const hubName = ':hub';
+/** A keeper prints its name and pid, and then idles. */
 const keeperScript = 'echo "$0" $$; exec tail -f /dev/null';
 /**
  * Starts one keeper per argument, and then becomes the hub's keeper. It first waits until the
@@ -56,6 +57,7 @@ export async function openNamespaces(
   await Promise.race([once(child.stdout, 'data'), child]);
   onSpawn(child.pid);
   child.stdin.end('\n');
+  // Collect the `name pid` line of each keeper: one for each node, and one for the hub.
   const pids = new Map<string, number>();
   const lines = createInterface(child.stdout);
   lines.on('line', (line) => {
@@ -111,7 +113,10 @@ export async function disconnectHost(network: number): Promise<void> {
   await execa('ip', link, { stdin: 'ignore', reject: false });
 }
 
-/** Connects the hub with the namespace of this process, which stands in for the host. */
+/**
+ * Without root: connects the hub with the namespace of the process `pid`, which stands in for the
+ * host.
+ */
 export async function connectClients(
   hub: number,
   pid: number,
@@ -154,6 +159,7 @@ export async function configure(
   );
 }
 
+/** Configures `eth0` in the namespace of a node or of the clients, with the hub as its router. */
 const configureEnd = (pid: number, address: string, { hub }: NetworkAddresses): Promise<string> =>
   inNetwork(
     pid,
@@ -168,7 +174,10 @@ const configureEnd = (pid: number, address: string, { hub }: NetworkAddresses): 
     ]),
   );
 
-/** Without root the network's addresses are in the upper half of 127.0.0.0/8, so `lo` cedes it. */
+/**
+ * The `ip` commands that bring up `lo`. Without root, the network's addresses are in the upper half
+ * of 127.0.0.0/8, so `lo` keeps only the lower half.
+ */
 const loopback = [
   'link set lo up',
   ...(isRootless ? ['address delete 127.0.0.1/8 dev lo', 'address add 127.0.0.1/9 dev lo'] : []),
@@ -183,8 +192,9 @@ const rootlessSettings: readonly string[] = isRootless
   : [];
 
 /**
- * Connection tracking must be liberal, because after a cut a connection resumes with sequence
- * numbers that it would reject. That setting's file appears only once a firewall rule exists.
+ * Turns on forwarding in the hub, and makes connection tracking liberal: after a network cut, a
+ * connection resumes with sequence numbers that strict tracking would reject. That setting's file
+ * appears only once a firewall rule exists.
  */
 export const hubSettings = [
   'echo 1 >/proc/sys/net/ipv4/ip_forward',

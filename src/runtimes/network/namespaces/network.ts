@@ -1,7 +1,8 @@
 /**
  * Sets up the separate networks of a run: each node gets a network namespace with its own address
- * and all ports. The namespaces are connected through a hub, where the links' proxies run, and the
- * controller reaches the nodes from this host.
+ * and all ports. The namespaces are connected through a hub, a router namespace that runs the
+ * links: the proxies, one for each sender and receiver, on which dsp injects faults. dsp reaches
+ * the nodes from this host.
  */
 import { type Link, linkName, type NodeId } from '../../../core/model/ids.ts';
 import { addressAt, type Deployment, portsOfLink, roleAt } from '../../../core/model/roles.ts';
@@ -30,6 +31,7 @@ export interface Network extends AsyncDisposable {
   readonly namespaces: Namespaces;
   /** Without root: how this host reaches the network. */
   readonly gateway: Gateway | undefined;
+  /** Blocks and records the nodes' connections to the outside. */
   readonly egress: Egress;
 }
 
@@ -47,11 +49,13 @@ export interface NetworkSpec extends EgressSpec {
 export async function openNetwork(spec: NetworkSpec): Promise<Network> {
   const { topology, asLocalhost, onSpawn, openNodes } = spec;
   const { nodes } = topology;
-  const kept = openNodes === undefined ? nodes : [];
-  const opened = await openNamespaces(kept, (pid) => onSpawn(pid, keepersGroup));
+  // Create the namespaces, and connect the hub with this host.
+  const nodesWithKeepers = openNodes === undefined ? nodes : [];
+  const opened = await openNamespaces(nodesWithKeepers, (pid) => onSpawn(pid, keepersGroup));
   await using starting = new AsyncDisposableStack();
   const { addresses, gateway } = starting.use(await openHostEnd(opened.hub, nodes, onSpawn));
   const namespaces = openNodes ? { ...opened, nodes: await openNodes(addresses) } : opened;
+  // Install the firewalls and routes that lead traffic through the proxies.
   const proxies = proxiesIn(addresses, spec);
   const links = topology.links.map((link) => ({ link, proxies: proxies(link) }));
   await inNetwork(namespaces.hub, ['nft', '-f', '-'], hubRules(addresses, nodes, links));
@@ -61,6 +65,7 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
       inNetwork(pid, ['nft', '-f', '-'], nodeRules(addresses, addresses.of(node), asLocalhost)),
     ),
   );
+  // Close each node's network to the outside.
   const boundary = { subnet: addresses.subnet, hostAddress: addresses.clients };
   const ipAddressOf = ({ to }: Link): string => addresses.of(to);
   const egress = starting.use(
@@ -68,6 +73,7 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
       spawnGuard(namespaces.nodes.get(node)!, argument, (pid) => onSpawn(pid, `guard of ${node}`)),
     ),
   );
+  // The addresses as seen inside the network. A gateway maps some of them to others on this host.
   const inside: Places = {
     toxiproxy: { host: addresses.hub, port: toxiproxyPort },
     toxiproxyIn: inNetworkOf(namespaces.hub),
@@ -96,6 +102,9 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
 /** The first port of the proxies in the hub. It is below the range for outgoing connections. */
 const proxyPortFirst = 10_000;
 
+/**
+ * Assigns a port of the hub to each proxy, and returns a function that gives the proxies of a link.
+ */
 function proxiesIn(
   addresses: NetworkAddresses,
   deployment: Deployment,

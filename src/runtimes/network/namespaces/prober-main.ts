@@ -1,4 +1,7 @@
-/** Probes links from inside a node's network. Exits with the controller. */
+/**
+ * A child process that probes links (the proxies between hosts) from inside a node's or the
+ * clients' network namespace, on request of `prober.ts`. It exits with its parent.
+ */
 import { connect } from 'node:net';
 import { serveParent } from '../../../core/host/rpc.ts';
 import { clientsHost } from '../../../core/model/ids.ts';
@@ -7,6 +10,10 @@ import { probeLink } from '../../../network/links/probe.ts';
 import { probeSource } from './addresses.ts';
 import type { ProberApi } from './prober.ts';
 
+/**
+ * Connects from `probeSource`, so that the node's firewall does not count a probe as the node's own
+ * traffic.
+ */
 const besideNode: Surroundings = {
   ...realSurroundings,
   connect: (address) => connect({ ...address, noDelay: true, localAddress: probeSource }),

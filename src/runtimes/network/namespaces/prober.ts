@@ -1,8 +1,10 @@
 /**
- * Probes each link from its sender's position. A link between nodes is probed by a program in the
- * sender's network, which is started on first use. Without root, the clients' links are probed from
- * the clients' namespace too, because a probe through the relay would appear connected even if its
- * packets are dropped.
+ * Probes each link (the proxy through which one host reaches another) from its sender's position. A
+ * link between nodes is probed by a program in the sender's network, which is started on first use.
+ *
+ * Without root, this host reaches the network only through a gateway that relays connections. A
+ * probe through it would appear connected even if its packets are dropped, so the clients' links
+ * are then probed from the clients' namespace.
  */
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -35,13 +37,14 @@ export function proberIn(
 ): Prober {
   const started = new Map<HostId, ProberApi>();
   const probesFrom = (node: HostId): ProberApi => {
-    const keeper = node === clientsHost ? gateway!.pid : namespaces.nodes.get(node)!;
+    const pidInNamespace = node === clientsHost ? gateway!.pid : namespaces.nodes.get(node)!;
     const probes =
       started.get(node) ??
-      startProgram(inNetworkOf(keeper), (pid) => onSpawn(pid, `probes of ${node}`));
+      startProgram(inNetworkOf(pidInNamespace), (pid) => onSpawn(pid, `probes of ${node}`));
     started.set(node, probes);
     return probes;
   };
+  // Maps each address that a proxy dials to the node that receives the connection.
   const nodeBehind = new Map(
     [...namespaces.nodes.keys()].flatMap((to) =>
       [clientsHost, ...namespaces.nodes.keys()].map((from) => [addresses.behind({ from, to }), to]),
@@ -56,7 +59,8 @@ export function proberIn(
       return probesFrom(link.from).probe(link, address, script, timeoutMs);
     },
     /**
-     * Gets a proxy's upstream address, which only works in the hub, and checks the node behind it.
+     * The address is a proxy's upstream, which works only in the hub, where the proxies run. So the
+     * node behind it is checked directly.
      */
     async accepts({ host, port }, timeoutMs) {
       const node = nodeBehind.get(host)!;

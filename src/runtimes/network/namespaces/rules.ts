@@ -1,11 +1,12 @@
 /**
  * The `nft` firewall rules of a run's network.
  *
- * All packets between nodes pass through the hub, which routes a TCP connection to a declared port
- * through the link's proxy in two steps. First, DNAT replaces the destination with the proxy's
- * address. Then the proxy dials an address that is unique to the link, and NAT replaces the
- * destination with the receiver's address and the source with the sender's. So both ends see each
- * other's real addresses. All other traffic, including UDP, is forwarded directly.
+ * All packets between nodes pass through the hub, a router namespace. It leads a TCP connection to
+ * a declared port through the proxy of its link (its sender and receiver) in two steps. First, DNAT
+ * replaces the destination with the proxy's address. Then the proxy dials an address that is unique
+ * to the link, and NAT replaces the destination with the receiver's address and the source with the
+ * sender's. So both ends see each other's real addresses. All other traffic, including UDP, is
+ * forwarded directly.
  *
  * A cut drops packets both before and after these translations, so that no kernel on the way
  * acknowledges anything. Both ends experience it like a pulled cable.
@@ -16,25 +17,35 @@ import { type NetworkAddresses, probeSource } from './addresses.ts';
 
 export const table = 'dsp';
 
+/** A link with the proxies through which its connections are led. */
 export interface LedLink {
   readonly link: Link;
   readonly proxies: readonly ProxyAddresses[];
 }
 
+/**
+ * The hub's table. The sets `cut` and `refused` hold the pairs of sender and receiver whose packets
+ * are dropped or rejected. Of the NAT chains, `lead` sends connections to their proxy, `reach`
+ * sends the proxies' connections to the receiver, and `pose` restores the sender's address.
+ */
 export function hubRules(
   addresses: NetworkAddresses,
   nodes: readonly NodeId[],
   links: readonly LedLink[],
 ): string {
   const { hub, subnet } = addresses;
+  // Map elements for the first step: sender, receiver and port give the proxy's address.
   const proxied = links.flatMap(({ link, proxies }) =>
     proxies.map(
       ({ listen, upstream }) =>
         `${pair(addresses, link)} . ${upstream.port} : ${listen.host} . ${listen.port}`,
     ),
   );
+  // For the second step: the address that a proxy dials gives the link's sender or receiver.
   const behind = (end: 'from' | 'to') =>
     links.map(({ link }) => `${addresses.behind(link)} : ${addresses.of(link[end])}`);
+  // A node's direct address bypasses the proxies, and such a connection appears to come from the
+  // hub.
   const direct = nodes.map((node) => `${addresses.direct(node)} : ${addresses.of(node)}`);
   const viaHub = nodes.map((node) => `${addresses.direct(node)} : ${hub}`);
   return `table ip ${table} {
@@ -103,12 +114,11 @@ export const nodeRules = (
 
 export type FirewallSet = 'cut' | 'refused';
 
-/**
- * Adding an existing element is harmless, but deleting a missing one fails, so removal adds first.
- */
+/** The command that adds a sender and receiver to a set. Adding an existing element is harmless. */
 export const addPair = (set: FirewallSet, addresses: NetworkAddresses, link: HostPair): string =>
   `add element ip ${table} ${set} { ${pair(addresses, link)} }\n`;
 
+/** Deleting a missing element fails, so this command adds the pair first. */
 export const removePair = (set: FirewallSet, addresses: NetworkAddresses, link: HostPair): string =>
   `${addPair(set, addresses, link)}delete element ip ${table} ${set} { ${pair(addresses, link)} }\n`;
 

@@ -1,4 +1,7 @@
-/** Starts the guard of a node's network as a process of this host. */
+/**
+ * Starts a node's guard, the program that blocks its outbound connections, as a process of this
+ * host in the node's network namespace.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,7 @@
-/** Makes all nodes of a network reachable from this host through its gateway. */
+/**
+ * Makes all nodes of a run's network reachable from this host without root, through the gateway
+ * that relays TCP connections into it (`gateway.ts`).
+ */
 import { clientsHost } from '../../../core/model/ids.ts';
 import type { NodeAddress } from '../../../core/seams/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
@@ -6,7 +9,10 @@ import type { Namespaces } from '../namespaces/namespaces.ts';
 import type { Places } from '../places.ts';
 import type { Gateway } from './gateway.ts';
 
-/** Returns `inside` with the node addresses that the controller and its clients must use. */
+/**
+ * Registers each node with the gateway. `inside` is the address plan within the network. Returns it
+ * with the node addresses that dsp and its clients must use on this host.
+ */
 export async function exposeNodes(
   gateway: Gateway,
   inside: Places,
@@ -14,6 +20,7 @@ export async function exposeNodes(
   { nodes }: Namespaces,
 ): Promise<Places> {
   for (const [node, pid] of nodes) {
+    // The node's ports that clients reach through a proxy.
     const proxied = links
       .filter(({ from, to }) => from === clientsHost && to === node)
       .flatMap((link) => inside.proxyAddresses(link))

@@ -2,9 +2,10 @@
  * Connects this host to a run's network without root, which a veth pair would need.
  *
  * The network uses a /24 of loopback addresses, so every address in it also exists on this host.
- * The controller listens on the addresses that it and its clients connect to. It hands each
+ * dsp's main process listens on the addresses that it and its clients connect to. It hands each
  * accepted connection to a relay (`relay-main.ts`) in the clients' namespace, which dials the same
- * address there. From then on, packets take the same path as under root. An address that a server
+ * address there. From then on, packets take the same path as under root: through the hub, the
+ * network's router, and the proxy of the clients' link to the node. An address that a server
  * advertises is therefore valid on both sides.
  *
  * The relay accepts before it connects, which would hide "connection refused". So a port is open on
@@ -102,21 +103,21 @@ function mirrorOf({ pid, address, directHost, proxied }: ExposedNode, ports: Hos
   const exclusively = createMutex();
   let isRefused = false;
   let isPolling = false;
-  const apply = async (): Promise<void> => {
+  const updateHostPorts = async (): Promise<void> => {
     await ports.set(address.host, new Set(isRefused ? [] : [...proxied, ...listening.ports]));
     await ports.set(directHost, listening.ports);
   };
   const refresh = (): Promise<ReadonlySet<number>> =>
     exclusively(async () => {
       await listening.read();
-      await apply();
+      await updateHostPorts();
       return listening.ports;
     });
   return {
     poll() {
       if (isPolling || !listening.isStale()) return;
       isPolling = true;
-      // A read fails if the namespace has just ended. Otherwise the next poll repeats it.
+      // A failure is ignored. Either the namespace has just ended, or the next poll tries again.
       void refresh()
         .catch(() => {})
         .then(() => (isPolling = false));
@@ -124,7 +125,7 @@ function mirrorOf({ pid, address, directHost, proxied }: ExposedNode, ports: Hos
     refresh,
     setRefused(refused) {
       isRefused = refused;
-      return exclusively(apply);
+      return exclusively(updateHostPorts);
     },
   };
 }

@@ -1,4 +1,7 @@
-/** Manages the gateway's listeners on this host. Each mirrors one address in the run's network. */
+/**
+ * Manages the listeners of the gateway, which relays connections from this host into a run's
+ * network when dsp is not root. Each listener mirrors one address in that network.
+ */
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import type { Address } from '../../../core/seams/system.ts';
@@ -7,6 +10,7 @@ export class HostPorts implements Disposable {
   readonly #onConnection: (accepted: Socket, target: Address) => void;
   /** By host, then by the port inside the network. */
   readonly #listeners = new Map<string, Map<number, Server>>();
+  /** The port that is used on this host, by the port inside the network. They are usually equal. */
   readonly #substitutes = new Map<number, number>();
   #isDisposed = false;
 
@@ -20,10 +24,10 @@ export class HostPorts implements Disposable {
    */
   async reserve({ host, port }: Address): Promise<void> {
     if (this.#substitutes.has(port)) return;
-    const trial = (await listen({ host, port })) ?? (await listen({ host, port: 0 }));
-    if (trial === undefined) return;
-    this.#substitutes.set(port, (trial.address() as AddressInfo).port);
-    trial.close();
+    const testListener = (await listen({ host, port })) ?? (await listen({ host, port: 0 }));
+    if (testListener === undefined) return;
+    this.#substitutes.set(port, (testListener.address() as AddressInfo).port);
+    testListener.close();
   }
 
   /** Where this host reaches the address. */
@@ -36,19 +40,19 @@ export class HostPorts implements Disposable {
    * stay. Returns whether all could be bound. Calls for one host must not overlap.
    */
   async set(host: string, ports: ReadonlySet<number>): Promise<boolean> {
-    const open = this.#listeners.get(host) ?? new Map<number, Server>();
-    this.#listeners.set(host, open);
-    for (const port of new Set(open.keys()).difference(ports)) {
-      open.get(port)!.close();
-      open.delete(port);
+    const servers = this.#listeners.get(host) ?? new Map<number, Server>();
+    this.#listeners.set(host, servers);
+    for (const port of new Set(servers.keys()).difference(ports)) {
+      servers.get(port)!.close();
+      servers.delete(port);
     }
-    for (const port of ports.difference(open)) {
+    for (const port of ports.difference(servers)) {
       const server = await listen(this.addressOf({ host, port }));
       server?.on('connection', (accepted) => this.#onConnection(accepted, { host, port }));
       if (this.#isDisposed) server?.close();
-      else if (server !== undefined) open.set(port, server);
+      else if (server !== undefined) servers.set(port, server);
     }
-    return open.size === ports.size;
+    return servers.size === ports.size;
   }
 
   [Symbol.dispose](): void {

@@ -11,7 +11,9 @@ import type { Address } from '../../../core/seams/system.ts';
 
 /** A server opens its ports one after another, so they are tracked closely for this long. */
 const startupMs = 2000;
-/** The longest time between two reads, depending on whether the counters have changed. */
+/**
+ * The longest time between two reads, by the node's phase and by whether the counters have changed.
+ */
 const ageMsMax = {
   starting: { changed: 0, unchanged: 500 },
   running: { changed: 1000, unchanged: 5000 },
@@ -21,8 +23,10 @@ export class ListeningPorts {
   ports: ReadonlySet<number> = new Set();
   readonly #folder: string;
   readonly #main: Address;
+  /** The numbers of IPv4 and IPv6 TCP sockets at the last read. */
   #counts: readonly number[] = [0, 0];
   #readAtMs = 0;
+  /** When `ports` last changed. */
   #changedAtMs = 0;
 
   /** `main` is the node's address; the node counts as starting until it listens at that port. */
@@ -31,8 +35,10 @@ export class ListeningPorts {
     this.#main = main;
   }
 
+  /** Whether `read` is due. */
   isStale(): boolean {
     const counts = this.#countSockets();
+    // With fewer sockets than known ports, a listener must have closed.
     if (counts[0]! + counts[1]! < this.ports.size) return true;
     const nowMs = performance.now();
     const isRunning = this.ports.has(this.#main.port) && nowMs - this.#changedAtMs > startupMs;
@@ -51,7 +57,10 @@ export class ListeningPorts {
     this.ports = ports;
   }
 
-  /** For IPv4 and IPv6. A file is missing without IPv6, and when the namespace is gone. */
+  /**
+   * Counts the TCP sockets for IPv4 and IPv6. A missing file, without IPv6 or after the namespace
+   * is gone, counts as zero.
+   */
   #countSockets(): readonly number[] {
     return ['sockstat', 'sockstat6'].map((name) => {
       try {
@@ -66,7 +75,10 @@ export class ListeningPorts {
 
 /** A row whose state, the fourth field, is not LISTEN. */
 const connectionRow = /^ *\d+: \S+ \S+ (?!0A)\w\w /m;
-/** About one row, because the kernel does as much work as it takes to fill the buffer. */
+/**
+ * The size of each read, about one row. It is small because the kernel does as much work as it
+ * takes to fill the buffer.
+ */
 const chunkBytes = 150;
 
 /** A table up to its first connection. Listeners come first; see the kernel's proc_net_tcp.rst. */

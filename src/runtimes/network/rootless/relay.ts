@@ -1,4 +1,7 @@
-/** The controller's side of the relay; see `relay-main.ts`. */
+/**
+ * Starts the relay (`relay-main.ts`), a child process that carries connections from this host into
+ * a run's network when dsp is not root, and hands accepted sockets to it.
+ */
 import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { extname } from 'node:path';
