@@ -7,7 +7,8 @@
  *                                              ├── peers
  *             membership ─────────── probing ──┘
  *
- * Everything happens in rounds of the same length; nothing else depends on a clock.
+ * Everything happens in rounds of the same length; nothing else depends on a clock. The parts come
+ * from `nodeParts`, which swaps in a deliberately wrong version for each bug in `settings.bugs`.
  */
 import type { NodeStatus } from '../../src/core/seams/system.ts';
 import { acceptedConnections } from '../kit/accepted-connections.ts';
@@ -38,6 +39,7 @@ import { gossipStore } from './store.ts';
 export const gossipNode: NodeProgram = (env, settings) =>
   startNode(env, (incarnation) => start(env, settings, incarnation));
 
+/** `incarnation` counts the starts of this node on its disk. */
 async function start(env: Env, settings: NodeSettings, incarnation: number): Promise<void> {
   const options = readOptions(settings.options);
   const parts = nodeParts.with(settings.bugs);
@@ -59,13 +61,13 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     membership: members,
     send,
   });
-  const gossiper = tracedGossip(env, options['fan-out'], send, (counted) =>
+  const gossiper = tracedGossip(env, options['fan-out'], send, (countingSend) =>
     gossip(env, {
       membership: members,
       entries,
       partners: parts.partners(env.random.fork('partners'), options['fan-out']),
       entriesMax: options['update-entries-max'],
-      send: counted,
+      send: countingSend,
     }),
   );
   sendHeartbeats(env, options['round-ms'], () => {
@@ -89,6 +91,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     else probes.receive(from, message);
   });
   const { accept, fromPeers } = acceptedConnections({ others, receiver, readCall, serve });
+  // The node reports these sizes with their limits for an idle node, so that leaks show.
   const held = () => ({
     'connections from peers': { count: fromPeers.count(), max: others.length },
     'log entries': { count: ownEntries.log.size, max: logEntriesMax(options, 0) },
@@ -108,7 +111,11 @@ const goneNodes = ({ members }: Membership) => members.filter(isGone).map(({ nod
 const presentNodes = ({ members }: Membership) =>
   members.filter((each) => !isGone(each)).map(({ node }) => node);
 
-/** `generation`: the number of known members that are not considered gone. */
+/**
+ * There is no leader or term, so `generation` carries the number of members that this node has had
+ * news of (their incarnation is above 0) and does not consider gone. `system.ts` waits until that
+ * is all nodes.
+ */
 const statusOf = ({ node }: Pick<Env, 'node'>, { members }: Membership): NodeStatus => ({
   node,
   role: 'member',

@@ -33,6 +33,7 @@ export async function openOwnEntries(
   entries: VersionedEntries,
   failed: (error: unknown) => void,
 ): Promise<OwnEntries> {
+  /** This node's latest durable write of each key. */
   const byKey = new Map<string, Entry>();
   const log = await openOwnLog<Write>(env, {
     bounds: options,
@@ -47,17 +48,19 @@ export async function openOwnEntries(
     openLog: parts.openWriteAheadLog,
     failed,
   });
+  /** Adds durable writes to `entries`, from where gossip spreads them. */
   const publish = (newer: readonly Entry[]): void =>
     entries.apply({ owner: env.node, since: 0, entries: newer });
   publish([...byKey.values()]);
   return {
     log,
     write(key, change, written) {
-      const write = (unapplied: readonly Write[]): Write => {
+      // `unapplied` are earlier writes that still wait for the disk. The change builds on them.
+      const nextWrite = (unapplied: readonly Write[]): Write => {
         const before = unapplied.findLast((each) => each.key === key) ?? byKey.get(key);
         return { key, value: change(before?.value) };
       };
-      return log.change(write, () => {
+      return log.change(nextWrite, () => {
         publish([byKey.get(key)!]);
         written();
       });

@@ -13,7 +13,9 @@ import type { VersionedEntries } from '../patterns/gossip-dissemination/versione
 import type { GossipCall } from './calls.ts';
 import type { OwnEntries } from './own-entries.ts';
 
+/** One node's latest write of a register. */
 interface Register {
+  /** The write's number, as described above. */
   readonly count: number;
   readonly writer: string;
   readonly value: Value;
@@ -28,6 +30,7 @@ export function gossipStore({ node }: Pick<Env, 'node'>, entries: VersionedEntri
   const elementsOf = (set: string): readonly number[] => [
     ...new Set(entries.withKey(`set/${set}`).flatMap(({ value }) => value as readonly number[])),
   ];
+  /** The winning write among all nodes. `ownWrite` may be one that is not on disk yet. */
   const lastWrite = (key: string, ownWrite?: Register): Register =>
     [ownWrite ?? neverWritten, ...entries.withKey(`register/${key}`).map(({ value }) => value)]
       .map((each) => each as Register)

@@ -24,6 +24,7 @@ export const gossip: System<GossipSession> = {
   bugs: nodeParts.bugs,
   options: optionsHelp,
   samples: optionSamples,
+  // Campaigns (runs over many seeds) try these option values, and those of `rarePaths`.
   varied: { 'fan-out': ['1', '3'], 'snapshot-after-entries': ['10'] },
   rarePaths: {
     'update-entries-max': ['10'],
@@ -37,6 +38,7 @@ export const gossip: System<GossipSession> = {
   checkOptions: readOptions,
   ...demoNodes(
     new URL(`./main${extension}`, import.meta.url),
+    // The cluster is ready when every node knows all members; `generation` is their number.
     (statuses, nodes) =>
       statuses.length === nodes && statuses.every(({ generation }) => generation === nodes),
   ),

@@ -46,6 +46,7 @@ export function assignment(env: Env, context: AssignmentOptions): Assignment {
   const { holdings, log } = storage;
   const core = coreClient(env, coreNodes, env.node);
   const lease = keepCoreLease(env, core, `data/${env.node}.${incarnation}`);
+  /** How often each key was used since `splitRanges` last cleared the counts. Only for ranges. */
   const uses = new Map<string, number>();
   const partitions = partitionsOf(env, {
     options,
@@ -61,6 +62,7 @@ export function assignment(env: Env, context: AssignmentOptions): Assignment {
     client: core,
     reconnection: parts.reconnection(env.random.fork('reconnection')),
     seen(updates) {
+      // A newer state of a partition goes through the log, which applies it to `holdings.map`.
       for (const partition of updates)
         if (holdings.isNews(partition)) log.append({ kind: 'assigned', partition }, () => {});
     },

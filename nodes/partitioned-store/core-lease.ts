@@ -1,4 +1,7 @@
-/** Keeps the lease in the core that a data node must hold to move partitions. */
+/**
+ * Keeps the lease that a data node must hold to move partitions. The lease is granted by the core,
+ * the three nodes that run consensus and store the map of partitions.
+ */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import { leaseHolder, type GrantedLease } from '../patterns/lease/lease-holder.ts';
 import { logIndex } from '../patterns/write-ahead-log/entry.ts';
@@ -8,7 +11,7 @@ import type { CoreClient } from './core-client.ts';
 export interface CoreLease {
   /** The name of the lease that is held, or was held last. */
   readonly name: string;
-  /** 0 before the first lease. */
+  /** The fencing token of the lease; 0 until the core has granted it. */
   readonly token: number;
   readonly isHeld: boolean;
 }
@@ -26,16 +29,16 @@ export function keepCoreLease(env: Env, core: CoreClient, owner: string): CoreLe
     async (key, token) =>
       (await core.request({ call: 'renew-lease', key, token: logIndex(token) })) !== false,
   );
-  let leases = 0;
+  let attemptCount = 0;
   let name = owner;
   let token = 0;
   const acquire = async (): Promise<void> => {
     holder.giveUp(name);
-    name = `${owner}.${++leases}`;
+    name = `${owner}.${++attemptCount}`;
     token = 0;
     const askedAt = env.monotonicNow();
     const granted = await core.request({ call: 'acquire-lease', key: name });
-    // The core's limit of leases is reached.
+    // The core refuses if it has too many leases. `ensureLease` then tries again.
     if (granted === false) return;
     const lease = granted as GrantedLease;
     ({ token } = lease);

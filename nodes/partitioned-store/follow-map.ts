@@ -1,6 +1,7 @@
 /**
- * Keeps a data node's copy of the core's map of partitions up to date: it reads the whole map once,
- * and then watches for changes.
+ * Keeps a data node's copy of the map of partitions up to date. The map is stored in the core, the
+ * three nodes that run consensus. The node reads the whole map once, and then watches for changes.
+ * Whenever the watch fails or stays silent, it continues at the next core node.
  */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
@@ -14,6 +15,7 @@ import { envTo, partitionPrefix, type CoreClient } from './core-client.ts';
 export interface FollowOptions {
   readonly core: readonly NodeId[];
   readonly client: CoreClient;
+  /** Decides how long to wait after a failure, and after which revision to resume. */
   readonly reconnection: Reconnection;
   /** Receives states of partitions in the core's order; some may already be known. */
   readonly seen: (partitions: readonly Assigned[]) => void;
@@ -30,6 +32,7 @@ const neverAborted = new AbortController().signal;
 /** Follows the map until the node exits. */
 export async function followMap(env: Env, options: FollowOptions): Promise<never> {
   const { core, client, reconnection, seen } = options;
+  /** The core's last revision that was received; undefined if the whole map must be read. */
   let revision: number | undefined;
   for (let turn = env.random.integer(0, core.length - 1); ; turn++) {
     const watch = watchClient(envTo(env, core[turn % core.length]!), {
@@ -45,6 +48,7 @@ export async function followMap(env: Env, options: FollowOptions): Promise<never
     } catch (thrown) {
       if (!(thrown instanceof SessionError)) throw thrown;
       if (revision !== undefined && thrown.code === 'revision-compacted') {
+        // The core has discarded changes that this node has not seen, so start over.
         env.trace('changes-compacted', { revision });
         revision = undefined;
       } else if (revision !== undefined) revision = reconnection.resumeAfter(revision);

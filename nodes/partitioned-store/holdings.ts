@@ -5,6 +5,9 @@
  *
  * It determines which values the node stores. A partition's versions are installed when the map
  * assigns the partition to this node, and discarded when the map assigns it to another.
+ *
+ * A partition is identified by its `start`, and `change` numbers its states in the map. The map is
+ * decided by the core, the three nodes that run consensus.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
@@ -42,7 +45,10 @@ export interface Holdings extends ReplicatedState<Saved> {
   /** The split keys of new ranges that are not in the map yet. */
   readonly splitting: Set<string>;
   isSplitting(range: Assigned): boolean;
-  /** Whether this is the next part of the current transfer, or the first of a newer transfer. */
+  /**
+   * Whether this is the next part of the current transfer, or the first of a newer transfer. A
+   * transfer is identified by `begun`, the time at which the sender started it.
+   */
   isNext(part: Arriving): boolean;
   apply(record: HoldingRecord): void;
 }
@@ -53,7 +59,9 @@ export function holdings(
   placeIn: PlaceIn,
 ): Holdings {
   let map: PartitionMap<Assigned> = [];
+  /** By partition: the last part that arrived, with the versions of all parts so far. */
   const arrived = new Map<string, Arriving>();
+  /** By partition: the state (`change`) in which this node completed the handover. */
   const handedOver = new Map<string, number>();
   const splitting = new Set<string>();
 
@@ -61,12 +69,14 @@ export function holdings(
     map.find((each) => each.start === start);
   const isNews = (partition: Assigned): boolean =>
     partition.change > (knownStateOf(partition)?.change ?? 0);
+  /** Puts a newer state of a partition into the map, and installs or discards its values. */
   const assign = (partition: Assigned): void => {
     if (!isNews(partition)) return;
     const { start, change, owner } = partition;
     const before = knownStateOf(partition);
     map = withPartition(map, partition);
     splitting.delete(start);
+    // A newer state ends the transfer: it succeeded if this node is the owner now.
     const inTransit = arrived.get(start);
     if (inTransit !== undefined && inTransit.change < change) {
       arrived.delete(start);
@@ -96,9 +106,13 @@ export function holdings(
       else if (record.kind === 'given') handedOver.set(record.start, record.change);
       else if (record.kind === 'splitting') splitting.add(record.at);
       else {
+        // Part 1 starts a transfer afresh; later parts add to it.
         const { kind: _, ...arriving } = record;
-        const before = record.part === 1 ? [] : arrived.get(record.start)!.versions;
-        arrived.set(record.start, { ...arriving, versions: [...before, ...record.versions] });
+        const earlierVersions = record.part === 1 ? [] : arrived.get(record.start)!.versions;
+        arrived.set(record.start, {
+          ...arriving,
+          versions: [...earlierVersions, ...record.versions],
+        });
       }
     },
     save: () => ({

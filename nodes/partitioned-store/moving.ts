@@ -1,6 +1,15 @@
 /**
- * Moves partitions between data nodes: the sender's and the receiver's side. The protocol and the
- * order of its steps are described in `patterns/fixed-partitions`.
+ * Moves partitions between data nodes: the sender's and the receiver's side. The core (the three
+ * nodes that run consensus) stores the map of partitions, and a move begins when the map names a
+ * receiver, `to`, for a partition. The owner then:
+ *
+ * (1) asks the receiver whether it accepts, with an empty part 0; (2) stops accepting work on the
+ * partition, and waits until no transaction holds its keys ("drain"); (3) sends the keys' versions
+ * in parts, each of which the receiver makes durable; (4) records `given` in its own log; and (5)
+ * asks the core to make the receiver the owner. If an earlier step fails, it asks the core to
+ * cancel the move instead.
+ *
+ * Both sides must hold their lease in the core. `patterns/fixed-partitions` has the reasons.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
@@ -35,15 +44,18 @@ export interface MovingOptions {
   readonly send: (to: NodeId, message: HandOver | HandedOver) => boolean;
 }
 
+/** A partition for which the map names a receiver. */
 type Offered = Assigned & { readonly to: NodeId };
 
 /** How often the owner checks for partitions that it has to hand over. */
 const pollMs = 50;
 /**
- * Work on a partition takes milliseconds. A transaction in doubt may take arbitrarily long, and
- * other transactions should not wait for it.
+ * How long the owner waits for transactions to release the partition's keys before it gives up the
+ * move. They normally take milliseconds, but one that is in doubt may take arbitrarily long, and
+ * the partition accepts no other work meanwhile.
  */
 const drainMsMax = 250;
+/** A part ends with the version that takes it to this size. */
 const partBytesMax = 256 * 1024;
 
 export function moving(env: Env, context: MovingOptions): Moving {
@@ -59,14 +71,18 @@ export function moving(env: Env, context: MovingOptions): Moving {
   let isLeaving = false;
 
   /**
-   * The lease is checked after the trace has the time, because the node may be paused in between.
+   * Whether this node holds the lease that allows it to move partitions. The trace event comes
+   * before the check, because the node may be paused between the two: a lease that is still held
+   * afterwards was also held at the traced time.
    */
   const mayReassign = (): boolean => {
     env.trace('lease-consulted', { lease: lease.name, token: lease.token });
     return parts.permissions.mayReassign(lease.isHeld);
   };
-  const handOver = async (to: NodeId, part: Arriving): Promise<boolean> => {
-    // A counter would restart with the node, and an old reply might match a new request.
+  /** Sends one part; resolves with whether the receiver accepted it in time. */
+  const sendPart = async (to: NodeId, part: Arriving): Promise<boolean> => {
+    // The id comes from the clock, because a counter would restart with the node, and an old reply
+    // might then match a new request.
     const requestId = clock.tick();
     const isTaken = await ask(waiting, requestId, () =>
       send(to, { kind: 'hand-over', question: requestId, part }),
@@ -84,14 +100,14 @@ export function moving(env: Env, context: MovingOptions): Moving {
     const part = { start, change, begun };
     if (!mayReassign()) return false;
     env.trace('reassigned', { partition: start, as: 'owner' });
-    if (!(await handOver(to, { ...part, part: 0, versions: [] }))) return false;
+    if (!(await sendPart(to, { ...part, part: 0, versions: [] }))) return false;
     const isInPartition = (key: string): boolean => partitions.partitionOf(key)?.start === start;
     partitions.sending.add(start);
     try {
       if (!(await parts.drain(env, locks, isInPartition, drainMsMax))) return false;
       let count = 0;
       for (const versions of inParts(values.versionsOf(isInPartition)))
-        if (!(await handOver(to, { ...part, part: ++count, versions }))) return false;
+        if (!(await sendPart(to, { ...part, part: ++count, versions }))) return false;
       if (!mayReassign()) return false;
       await appendDurably({ kind: 'given', start, change });
       return true;
@@ -99,12 +115,15 @@ export function moving(env: Env, context: MovingOptions): Moving {
       partitions.sending.delete(start);
     }
   };
+  /**
+   * Transfers the partition unless that is done, and asks the core to finish or cancel the move.
+   */
   const completeHandover = async (partition: Offered): Promise<void> => {
     inProgress.add(partition);
     const isTransferred = holdings.hasGiven(partition) || (await transfer(partition));
     const owner = isTransferred ? partition.to : partition.owner;
     await core.reassign({ from: partition, owner }).catch(ignoreSessionError);
-    // The map shows whether it succeeded; otherwise the owner tries again.
+    // If the request took effect, the map has a new state by then. Otherwise `poll` tries again.
     env.after(options['retry-ms'], () => inProgress.delete(partition));
   };
   const poll = (): void => {
@@ -119,10 +138,11 @@ export function moving(env: Env, context: MovingOptions): Moving {
     !holdings.isSplitting(partition) &&
     (holdings.hasGiven(partition) || parts.permissions.mayReassign(lease.isHeld));
 
+  /** The receiver's side: replies true once the part is on disk, or false to refuse it. */
   const receivePart = (part: Arriving, reply: (isTaken: boolean) => void): void => {
     const known = holdings.map.find(({ start }) => start === part.start);
-    const isLate = known !== undefined && known.change > part.change;
-    if (isLeaving || isLate || !mayReassign()) return reply(false);
+    const isOfOutdatedState = known !== undefined && known.change > part.change;
+    if (isLeaving || isOfOutdatedState || !mayReassign()) return reply(false);
     env.trace('reassigned', { partition: part.start, as: 'receiver' });
     if (part.part === 0) return reply(true);
     if (!holdings.isNext(part)) return reply(false);

@@ -34,6 +34,7 @@ export const partitionedStoreNode: NodeProgram = (env, settings) =>
     ? replicatedLogNode(env, { ...settings, members: coreNodes, bugs: [] })
     : startNode(env, (incarnation) => start(env, settings, incarnation));
 
+/** Starts a data node. `incarnation` counts the starts of this node on its disk. */
 async function start(env: Env, settings: NodeSettings, incarnation: number): Promise<void> {
   const dataNodes = dataNodesOf(settings.members);
   const options = readOptions(settings.options);
@@ -76,6 +77,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
       failed,
     }),
   });
+  // The node reports these sizes with their limits for an idle node, so that leaks show.
   const held = () => ({
     'unfinished transactions': { count: roles.coordinator.size, max: 0 },
     'transactions that hold keys': { count: roles.locks.size, max: 0 },
@@ -87,6 +89,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
       node: env.node,
       role: 'member',
       leader: undefined,
+      // There are no terms here: 1 means that the node has the whole map, and is ready.
       generation: storage.holdings.map.length < options.partitions ? 0 : 1,
       held: held(),
     }),

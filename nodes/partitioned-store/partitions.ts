@@ -1,6 +1,9 @@
 /**
  * Looks up the owner of a key in this node's map of partitions, and decides whether this node
- * accepts reads and writes ("work") on its own keys.
+ * accepts reads and writes ("work") on its own keys. It refuses work on a partition that it is
+ * handing over. The map is complete once it has at least `options.partitions` entries.
+ *
+ * The rules themselves are in `parts`, so that a planted bug can replace each with a wrong one.
  */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
@@ -49,8 +52,10 @@ export function partitionsOf(
   { options, holdings, lease, parts, used }: PartitionsOptions,
 ): Partitions {
   const positionIn = placesBy(options, parts);
+  /** The map when the node started. Only a planted bug in `rangeOf` uses it. */
   const mapAtStart = holdings.map;
   const sending = new Set<string>();
+  /** How far this node is with handing the partition over. */
   const stateOf = (partition: Assigned): GivingState => {
     if (holdings.hasGiven(partition)) return 'has given it';
     return sending.has(partition.start) ? 'sends it' : 'not giving';
@@ -63,7 +68,8 @@ export function partitionsOf(
 
   const takesWorkNow = (state: GivingState): boolean =>
     parts.takesWork(state) && parts.permissions.mayServe(lease.isHeld);
-  const takesWorkOn = (key: string): boolean => {
+  /** Whether the node accepts work on one key. Also traces the decision, and counts the use. */
+  const admitKey = (key: string): boolean => {
     const partition = partitionOf(key);
     if (partition?.owner !== env.node) return false;
     const { start, change } = partition;
@@ -88,7 +94,7 @@ export function partitionsOf(
         return partition.owner;
       };
     },
-    takesWorkOn: (keys) => keys.every(takesWorkOn),
+    takesWorkOn: (keys) => keys.every(admitKey),
     takesWorkIn: (spans) =>
       holdings.map.length >= options.partitions &&
       spans

@@ -1,4 +1,8 @@
-/** The parts that a node of the partitioned store is built from. */
+/**
+ * The parts of a data node that a planted bug (a deliberately wrong implementation, which tests
+ * must catch) can replace. Each line gives the pattern that the bugs are listed under, the correct
+ * part, and its wrong versions. `nodeParts.with(bugs)` returns the parts for one run.
+ */
 import { replaceable, replaceableParts } from '../kit/parts.ts';
 import { clockBoundWaitBugs, uncertainClockBugs } from '../patterns/clock-bound-wait/bugs.ts';
 import { clockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wait.ts';

@@ -1,10 +1,12 @@
 /**
- * Plans which node owns which partition. There is no central planner: a node plans its own share
- * when it joins and when it leaves, and holds the core's lease `assigner` meanwhile.
+ * Plans which node owns which partition, and writes the plans into the map of partitions in the
+ * core (the three nodes that run consensus). There is no central planner: a node plans its own
+ * share when it joins and when it leaves. So no node has to know which nodes are alive: a dead one
+ * requests nothing.
  *
- * So no node has to know which nodes are alive: a dead one requests nothing. If two nodes plan at
- * the same time, as they may although one lease exists, no harm is done: each change is a
- * compare-and-set of a state that the node has seen.
+ * A node holds the core's lease `assigner` while it writes, so that nodes take turns. The lease may
+ * expire meanwhile, so two nodes may still plan at the same time. That does no harm: each change is
+ * a compare-and-set of a state that the node has seen.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Reassignment } from '../patterns/fixed-partitions/assigned.ts';
@@ -29,6 +31,7 @@ export interface PlannerOptions {
   readonly dataNodes: readonly NodeId[];
   readonly holdings: Pick<Holdings, 'map'>;
   readonly core: CoreClient;
+  /** This node's own lease in the core, not `assigner`. Without it the node plans nothing. */
   readonly lease: Pick<CoreLease, 'isHeld'>;
 }
 
@@ -58,11 +61,13 @@ export function planner(
       await core.request({ call: 'release-lease', key: assigner, token });
     }
   };
+  /** Creates the partitions of a new store, round-robin. `change: 0` means "does not exist yet". */
   const firstMap = (): readonly Reassignment[] =>
     firstStarts(options).map((start, number) => ({
       from: { start, change: 0 },
       owner: dataNodes[number % dataNodes.length]!,
     }));
+  /** Creates the map if it is incomplete; otherwise requests this node's share, if it lacks any. */
   const join = (): Promise<void> => {
     const { map } = holdings;
     if (map.length < options.partitions) return reassign(firstMap());
@@ -72,25 +77,29 @@ export function planner(
       env.trace('join-planned', { moves: moves.length, partitions: map.length, nodes }),
     );
   };
+  /** Waits for a random time between half of `ms` and `ms`. */
   const pause = (ms: number): Promise<void> =>
     new Promise((resolve) => env.after(env.random.integer(Math.ceil(ms / 2), ms), resolve));
-  const every = async (ms: number, plan: () => Promise<void>): Promise<void> => {
+  const repeatUntilLeaving = async (ms: number, plan: () => Promise<void>): Promise<void> => {
     if (isLeaving) return;
     await plan().catch(ignoreSessionError);
     await pause(ms);
-    void every(ms, plan);
+    void repeatUntilLeaving(ms, plan);
   };
+  /** For `move-every-ms`: gives a random partition of this node to another node. */
   const moveOne = (): Promise<void> => {
     const moves = movesToLeave(holdings.map, env.node, env.random.integer(0, dataNodes.length));
     return reassign(moves.length === 0 ? [] : [env.random.pick(moves)]);
   };
 
-  void every(planEveryMs, join);
-  if (options['move-every-ms'] > 0) void every(options['move-every-ms'], moveOne);
+  void repeatUntilLeaving(planEveryMs, join);
+  if (options['move-every-ms'] > 0) void repeatUntilLeaving(options['move-every-ms'], moveOne);
   return {
     async leave() {
       isLeaving = true;
       const end = env.monotonicNow() + leaveMsMax;
+      // `turn` is the index of the first receiver, so each attempt deals the partitions
+      // differently.
       for (let turn = 0; env.monotonicNow() < end; turn++) {
         if (!holdings.map.some(({ owner }) => owner === env.node)) return true;
         await reassign(movesToLeave(holdings.map, env.node, turn)).catch(ignoreSessionError);

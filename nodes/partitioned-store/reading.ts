@@ -27,6 +27,7 @@ export function answerQuestion(
   { question: requestId, keys, at = Infinity }: Question,
   respond: (reply: ReadReply) => void,
 ): void {
+  // The lock is taken only to wait for the transactions that hold these keys.
   locks.acquire(requestId, keys, () => {
     locks.release(requestId);
     const seen = at >= keptFrom() ? keys.map((key) => values.at(key, at)) : 'discarded';

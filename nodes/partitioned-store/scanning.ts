@@ -40,7 +40,7 @@ export interface ScanningOptions {
   readonly send: (to: NodeId, message: ScanQuestion | ScanAnswer) => boolean;
 }
 
-/** A reply with this many keys and values of maximum length fits into a frame. */
+/** The most rows that a scan may return. Even at maximum length they fit into one frame. */
 const rowsMax = 500;
 
 export function scanning(env: Env, context: ScanningOptions): Scanning {
@@ -49,6 +49,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
   const waiting = requestWaitingList<string, ScanAnswer['answer']>(env, {
     expiryMs: options['prepare-timeout-ms'],
     sizeMax: options['transactions-max'],
+    // Required by the waiting list as its empty reply; scans always have a real one.
     done: 'partition-moving',
   });
   let requestCount = 0;
@@ -68,6 +69,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
   const scan = async (from: string, to: string): Promise<Scanned> => {
     const keys = { from, until: to };
     if (holdings.map.length < options.partitions) throw new SessionError('partition-moving');
+    // The part of the map to read. Hashing scatters a range of keys, so then it is the whole map.
     const span = options.hasRanges ? keys : { from: '', until: null };
     const byOwner = Map.groupBy(
       parts.cutScan(holdings.map, span),
@@ -80,12 +82,14 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
           return askOwner(owner, { keys, pieces, ...(at === undefined ? {} : { at }) });
         }),
       );
+    // The two rounds: agree on a time, then read at that time.
     const time = Math.max(clock.now, ...(await askAll()).map((scanned) => scanned.time));
     const rows = (await askAll(time)).flatMap((scanned) => scanned.rows);
     if (rows.length > rowsMax) throw new SessionError('too-many-rows');
     return { time, rows: rows.toSorted(([a], [b]) => (a < b ? -1 : 1)) };
   };
 
+  /** The owner's side of both rounds. */
   const serveScan = (
     { question: requestId, keys, pieces, at }: ScanQuestion,
     reply: (result: ScanAnswer['answer']) => void,
@@ -94,6 +98,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
     const spansToRead = pieces.map((piece) => parts.spanToRead(holdings.map, piece));
     const isInScan = (key: string): boolean =>
       isWithin(keys, key) && spansToRead.some((span) => isWithin(span, partitions.placeOf(key)));
+    // The locks are taken only to wait for the transactions that hold or await keys of the range.
     locks.acquire(requestId, [...locks.wanted()].filter(isInScan), () => {
       locks.release(requestId);
       reply(at === undefined ? { time: clock.now, rows: [] } : rowsAt(at, isInScan));

@@ -19,7 +19,11 @@ export interface ServiceOptions {
   readonly leave: () => Promise<boolean>;
   readonly scan: Scanning['scan'];
   readonly clock: HybridClock;
+  /** Advances the clock to a time that a client names; false if that is too far in the future. */
   readonly receiveClientTime: ReceiveClientTime;
+  /**
+   * With `clock=bounded`, these wait out the clock's uncertainty. Otherwise they return at once.
+   */
   readonly waits: ClockBoundWait;
   readonly reading: Reading;
   readonly coordinator: Coordinator<readonly Step[], readonly Seen[]>;
@@ -33,10 +37,11 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
   const { untilOwned, leave, scan, clock, receiveClientTime, waits } = service;
   const { reading, coordinator, transactionsMax, failed } = service;
 
+  /** Runs a two-phase commit, unless the steps only read keys of a single owner. */
   const transact = async (steps: readonly Step[], ownerOf: OwnerOf): Promise<TransactionResult> => {
     const ownerOfStep = ([, key]: Step): NodeId => ownerOf(key);
-    const work = Map.groupBy(steps, ownerOfStep);
-    const [owner, ...others] = work.keys();
+    const stepsByOwner = Map.groupBy(steps, ownerOfStep);
+    const [owner, ...others] = stepsByOwner.keys();
     if (others.length === 0 && steps.every(([kind]) => kind === 'r')) {
       const keys = steps.map(([, key]) => key);
       return { time: clock.now, seen: await reading.ask(owner!, keys) };
@@ -44,7 +49,7 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     if (coordinator.size >= transactionsMax) throw new SessionError('too-many-waiting');
     await waits.begin();
     const { promise, resolve } = Promise.withResolvers<CommitOutcome<readonly Seen[]>>();
-    coordinator.run(work, resolve);
+    coordinator.run(stepsByOwner, resolve);
     const outcome = await promise;
     if (outcome.kind !== 'committed')
       throw new SessionError(
@@ -54,12 +59,13 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     await new Promise<void>((resolve) => waits.beforeCommit(at, resolve));
     return { time: at, seen: inOrder(steps, ownerOfStep, results) };
   };
+  /** Reads the keys from their owners as of the time `at`, or as of now if that is null. */
   const readSnapshot = async (
     keys: readonly string[],
     at: number | null,
     ownerOf: OwnerOf,
   ): Promise<TransactionResult> => {
-    // A bounded clock advances only when a transaction begins.
+    // With `clock=bounded` the clock does not advance by itself, so `begin` brings it up to date.
     if (at === null || at > clock.now) await waits.begin();
     if (at !== null && !(await receiveClientTime(clock, at)))
       throw new SessionError('snapshot-in-future');
@@ -100,12 +106,17 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     );
 }
 
-/** Arranges the owners' results in the order of the items. */
+/**
+ * Arranges the owners' results in the order of the items. Each owner's results are in the order of
+ * its own items, so every item takes the next result of its owner.
+ */
 function inOrder<Item, Result>(
   items: readonly Item[],
   ownerOf: (item: Item) => NodeId,
   results: ReadonlyMap<NodeId, readonly Result[]>,
 ): readonly Result[] {
-  const next = new Map([...results].map(([owner, ownerResults]) => [owner, ownerResults.values()]));
-  return items.map((item) => next.get(ownerOf(item))!.next().value!);
+  const iteratorByOwner = new Map(
+    [...results].map(([owner, ownerResults]) => [owner, ownerResults.values()]),
+  );
+  return items.map((item) => iteratorByOwner.get(ownerOf(item))!.next().value!);
 }

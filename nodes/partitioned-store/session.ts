@@ -33,8 +33,9 @@ export interface ClusterContext {
 }
 
 /**
- * Opens a session for a client of this node. The core serves no clients, so a data node serves the
- * clients of its nodes, and these cannot make a node leave.
+ * Opens a session for a client that is assigned to `node`. The core nodes, which only run
+ * consensus, serve no clients, so a client of one is connected to a data node instead. Its
+ * `leave-cluster` is refused, because it would make that data node leave.
  */
 export async function openClusterSession(
   client: string,
@@ -60,6 +61,7 @@ export async function openSession(
       return result as TransactionResult;
     throw new SessionError('bad-answer', `a transaction is ${JSON.stringify(result)}`);
   };
+  /** Returns the key's value and write time before the step, and in `at` the transaction's time. */
   const transactOne = async (step: Step, signal: AbortSignal): Promise<Seen & { at: number }> => {
     const { time, seen } = await resultOf({ call: 'transact', steps: [step] }, signal);
     return { ...seen[0]!, at: time };

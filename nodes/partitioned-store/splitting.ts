@@ -1,6 +1,7 @@
 /**
- * Splits the key ranges that this node owns when they are too large or too busy. A split adds the
- * start of the new range to the core's map of partitions.
+ * Splits the key ranges that this node owns when they are too large or too busy. A split is first
+ * recorded in the node's log, and then adds the start of the new range to the map of partitions in
+ * the core (the three nodes that run consensus).
  */
 import type { Env } from '../sdk/env.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
@@ -35,8 +36,9 @@ export function splitRanges(
   };
 
   /**
-   * Repeats the request until the new range is in the map, because a delayed request may always
-   * take effect.
+   * Asks the core to create the new range, and repeats that until the range is in the map, which
+   * removes its key from `holdings.splitting`. A split cannot be abandoned, because a delayed
+   * request may still take effect.
    */
   const commitSplit = async (splitKey: string): Promise<void> => {
     if (!holdings.splitting.has(splitKey)) return;
@@ -58,12 +60,14 @@ export function splitRanges(
     const { map } = holdings;
     const isOwn = (key: string): boolean => partitionAt(map, key)?.owner === env.node;
     const ranges = Map.groupBy(values.keys(isOwn), (key) => partitionAt(map, key)!);
+    // A range with a `to` is about to move to another node, and is left alone.
     for (const [range, keys] of ranges)
       if (range.to === undefined && !holdings.isSplitting(range)) split(range, keys);
     uses.clear();
     env.after(checkEveryMs, checkRanges);
   };
 
+  // Complete the splits that were recorded before a restart.
   for (const at of parts.resumeSplits(holdings.splitting, values, holdings.map))
     void commitSplit(at);
   env.after(checkEveryMs, checkRanges);

@@ -55,11 +55,16 @@ const noWaits: ClockBoundWait = {
   beforeRead: (_, then) => then(),
 };
 
+/**
+ * How far ahead of its time the clock stores a limit on disk, from which it continues after a
+ * restart.
+ */
 const reservedMs = 500;
 
 /**
- * A hybrid clock that ignores the host's date, which may be wrong: transactions advance it. It
- * starts at a limit that may be ahead of the true time, so the node first waits for that time.
+ * Opens a hybrid clock that ignores the host's date, which may be wrong; only transactions advance
+ * it. After a restart it begins at its stored limit, which may be `reservedMs` ahead of the true
+ * time. The node then waits that long, plus the possible drift of its timer.
  */
 async function openWithoutDate(env: Env, { openHybridClock }: Parts): Promise<HybridClock> {
   const dateless = { files: env.files, wallNow: () => 0 as ReturnType<Env['wallNow']> };

@@ -42,6 +42,7 @@ export function transactionRoles(
   const { values, table, log } = storage;
   const { clock, waits } = storeClock;
   const locks = makeLocks();
+  /** The earliest time whose versions are still kept. */
   const keptFrom = (): number => clock.now - options['history-ms'] * timesPerMs;
   let ids = 0;
   const nextId = (): string => `${env.node}.${incarnation}.${++ids}`;
@@ -59,6 +60,7 @@ export function transactionRoles(
     tick: () => clock.tick(),
     prepareMsMax: options['prepare-timeout-ms'],
   });
+  /** False for a `prepare` or `read` of keys that this node does not own, or is handing over. */
   const takesWork = (message: TransactionMessage): boolean => {
     if (message.kind === 'prepare') return partitions.takesWorkOn(values.keysOf(message.work));
     return message.kind !== 'read' || partitions.takesWorkOn(message.keys);

@@ -8,7 +8,10 @@ import type { OwnerOf, Partitions } from './partitions.ts';
 
 export type UntilOwned = <T>(attempt: (ownerOf: OwnerOf) => Promise<T>) => Promise<T>;
 
-/** A partition moves in a few round trips. One that takes a second is stuck. */
+/**
+ * Limits the retries to about a second. A move takes only a few round trips, so one that takes
+ * longer is stuck.
+ */
 const attemptsMax = 80;
 /** The pause between attempts grows up to this limit. */
 const pauseMsMax = 30;

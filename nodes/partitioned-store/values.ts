@@ -35,6 +35,8 @@ export function versionedStore(versioning: Versioning, history: number): Values 
   return {
     at,
     keysOf: (steps) => [...new Set(steps.map(([, key]) => key))],
+    // Runs the steps on the newest values without storing anything. Returns the state that each
+    // step saw, and the writes to install at commit.
     evaluate(steps) {
       const changed = new Map<string, Stored>();
       const result = steps.map((step) => {
@@ -42,6 +44,7 @@ export function versionedStore(versioning: Versioning, history: number): Values 
         const before = at(key, Infinity);
         const value = changed.has(key) ? changed.get(key)! : before.value;
         const after = valueAfter(step, value);
+        // A write counts even if it writes the same value; other steps only if they change it.
         if (after !== value || step[0] === 'w') changed.set(key, after);
         return { value, time: before.time };
       });

@@ -25,9 +25,10 @@ export interface Holding {
 export const heldBy = (options: Options, node: Holding): Readonly<Record<string, Held>> => ({
   'waiting requests': { count: node.waiting.size(), max: 0 },
   'changes that wait to be chosen': { count: node.proposals.size(), max: 0 },
-  /** The reply to the last client is kept in addition to the limit. */
+  // `+ 1`: one reply is kept for each of the last so many slots, and one for the newest.
   'remembered replies': { count: node.replies.clients(), max: options['reply-kept-for-slots'] + 1 },
   'connections from peers': { count: node.fromPeers.count(), max: node.others.length },
+  // Chosen values that are kept for lagging nodes, and those of slots that are still undecided.
   'accepted values': { count: node.acceptor.size, max: options['values-kept'] + slotsOpenMax },
   'journal records': { count: node.journal.size, max: logEntriesMax(options, 0) },
 });

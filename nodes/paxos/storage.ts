@@ -1,6 +1,7 @@
 /**
- * A node's disk, and the state built from it: the journal, the acceptor and the chosen commands,
- * each applied once and in order.
+ * Restores a Paxos node from its disk. The journal has a snapshot and the acceptor's later changes.
+ * From these it rebuilds the acceptor and the log of chosen commands, which applies each command
+ * once and in order. `chosen.mark` is the last slot that has been applied.
  */
 import type { ReplicatedState } from '../patterns/low-water-mark/replicated-state.ts';
 import { lowWaterMarkBy } from '../patterns/low-water-mark/low-water-mark.ts';
@@ -35,6 +36,7 @@ export async function openStorage(
   const journal = await openJournal<Command>(env, {
     segmentBytesMax: options['segment-bytes-max'],
   });
+  // `kept` is what the journal found on disk; `kept.chosen` is the last slot known to be chosen.
   const { kept } = journal;
   if (kept.state !== undefined) state.load(kept.state.state);
   const acceptor = parts.acceptor<Command>(env, kept.acceptor, (change) =>
@@ -44,6 +46,7 @@ export async function openStorage(
     acceptor: acceptor.save(),
     state: { slot: chosen.mark, state: state.save() },
   });
+  // Replaces the journal with a snapshot whenever it has grown enough.
   const lowWaterMark = lowWaterMarkBy(
     env,
     {
@@ -60,11 +63,13 @@ export async function openStorage(
     nameOf,
     apply(value) {
       apply(value);
-      // Skipped while the journal is replayed: its last records show what else is chosen.
+      // No snapshot is taken during the replay below: it would replace the journal's last records,
+      // which show what else is chosen.
       if (value.slot > kept.chosen)
         lowWaterMark.applied({ index: value.slot, generation: noGeneration });
     },
   });
+  // Replay the commands that were chosen after the snapshot.
   while (chosen.mark < kept.chosen) chosen.learn(acceptor.valueAt(logIndex(chosen.mark + 1))!);
   return { journal, acceptor, chosen, compact: () => journal.compact(JSON.stringify(save())) };
 }

@@ -31,7 +31,7 @@ export const paxos: System<RegisterSession> = {
   calm: (run) => demoCalm(paxos, run),
   checkOptions: readOptions,
   ...demoNodes(new URL(`./main${extension}`, import.meta.url), allKnowOneLeader),
-  // The time of ten elections.
+  // The cluster may make no progress for ten election timeouts, or ten seconds if that is longer.
   stallSecondsMax: (given) =>
     Math.max(10, (10 * readOptions(given)['election-timeout-ms-max']) / 1000),
   connect: (address, { client }) => openPaxosSession(hostClientEnv(address), client),

@@ -37,18 +37,19 @@ export function antiEntropy(
   { others, replica, versionsOf, send }: AntiEntropyOptions,
 ): AntiEntropy {
   const digestOf = (name: string): number => crc32(JSON.stringify(replica.get(name)));
+  /** Counts the complete passes through the keys; it selects the node to compare with. */
   let passes = 0;
-  let names = replica.names();
+  let remainingNames = replica.names();
 
   const sendNextDigests = (): void => {
-    const batch = [...names.take(keysMax)];
+    const batch = [...remainingNames.take(keysMax)];
     send(others[passes % others.length]!, {
       kind: 'digests',
       digests: batch.map((name) => [name, digestOf(name)]),
     });
     if (batch.length === keysMax) return;
     passes++;
-    names = replica.names();
+    remainingNames = replica.names();
   };
   return {
     start(everyMs) {
@@ -66,6 +67,7 @@ export function antiEntropy(
             send(from, { kind: 'state', name, state: replica.get(name) });
         return;
       }
+      // A state: merge it, and send the merged state back if the sender lacks something.
       const { name, state } = message;
       const versions = versionsOf(name);
       const local = replica.get(name);

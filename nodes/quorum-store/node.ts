@@ -30,7 +30,10 @@ import { versionsWith } from './versions.ts';
 export const quorumStoreNode: NodeProgram = (env, settings) =>
   startNode(env, (incarnation) => start(env, settings, incarnation));
 
-/** A full queue may arrive while a snapshot is written, and stays in the log until the next one. */
+/**
+ * The most entries that the log may have on an idle node. It allows for a full queue of requests,
+ * which may arrive while a snapshot is written, and then stays in the log until the next one.
+ */
 const logMax = (options: Options): number =>
   logEntriesMax(options, 0) + options['waiting-requests-max'];
 
@@ -54,6 +57,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     if (to === env.node) receive(to, message);
     else channels.get(to)?.datagram(message);
   };
+  /** Advances the Lamport clock past the message's time, and only then handles the message. */
   const receive = (from: NodeId, message: PeerMessage): void =>
     void clock.receive(message.time).then(() => receiveInOrder(from, message), failed);
   const receiveInOrder = (from: NodeId, message: PeerMessage): void => {
@@ -95,6 +99,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
       failed,
     }),
   });
+  // The node reports these sizes with their limits for an idle node, so that leaks show.
   const held = () => ({
     'questions to replicas': { count: waiting.size(), max: 0 },
     'connections from peers': { count: fromPeers.count(), max: others.length },

@@ -65,9 +65,12 @@ export function readOptions(given: Readonly<Record<string, string>>) {
 }
 
 /**
- * The system's guarantees, as options for workloads. With vectors, replicas converge later, and
- * show one of several concurrently written values. Quorums that do not overlap claim the same
- * guarantees as others, so that tests show what they cost.
+ * The system's guarantees, as options for the workloads that check them. With vectors they are
+ * weaker than the default: replicas converge later, and show one of several concurrently written
+ * values.
+ *
+ * Read and write quorums that are too small to overlap do not weaken the claim. That is deliberate,
+ * so that a test reports the anomalies that they cause.
  */
 export const promises = (given: Readonly<Record<string, string>>): Record<string, string> =>
   readOptions(given).versions === 'vector'

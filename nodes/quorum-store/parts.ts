@@ -1,4 +1,8 @@
-/** The parts that a node of the quorum store is built from. */
+/**
+ * The parts of a quorum store's node that a planted bug (a deliberately wrong implementation, which
+ * tests must catch) can replace. Each line gives the pattern that the bugs are listed under, the
+ * correct part, and its wrong versions. `nodeParts.with(bugs)` returns the parts for one run.
+ */
 import { replaceable, replaceableParts } from '../kit/parts.ts';
 import { lamportClockBugs } from '../patterns/lamport-clock/bugs.ts';
 import { openLamportClock } from '../patterns/lamport-clock/lamport-clock.ts';

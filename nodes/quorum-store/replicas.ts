@@ -40,8 +40,9 @@ interface OpenRequest {
 }
 
 export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions): AskedReplicas {
-  const open = new Map<number, OpenRequest>();
+  const openRequests = new Map<number, OpenRequest>();
 
+  /** Sends the request to all members, and resolves with the first `repliesNeeded` replies. */
   const broadcast = async (
     request: Question,
     repliesNeeded: number,
@@ -49,12 +50,13 @@ export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions
   ): Promise<readonly ReplicaReply[]> => {
     const time = clock.tick();
     const message = { ...request, time };
+    // `ask` resolves with undefined after a timeout, or without sending if too many requests wait.
     const replies = await ask(waiting, time, () => {
-      open.set(time, { message, repliesNeeded, replies: new Map() });
+      openRequests.set(time, { message, repliesNeeded, replies: new Map() });
       for (const to of members) send(to, message);
       return true;
     });
-    const isSent = open.delete(time);
+    const isSent = openRequests.delete(time);
     if (replies !== undefined) return replies;
     throw new SessionError(isSent ? timeoutCode : 'too-many-waiting');
   };
@@ -66,14 +68,15 @@ export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions
     },
     store: (name, state, count) => broadcast({ kind: 'merge', name, state }, count, 'timeout'),
     receive(from, reply) {
-      const request = open.get(reply.to);
+      const request = openRequests.get(reply.to);
       if (request === undefined) return;
       request.replies.set(from, reply);
       if (request.replies.size === request.repliesNeeded)
         waiting.answer(reply.to, [...request.replies.values()]);
     },
     connected(to) {
-      for (const { message, replies } of open.values()) if (!replies.has(to)) send(to, message);
+      for (const { message, replies } of openRequests.values())
+        if (!replies.has(to)) send(to, message);
     },
   };
 }

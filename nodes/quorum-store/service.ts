@@ -18,6 +18,7 @@ export interface ServiceOptions {
   readonly options: Options;
   readonly parts: Parts;
   readonly clock: LamportClock;
+  /** This node's own replica; `replicas` reaches all of them. */
   readonly own: Replica;
   readonly replicas: Replicas<unknown>;
   readonly versionsOf: VersionsOf;
@@ -44,6 +45,8 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
   });
   env.trace('quorums-chosen', { ...quorums, members: members.length });
   const phases = { own, replicas, quorums, merging: versionsOf };
+  // Registers and sets use the two-phase quorum protocol. Siblings (concurrent values of one key,
+  // kept apart by version vectors) start at this node's replica, and stay available in a partition.
   const consistent = { read: parts.quorumRead(phases), write: quorumWrite };
   const available = { read: (name: string) => readSiblings(phases, name), write: writeSibling };
 
@@ -52,6 +55,7 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
     const name = nameOf(kind, request.key);
     const versions = versionsOf(name);
     const { read, write } = kind === 'siblings' ? available : consistent;
+    // Only writes have a `value`.
     const state = await ('value' in request
       ? write(phases, name, (before) =>
           versions.write(before, request.value, { ...request, node, time: clock.tick() }),

@@ -4,8 +4,8 @@
  * own replica and concurrent writes can be merged later. `read-quorum` and `write-quorum` set how
  * many replicas, this one included, a client waits for.
  *
- * A write changes this node's own replica first, because dots must be unique: the next one is
- * counted from the newest state that the node has.
+ * A write changes this node's own replica first. Each version is identified by a "dot", a node and
+ * its count of writes, which must be unique: so it is counted from the newest state of this node.
  */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { QuorumOptions } from '../patterns/leaderless-quorum/leaderless-quorum.ts';
@@ -16,7 +16,10 @@ export type SiblingPhases = QuorumOptions<unknown> & {
   readonly own: Pick<Replica, 'get' | 'change'>;
 };
 
-/** A state is sent in one frame, so blind writes must not let it grow without bound. */
+/**
+ * The most siblings of one key. A write that has not read the key replaces none and adds one, so
+ * without a limit the state could outgrow the single frame that it is sent in.
+ */
 const siblingsMax = 1000;
 
 /**
@@ -41,7 +44,11 @@ export async function writeSibling(
   change: (state: unknown) => unknown,
 ): Promise<unknown> {
   const { promise, resolve } = Promise.withResolvers<unknown>();
-  const isQueued = own.change(name, (before) => bounded(before, change(before)), resolve);
+  const isQueued = own.change(
+    name,
+    (before) => withinSiblingLimit(before, change(before)),
+    resolve,
+  );
   if (!isQueued) throw new SessionError('queue-full');
   const state = await promise;
   if (state === undefined) throw new SessionError('too-many-siblings');
@@ -54,7 +61,7 @@ export async function writeSibling(
 }
 
 /** Undefined if the new state has too many siblings, and more than the previous one. */
-function bounded(before: unknown, after: unknown): unknown {
+function withinSiblingLimit(before: unknown, after: unknown): unknown {
   const countBefore = (before as Siblings).versions.length;
   const countAfter = (after as Siblings).versions.length;
   return countAfter > Math.max(countBefore, siblingsMax) ? undefined : after;

@@ -25,10 +25,10 @@ export interface Holding {
 }
 
 export const heldBy = (options: Options, node: Holding): Readonly<Record<string, Held>> => ({
-  // Clients renew their leases until they close their sessions.
+  // Even idle clients renew their leases, so one request for each lease may be in flight.
   'waiting requests': { count: node.waiting.size(), max: node.leases.held.size },
   'changes that wait for a quorum': { count: node.proposals.size(), max: node.leases.held.size },
-  /** The reply to the last client is kept in addition to the limit. */
+  // `+ 1`: one reply is kept for each of the last so many entries, and one for the newest.
   'remembered replies': {
     count: node.replies.clients(),
     max: options['reply-kept-for-entries'] + 1,

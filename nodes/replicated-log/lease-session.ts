@@ -32,6 +32,7 @@ export function leaseSession(
     async unlock(key, signal) {
       const lease = holder.giveUp(key);
       if (lease === undefined) return;
+      // The lease has expired already: report for how long the client could rely on it.
       if (!lease.isHeld) return lease.reliedMs;
       await request({ call: 'release-lease', key, token: logIndex(lease.token) }, signal);
     },
@@ -51,12 +52,13 @@ const closed = new Error('the session is closed');
 function renewalsBy(env: ClientEnv, client: string) {
   let session: Promise<RequestSession<StoreCall>> | undefined;
   const isOver = new AbortController();
+  /** Returns the open session for renewals, or opens a new one. */
   const open = async (): Promise<RequestSession<StoreCall>> => {
     const last = session;
     const opened = await last?.catch(() => undefined);
     isOver.signal.throwIfAborted();
     if (opened?.isOpen() === true) return opened;
-    // Renewals that waited for the same connection also share the next one.
+    // Several renewals may have awaited `last`. Only the first of them opens a new session.
     if (session === undefined || session === last)
       session = openRequestSession<StoreCall>(env, `${client}/leases`);
     return session;

@@ -17,6 +17,7 @@ import type { Options } from './options.ts';
 
 export interface LocalReadsParts {
   readonly followerReads: FollowerReads;
+  /** Chooses the value that a read returns: the committed one, unless a bug is planted. */
   readonly visible: VisibleValue;
   readonly store: Pick<KeyValueStore, 'get'>;
   readonly log: Pick<WriteAheadLog<Command>, 'first' | 'last' | 'entryAt'>;
@@ -30,7 +31,7 @@ export function localReads(
   options: Pick<Options, 'read-stale-ms-max'>,
   parts: LocalReadsParts,
 ): Serve<StoreCall> {
-  const newest = newestEntry(env, options, parts.otherwise);
+  const askNewestIndex = newestEntry(env, options, parts.otherwise);
   return (request, reply) => {
     if (request.call !== 'get' || request.seen === undefined)
       return parts.otherwise(request, reply);
@@ -44,8 +45,10 @@ export function localReads(
         ready: (at) => reply({ ok: true, value: value(), at }),
         refused,
       });
-    if (newest === undefined) return readFrom(seen);
-    void newest().then((entry) =>
+    // Without a limit on staleness, the node only has to catch up with the client. With one, it
+    // must also reach an entry that was the leader's newest recently enough.
+    if (askNewestIndex === undefined) return readFrom(seen);
+    void askNewestIndex().then((entry) =>
       entry === undefined ? refused() : readFrom(Math.max(seen, entry)),
     );
   };
@@ -58,17 +61,20 @@ function newestEntry(
   ask: Serve<StoreCall>,
 ): AskLeader | undefined {
   if (staleMsMax === 0) return undefined;
-  let number = 0;
+  let requestCount = 0;
   const askLeader: AskLeader = () =>
     new Promise((resolve) => {
-      ask({ client: env.node, number: ++number, call: 'newest-entry' }, (reply) =>
+      ask({ client: env.node, number: ++requestCount, call: 'newest-entry' }, (reply) =>
         resolve(reply.ok ? logIndex(Number(reply.value)) : undefined),
       );
     });
   return boundedStaleness(env, staleMsMax, askLeader);
 }
 
-/** The value in the newest entry above the high-water mark; undefined if there is none. */
+/**
+ * The value of the key's newest uncommitted `put`, that is, one above the high-water mark
+ * `committed.mark`; undefined if there is none.
+ */
 function valueInLog({ log, committed }: LocalReadsParts, key: string): Value | undefined {
   // While a snapshot replaces the log, the log begins above the mark.
   const end = Math.max(committed.mark, log.first - 1);

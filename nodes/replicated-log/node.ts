@@ -7,7 +7,8 @@
  *
  * A request enters at the gateway and goes to the service of the leader, which may be another node.
  * Committed entries are applied to the key-value store, through the idempotent receiver, and the
- * waiting requests get their replies.
+ * waiting requests get their replies. The parts come from `nodeParts`, which swaps in a
+ * deliberately wrong version for each bug in `settings.bugs`.
  */
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { NodeStatus } from '../../src/core/seams/system.ts';
@@ -46,6 +47,10 @@ import { tracedReceiver } from '../patterns/idempotent-receiver/traced-receiver.
 export const replicatedLogNode: NodeProgram = (env, settings) =>
   startNode(env, (incarnation) => start(env, settings, incarnation));
 
+/**
+ * `incarnation` counts the starts of this node on its disk. Callbacks refer to `replica` and
+ * `clients` before their declaration, because the parts depend on each other.
+ */
 async function start(env: Env, settings: NodeSettings, incarnation: number): Promise<void> {
   const options = readOptions(settings.options);
   const parts = nodeParts.with(settings.bugs);
@@ -142,6 +147,7 @@ const protocolOf = (env: Env, parts: Parts, options: Options) => ({
   pipelineTo: appendPipelines(env, parts, options),
 });
 
+/** The leader's handling of requests: it serves reads from the store, and proposes changes. */
 const serviceOf = (
   env: Env,
   { correlation }: Parts,

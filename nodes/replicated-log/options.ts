@@ -139,7 +139,7 @@ const table = wholeNumberOptions({
     samples: [1, 20],
   },
   'lease-duration-ms': {
-    // Clients use three quarters of it, which is longer than an election.
+    // Clients rely on a lease for three quarters of this time, which still outlasts an election.
     default: 3000,
     min: 100,
     description: 'how long a lease lasts after its last renewal',
@@ -184,17 +184,21 @@ export function readOptions(given: Readonly<Record<string, string>>) {
 /** Smaller than any entry on disk. */
 const entryBytesMin = 40;
 
-/** A log with a low limit needs a snapshot, and a full segment, before the limit is reached. */
+/**
+ * Caps the sizes of snapshot interval, kept entries, batches and segments to a quarter of
+ * `log-entries-max` each. The log shrinks only by whole segments below a snapshot, so with larger
+ * sizes it could fill up before it can shrink.
+ */
 function capToLogLimit(options: ReturnType<typeof table.read>): typeof options {
-  const share = Math.floor(options['log-entries-max'] / 4);
+  const quarter = Math.floor(options['log-entries-max'] / 4);
   const atMost = (name: keyof typeof options, max: number) => ({
     [name]: Math.min(options[name], max),
   });
   return {
     ...options,
-    ...atMost('snapshot-after-entries', share),
-    ...atMost('entries-kept-below-snapshot', share),
-    ...atMost('batch-entries-max', share),
-    ...atMost('segment-bytes-max', share * entryBytesMin),
+    ...atMost('snapshot-after-entries', quarter),
+    ...atMost('entries-kept-below-snapshot', quarter),
+    ...atMost('batch-entries-max', quarter),
+    ...atMost('segment-bytes-max', quarter * entryBytesMin),
   };
 }

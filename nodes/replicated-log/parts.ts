@@ -1,4 +1,10 @@
-/** The parts that a node of the replicated log is built from. */
+/**
+ * The parts of a replicated log's node that a planted bug (a deliberately wrong implementation,
+ * which tests must catch) can replace. `nodeParts.with(bugs)` returns the parts for one run.
+ *
+ * The arguments of `replaceable` are the pattern that the bugs are listed under, the correct part,
+ * its wrong versions, and optionally more wrong versions that are listed under other patterns.
+ */
 import { replaceable, replaceableParts } from '../kit/parts.ts';
 import { followerReadsBugs, visibleStateBugs } from '../patterns/follower-reads/bugs.ts';
 import { followerReads } from '../patterns/follower-reads/follower-reads.ts';

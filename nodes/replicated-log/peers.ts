@@ -70,7 +70,7 @@ function connectPeer(
   return { channel, forwarder: peerForwarder };
 }
 
-/** For the appends of a new leader to a follower. */
+/** Returns a function that creates a new leader's pipeline of appends to one follower. */
 export const appendPipelines = (
   env: Env,
   parts: Parts,
@@ -84,9 +84,9 @@ export const appendPipelines = (
 export function receivePeers(env: Env, deliver: Deliver<PeerMessage>): ChannelReceiver {
   const appends = tracedOrder(env);
   return channelReceiver<PeerMessage>(env, receiverLimits, (from, message) => {
-    // An append without entries reuses an old number.
+    // An append without entries repeats an earlier sequence number, so its order is not checked.
     if (message.kind === 'append' && message.entries.length > 0) appends.receive(from, message);
-    // A snapshot chunk uses the numbers of appends.
+    // A snapshot chunk takes a number from the same sequence, so a gap after it is expected.
     else if (message.kind === 'snapshot-chunk') appends.interrupted(from);
     deliver(from, message);
   });

@@ -28,7 +28,10 @@ export interface SessionContext {
   readonly others: readonly ClientEnv[];
 }
 
-/** While a node is down, its clients try to open hundreds of sessions with the same options. */
+/**
+ * Caches the parsed options, because while a node is down, its clients try to open hundreds of
+ * sessions with the same ones.
+ */
 const parsedOptions = new WeakMap<SessionContext['options'], Options>();
 
 /** Resolves when the node has sent its welcome; rejects with `not-connected`. */
@@ -40,6 +43,8 @@ export async function openSession(
   const options = parsedOptions.get(given) ?? readOptions(given);
   parsedOptions.set(given, options);
   const retries = { countMax: options.retries, afterMs: options['retry-after-ms'], others };
+  // For follower reads the client rotates among all nodes, and each `get` carries the newest log
+  // index that it has seen.
   const session =
     options.reads === 'follower'
       ? movingSession<StoreCall | SuspectedNodes>([env, ...others], client)
@@ -54,8 +59,8 @@ export async function openSession(
   return Object.assign(new SessionBase(session.answeredBy), {
     get,
     put: (key, value, signal) => request({ call: 'put', key, value }, signal).then(() => {}),
-    // Only false means that the value was another one: a planted bug may reply before the outcome
-    // is known.
+    // Any reply but false counts as success, because a node with a planted bug may reply without a
+    // value, before the outcome is known.
     'compare-and-set': (key, from, to, signal) =>
       request({ call: 'compare-and-set', key, from, to }, signal).then((set) => set !== false),
     async 'add-to-counter'(key, amount, signal) {
@@ -81,7 +86,10 @@ export async function openSession(
   } satisfies Omit<StoreSession, 'answeredBy'>);
 }
 
-/** Provides the getter `answeredBy`. A getter in an object literal is costly (see ADR 10). */
+/**
+ * Provides the getter `answeredBy`, the node that served the last request. It is a class, because
+ * creating an object literal with a getter is slow, and sessions are opened often.
+ */
 class SessionBase {
   readonly #node: () => string | undefined;
 

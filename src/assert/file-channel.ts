@@ -26,6 +26,7 @@ export function fileChannel(): Channel | undefined {
       return false;
     }
   };
+  /** By failpoint: how often it was called while a fault was active. */
   const calls = new Map<string, number>();
   return {
     isNew: firstTimes(),

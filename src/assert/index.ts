@@ -59,6 +59,7 @@ function report(
 function callSiteOf(assertion: (...given: never) => void): { file: string; line: number } {
   const holder: { stack?: unknown } = {};
   Error.captureStackTrace(holder, assertion);
+  // The first frame of the stack: `at name (FILE:LINE:COLUMN)` or `at FILE:LINE:COLUMN`.
   const frame = /\n\s+at (?:.*? \()?(.*?):(\d+):\d+\)?(?:\n|$)/.exec(String(holder.stack));
   return { file: frame?.[1] ?? '', line: Number(frame?.[2] ?? 0) };
 }

@@ -25,10 +25,12 @@ export function simulatorSlot(): { channel: Channel | undefined } {
   return value;
 }
 
+/** Where assertions are reported: a file in a real process, or the simulator. */
 export interface Channel {
   /** True once for each assertion and outcome, so that a hot path builds one line only. */
   isNew(kind: AssertionKind, message: string, condition: boolean): boolean;
   write(line: string): void;
+  /** Whether the failpoint with this name fires at this call. */
   fires(name: string): boolean;
 }
 
@@ -40,6 +42,7 @@ const messagesMax = 2000;
  * cannot crowd out violations.
  */
 export function firstTimes(): Channel['isNew'] {
+  // Two sets of messages: index 0 for a false condition, 1 for a true one.
   const outcomes = (): Set<string>[] => [new Set(), new Set()];
   const seen = {
     always: outcomes(),
@@ -112,11 +115,13 @@ function toSerialisable(value: unknown): unknown {
   return value instanceof Map || value instanceof Set ? [...value] : value;
 }
 
+/** The fault that makes failpoints (calls of `failpoint()` in the program) return true. */
 export interface FailpointFault {
   /** The chance of an active failpoint to fire when it is called. */
   readonly share: number;
-  /** The active failpoints. With `half`, `draw` selects them. */
+  /** The active failpoints. `half` is a pseudo-random half of them. */
   readonly names: readonly string[] | 'all' | 'half';
+  /** The seed of this fault's pseudo-random decisions. */
   readonly draw: number;
 }
 
@@ -136,7 +141,10 @@ export function isFiring(
   return isActive && fractionOf(`${draw}/${name}/${call}`) < share;
 }
 
-/** FNV-1a and a final mix. Not shared with `src/core`: this folder depends on nothing. */
+/**
+ * Hashes the text to a number in [0, 1), with FNV-1a and MurmurHash3's final mix. It is not shared
+ * with `src/core`, because this folder must depend on nothing.
+ */
 function fractionOf(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

@@ -45,6 +45,7 @@ export function* piecesOfFile(path: string): Generator<Buffer, void> {
       used += bytes;
       const end = buffer.subarray(0, used).lastIndexOf(lineEnd) + 1;
       if (end > 0) yield buffer.subarray(0, end);
+      // Grow the buffer if one line fills it. Then move the incomplete last line to the front.
       if (end === 0 && used === buffer.length) buffer = Buffer.concat([buffer], 2 * used);
       buffer.copyWithin(0, end, used);
       used -= end;
@@ -56,5 +57,8 @@ export function* piecesOfFile(path: string): Generator<Buffer, void> {
 
 const lineEnd = 10;
 const pieceBytes = 2 ** 18;
-/** The objects parsed from a larger piece survive garbage collections, which must copy them. */
+/**
+ * The piece size of `piecesOfFile`. It is small, because the objects parsed from a larger piece
+ * would survive garbage collections, which must copy them.
+ */
 const smallPieceBytes = 2 ** 15;

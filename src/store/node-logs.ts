@@ -11,7 +11,7 @@ import { stampedLog } from './stamped-log.ts';
 
 /** Longer lines are truncated. */
 const lineLengthMax = 2 ** 16;
-/** Enough lines to reach back past a stack trace. */
+/** How many lines `until` returns at most: enough to reach back past a stack trace. */
 const lastLinesMax = 60;
 
 /** The number of lines in each output of each node, by node and file. */
@@ -42,6 +42,10 @@ export function readNodeLogs(folder: string): NodeLog[] {
     }));
 }
 
+/**
+ * When the line (counted from 1) was first seen. The log's `.times` file has a line `TIME_NS BYTES`
+ * for each time that the log had grown; the first with a size beyond the line's start is the one.
+ */
 function timeOfLine(path: string, line: number): number | undefined {
   if (!(line >= 1) || !existsSync(timesPathOf(path))) return undefined;
   const offset = Iterator.from(everyLineOf(path, lineLengthMax))

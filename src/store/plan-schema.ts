@@ -1,4 +1,8 @@
-/** The schema of `plan.json`. */
+/**
+ * The schema of `plan.json`, which has all settings of a run, so that it can be replayed. The type
+ * `Plan` documents the fields. Each message completes the sentence "FIELD must be …". `amount` is a
+ * number and `count` a whole number, both 0 or more.
+ */
 import { z } from 'zod';
 import { networkChoices, type Plan } from '../core/model/plan.ts';
 import { derivedSettings } from '../core/model/sweep.ts';
@@ -113,6 +117,7 @@ export const planSchema: z.ZodType<Plan> = plan.superRefine((found, context) => 
 });
 
 interface InvalidOperation {
+  /** The operation's index in the schedule. */
   readonly at: number;
   readonly field: 'atNs' | 'thread' | 'f';
   readonly message: string;

@@ -15,5 +15,6 @@ export function planText({ schedule, ...rest }: Plan): string {
   const lines = operations.map((operation) => `      ${JSON.stringify(operation)}`);
   const list = lines.length === 0 ? '[]' : `[\n${lines.join(',\n')}\n    ]`;
   const members = [...fields, `"operations": ${list}`].map((member) => `    ${member}`);
+  // Reopen the object by cutting off its closing brace, and append the schedule as its last field.
   return `${text.slice(0, -'\n}'.length)},\n  "schedule": {\n${members.join(',\n')}\n  }\n}`;
 }

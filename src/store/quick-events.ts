@@ -2,6 +2,9 @@
  * Reads events of a trace from bytes, several times as fast as `JSON.parse`. It knows the form that
  * dsp's own nodes write: the members in the order of their declaration, whole numbers, and strings
  * without escapes. All other lines are left to `trace-events.ts`, which reads any form.
+ *
+ * A trace is a node's log of events for the checkers. A line looks like
+ * `{"node":"n1","number":7,"timeNs":1200,"event":"started","incarnation":2}`.
  */
 import { eventLabels } from '../../nodes/patterns/registry.ts';
 import type { Traced } from '../core/model/trace.ts';
@@ -14,8 +17,10 @@ export class QuickEvents {
   timeNs = 0;
   /** Undefined for an event that is not wanted. */
   event: Traced | undefined;
+  /** One form for each declared kind of event (`eventLabels`). */
   readonly #forms: Form[];
   #node = '';
+  /** The text with which each line of the current node begins. */
   #start = literal('{"node":');
   #lines: Buffer | undefined;
   #view: DataView = new DataView(new ArrayBuffer(0));
@@ -66,6 +71,7 @@ export class QuickEvents {
       if (!this.#readFields(lines, form, event)) return false;
       this.event = event as unknown as Traced;
     } else {
+      // Skip the fields, up to the character before the line break.
       this.event = undefined;
       this.at = lines.indexOf(lineEnd, this.at) - 1;
     }
@@ -101,7 +107,10 @@ export class QuickEvents {
     return true;
   }
 
-  /** Compares four bytes at a time; the last four may overlap those before. */
+  /**
+   * Moves past the literal if it comes next. Compares four bytes at a time; the last four may
+   * overlap those before.
+   */
   #skip({ length, words, lastWord }: Literal): boolean {
     const from = this.at;
     const view = this.#view;
@@ -158,6 +167,7 @@ interface Literal {
 function literal(text: string): Literal {
   const bytes = Buffer.from(text);
   const { length } = bytes;
+  // All four-byte words but the last, which is `lastWord`.
   const words = Int32Array.from({ length: (length - 1) >> 2 }, (_, i) => bytes.readInt32LE(4 * i));
   return { length, words, lastWord: bytes.readInt32LE(length - 4) };
 }

@@ -1,4 +1,7 @@
-/** Redacts the files that nodes and client programs write themselves, after they have exited. */
+/**
+ * Removes secrets from the files that nodes and client programs write themselves, after they have
+ * exited.
+ */
 import { existsSync, globSync, lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { redactor } from '../core/redaction/current.ts';
@@ -25,27 +28,31 @@ const withoutEnd = (line: string): string => line.replace(/\r?\n$/, '');
  */
 function* redactLog(path: string): Generator<Rewritten, void> {
   const times = timesPathOf(path);
+  // A stamp records the log's size at some time. `sizes` has these sizes in ascending order, and
+  // `newOffsets` maps each to the size after redaction. Its count of entries is the next index.
   const sizes = times !== path && existsSync(times) ? readStamps(times).sizes : [];
   const newOffsets = new Map<number, number>();
-  let read = 0;
-  let written = 0;
+  let bytesRead = 0;
+  let bytesWritten = 0;
+  // `lines` reads the file a second time, because redacting a line may need the lines after it.
   using lines = redactLines(linesToRewrite(path).map(withoutEnd), redactor());
   const log = rewriteLines(path, (line, encoding) => {
     const text = withoutEnd(line);
-    // A process that has outlived its node may still append to the log.
+    // `lines` may end early, if a process that has outlived its node still appends to the log. Such
+    // extra lines are redacted one by one.
     const redacted = (lines.next().value ?? redactor().text(text)) + line.slice(text.length);
-    read += Buffer.byteLength(line, encoding);
-    written += Buffer.byteLength(redacted, encoding);
+    bytesRead += Buffer.byteLength(line, encoding);
+    bytesWritten += Buffer.byteLength(redacted, encoding);
     // Map the stamps that end in this line. One in the middle of the line stays before its end.
-    for (let size; (size = sizes[newOffsets.size] ?? Infinity) <= read;)
-      newOffsets.set(size, size === read ? written : written - 1);
+    for (let size; (size = sizes[newOffsets.size] ?? Infinity) <= bytesRead;)
+      newOffsets.set(size, size === bytesRead ? bytesWritten : bytesWritten - 1);
     return redacted;
   });
   if (log === undefined) return;
   yield log;
   if (sizes.length === 0) return;
   const stamps = rewriteLines(times, (line) =>
-    line.replace(/(?<= )\d+/, (size) => String(newOffsets.get(Number(size)) ?? written)),
+    line.replace(/(?<= )\d+/, (size) => String(newOffsets.get(Number(size)) ?? bytesWritten)),
   );
   if (stamps !== undefined) yield stamps;
 }

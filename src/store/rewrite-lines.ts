@@ -24,6 +24,7 @@ export function rewriteLines(path: string, change: Change): Rewritten | undefine
   try {
     for (const piece of piecesOf(path)) {
       const changed = piece.replaceAll(linePattern, (bytes) => changeBytes(bytes, change));
+      // The draft is created only at the first change, starting as a copy of the unchanged part.
       if (!hasChanged && changed !== piece) {
         hasChanged = true;
         fs.copyFileSync(path, draft, fs.constants.COPYFILE_EXCL);
@@ -63,6 +64,7 @@ function asUtf8(bytes: string): string | undefined {
 /** A longer line is passed on in parts. */
 const lineBytesMax = 2 ** 26;
 
+/** Yields the file as latin1 (one character for each byte), in pieces that end at line ends. */
 function* piecesOf(path: string): Generator<string, void> {
   const file = fs.openSync(path, 'r');
   try {

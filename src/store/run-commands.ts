@@ -26,7 +26,10 @@ export function withPlainCommands(verdict: VerdictFile, folder: string): Verdict
   };
 }
 
-/** The steps of a sweep, with only those commands that are plain calls of dsp. */
+/**
+ * Returns the steps of a sweep (a run that tries one fault after another), without any replay
+ * command that is more than a plain call of dsp. If `areAllowed` is false, all are removed.
+ */
 export function withStepCommands(
   { sweep }: Pick<VerdictFile, 'sweep'>,
   areAllowed = true,

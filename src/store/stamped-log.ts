@@ -16,6 +16,7 @@ export interface StampedLine {
 }
 
 const linesAfter = 4;
+/** How many bytes are read on each side of the offset. */
 const reachBytes = 2 ** 15;
 
 /** Returns a function that gives the lines around a moment: none for a log without stamps. */
@@ -23,12 +24,15 @@ export function stampedLog(log: string, linesBefore = 8): (timeNs: number) => St
   if (!isPlainFile(log) || !isPlainFile(timesPathOf(log))) return () => [];
   const { timesNs, sizes } = readStamps(timesPathOf(log));
   return (momentNs) => {
+    // The log's size at that moment, from the last stamp that is not later. `firstWhere` is a
+    // binary search.
     const offset = sizes[firstWhere(0, sizes.length, (i) => timesNs[i]! > momentNs) - 1] ?? 0;
     const lines = linesNear(log, offset);
     return [
       ...lines.filter(({ end }) => end <= offset).slice(-linesBefore),
       ...lines.filter(({ end }) => end > offset).slice(0, linesAfter),
     ].flatMap(({ end, text }) => {
+      // A line's time is that of the first stamp that includes its end.
       const timeNs = timesNs[firstWhere(0, sizes.length, (i) => sizes[i]! >= end)];
       return timeNs === undefined ? [] : [{ timeNs, end, text }];
     });
@@ -51,6 +55,7 @@ export function readStamps(path: string): { timesNs: number[]; sizes: number[] }
   return { timesNs, sizes };
 }
 
+/** The non-empty lines within `reachBytes` of the offset. */
 function linesNear(log: string, offset: number): Omit<StampedLine, 'timeNs'>[] {
   const start = Math.max(0, offset - reachBytes);
   const buffer = Buffer.alloc(2 * reachBytes);

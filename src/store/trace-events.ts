@@ -5,6 +5,10 @@
  * events are numbered from the node's start, and a gap counts as damage. So does an unreadable
  * line, except for the last one before a restart, which a kill may have cut off, and a trace that
  * is shorter than it was at the end of the run.
+ *
+ * A trace is a node's log of events, one JSON object a line, from which invariants are checked.
+ * `eventLabels` declares the kinds of events and their fields. A `TornTrace` is the error for
+ * damage.
  */
 import { existsSync, statSync } from 'node:fs';
 import { eventLabels } from '../../nodes/patterns/registry.ts';
@@ -54,6 +58,7 @@ export class TraceReader {
   #brokenLine = 0;
   /** The number of the next event. */
   #expectedNumber = 0;
+  /** The time of the last wanted event, to detect events that are out of order. */
   #lastWantedNs = 0;
 
   /** `name` is for messages. */
@@ -80,6 +85,7 @@ export class TraceReader {
     return found;
   }
 
+  /** Reads a line that the fast path, `QuickEvents`, did not recognise. */
   #readSlowly(text: string, found: (Traced | Error)[]): void {
     if (text === '') return;
     const known = knownEvent(text);
@@ -92,9 +98,11 @@ export class TraceReader {
         const isWanted = this.#wanted.has(traced.event);
         this.#add(traced.number, traced.timeNs, isWanted ? traced : undefined, found);
       } else if (known === undefined) {
+        // An unreadable line is tolerated if a restart follows, but two in a row are damage.
         if (this.#brokenLine > 0) this.#end(this.#torn(this.#brokenLine, incomplete), found);
         this.#brokenLine = this.#line;
       } else {
+        // The name and number are readable, so the damage concerns only this kind of event.
         found.push(this.#torn(this.#line, incomplete, known.event));
         this.#add(known.number, timeOf(text), undefined, found);
       }
@@ -103,6 +111,7 @@ export class TraceReader {
     }
   }
 
+  /** Checks the event's number and time, and adds it to `found`. An unwanted event is undefined. */
   #add(number: number, timeNs: number, event: Traced | undefined, found: (Traced | Error)[]): void {
     // Event 0 marks a restart, before which a kill may have cut off a line.
     if (number !== 0 && this.#brokenLine > 0)
@@ -147,6 +156,7 @@ const incomplete = 'is not a complete event';
 const timeOf = (text: string): number =>
   Number.parseInt(textBetween(text, '"timeNs":', ','), 10) || Number.NEGATIVE_INFINITY;
 
+/** The error for a trace that is, or may be, shorter than at the end of the run. */
 function earlyEnd({ path, name, bytes }: TraceFile, lastNs: number): TornTrace | undefined {
   if (bytes === undefined) return undefined;
   const { size } = statSync(path);

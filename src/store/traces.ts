@@ -1,4 +1,9 @@
-/** Reads and merges the traces of a run's nodes, without holding them in memory. */
+/**
+ * Reads the traces (logs of events) of a run's nodes and merges them by time, without holding them
+ * in memory. A trace that lacks events is "torn". The result offers three views: `of` throws where
+ * a trace is torn, `withErrors` yields the error among the events, and `remains` reads each trace
+ * only up to that point.
+ */
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Plan } from '../core/model/plan.ts';
@@ -16,11 +21,12 @@ export function readTraces(
   plan: Sized & Pick<Plan, 'invariants'>,
   onTorn?: OnTorn,
 ): Trace {
+  // The length of each node's trace at the end of the run, if the controller recorded them.
   const ends = readTraceEnds(folder);
   const files = topologyOf(plan).nodes.flatMap((node): TraceFile[] => {
     const path = tracePath(folder, node);
-    // Without recorded ends, either all nodes have traces, or none if the nodes are servers that do
-    // not trace.
+    // Without recorded lengths, every node must have a trace, unless the plan checks no invariants,
+    // as for servers that do not trace.
     const isExpected =
       ends === undefined ? plan.invariants?.length !== 0 : ends[node] !== undefined;
     if (!isExpected && !existsSync(path)) return [];

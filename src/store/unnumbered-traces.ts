@@ -1,6 +1,7 @@
 /**
- * Adds numbers to traces of the first releases, whose events have none, so that readers have to
- * support only one format.
+ * Upgrades traces (the nodes' logs of events) that dsp's first releases wrote. Current events are
+ * numbered from 0 at each start of the node, and those had no numbers. Adding them here lets
+ * readers support only one format.
  */
 import { linesOfFile, piecesOfFile } from './lines.ts';
 

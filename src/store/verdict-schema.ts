@@ -1,4 +1,8 @@
-/** The schema of `verdict.json`. */
+/**
+ * The schema of `verdict.json`, the result of a run. `VerdictFile` and the types that it refers to
+ * document the fields. Each message completes the sentence "FIELD must be …". `amount` is a number
+ * and `count` a whole number, both 0 or more.
+ */
 import { z } from 'zod';
 import { currentFindingName } from '../core/findings/finding-names.ts';
 import { amount, count, flag, object, oneOf, text, texts } from './read-json.ts';

@@ -1,4 +1,8 @@
-/** Writes `calls.json` and `statements.json`, excerpts of the wire log that users' scripts read. */
+/**
+ * Writes `calls.json` and `statements.json`, excerpts of the wire log that users' scripts read. The
+ * wire log has the exchanges (a request with its reply) that dsp observed on the network. An
+ * exchange's `action` is the id of the client's action that caused it, if that is known.
+ */
 import { join } from 'node:path';
 import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
@@ -8,7 +12,11 @@ import { writeRecord } from './simulated-record.ts';
 
 const exchangesMax = 5000;
 
-/** `log` is redacted. A statement without an action is included if a parameter is one of `ids`. */
+/**
+ * Writes the exchanges of the actions `ids` as calls, and those that are not HTTP as statements
+ * too. A statement without an action is included if one of its parameters is such an id. `log` must
+ * be redacted already.
+ */
 export function writeExcerpts(
   folder: string,
   log: readonly Exchange[],
@@ -31,8 +39,10 @@ export function writeExcerpts(
 const mentionedIn = ({ parameters }: Exchange, ids: readonly number[]): number | undefined =>
   ids.find((id) => parameters.includes(`${id}`) || parameters.includes(`'${id}'`));
 
+/** Converts an exchange to a record of `calls.json`. */
 function callOf(exchange: Exchange): object {
   const { action, from, to, protocol, text, arrivedNs, heldNs = 0, endedNs } = exchange;
+  // `heldNs` is how long the request was held back before it arrived.
   const request = protocol === undefined ? text : briefOf(protocol, text);
   const times = { sentNs: arrivedNs - heldNs, arrivedNs, answeredNs: endedNs, endedNs };
   const end = exchange.isReplyLost ? 'reset' : endedNs === undefined ? 'open' : 'replied';

@@ -1,6 +1,7 @@
 /**
- * Writes `wire.jsonl` (docs/reference/run-files.md). It redacts, so it runs where the secrets are
- * known. To save space, a long part of a statement is written once, and later referred to by
+ * Writes `wire.jsonl` (docs/reference/run-files.md), the log of the exchanges (a request with its
+ * reply) that dsp observed on the network. It removes secrets, so it must run in the process that
+ * knows them. To save space, a long part of a statement is written once, and later referred to by
  * number.
  */
 import { appendFileSync, rmSync } from 'node:fs';
@@ -14,17 +15,22 @@ import { runFiles } from './run-folder.ts';
 
 const wireBytesMax = 128 * 2 ** 20;
 const bufferCharsMax = 2 ** 16;
+/** A part of at least this length is written once and referred to by number. */
 const sharedCharsMin = 80;
-/** Comments and inlined values vary, while the long column list between them repeats. */
+/**
+ * Splits SQL around comments and before WHERE or VALUES. Comments and inlined values vary, while
+ * the long column list between them repeats.
+ */
 const partBoundary = /(?=\/\*| (?:WHERE|VALUES|where|values) )|(?<=\*\/)/;
 
 /** No verdict depends on the log, so a disk error ends the log and not the run. */
 export class WireLogWriter implements Disposable {
   readonly #path: string;
+  /** The links that `addUnread` has written already. */
   readonly #unread = new Set<string>();
   #bytesLeft: number;
   #buffer = '';
-  #parts = 0;
+  #partCount = 0;
   #isClosed = false;
 
   /** The file is created with its first line. */
@@ -47,6 +53,7 @@ export class WireLogWriter implements Disposable {
     if (this.#bytesLeft <= 0) this.#write({ fullAtNs: arrivedNs });
   }
 
+  /** Records, once, that the traffic of a link could not be decoded, and why. */
   addUnread({ from, to, reason }: UnreadLink): void {
     const key = `${from} ${to} ${reason}`;
     if (!this.#unread.has(key)) this.#write({ unread: { from, to, reason } });
@@ -62,6 +69,7 @@ export class WireLogWriter implements Disposable {
       const current = redactor();
       current.onWire(() => rewriteLines(this.#path, (line) => current.knownValues(line)))?.commit();
     } catch {
+      // The file may still contain a secret, so it must not stay.
       rmSync(this.#path, { force: true });
     }
   }
@@ -70,13 +78,15 @@ export class WireLogWriter implements Disposable {
     this.close();
   }
 
+  /** Splits a statement into parts, and replaces each long one with its number. */
   readonly #partsOf = memoize((text) =>
     text.split(partBoundary).map((part) => (part.length < sharedCharsMin ? part : this.#id(part))),
   );
 
+  /** Writes a part the first time that it occurs, and returns its number. */
   readonly #id = memoize((text) => {
-    this.#write({ part: ++this.#parts, text });
-    return this.#parts;
+    this.#write({ part: ++this.#partCount, text });
+    return this.#partCount;
   });
 
   #write(record: object): void {

@@ -22,6 +22,7 @@ import { join } from 'node:path';
 import type { Files } from '../files.ts';
 import type { hostFolders } from './host-faults.ts';
 
+/** One line of the journal. `file` is an inode number. */
 export type DiskEvent =
   /** Only the first `length` bytes are durable. */
   | { readonly event: 'sync'; readonly file: number; readonly length: number }
@@ -32,6 +33,7 @@ export type DiskEvent =
       readonly length: number;
       readonly cut: string;
     }
+  /** The file was renamed while it had `length` bytes. */
   | { readonly event: 'rename'; readonly file: number; readonly length: number }
   /** The file is gone, and its inode number may be reused. */
   | { readonly event: 'forget'; readonly file: number }
@@ -45,9 +47,11 @@ export const fileNumbers = (folder: string): Record<string, number> =>
 /** `files` must be those of `folders.files`, and must be used one operation at a time. */
 export function journalled(files: Files, folders: ReturnType<typeof hostFolders>): Files {
   const journal = openSync(folders.journal, 'a');
-  const note = (event: DiskEvent): void => void writeSync(journal, `${JSON.stringify(event)}\n`);
+  const writeEvent = (event: DiskEvent): void =>
+    void writeSync(journal, `${JSON.stringify(event)}\n`);
   const pathOf = (name: string): string => join(folders.files, name);
-  const keep = (name: string): void => {
+  /** Hard-links a file that is about to disappear, so that a power failure can bring it back. */
+  const keepUntilFolderSync = (name: string): void => {
     if (!existsSync(pathOf(name))) return;
     const kept = join(folders.removed, `${statSync(pathOf(name)).ino}`);
     if (!existsSync(kept)) linkSync(pathOf(name), kept);
@@ -57,29 +61,30 @@ export function journalled(files: Files, folders: ReturnType<typeof hostFolders>
     async truncate(name, length) {
       const cut = readFrom(pathOf(name), length);
       const { ino } = statSync(pathOf(name));
-      note({ event: 'truncate', file: ino, length, cut: cut.toString('base64') });
+      writeEvent({ event: 'truncate', file: ino, length, cut: cut.toString('base64') });
       await files.truncate(name, length);
     },
     async rename(from, to) {
-      keep(to);
+      keepUntilFolderSync(to);
       await files.rename(from, to);
       const { ino, size } = statSync(pathOf(to));
-      note({ event: 'rename', file: ino, length: size });
+      writeEvent({ event: 'rename', file: ino, length: size });
     },
     async remove(name) {
-      keep(name);
+      keepUntilFolderSync(name);
       await files.remove(name);
     },
     async syncFile(name) {
       await files.syncFile(name);
       const { ino, size } = statSync(pathOf(name));
-      note({ event: 'sync', file: ino, length: size });
+      writeEvent({ event: 'sync', file: ino, length: size });
     },
     async syncFolder() {
       await files.syncFolder();
-      note({ event: 'sync-folder', files: fileNumbers(folders.files) });
+      writeEvent({ event: 'sync-folder', files: fileNumbers(folders.files) });
+      // The removals are durable now, so the kept files are no longer needed.
       for (const kept of readdirSync(folders.removed)) {
-        note({ event: 'forget', file: Number(kept) });
+        writeEvent({ event: 'forget', file: Number(kept) });
         rmSync(join(folders.removed, kept));
       }
     },

@@ -1,4 +1,9 @@
-/** Files on a slow or failing disk: syncs take longer, and operations fail with an I/O error. */
+/**
+ * Wraps a node's files to inject disk faults: syncs take longer, the disk is full, or operations
+ * fail with an I/O error. `faults()` returns what the controller (the process that runs the test)
+ * has currently set. Each affected operation is recorded as a "hit", so that the controller can
+ * tell whether a fault had an effect.
+ */
 import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -15,14 +20,16 @@ export function faultyFiles(
   random: Random,
 ): Files {
   /**
-   * The number of the last error that was injected. A process that starts after a one-time error
-   * must not see it.
+   * The controller numbers the errors that it sets, and one that is not `lasting` fails only one
+   * operation. This is the number of the last error that was used up. It starts at the current one,
+   * so that a restarted process does not get the same error again.
    */
   let lastErrorNumber = faults().errors?.number;
   /** Bytes appended to each file after its last sync. */
   const unsynced = new Map<string, number>();
 
-  const fails = (operation: DiskErrors['of']): boolean => {
+  /** Whether this operation must fail. If so, it uses up the error and records a hit. */
+  const takeError = (operation: DiskErrors['of']): boolean => {
     const { errors } = faults();
     if (errors?.of !== operation || (errors.number === lastErrorNumber && !errors.lasting))
       return false;
@@ -30,6 +37,7 @@ export function faultyFiles(
     writeHit(folders.hits, 'error');
     return true;
   };
+  /** Runs the sync, and stretches it to at least `syncMs`. */
   const slowly = async (sync: () => Promise<void>): Promise<void> => {
     if (faults().syncMs > 0) writeHit(folders.hits, 'slow');
     const beganMs = performance.now();
@@ -45,14 +53,14 @@ export function faultyFiles(
         writeHit(folders.hits, 'full');
         throw new Error('ENOSPC: no space left on device, write');
       }
-      const isTorn = fails('write');
+      const isTorn = takeError('write');
       const written = isTorn ? bytes.subarray(0, random.integer(0, bytes.length)) : bytes;
       await files.append(name, written);
       unsynced.set(name, (unsynced.get(name) ?? 0) + written.length);
       if (isTorn) throw ioError('write');
     },
     async truncate(name, length) {
-      if (fails('write')) throw ioError('write');
+      if (takeError('write')) throw ioError('write');
       await files.truncate(name, length);
       unsynced.delete(name);
     },
@@ -62,7 +70,7 @@ export function faultyFiles(
       unsynced.delete(from);
     },
     async syncFile(name) {
-      const isLost = fails('sync');
+      const isLost = takeError('sync');
       const unsyncedBytes = unsynced.get(name) ?? 0;
       if (isLost && unsyncedBytes > 0)
         zeroEnd(join(folders.files, name), random.integer(1, unsyncedBytes));
@@ -71,15 +79,15 @@ export function faultyFiles(
       if (isLost) throw ioError('sync');
     },
     async syncFolder() {
-      if (fails('sync')) throw ioError('sync');
+      if (takeError('sync')) throw ioError('sync');
       await slowly(() => files.syncFolder());
     },
   };
 }
 
 /**
- * Simulates what Linux leaves of pages that it could not write, once they are evicted from its
- * cache.
+ * Overwrites the last `bytes` bytes of the file with zeros. That is what Linux leaves of pages that
+ * it could not write, once they are evicted from its cache.
  */
 function zeroEnd(path: string, bytes: number): void {
   const { size } = statSync(path);

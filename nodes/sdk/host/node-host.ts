@@ -13,6 +13,7 @@ import { faultsIn, hostFolders } from './host-faults.ts';
 
 export type NodeHost = Pick<Env, 'wallNow' | 'monotonicNow' | 'after' | 'files'>;
 
+/** A host without faults: the machine's own clocks, timers and files. */
 export function soundHost(dataFolder: string): NodeHost {
   mkdirSync(dataFolder, { recursive: true });
   return {

@@ -2,7 +2,11 @@
  * Pairs each completion in a history file with its invocation, and decides which operations become
  * entries of the history. An operation is left out if its pairing is uncertain;
  * `history-builder.ts` states the rules. Entries are identified by their row in the history's
- * columns.
+ * columns, which store each process, function and key as a number. The "quick reader" is the fast
+ * path of the parsers, and works on these numbers directly.
+ *
+ * A problem `weakens` the history if it only makes an outcome unknown, and `misleads` if the
+ * verdict may be wrong. Leaving out a failed operation only weakens, because it had no effect.
  */
 import { absent, type GrowingColumns, typeNumbers } from '../../core/history/entry-columns.ts';
 import { type Entry, isClient, type Key, type ProcessId } from '../../core/history/entry.ts';
@@ -55,13 +59,14 @@ export function admissionOf(
   entries: Placed,
 ): Admission {
   /** Indexed by a process's number: the row of its open invocation plus one, or 0. */
-  let open = new Int32Array(64);
+  let openRowPlusOne = new Int32Array(64);
   /** Processes that invoked while an operation was open. Their completions are ambiguous. */
   const unreliable = new Set<ProcessId>();
   const openInvocationOf = (process: ProcessId): number => {
     const number = knownNumberOf(columns.numberings.processes, process);
-    return number === undefined ? none : (open[number] ?? 0) - 1;
+    return number === undefined ? none : (openRowPlusOne[number] ?? 0) - 1;
   };
+  /** If the process still has an open operation, ends that as unknown and distrusts the process. */
   const invoke = (process: ProcessId, line: number): void => {
     const pending = openInvocationOf(process);
     if (pending === none) return;
@@ -74,6 +79,7 @@ export function admissionOf(
     const problem = `process ${process} completes an operation that it did not invoke`;
     log.note(at(source, line, problem), type === 'fail' ? 'weakens' : 'misleads');
   };
+  /** Returns the row of the matching invocation, or `leftOut` if there is none. */
   const complete = ({ process, type, f, key }: Admitted, line: number): number => {
     if (unreliable.has(process)) return leftOut;
     const pending = openInvocationOf(process);
@@ -100,16 +106,16 @@ export function admissionOf(
     },
     admitNumbers(process, type, f, key) {
       if (unreliable.size > 0 && unreliable.has(columns.processes[process]!)) return leftOut;
-      const pending = (open[process] ?? 0) - 1;
+      const pending = (openRowPlusOne[process] ?? 0) - 1;
       if (type === typeNumbers.invoke) return pending === none ? none : leftOut;
       if (pending === none || columns.f[pending] !== f) return leftOut;
       return key === absent || key === columns.key[pending] ? pending : leftOut;
     },
     placed(row) {
       const process = columns.process[row]!;
-      if (process >= open.length) open = larger(open, process + 1);
+      if (process >= openRowPlusOne.length) openRowPlusOne = larger(openRowPlusOne, process + 1);
       const isOpen = columns.type[row] === typeNumbers.invoke;
-      open[process] = isOpen ? row + 1 : 0;
+      openRowPlusOne[process] = isOpen ? row + 1 : 0;
     },
   };
 }

@@ -5,11 +5,14 @@
 import type { InProgress } from './in-progress.ts';
 import type { Held } from './uninvoked.ts';
 
+/** One step of a transaction ("mop"), such as `['r', key, value]`. */
 export type MicroOperation = readonly [f: string, key: unknown, value?: unknown];
 
+/** `Held` is a completion that was held back because the file has shown no invocation. */
 export const isBareTransaction = ({ fields: { f, value } }: Held): boolean =>
   isTransaction(value) && (value.length > 0 || f === 'txn');
 
+/** Adds invocations for all transactions first, and then all completions. */
 export function placeBareTransactions(held: readonly Held[], { place: add }: InProgress): void {
   for (const [process, { fields, line }] of held.entries()) {
     const value = withoutResults(fields.value as MicroOperation[]);

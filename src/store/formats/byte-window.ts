@@ -2,7 +2,10 @@
 import { newline, type Pieces } from './pieces.ts';
 
 export interface ByteWindow {
-  /** There is always a line break at `to`, which stops the quick reader. */
+  /**
+   * The unread bytes are those from `from` up to `to`. A line break is always stored at `to` as a
+   * sentinel, so that the parser's fast path (`quick/`) needs no bounds checks.
+   */
   bytes: Buffer;
   /** The first byte that has not been read; the reader moves it. */
   from: number;
@@ -49,7 +52,9 @@ export function endOfCharacters(bytes: Buffer, from: number, to: number): number
 /** The byte length of the first `count` characters of `text`, decoded from `bytes` at `from`. */
 export function bytesOfStart(text: string, count: number, bytes: Buffer, from: number): number {
   const start = text.slice(0, count);
-  // U+FFFD may replace malformed input of fewer than three bytes, which needs a binary search.
+  // Valid text encodes back to the bytes that it came from. A replacement character (U+FFFD) may
+  // stand for one to three malformed bytes, so then a binary search finds the longest run of bytes
+  // that decodes to `count` characters.
   if (!start.includes('\uFFFD')) return Buffer.byteLength(start);
   let low = 0;
   let high = 3 * count;

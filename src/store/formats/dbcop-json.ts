@@ -15,6 +15,10 @@ import type { Pieces } from './pieces.ts';
 import { addSessions, type SessionTransaction } from './sessions.ts';
 import { allBytes } from './unpack.ts';
 
+/**
+ * Whether the file starts, after an optional `{ "data":` and any empty sessions, with a session
+ * whose first object has a field of a transaction.
+ */
 export const isDbcopJson = (head: string): boolean =>
   /^\s*(?:\{[^[]*"data"\s*:\s*)?\[(?:\s*\[\s*\]\s*,)*\s*\[\s*\{\s*"(?:events|committed|success)"/.test(
     head,
@@ -44,6 +48,7 @@ function parse(text: string, source: string): unknown {
 }
 
 function transactionOf(record: unknown, process: number, location: string): SessionTransaction {
+  // Older files have `success` instead of `committed`, and also mark single events as failed.
   const { events, success, committed = success } = fieldsIn(record);
   if (!Array.isArray(events) || typeof committed !== 'boolean')
     throw dataError(`${location}: expected events and committed, found ${shown(record)}`);
@@ -53,6 +58,7 @@ function transactionOf(record: unknown, process: number, location: string): Sess
   return { process, type: committed ? 'ok' : 'fail', line: 1, mops };
 }
 
+/** Converts an event of either form to `['r' | 'w', key, value]`. Only a read may have null. */
 function microOperationOf(event: unknown, location: string): MicroOperation {
   const { Read, Write, write } = fieldsIn(event);
   const { variable, value, version = value } = fieldsIn(Write ?? Read ?? event);

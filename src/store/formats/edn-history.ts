@@ -46,7 +46,8 @@ export function readEdnOperation(scan: Scan): RawOperation {
 
 /**
  * Throws if the key or value contains a printed Java object. Equal objects are printed with
- * different addresses, so checkers cannot compare them.
+ * different addresses, so checkers cannot compare them. Entries of a nemesis (a fault injector,
+ * whose process is a name) and unsuccessful completions are exempt.
  */
 export function refuseJavaObjects(
   { process, type, key, value }: RawOperation,

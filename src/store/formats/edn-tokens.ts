@@ -1,4 +1,7 @@
-/** Reads EDN's tokens: numbers, names and strings. */
+/**
+ * Reads the tokens of EDN, Clojure's data notation: numbers, names and strings. `nameAt` returns an
+ * interned substring, and `copyOfText` a copy that does not keep the whole input in memory.
+ */
 import { dataError } from '../../core/errors.ts';
 import { copyOfText, nameAt } from './names.ts';
 
@@ -87,6 +90,7 @@ function readSmall(scan: Scan): number | undefined {
     if (digit < 0 || digit > 9) break;
     value = value * 10 + digit;
   }
+  // Give up on more than 15 digits (which may be inexact), a leading zero, or a suffix.
   if (at === from || at - from > 15) return undefined;
   if (at - from > 1 && text.charCodeAt(from) === zero) return undefined;
   if (at < text.length && !isDelimiter(text.charCodeAt(at))) return undefined;
@@ -99,41 +103,44 @@ function readSmall(scan: Scan): number | undefined {
  * overflow stay strings as written.
  */
 function numberOf(token: string, scan: Scan): number | string {
+  // An integer, with an optional `N` for big integers.
   if (/^[-+]?(0|[1-9][0-9]*)N?$/.test(token)) {
     const digits = token.endsWith('N') ? token.slice(0, -1) : token;
     const value = Number(digits);
     return Number.isSafeInteger(value) ? value + 0 : String(BigInt(digits.replace('+', '')));
   }
+  // A decimal, with an optional `M` for exact precision.
   if (/^[-+]?(0|[1-9][0-9]*)(\.[0-9]*)?([eE][-+]?[0-9]+)?M?$/.test(token)) {
     const value = Number(token.endsWith('M') ? token.slice(0, -1) : token);
     return Number.isFinite(value) ? value : token;
   }
+  // A ratio, such as `1/3`.
   if (/^[-+]?[0-9]+\/[0-9]+$/.test(token)) return token;
   throw broken(scan, `${token} is not a number`);
 }
 
 /** Reads a string literal. The position must be at its opening quote. */
 export function readText(scan: Scan): string {
-  const { text, line: from } = scan;
+  const { text, line: firstLine } = scan;
   const begin = scan.at + 1;
   const parts: string[] = [];
-  let copied = begin;
+  let uncopiedFrom = begin;
   for (let at = begin; at < text.length; at++) {
     const code = text.charCodeAt(at);
     if (code === newline) scan.line++;
     else if (code === quote) {
       scan.at = at + 1;
-      if (parts.length > 0) return parts.join('') + copyOfText(text.slice(copied, at));
+      if (parts.length > 0) return parts.join('') + copyOfText(text.slice(uncopiedFrom, at));
       return at - begin < shortMax ? nameAt(text, begin, at) : copyOfText(text.slice(begin, at));
     } else if (code === backslash) {
       const escaped = escapeAt(scan, at + 1);
-      parts.push(text.slice(copied, at), escaped.text);
+      parts.push(text.slice(uncopiedFrom, at), escaped.text);
       at += escaped.length;
-      copied = at + 1;
+      uncopiedFrom = at + 1;
     }
   }
-  scan.line = from;
-  throw broken(scan, `the string that begins on line ${from} is not closed`);
+  scan.line = firstLine;
+  throw broken(scan, `the string that begins on line ${firstLine} is not closed`);
 }
 
 /** Longer strings seldom repeat, so they are not interned. */

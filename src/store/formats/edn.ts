@@ -184,7 +184,8 @@ function readPrinted(scan: Scan): string | undefined {
   const begin = scan.at;
   if (skipMatch(scan, objectWithAddress)) {
     scan.line += scan.text.slice(begin, scan.at).split('\n').length - 1;
-    // The last digit stands in for the opening bracket.
+    // `readSequence` skips one character as the opening bracket. The match has consumed the real
+    // one, so step back onto the last digit of the address, and read the rest up to `]`.
     scan.at--;
     readSequence(scan, ']');
     scan.hasJavaObject = true;
@@ -200,7 +201,9 @@ function skipMatch(scan: Scan, sticky: RegExp): boolean {
   return true;
 }
 
+/** The start of `#object[java.net.Socket 0x1f2e "…"]`, up to the end of the address. */
 const objectWithAddress = /#object ?\[\s*\S+\s+0x[\da-f]+/y;
 /** Clojure before 1.7: `#<Socket n1:2379>`. */
 const objectInAngles = /#<(?:[^<>\n]|<[^<>\n]*>){1,10000}>/y;
+/** A regex, `#"a+"`, or a var, `#'name`. */
 const patternOrVar = /#"(?:[^"\\\n]|\\.){0,10000}"|#'[^\s,()[\]{}";]+/y;

@@ -5,6 +5,9 @@
  * These transactions are an excerpt, so most of what they read was written by transactions that are
  * not shown. Each such value gets a separate writer with an unknown outcome, which is the weakest
  * assumption. Likewise a transaction begins as early as possible, unless the proof says when.
+ *
+ * Elle is Jepsen's checker of transactions, and the "proof" is its parsed explanation. A "mop" is
+ * one step of a transaction, such as `['r', key, value]`.
  */
 import { type MicroOperation, withoutResults } from './bare-transactions.ts';
 import { parseProof, type ProofTransaction, transactionDefinition } from './elle-proof.ts';
@@ -27,6 +30,7 @@ export function readElleExplanation(pieces: Pieces, builder: HistoryBuilder): vo
     }),
   );
   const events = eventsOf([...proof.transactions, ...assumed], proof.usesOrder, source);
+  /** Numbers the transactions in the order of their invocations, for the explanation. */
   const numbers = new Map<ProofTransaction, number>();
   for (const { transaction, process, isInvocation } of events) {
     const { completion, mops, line } = transaction;
@@ -60,7 +64,12 @@ interface ProofEvent {
 const beforeAll = Number.MIN_SAFE_INTEGER;
 const afterAll = Number.MAX_SAFE_INTEGER;
 
-/** A transaction without a known order gets a separate process, and overlaps all others. */
+/**
+ * Returns an invocation and a completion for each transaction, in order. A transaction ends at its
+ * index in the original history, and begins when the proof says, but not before the previous one of
+ * its process has ended. Indexes and processes count only if the proof relies on them
+ * (`usesOrder`). A transaction without them gets a separate process, and overlaps all others.
+ */
 function eventsOf(
   transactions: readonly ProofTransaction[],
   usesOrder: boolean,
@@ -73,6 +82,7 @@ function eventsOf(
   const processOf = (each: ProofTransaction): number | undefined =>
     endOf(each) === afterAll ? undefined : numberIn(each.completion.process);
   let lastProcess = transactions.reduce((max, each) => Math.max(max, processOf(each) ?? -1), -1);
+  /** By process: the index at which its latest transaction ended. */
   const lastEnds = new Map<number, number>();
   const events: ProofEvent[] = [];
   for (const transaction of transactions.toSorted((a, b) => endOf(a) - endOf(b))) {
@@ -95,6 +105,7 @@ function eventsOf(
 /** The writes of the values that are read in `mops` but not written there. */
 function missingWrites(mops: readonly MicroOperation[]): MicroOperation[] {
   const writes = new Map<string, MicroOperation>();
+  // A read returns nothing, one value of a register, or a list of appended values.
   for (const [f, key, read] of mops)
     for (const value of f === 'r' ? [read ?? []].flat() : []) {
       const write = [Array.isArray(read) ? 'append' : 'w', key, value] as const;

@@ -1,6 +1,8 @@
 /**
- * Parses Elle's explanation of cycles: the transactions after `Let:`, and what the steps after
- * `Then:` add to them. Names such as `T1` start again with each cycle.
+ * Parses the text in which Elle, Jepsen's checker of transactions, explains dependency cycles.
+ * After `Let:` it defines transactions, as in `T1 = {:type :ok, :value […]}`. After `Then:` it
+ * gives the steps of the cycle, as in `T1 < T2, because T2 appended 2 after T1 appended 1 to :x.`
+ * Names such as `T1` start again with each cycle.
  */
 import { isTransaction, type MicroOperation } from './bare-transactions.ts';
 import { readEdnOperation } from './edn-history.ts';
@@ -9,6 +11,7 @@ import { at, type RawOperation } from './foreign.ts';
 
 export interface ProofTransaction {
   readonly completion: RawOperation;
+  /** The transaction's reads and writes ("micro-operations"). */
   readonly mops: readonly MicroOperation[];
   readonly line: number;
   /** The index of its invocation in the original history, if a step states it. */
@@ -34,6 +37,8 @@ export interface Proof {
 export const transactionDefinition = /^[ \t]*(T\d+)[ \t]*=[ \t]*(?=[{#])/m;
 
 export function parseProof(text: string, source: string): Proof {
+  // `parts` alternates between a name and the text up to the next definition. So the steps of a
+  // cycle are in the text of its last transaction.
   const [before = '', ...parts] = text.split(transactionDefinition);
   const byContent = new Map<string, ProofTransaction>();
   const byName = new Map<string, ProofTransaction>();
@@ -61,6 +66,7 @@ export function parseProof(text: string, source: string): Proof {
       usesOrder ||= invoked !== null || /^process \S+ executed /.test(reason);
       versionSteps.push(...versionStepsIn(reason, from, to));
     }
+    // The steps end a cycle, and the next one reuses the names.
     if (steps.length > 0) byName.clear();
     line += part.split('\n').length - 1;
   }
@@ -69,7 +75,10 @@ export function parseProof(text: string, source: string): Proof {
 
 const reasonLengthMax = 500;
 
-/** The wording of `elle.list-append` and `elle.rw-register`. */
+/**
+ * The reasons that `elle.list-append` and `elle.rw-register` give for a write-write (`ww`) or
+ * read-write (`rw`) dependency.
+ */
 const versionReasons = [
   ['ww', /^T\d+ appended (?<value>\S+) after T\d+ appended \S+ to (?<key>\S+)[.:]/],
   ['rw', /^T\d+ did not observe T\d+'s append of (?<value>\S+) to (?<key>\S+)[.:]/],
@@ -89,10 +98,12 @@ function versionStepsIn(
     if (groups === undefined) return [];
     const key = atomText(groups['key']);
     const value = atomText(groups['value']);
+    // The values of each read of the key, or of each write of it.
     const valuesIn = ({ mops, completion }: ProofTransaction, isRead: boolean): string[][] =>
       (completion.type === 'fail' ? [] : mops)
         .filter((mop) => (mop[0] === 'r') === isRead && atomText(mop[1]) === key)
         .map((mop) => [mop[2]].flat().map(atomText));
+    // `to` must write the value, and `from` must have a read (`rw`) or write (`ww`) without it.
     const agrees =
       valuesIn(to, false).flat().includes(value) &&
       valuesIn(from, kind === 'rw').some((values) => !values.includes(value));
@@ -100,5 +111,6 @@ function versionStepsIn(
   });
 }
 
+/** A key or value as comparable text, without a keyword's colon or a string's quotes. */
 const atomText = (atom: unknown): string =>
   typeof atom === 'string' ? atom.replaceAll(/^[:"]|"$/g, '') : JSON.stringify(atom ?? null);

@@ -1,6 +1,7 @@
 /**
- * Maelstrom writes the final polls of its Kafka workload to `history.edn` as `[[:poll]]`, without
- * their records. A poll that found nothing is `[[:poll {}]]`.
+ * Handles a gap in histories of Maelstrom, Jepsen's workbench for toy systems. It writes the final
+ * polls of its Kafka workload to `history.edn` as `[[:poll]]`, without the records that they
+ * returned. These must not be taken for polls that found nothing, which are `[[:poll {}]]`.
  */
 import { typeNumbers, valueAt } from '../../core/history/entry-columns.ts';
 import { at } from './foreign.ts';
@@ -13,10 +14,10 @@ export function weakenPollsWithoutRecords(
   source: string,
   log: ProblemLog,
 ): void {
-  const poll = columns.functions.indexOf('poll');
-  if (poll < 0) return;
+  const pollNumber = columns.functions.indexOf('poll');
+  if (pollNumber < 0) return;
   for (let row = 0; row < columns.length; row++) {
-    if (columns.f[row] !== poll || columns.type[row] !== typeNumbers.ok) continue;
+    if (columns.f[row] !== pollNumber || columns.type[row] !== typeNumbers.ok) continue;
     const value = valueAt(columns, row);
     if (!Array.isArray(value) || !value.some(lacksRecords)) continue;
     columns.type[row] = typeNumbers.info;

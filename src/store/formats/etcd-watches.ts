@@ -15,9 +15,11 @@ export interface EtcdWatches {
 }
 
 export function etcdWatches(): EtcdWatches {
+  /** The revisions at which each change was seen, by the key that `changeOf` builds. */
   const revisionsByChange = new Map<string, Set<number>>();
   /** By revision: whether it has a put. Revoking a lease only deletes. */
   const hasPut = new Map<number, boolean>();
+  // Computed at the first call of `of`: all watched revisions, and those that only delete.
   let revisions: Watched['revisions'] | undefined;
   let deletions: readonly number[] | undefined;
   return {
@@ -56,6 +58,7 @@ export function etcdWatches(): EtcdWatches {
 const put = 'put-operation';
 const remove = 'delete-operation';
 
+/** Identifies a put or delete, so that a request's step and a watch's event get the same string. */
 function changeOf(type: unknown, record: unknown): string {
   const value = type === put ? field(record, 'Value') : undefined;
   const text = field(value, 'Value') ?? '';
@@ -63,6 +66,7 @@ function changeOf(type: unknown, record: unknown): string {
   return JSON.stringify([type, field(record, 'Key'), text, hash]);
 }
 
+/** Merges consecutive revisions into inclusive ranges: 1, 2, 3, 7 become [1, 3] and [7, 7]. */
 function rangesOf(revisions: readonly number[]): Watched['revisions'] {
   const ranges: [number, number][] = [];
   for (const revision of revisions.toSorted((a, b) => a - b)) {

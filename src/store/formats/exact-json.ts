@@ -27,7 +27,10 @@ export function parseExactly(
     : parsed;
 }
 
-/** The fields of an operation whose values checkers compare. */
+/**
+ * Selects the values of an operation that must be parsed exactly, because checkers compare them:
+ * `value` and `key`. If field names are in another letter case, it selects all values.
+ */
 export const comparedFields = (record: unknown): readonly unknown[] => {
   if (typeof record !== 'object' || record === null) return none;
   if (Object.keys(record).some(isFieldInOtherCase)) return Object.values(record);
@@ -47,7 +50,10 @@ const isInexact = (value: unknown): boolean =>
   typeof value === 'number' &&
   (Number.isInteger(value) ? !Number.isSafeInteger(value) : !Number.isFinite(value));
 
-/** JavaScript always puts integer keys first and in order. */
+/**
+ * Whether the keys are sorted. Integer keys are exempt: JavaScript always puts them first and in
+ * order.
+ */
 const isInOrder = (keys: readonly string[]): boolean =>
   keys.every((key, i) => i === 0 || keys[i - 1]! < key || /^\d+$/.test(keys[i - 1]!));
 
@@ -56,19 +62,19 @@ const isInOrder = (keys: readonly string[]): boolean =>
  * the number of keys in `parsed` with the number of colons in `text`.
  */
 export function hasNameTwice(text: string, parsed: unknown): boolean {
-  const names = namesIn(parsed);
-  return allColonsIn(text) !== names && colonsIn(text) !== names;
+  const names = countKeys(parsed);
+  return countAllColons(text) !== names && countColonsOutsideStrings(text) !== names;
 }
 
 /** Fast path: an upper bound that is exact unless strings contain colons. */
-function allColonsIn(json: string): number {
+function countAllColons(json: string): number {
   let colons = 0;
   for (let at = json.indexOf(':'); at >= 0; at = json.indexOf(':', at + 1)) colons++;
   return colons;
 }
 
 /** Counts the colons outside strings. Each follows a key. */
-function colonsIn(json: string): number {
+function countColonsOutsideStrings(json: string): number {
   let colons = 0;
   for (let at = 0; at < json.length; at++) {
     const code = json.charCodeAt(at);
@@ -81,17 +87,20 @@ function colonsIn(json: string): number {
   return colons;
 }
 
-function namesIn(value: unknown): number {
+function countKeys(value: unknown): number {
   if (typeof value !== 'object' || value === null) return 0;
   let names = 0;
-  if (Array.isArray(value)) for (const each of value) names += namesIn(each);
-  else for (const name in value) names += 1 + namesIn((value as Record<string, unknown>)[name]);
+  if (Array.isArray(value)) for (const each of value) names += countKeys(each);
+  else for (const name in value) names += 1 + countKeys((value as Record<string, unknown>)[name]);
   return names;
 }
 
 type Reviver = (key: string, value: unknown) => unknown;
 
-/** TypeScript's types lack the third argument, which has the number's source text. */
+/**
+ * Sorts an object's keys, and replaces an inexact integer or an overflow with its source text.
+ * TypeScript's types lack the third argument of a reviver, which has that text.
+ */
 function reviveExactly(
   _: string,
   value: unknown,

@@ -14,6 +14,10 @@ import type { ProblemLog } from './problems.ts';
 import { renamed, type Renames } from './rename.ts';
 import type { Held } from './uninvoked.ts';
 
+/**
+ * Adds the completions to the history, each with an invented invocation. `independent` says whether
+ * values are `[key value]` pairs, or that this must be guessed (`auto`).
+ */
 export function placeExcerpt(
   completions: readonly Held[],
   { place: add }: InProgress,
@@ -26,20 +30,25 @@ export function placeExcerpt(
 ): void {
   const functionOf = ({ f }: Fields): string => renamed(f, rename);
   const all = completions.map(({ fields }) => fields);
-  // Without a write, a pair may be the arguments of a compare-and-set, or a set of two elements.
+  // Step 1: split `[key value]` pairs. They are guessed only if the excerpt has a write: otherwise
+  // a pair may be the arguments of a compare-and-set, or a set of two elements.
   const mayBeKeyed =
     independent === 'auto'
       ? all.some((each) => writes.has(functionOf(each)))
       : independent === 'yes';
   if (mayBeKeyed && all.every(hasPair))
     for (const each of all) [each.key, each.value] = each.value as [string, unknown];
+  // Step 2: invoke the assumed earlier writes, each on a new process, and never complete them. If
+  // they cannot be assumed, the verdict may be wrong, and the problem counts as misleading.
   const earlier = earlierWrites(all, functionOf);
-  const first = completions[0]!.line;
+  const firstLine = completions[0]!.line;
   const problem = 'the file has no invocations, so it is read as an excerpt';
-  log.note(at(source, first, problem), earlier === undefined ? 'misleads' : 'weakens');
+  log.note(at(source, firstLine, problem), earlier === undefined ? 'misleads' : 'weakens');
   let lastProcess = all.reduce((most, { process }) => Math.max(most, process as number), 0);
   for (const write of earlier ?? [])
-    add({ ...write, process: ++lastProcess, type: 'invoke' }, first);
+    add({ ...write, process: ++lastProcess, type: 'invoke' }, firstLine);
+  // Step 3: invoke each client's first operation, and its next one after each completion. `pending`
+  // has each client's operations that are not invoked yet, the next one last.
   const pending = new Map<ProcessId, Held[]>();
   for (const [process, ofProcess] of Map.groupBy(completions, ({ fields }) => fields.process))
     pending.set(process, ofProcess.toReversed());
@@ -77,12 +86,15 @@ function earlierWrites(
   const results = all.filter((each) => reads.has(functionOf(each)) && each.type === 'ok');
   const others = all.filter((each) => !reads.has(functionOf(each)));
   const areAll = (...names: string[]) => others.every((each) => names.includes(functionOf(each)));
+  // The workload is recognised by its functions. Unique ids and bank transfers need no past.
   if (results.length === 0 && areAll('generate')) return [];
   if (areAll('transfer') && results.every(({ value }) => isMap(value))) return [];
+  // Registers.
   if (others.length > 0 && areAll(...writes, ...swaps)) {
     const f = all.some((each) => ['get', 'put'].includes(functionOf(each))) ? 'put' : 'write';
     return assumedWrites(f, all, (each) => registerAccess(each, functionOf(each)));
   }
+  // What remains must be a set, whose reads return lists.
   if (!areAll('add') || !results.every(({ value }) => Array.isArray(value ?? []))) return undefined;
   return assumedWrites('add', all, (each) =>
     functionOf(each) === 'add'
@@ -94,6 +106,7 @@ function earlierWrites(
 const isMap = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** The values that one operation observed, and those that it wrote. */
 interface Access {
   readonly seen: readonly unknown[];
   readonly written: readonly unknown[];
@@ -109,11 +122,12 @@ function registerAccess({ type, value }: Fields, f: string): Access {
 
 /**
  * Returns a write for each value that is read before the excerpt writes it. If any value is written
- * twice, returns one for every value that is read.
+ * twice, values are not unique, so every value that is read may also have been written before the
+ * excerpt, and gets a write.
  */
 function assumedWrites(f: string, all: readonly Fields[], accessOf: (fields: Fields) => Access) {
-  const seen = new Map<string, Write>();
-  const early = new Map<string, Write>();
+  const allRead = new Map<string, Write>();
+  const readBeforeWritten = new Map<string, Write>();
   const written = new Set<string>();
   let isRepeating = false;
   for (const fields of all) {
@@ -122,13 +136,13 @@ function assumedWrites(f: string, all: readonly Fields[], accessOf: (fields: Fie
     const access = accessOf(fields);
     for (const value of access.seen) {
       const name = JSON.stringify([key, value]);
-      seen.set(name, { f, key, value });
-      if (!written.has(name)) early.set(name, { f, key, value });
+      allRead.set(name, { f, key, value });
+      if (!written.has(name)) readBeforeWritten.set(name, { f, key, value });
     }
     for (const name of access.written.map((value) => JSON.stringify([key, value]))) {
       isRepeating ||= written.has(name);
       written.add(name);
     }
   }
-  return [...(isRepeating ? seen : early).values()];
+  return [...(isRepeating ? allRead : readBeforeWritten).values()];
 }

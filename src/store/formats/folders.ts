@@ -42,11 +42,12 @@ export function candidatesIn(folder: string): string[] {
   );
   const direct = existing([...known, ...ofClients]);
   if (direct.length > 0) return direct;
-  // dsp's results folder has a `latest` too, but such a run is judged with its plan and traces.
-  const others = known.filter((name) => name !== 'history.jsonl');
-  const filesOfTest = (test: string) => existing(others.map((name) => `${test}/${name}`));
+  // Look into the latest test. `history.jsonl` is ignored there: dsp's own results folder has a
+  // `latest` too, and such a run must be judged with its plan and traces, not as a bare history.
+  const foreignNames = known.filter((name) => name !== 'history.jsonl');
+  const filesOfTest = (test: string) => existing(foreignNames.map((name) => `${test}/${name}`));
   if (filesOfTest('latest').length > 0) return filesOfTest('latest');
-  // The link `latest` does not survive every copy.
+  // The link `latest` may have been lost in a copy, so fall back to the newest test.
   const newest = testsIn(folder).findLast((test) => filesOfTest(test).length > 0);
   return newest === undefined ? [] : filesOfTest(newest);
 }
@@ -84,6 +85,7 @@ export function historyAmong(
   const named = historyNames.flatMap((name) =>
     paths.filter((path) => posix.basename(path) === name),
   );
+  // The folders of the tests that the files belong to. There must be at most one.
   const tests = new Set([
     ...named.map((path) => posix.dirname(path)),
     ...ofClients.map((path) => posix.join(path, '../..')),

@@ -10,6 +10,10 @@
  * - A completion of another function than was invoked is left out, and the operation unknown.
  *
  * The order of the file determines the order of the entries; `times.ts` says when times are used.
+ *
+ * A "foreign" history is one of another tool. A problem `weakens` the history if it only makes an
+ * outcome unknown, and `misleads` if the verdict may be wrong. The "quick reader" is the parsers'
+ * fast path, which adds simple entries without this builder.
  */
 import { DspError } from '../../core/errors.ts';
 import { historyInColumns } from '../../core/history/entry-columns.ts';
@@ -65,6 +69,7 @@ export interface HistoryBuilder {
 export interface BuilderOptions extends Room {
   /** Throws at the first problem. */
   readonly strict: boolean;
+  /** Whether values are `[key value]` pairs, as `jepsen.independent` writes them. */
   readonly independent: Independent;
   readonly rename?: Renames;
 }
@@ -77,6 +82,7 @@ export function historyBuilder(source: string, options: BuilderOptions): History
   let header: HistoryHeader = foreignHeader;
   let isDspHistory = false;
   let torn = false;
+  /** The rows of the reads that Jepsen marked as made after the system had recovered. */
   const flaggedFinal = new Set<number>();
   const uninvoked = uninvokedOf(entries);
   const timeOf = timeReader();
@@ -87,13 +93,16 @@ export function historyBuilder(source: string, options: BuilderOptions): History
     entries: independent === 'yes' ? undefined : entries,
     addRaw(raw, line) {
       const fields = readFields(raw, source, line, log);
+      // Completions are held back for as long as the file has shown no invocation.
       if (fields !== undefined && uninvoked.holds(fields, line)) return;
       noteOrder(entries, raw.index, (problem) => log.note(at(source, line, problem), 'misleads'));
       if (fields === undefined) return;
+      // The row of a completion's invocation; `none` for an invocation or a fault injector's entry.
       const invocation = admission.admit(fields, line);
       if (invocation === leftOut) return;
       const lacksValue =
         isClient(fields.process) && raw.value === undefined && needsValue(fields.type, fields.f);
+      // `splitPair` moves the key out of `fields.value`, and returns a problem if it cannot.
       const problem = lacksValue
         ? `${fields.type} of ${fields.f} has no value`
         : isClient(fields.process) && independent === 'yes'
@@ -101,6 +110,7 @@ export function historyBuilder(source: string, options: BuilderOptions): History
           : undefined;
       if (problem === undefined && raw[finalFlag] === true) flaggedFinal.add(columns.length);
       if (problem === undefined) return add(fields, line, timeOf(raw.time));
+      // The entry is unusable: leave it out, and end its operation as unknown.
       log.note(
         at(source, line, problem),
         lacksValue && invocation !== none ? 'weakens' : 'misleads',
@@ -144,6 +154,7 @@ function finishForeign(
 ): HistoryHeader {
   const { source, log, rename } = builder;
   const { columns, admission } = entries;
+  // `uninvoked` is empty unless the file has no invocations at all.
   const bare = uninvoked.filter(isBareTransaction);
   if (bare.length > 0) {
     for (const each of uninvoked)

@@ -1,6 +1,7 @@
 /**
- * A history while it is being read: its columns, the line of each entry, and the pairing of
- * completions with invocations. The history builder and the quick reader both add to it.
+ * A history while it is being read: its columns (one array for each field, with one row for each
+ * entry), the line of each entry, and the pairing of completions with invocations (`admission`).
+ * The history builder and the parsers' fast path (`quick/`) both add to it.
  */
 import {
   type GrowingColumns,
@@ -64,6 +65,7 @@ export function inProgress(
   };
   const admission = admissionOf(source, log, columns, {
     lineOf: lines.lineOf,
+    // With `auto`, keys are split off `[key value]` pairs only at the end, so look into the value.
     keyOf: (invocation) =>
       columns.keys[columns.key[invocation]!] ??
       (independent === 'auto' ? keyInPair(columns, invocation) : undefined),

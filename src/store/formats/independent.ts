@@ -6,6 +6,9 @@
  * every invocation of a client has a pair as its value, every completion a pair with the same key
  * or nothing, and every read, of which there is at least one, is invoked with `[key nil]`. Reads of
  * a single register are invoked with nil.
+ *
+ * The history is stored in columns of numbers, with one row for each entry. `value[row]` refers
+ * either to a list in `lists`, whose items are such numbers again, or to a plain value in `values`.
  */
 import {
   absent,
@@ -66,6 +69,7 @@ export function splitIfKeyed(columns: GrowingColumns): void {
   }
 }
 
+/** Whether the history meets the rule at the top of this file. */
 function isKeyed(columns: GrowingColumns): boolean {
   const { length, process, type, f, functions, key, value, values, lists } = columns;
   const isOfClient = clientsIn(columns);
@@ -80,6 +84,7 @@ function isKeyed(columns: GrowingColumns): boolean {
     const pair = value[row]!;
     const isInvocation = type[row] === typeNumbers.invoke;
     if (!isList(pair)) {
+      // Only a completion may lack the pair, and then its value must be nil.
       if (isInvocation || values[pair] !== null) return false;
       continue;
     }

@@ -18,23 +18,27 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
   /** Whether the last log message may continue in the next line. */
   let isInMessage = false;
   /**
-   * Once Jepsen's operation logger has printed operations, those of other loggers may be echoes.
+   * Whether Jepsen's operation logger has printed an operation yet. From then on, an operation in a
+   * line of another logger may be an echo, and is not read.
    */
   let hasOperationLogger = false;
-  let previous = { text: '', line: 0 };
+  /** The last line that was read as an operation. */
+  let lastOperation = { text: '', line: 0 };
   const last = readOperationLines(pieces, builder, ({ text: raw, line }) => {
     const text = plainLine(raw);
     if (text === '' || (isComment(text) && !operationLogger.test(text))) return undefined;
     const words = operationWords(text);
     const isFromOperationLogger = words !== undefined && endsWithOperationLogger.test(words.prefix);
+    // A line of another logger counts too, unless it may be an echo or only quotes the operation.
     if (
       words !== undefined &&
       (isFromOperationLogger || !(hasOperationLogger || isMidMessage(words.prefix)))
     ) {
       hasOperationLogger ||= isFromOperationLogger;
-      previous = { text, line };
+      lastOperation = { text, line };
       isInMessage = false;
       const operation = toOperation(words, source, line);
+      // An error in plain text, unlike a keyword, may continue in the next lines.
       isInMessage = typeof operation.error === 'string' && !text.endsWith(`:${operation.error}`);
       return operation;
     }
@@ -42,21 +46,22 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
     const logger = anyLogger.exec(text);
     isInMessage ||= logger !== null;
     const isIndented = hasOperationLogger && isInMessage && /^\s/.test(raw);
+    // Three cases: a new log message, the indented continuation of one, or any other line.
     const mayBeOperation =
       logger !== null
-        ? isDamagedMessage(logger, previous.text, hasOperationLogger)
+        ? isDamagedMessage(logger, lastOperation.text, hasOperationLogger)
         : isIndented
           ? typeAndFunction.test(text)
-          : isDamaged(text, previous.text) && !(isInMessage && isPrintedEllipsis(text));
+          : isDamaged(text, lastOperation.text) && !(isInMessage && isPrintedEllipsis(text));
     if (mayBeOperation || !(isInMessage || isProse(text)))
       throw at(source, line, `is not a line of a Jepsen log: ${shown(text)}`);
     if (!isInMessage) noteProse(builder, text, line);
     return undefined;
   });
-  if (previous.line === 0 && builder.log.problems.count === 0)
+  if (lastOperation.line === 0 && builder.log.problems.count === 0)
     throw at(source, 1, 'the log has no operations', 'expected lines such as: 0 :invoke :write 1');
-  // `… :ok :read 2` may be the beginning of `… :ok :read 23`.
-  if (previous.line === last.line)
+  // A last line without a line break may be cut off: `:ok :read 2` may have been `:ok :read 23`.
+  if (lastOperation.line === last.line)
     builder.log.remark(
       `${source}:${last.line}: the last line has no line break and may be cut off`,
     );
@@ -108,6 +113,7 @@ const isDamaged = (text: string, example: string): boolean =>
 const isPrintedEllipsis = (text: string): boolean =>
   /^\.\.\.(?:[)\]}]| but )/.test(text) && !typeAndFunction.test(text);
 
+/** Like `isDamaged`, for a line that has a logger's prefix. */
 function isDamagedMessage(
   logger: RegExpExecArray,
   example: string,
@@ -116,14 +122,21 @@ function isDamagedMessage(
   const { input: text, index, 0: name } = logger;
   if (operationLogger.test(text)) return isDamaged(text, example);
   if (shapeOf(example).startsWith(shapeOf(text))) return true;
+  // Until the operation logger appears, any message that starts like an operation may be one.
   return (
     !hasOperationLogger &&
     /^(?:\d+\s+:|:(?:invoke|ok|fail|info)\s)/.test(text.slice(index + name.length))
   );
 }
 
+/** The middle of an operation, such as `:ok :read`, but not the `:type :ok :f` of a map. */
 const typeAndFunction = /(?<!:type ):(?:invoke|ok|fail|info)\s+:/;
+/**
+ * Remains of an operation: a tab (escaped or not) before a keyword, one or two numbers before a
+ * keyword at the start of the line, or a JSON log record that is cut off.
+ */
 const operationFragment = /\\t:\w|^[^{]*\d\t:|^(?:\d+\s+){1,2}:|^\{"[^"]*":"[^}]*$/;
+/** The operation logger, followed by a process, a keyword or nothing. */
 const loggedFragment = new RegExp(`${operationLogger.source}(?:-?\\d|:|$)`);
 const endOfStackTrace = /^\.\.\. \d+ (?:more|common frames omitted)$/;
 

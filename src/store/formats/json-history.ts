@@ -33,7 +33,7 @@ function skipSpace(scan: Scan): void {
   for (; scan.at < scan.text.length; scan.at++) {
     const code = scan.text.charCodeAt(scan.at);
     if (code === slash) {
-      // A title may be a path, which is not a comment.
+      // A slash before a letter starts a path in a title, such as `/tmp/history`, not a comment.
       if (/\w/.test(scan.text[scan.at + 1] ?? '')) return;
       scan.at = commentEnd(scan, scan.at);
     } else if (!isSpace(code)) return;
@@ -76,7 +76,10 @@ export function parseOperation(text: string, source: string, line: number): RawO
   return withLowerCaseFields(parsed, (name) => at(source, line, `has the name ${name} twice`));
 }
 
-/** Skips the object. A line that begins with `{` starts another one. */
+/**
+ * Moves past the object at the position. Throws if it is not closed before the end of the text, or
+ * before a line that begins with `{`, which starts the next operation.
+ */
 function skipObject(scan: Scan): void {
   const { text, at: from, source, line } = scan;
   let depth = 0;

@@ -10,6 +10,8 @@ export interface LineNumbers {
 }
 
 export function lineNumbers(): LineNumbers {
+  // A run is a series of entries with the same distance, `line - index`. These parallel arrays have
+  // the first entry and the distance of each run.
   const runStarts: number[] = [];
   const distances: number[] = [];
   let distance = Number.NaN;
@@ -24,6 +26,7 @@ export function lineNumbers(): LineNumbers {
     },
     lineOf(index) {
       if (!(index >= 0 && index < count)) return 0;
+      // Binary search for the last run that starts at or before the entry.
       let from = 0;
       let to = runStarts.length;
       while (to - from > 1) {

@@ -1,4 +1,7 @@
-/** Reads histories line by line. */
+/**
+ * Reads histories line by line. The input comes as `Pieces`, chunks of bytes that may end anywhere.
+ * The "quick reader" is a fast path that adds simple operations straight from the bytes.
+ */
 import { dataError, DspError } from '../../core/errors.ts';
 import { type Scan, scanOf } from './edn-tokens.ts';
 import type { RawOperation } from './foreign.ts';
@@ -28,6 +31,9 @@ export function eachLine(
     if (restBytes > bytesMax)
       throw dataError(`${source}:${line}: the line is longer than ${bytesMax} bytes`);
   };
+  /**
+   * Reads the complete lines from offset `from`; `last` is the offset after the last line break.
+   */
   const readLines = (bytes: Buffer, from: number, last: number): void => {
     for (; ; line++) {
       if (quick !== undefined) {
@@ -45,6 +51,8 @@ export function eachLine(
     }
   };
   for (let { value } = pieces.next(); value !== undefined; { value } = pieces.next()) {
+    // A piece has three parts: the end of the unfinished line (up to `first`), whole lines (up to
+    // `last`), and the start of the next unfinished line.
     const first = value.indexOf(newline) + 1;
     const last = value.lastIndexOf(newline) + 1;
     if (first > 0) {

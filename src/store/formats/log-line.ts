@@ -1,4 +1,8 @@
-/** Finds the operation in one line of a log: process, type, function, value, then the error. */
+/**
+ * Finds the operation in one line of a Jepsen log: process, type, function, value, then the error,
+ * as in `INFO jepsen.util - 3 :fail :cas [1 2] :timeout`. A process with a name, such as
+ * `:nemesis`, is a fault injector.
+ */
 import { stripVTControlCharacters } from 'node:util';
 import { DspError } from '../../core/errors.ts';
 import { atEnd, type EdnValue, readValue } from './edn.ts';
@@ -49,6 +53,7 @@ export function operationWords(text: string): OperationWords | undefined {
   const found = operation.exec(text);
   if (found === null) return undefined;
   const prefix = text.slice(0, found.index);
+  // An unclosed brace or an odd number of quotes before the match means that it is only quoted.
   if (prefix.lastIndexOf('{') > prefix.lastIndexOf('}')) return undefined;
   if (prefix.includes('"') && prefix.split('"').length % 2 === 0) return undefined;
   const rest = text.slice(found.index + found[0].length);
@@ -76,7 +81,7 @@ function parseWords(words: OperationWords, source: string, line: number): RawOpe
   try {
     value = readValue(scan);
   } catch (thrown) {
-    // No checker reads the value of a nemesis.
+    // The value of a nemesis may be free text. No checker reads it, so it is kept unparsed.
     if (!isNemesis || !(thrown instanceof DspError) || anotherOperation.test(rest)) throw thrown;
     return { process, type, f, value: rest };
   }
@@ -85,6 +90,7 @@ function parseWords(words: OperationWords, source: string, line: number): RawOpe
   const isUnsuccessful = type === 'fail' || type === 'info';
   if (after !== '' && (anotherOperation.test(after) || (!isUnsuccessful && continuesValue(after))))
     throw at(source, line, `has more than a value and an error: ${shown(rest)}`);
+  // A failure may have a keyword instead of its value, as in `:fail :read :timeout`: the error.
   return isUnsuccessful && rest.startsWith(':')
     ? { process, type, f, value: null, error: value }
     : { process, type, f, value, error: after === '' ? undefined : errorOf(after) };
@@ -93,7 +99,11 @@ function parseWords(words: OperationWords, source: string, line: number): RawOpe
 /** Two lines that lost the line break between them. */
 const anotherOperation = /(?:^|\d)\s+:(?:invoke|ok|fail|info)\s+:/;
 
-/** What is left of a value that lost a bracket or a quote, as in `1 2]`. */
+/**
+ * Whether the text after a value looks like the rest of a value that lost a bracket or a quote, as
+ * in `1 2]`: it follows without a space, starts with a number or nil, or has an unmatched bracket
+ * or quote.
+ */
 const continuesValue = (after: string): boolean =>
   /^(?:[^\s,;]|,? ?(?:-?\d|nil\b))/.test(after) ||
   !isBalanced(after) ||

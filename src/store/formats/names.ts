@@ -22,4 +22,5 @@ export const copyOfText = (text: string): string =>
 /** V8 copies shorter slices; longer ones refer to their parent. */
 const slicedLengthMin = 13;
 const slots = 4096;
+/** A cache with one string for each hash slot. A string that collides replaces the previous one. */
 const table: string[] = Array.from({ length: slots }, () => '');

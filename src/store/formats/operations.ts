@@ -36,11 +36,13 @@ export function readOperations(
   const brackets: Bracket[] = [];
   let section: Section = 'before';
   for (;;) {
+    // The fast path adds simple operations; this loop reads the first one that it cannot.
     if (section === 'among') window.readQuickly(quick);
     let { line } = scan;
     let operation: RawOperation;
     try {
-      // Separate from the operation, so that a malformed one is not read again as the next.
+      // Space is skipped in a read of its own. A failed read goes back to where it began, and
+      // recovery must start at the malformed operation, or it would find the same one again.
       window.read(skipSpace);
       line = scan.line;
       if (scan.at >= scan.text.length) break;
@@ -73,6 +75,10 @@ interface Bracket {
   readonly line: number;
 }
 
+/**
+ * Returns the error for the operation that starts in `line`. If the parser failed in a later line,
+ * it has run past the operation's missing end.
+ */
 function problemOfLine(thrown: unknown, source: string, line: number): DspError {
   if (!(thrown instanceof DspError)) throw thrown;
   const isHere = thrown.message.startsWith(`${source}:${line}:`);

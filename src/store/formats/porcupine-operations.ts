@@ -1,7 +1,9 @@
 /**
- * Reads Porcupine's `Operation` records as JSON. Each has both call and return, and they come in
- * any order. Intervals are closed, as in Porcupine: an operation that is called when another
- * returns overlaps it.
+ * Reads the `Operation` records of Porcupine, a linearizability checker in Go, as JSON. Each has
+ * both call and return, and they come in any order. Intervals are closed, as in Porcupine: an
+ * operation that is called when another returns overlaps it.
+ *
+ * Reports of etcd's robustness tests also contain records of watches; see `etcd-watches.ts`.
  */
 import { dataError, DspError } from '../../core/errors.ts';
 import { watchedField } from '../../core/history/etcd-watched.ts';
@@ -43,10 +45,12 @@ export function readPorcupineOperations(pieces: Pieces, builder: HistoryBuilder)
       throw thrown instanceof DspError ? at(source, line, thrown.message, thrown.hint) : thrown;
     }
   }
+  // Attach to each etcd request with an unknown outcome the revisions at which it may have applied.
   for (const { type, input } of intervals) {
     const watched = type === 'info' ? watches.of(input) : undefined;
     if (watched !== undefined) Object.assign(input as object, { [watchedField]: watched });
   }
+  // Versioned requests have been renamed already, so the builder must not rename them again.
   if (intervals.some(isVersioned)) builder.rename = {};
   addInOrder(intervals, builder);
 }
@@ -67,6 +71,8 @@ function* recordsIn(text: string, source: string): Generator<{ json: string; lin
   let from = 0;
   let line = 1;
   let firstLine = 1;
+  // The tokens are brackets, line breaks, and whole strings, so that brackets in strings are
+  // skipped.
   for (const { 0: token, index } of text.matchAll(/"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|[[\]{}\n]/g)) {
     if (token === '\n') line++;
     else if (token === '[') arrays++;
@@ -88,6 +94,8 @@ function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): 
   const called = timeOf('Call', record.get('call'));
   const returned = timeOf('Return', record.get('return') ?? -1);
   if (returned < called && returned > 0n) throw dataError('Return is before Call');
+  // An operation that never returned has a Return that is missing, not positive, or the largest
+  // int64.
   const isPending = returned < called || returned >= 2n ** 63n - 1n;
   const request = requestOf(record.get('input'), record.get('output'), isPending, rename);
   return { ...request, line, client, called, returned: isPending ? called : returned };
@@ -105,26 +113,30 @@ function timeOf(name: string, time: unknown): bigint {
  * client is busy goes to a spare process.
  */
 function addInOrder(intervals: readonly Interval[], builder: HistoryBuilder): void {
+  // The sort is stable and calls are listed first, so at equal times calls precede returns.
   const events = [
     ...intervals.map((interval) => ({ interval, time: interval.called })),
     ...intervals.map((interval) => ({ interval, time: interval.returned })),
   ].toSorted((a, b) => Number(a.time - b.time));
-  let highest = intervals.reduce((most, { client }) => Math.max(most, client), 0);
+  let highestProcess = intervals.reduce((most, { client }) => Math.max(most, client), 0);
   const processOf = new Map<Interval, number>();
+  // `busy` has the clients whose own process is in use; `spare` has idle extra processes.
   const busy = new Set<number>();
   const spare: number[] = [];
   for (const { interval, time: exact } of events) {
     const time = Number(exact);
     const { client, f, key, input, output, type, error, line } = interval;
     let process = processOf.get(interval);
+    // An interval's first event is its call, and the second its return.
     if (process === undefined) {
-      process = busy.has(client) ? (spare.pop() ?? ++highest) : client;
+      process = busy.has(client) ? (spare.pop() ?? ++highestProcess) : client;
       busy.add(client);
       processOf.set(interval, process);
       builder.addRaw({ process, type: 'invoke', f, key, value: input, time }, line);
       continue;
     }
     builder.addRaw({ process, type, f, key, value: output, error, time }, line);
+    // An operation with an unknown outcome may still be running, so its process is never reused.
     if (type === 'info') continue;
     if (process === client) busy.delete(client);
     else spare.push(process);

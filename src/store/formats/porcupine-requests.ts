@@ -1,6 +1,8 @@
 /**
- * Interprets `Input` and `Output` of a Porcupine operation. Every Go program defines its own, so a
- * field that is not known here is refused: it might change what the operation means.
+ * Interprets `Input` and `Output` of an operation of Porcupine, a linearizability checker in Go.
+ * Every Go program defines its own, so a field that is not known here is refused: it might change
+ * what the operation means. The outcome `info` means that it is unknown whether the operation took
+ * effect.
  */
 import { dataError } from '../../core/errors.ts';
 import { shown } from './foreign.ts';
@@ -46,6 +48,8 @@ export function requestOf(
     error !== undefined ||
     unknownNames.some((name) => outputFields.get(name) === true);
   const f = functionOf(inputFields, renames);
+  // There are three kinds. Requests of etcd pass through unchanged, and versioned ones have their
+  // own function. The rest of this function handles plain registers, maps and queues.
   if (etcdRequests.some((name) => inputFields.has(name)))
     return isUnknown ? { f, input, type: 'info', error } : { f, input, type: 'ok', output };
   if (inputFields.has('version'))
@@ -82,7 +86,8 @@ export function requestOf(
     return { ...request, type: swapped ? 'ok' : 'fail', output: value };
   }
   const result = outputFields.get('value') ?? null;
-  // Ok may be false after a timeout, for a missing key, or because only a cas sets it.
+  // A false result is refused, because it may mean a timeout, a missing key, or just that only a
+  // compare-and-set ever sets Ok.
   if (outputFields.get('ok') === false || (!isRead && result === false))
     throw dataError(
       `a false result of ${f} is ambiguous`,
@@ -91,7 +96,11 @@ export function requestOf(
   return { ...request, type: 'ok', output: isRead ? result : value };
 }
 
-/** MIT 6.5840's store: a put names the version that it replaces. Its errors are responses. */
+/**
+ * Interprets a request to the key-value store of MIT's course 6.5840, where a put names the version
+ * that it replaces. Errors such as ErrVersion are regular results there, so they become the output
+ * of an `ok`; any other error makes the outcome unknown.
+ */
 function versionedRequest(
   f: string,
   inputFields: Fields,
@@ -119,9 +128,11 @@ export const isVersioned = ({ f }: Request): boolean => f.startsWith(versionedPr
 
 const functionNames = ['op', 'operation', 'type', 'kind', 'f'];
 const errorNames = ['err', 'error', 'clienterror'];
+/** Output fields that, if true, make the outcome unknown. */
 const unknownNames = ['unknown', 'persisted', 'partialresponse'];
 const etcdRequests = ['range', 'txn', 'leasegrant', 'leaserevoke', 'defragment', 'compact'];
 
+/** The operation's function, before renaming. A numeric one must have a name in `renames`. */
 function functionOf(inputFields: Fields, renames: Renames): string {
   const op = functionNames.map((name) => inputFields.get(name)).find((each) => each !== undefined);
   if (op === undefined)

@@ -58,6 +58,10 @@ export function problemLog(strict: boolean): ProblemLog {
   };
 }
 
+/** How many messages are kept. */
 const firstMax = 20;
-/** Each may cost a search for the next operation. */
+/**
+ * Reading stops after this many malformed operations, because each may cost a search for the next
+ * operation.
+ */
 const unreadableMax = 1000;

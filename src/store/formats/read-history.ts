@@ -65,6 +65,7 @@ export function readHistoryFile(
     }
   } catch (thrown) {
     if (thrown instanceof DamagedArchive) throw dataError(thrown.message);
+    // Only system errors, which have a `code`, are turned into a message about the file.
     throw thrown instanceof DspError || (thrown as { code?: unknown }).code === undefined
       ? thrown
       : readErrorOf(path, thrown);
@@ -81,6 +82,7 @@ export const parseHistory = (
 
 interface Origin {
   /** The size on disk. */
+  /** A note for the user about which test of a folder was chosen. */
   readonly bytes: number;
   readonly remark: string | undefined;
 }
@@ -120,12 +122,15 @@ function readPieces(
 const capacityFor = (bytes: number, bytesEach: number, roomMax: number): number =>
   Math.min(Math.max(Math.ceil(bytes / bytesEach), roomMin), roomMax);
 
+// Low estimates of the file's bytes for each entry and for each list item, and the limits of the
+// initial capacities ("room") for both.
 const bytesPerEntry = 48;
 const bytesPerItem = 6;
 const roomMin = 2 ** 10;
 const roomMax = 2 ** 23;
 const listRoomMax = 2 ** 26;
 
+/** The files to read, in order: the history in a folder, or the file itself. */
 function filesOf(path: string): readonly string[] {
   if (statSync(path).isDirectory()) {
     const candidates = candidatesIn(path);
@@ -144,6 +149,7 @@ function filesOf(path: string): readonly string[] {
 
 /** A remark for a folder with several tests, so that a verdict on one is not taken for all. */
 function choiceAmongTests(path: string, source: string): string | undefined {
+  // No choice was made if the source is the path itself, or a file directly in it.
   const count = source === path || dirname(source) === join(path, '.') ? 0 : testsIn(path).length;
   if (count < 2) return undefined;
   return `${path} has ${count} tests, and only ${dirname(source)} was checked; name their folders to check all`;

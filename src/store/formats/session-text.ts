@@ -4,8 +4,8 @@
  *     w(KEY,VALUE,SESSION,TRANSACTION)   Plume, PolySI, IsoVista; transaction -1 was aborted
  *     w KEY VALUE                        AWDIT's tests; `---` ends a transaction, `===` a session
  *
- * In the first form, transaction 0 of session 0 only spells out that registers start at 0, if it
- * does nothing but write zeros.
+ * In the first form, transaction 0 of session 0 is dropped if it does nothing but write zeros: it
+ * then only states that registers start at 0.
  */
 import { at, shown } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
@@ -23,7 +23,9 @@ export const readSessionText = (pieces: Pieces, builder: HistoryBuilder): void =
   addSessions(transactionsIn(pieces, builder), builder);
 
 function transactionsIn(pieces: Pieces, { source, log }: HistoryBuilder): SessionTransaction[] {
+  /** By `SESSION TRANSACTION`. */
   const transactions = new Map<string, SessionTransaction>();
+  // AWDIT's lines name no session or transaction, so the separators are counted instead.
   let sessionCount = 0;
   let transactionCount = 0;
   let isPlume = false;
@@ -39,13 +41,16 @@ function transactionsIn(pieces: Pieces, { source, log }: HistoryBuilder): Sessio
       transactions.get(name)!.mops.push([f!, exact(key!), exact(value!)]);
     } else if (/^=+$/.test(text)) sessionCount++;
     else if (/^-+$/.test(text)) transactionCount++;
+    // Any other line is a problem, except for comments and a title before the first access.
     else if (!isComment(text) && (transactions.size > 0 || !isTitle(text)))
       log.unreadable(at(source, line, `expected a read or a write, found ${shown(text)}`));
   };
   const last = eachLine(pieces, source, ({ text, line }) => read(text.trim(), line));
   read(last.rest.trim(), last.line);
-  const isStart = transactions.get('0 0')?.mops.every(([f, , value]) => f === 'w' && value === 0);
-  if (isPlume && isStart === true) transactions.delete('0 0');
+  const onlyWritesZeros = transactions
+    .get('0 0')
+    ?.mops.every(([f, , value]) => f === 'w' && value === 0);
+  if (isPlume && onlyWritesZeros === true) transactions.delete('0 0');
   return [...transactions.values()];
 }
 

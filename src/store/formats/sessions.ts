@@ -16,6 +16,7 @@ export function addSessions(
   transactions: readonly SessionTransaction[],
   builder: HistoryBuilder,
 ): void {
+  /** The registers to which a committed transaction writes 0. */
   const zeroed = new Set<unknown>();
   for (const { mops, type } of transactions)
     for (const [f, key, value] of mops)

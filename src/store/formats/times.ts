@@ -51,6 +51,8 @@ export function settleTimes(columns: GrowingColumns): void {
   const isOfClient = clientsIn(columns);
   let first = noTime;
   let latest = Number.NEGATIVE_INFINITY;
+  // Find the first and the latest time. Give up if a client's entry has none (NaN fails the
+  // comparison), or if one is too far out of order. A fault injector's entry may lack its time.
   for (let row = 0; row < length; row++) {
     const time = timeNs[row]!;
     if (Number.isNaN(time) && isOfClient[process[row]!] === 0) continue;
@@ -58,8 +60,10 @@ export function settleTimes(columns: GrowingColumns): void {
     if (Number.isNaN(first)) first = time;
     latest = Math.max(latest, time);
   }
+  // Give up if the unit does not seem to be nanoseconds.
   const isInMicroseconds = first > microsecondsSince1970.from && first < microsecondsSince1970.to;
   if (!(latest - first >= length * gapNsMin) || isInMicroseconds) return;
+  // Count from the start of the test, and move each time to at least 1 ns after the previous one.
   const origin = first < 0 || first > sinceStartNsMax ? first : 0;
   let previous = first - origin - 1;
   for (let row = 0; row < length; row++) {
@@ -69,11 +73,20 @@ export function settleTimes(columns: GrowingColumns): void {
   columns.timeNs = timeNs;
 }
 
-/** Threads take the time a moment before they write their line. */
+/**
+ * How far a time may be behind an earlier entry's. Some disorder is normal, because threads take
+ * the time a moment before they write their line.
+ */
 const disorderNsMax = nsPerSecond;
-/** Entries that are closer on average are numbered, or timed in a larger unit. */
+/**
+ * The least average gap between entries. With less, the "times" are probably sequence numbers, or
+ * in a larger unit.
+ */
 const gapNsMin = 1000;
-/** Jepsen counts from the start of the test; a later first entry counts from something else. */
+/**
+ * If the first time is above this, times are shifted to start at 0. Jepsen counts from the start of
+ * the test, so a later first entry must count from something else.
+ */
 const sinceStartNsMax = 3600 * nsPerSecond;
 /** The years 2008 to 2096. */
 const microsecondsSince1970 = { from: 1.2e15, to: 4e15 };

@@ -21,12 +21,14 @@ export interface Uninvoked {
 /** Once an invocation arrives, the held completions are noted as lacking their invocations. */
 export function uninvokedOf({ columns, admission }: InProgress): Uninvoked {
   const held: Held[] = [];
-  let scanned = 0;
+  let scannedRows = 0;
   let isInvoked = false;
-  // The quick reader adds invocations without the builder, so only the columns show them all.
+  // Whether a client has invoked anything. The parsers' fast path adds invocations without calling
+  // `holds`, so the rows of the history are searched too: any client's row implies an invocation.
+  // If there is one, the held completions are reported and dropped.
   const hasInvocations = (): boolean => {
-    while (!isInvoked && scanned < columns.length)
-      isInvoked = isClient(columns.processes[columns.process[scanned++]!]!);
+    while (!isInvoked && scannedRows < columns.length)
+      isInvoked = isClient(columns.processes[columns.process[scannedRows++]!]!);
     if (isInvoked && held.length > 0)
       for (const { fields, line } of held.splice(0)) admission.noteUninvoked(fields, line);
     return isInvoked;

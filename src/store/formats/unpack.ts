@@ -16,6 +16,7 @@ export class DamagedArchive extends Error {}
 export function unpacked(pieces: Pieces, source: string): Pieces {
   const { head, all } = peek(pieces, 8);
   if (head.startsWith('JEPSEN\0')) throw binaryRefusal(source);
+  // `PK\x03\x04` is the signature of zip.
   if (!head.startsWith('PK\x03\x04')) return withoutGzip(all, source);
   try {
     return withoutGzip(piecesOf(unzip(allBytes(all, source, zipBytesMax), source)), source);
@@ -26,8 +27,9 @@ export function unpacked(pieces: Pieces, source: string): Pieces {
 
 function withoutGzip(pieces: Pieces, source: string): Pieces {
   const packed = peek(pieces, 2);
-  // The second byte of gzip, 0x8b, is not UTF-8.
+  // gzip starts with 0x1f 0x8b. `head` is decoded as UTF-8, which turns 0x8b into U+FFFD.
   if (!packed.head.startsWith('\x1F\uFFFD')) return packed.all;
+  // A tar archive has `ustar` at offset 257, so it ends at offset 262.
   const { head, all } = peek(gunzipped(packed.all, source), 262);
   if (head.slice(0, 262).includes('\0ustar'))
     throw dataError(`${source}: is a tar archive`, 'unpack it with tar -xf, and check the folder');

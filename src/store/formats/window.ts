@@ -12,7 +12,7 @@ export interface TextWindow {
   readonly scan: Scan;
   /** Reads one complete item; restores the position if `read` throws. */
   read<T>(read: (scan: Scan) => T): T;
-  /** Lets the quick reader add the operations that it can. */
+  /** Lets the quick reader, the fast path that works on bytes, add the operations that it can. */
   readQuickly(quick: QuickReader): void;
   /** Moves to the next line that matches `beginning`, or to the end. */
   skipToLine(beginning: RegExp): void;
@@ -35,6 +35,7 @@ export function textWindow(pieces: Pieces, source: string): TextWindow {
   const widen = (): void => {
     const wanted = Math.max(bytesMin, 2 * Buffer.byteLength(scan.text.slice(scan.at)));
     consumeText();
+    // Read pieces until there are more bytes than wanted, or the file ends.
     while (window.to - window.from <= wanted && window.fill());
     const { bytes, from, to } = window;
     isLast = to - from <= wanted;
@@ -57,13 +58,14 @@ export function textWindow(pieces: Pieces, source: string): TextWindow {
     read(read) {
       for (;;) {
         const { at, line } = scan;
-        const isWhole = isLast || scan.text.length - at > recordCharactersMax;
+        // Whether more text would not help: the file ends here, or the item is too long already.
+        const isFinalAttempt = isLast || scan.text.length - at > recordCharactersMax;
         try {
           const result = read(scan);
           // An item that ends with the window may continue beyond it.
-          if (scan.at < scan.text.length || isWhole) return result;
+          if (scan.at < scan.text.length || isFinalAttempt) return result;
         } catch (thrown) {
-          if (isWhole || !(thrown instanceof DspError)) {
+          if (isFinalAttempt || !(thrown instanceof DspError)) {
             goBack(scan, at, line);
             throw thrown;
           }
@@ -76,6 +78,7 @@ export function textWindow(pieces: Pieces, source: string): TextWindow {
       for (;;) {
         const end = nextLine(scan, beginning);
         if (end !== undefined) return advance(scan, end);
+        // No match yet. Keep the last line, which may be incomplete, and decode more text.
         advance(scan, isLast ? scan.text.length : Math.max(scan.at, scan.text.lastIndexOf('\n')));
         if (isLast) return;
         if (scan.text[scan.at] !== '\n') scan.at = scan.text.length;
@@ -91,6 +94,7 @@ function goBack(scan: Scan, at: number, line: number): void {
   scan.depth = 0;
 }
 
+/** The offset of the next line that the sticky regex `beginning` matches. */
 function nextLine({ text, at }: Scan, beginning: RegExp): number | undefined {
   for (let end = text.indexOf('\n', at); end >= 0; end = text.indexOf('\n', end + 1)) {
     beginning.lastIndex = end + 1;
@@ -99,6 +103,7 @@ function nextLine({ text, at }: Scan, beginning: RegExp): number | undefined {
   return undefined;
 }
 
+/** Moves to the offset `to`, and counts the lines on the way. */
 function advance(scan: Scan, to: number): void {
   const { text } = scan;
   for (let at = text.indexOf('\n', scan.at); at >= 0 && at < to; at = text.indexOf('\n', at + 1))
@@ -109,7 +114,10 @@ function advance(scan: Scan, to: number): void {
 
 /** The minimum number of bytes to decode, enough for a typical record. */
 const bytesMin = 1024;
-/** With fewer bytes left, the quick reader could stop at a record that is cut off. */
+/**
+ * The quick reader gets another piece when fewer bytes than this are left, so that it seldom stops
+ * at a record that is merely cut off.
+ */
 const bytesKept = 2 ** 15;
 /** A longer record counts as unterminated. */
 const recordCharactersMax = 2 ** 24;

@@ -31,9 +31,12 @@ export function unzip(packed: Buffer, source: string): Buffer {
 }
 
 /**
- * adm-zip builds the path of every folder above every entry, which takes the square of a name's
- * depth. So the names in the central directory are measured first. Packed data that happens to look
- * like an entry has one slash in 256 bytes, and stays far below the limit.
+ * Whether the archive's paths would take adm-zip too long to list. It builds the path of every
+ * folder above every entry, which takes the square of a name's depth.
+ *
+ * The names are found by searching for the signature of a central directory entry. Compressed data
+ * may contain that signature by chance, but such a "name" has one slash in 256 bytes, and stays far
+ * below the limit.
  */
 function isNestedTooDeeply(packed: Buffer): boolean {
   let steps = 0;
@@ -42,6 +45,7 @@ function isNestedTooDeeply(packed: Buffer): boolean {
     const from = at + nameOffset;
     const name = packed.subarray(from, from + packed.readUInt16LE(at + nameLengthOffset));
     const depth = name.reduce((count, code) => count + Number(code === slash), 0);
+    // The length counts a little too, which bounds the time of this loop.
     steps += depth * depth + name.length / 100;
     at = packed.indexOf(entrySignature, at + entrySignature.length);
   }

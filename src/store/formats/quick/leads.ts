@@ -11,6 +11,7 @@ export interface Lead {
   readonly eights: Float64Array;
   /** A bit set of the fields that the lead contains. */
   readonly has: number;
+  /** The numbers of the type and the function in the lead; valid only if `has` includes them. */
   readonly type: number;
   readonly f: number;
   /** The field whose value follows, or `noField` at the end of the record. */

@@ -2,6 +2,9 @@
  * The fast path for EDN and JSON histories. It adds simple operations to the history's columns
  * straight from the file's bytes, and leaves all others to the complete reader of the format. Both
  * give the same history, which the tests beside this file check.
+ *
+ * The columns are one array for each field, with one row for each entry. They store processes,
+ * functions, keys and values as numbers, and the items of lists in `columns.lists`.
  */
 import { absent, entryTypes, newRow } from '../../../core/history/entry-columns.ts';
 import { beginList, dropLists } from '../../../core/history/lists.ts';
@@ -48,8 +51,9 @@ export function quickReader(entries: InProgress | undefined, form: QuickForm): Q
   };
   const tables = tablesOf(columns);
   const record = noRecord();
+  /** Adds the operation at the cursor. Returns false, and adds no entry, if it is not simple. */
   const readOne = (line: number): boolean => {
-    const { length } = columns.lists;
+    const { length: listsLengthBefore } = columns.lists;
     const begin = beginList();
     const isRead =
       readRecord(cursor, tables, record) &&
@@ -57,7 +61,7 @@ export function quickReader(entries: InProgress | undefined, form: QuickForm): Q
       add(entries, form, record, line);
     if (isRead) return true;
     // Roll back the list items of the abandoned record.
-    columns.lists.length = length;
+    columns.lists.length = listsLengthBefore;
     dropLists(begin);
     return false;
   };
@@ -73,8 +77,8 @@ export function quickReader(entries: InProgress | undefined, form: QuickForm): Q
         const begin = cursor.at;
         if (form.isByLine !== true) reader.line += skipLines(cursor, end);
         if (cursor.at >= end) return cursor.at;
-        const found = cursor.at;
-        if (!readOne(reader.line)) return form.isByLine === true ? begin : found;
+        const recordStart = cursor.at;
+        if (!readOne(reader.line)) return form.isByLine === true ? begin : recordStart;
         if (form.isByLine === true) reader.line++;
       }
     },
@@ -102,10 +106,12 @@ function endsLine(cursor: Cursor): boolean {
  */
 function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: number): boolean {
   const { columns, admission } = entries;
+  // `has` is a bit set of the fields that the record has; `bits` has the bit of each field.
   const { has, type, process, f, index } = record;
   const { isOwn = false } = form;
   const needed = bits.type | bits.process | bits.f | (isOwn ? bits.index | bits.timeNs : 0);
   if ((has & needed) !== needed) return false;
+  // dsp's own indexes must be consecutive; those of other tools only have to grow.
   const isNumbered = (has & bits.index) !== 0;
   if (isNumbered && !(isOwn ? index === entries.lastIndex + 1 : index > entries.lastIndex))
     return false;
@@ -116,6 +122,7 @@ function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: nu
     if (!isOwn && needsValue(entryTypes[type]!, columns.functions[f]!)) return false;
     value = numberOf<unknown>(columns.numberings.values, isOwn ? undefined : null);
   }
+  // A completion must match the open invocation of its process.
   if (admission.admitNumbers(process, type, f, key) === leftOut) return false;
   const row = newRow(columns);
   columns.process[row] = process;

@@ -39,6 +39,7 @@ const fieldNames = [
   'time',
 ] as const;
 
+// A field's number is its index in `fieldNames`; unknown fields get the numbers after these.
 /** By name: the bit that stands for it in `has`. */
 export const bits = Object.fromEntries(
   fieldNames.map((name, number) => [name, 1 << number]),
@@ -122,11 +123,12 @@ export function readRecord(cursor: Cursor, tables: Tables, record: QuickRecord):
 
 /** Moves to the next value, and returns its field; `noField` at the end, or `unknownField`. */
 function nextField(cursor: Cursor, tables: Tables, record: QuickRecord, position: number): number {
-  const known = (tables.leads[position] ??= []);
-  for (let i = 0; i < known.length; i++) {
-    const lead = known[i]!;
+  const cachedLeads = (tables.leads[position] ??= []);
+  for (let i = 0; i < cachedLeads.length; i++) {
+    const lead = cachedLeads[i]!;
     if (!matches(lead, cursor.bytes, cursor.view, cursor.at)) continue;
     cursor.at += lead.bytes.length;
+    // The lead repeats a field that the record already has.
     if ((record.has & lead.has) !== 0) return unknownField;
     record.has |= lead.has;
     if ((lead.has & bits.type) !== 0) record.type = lead.type;
@@ -135,18 +137,21 @@ function nextField(cursor: Cursor, tables: Tables, record: QuickRecord, position
   }
   // No cached lead matches: parse the text, and cache it as a new lead.
   const { at: from } = cursor;
-  const { has } = record;
+  const { has: fieldsBefore } = record;
   const field = findField(cursor, tables, record, position === 0);
   const bytes = cursor.bytes.subarray(from, cursor.at);
   // In EDN, a name that no space follows may be the prefix of another name, so it is not cached.
   const isComplete = field === noField || cursor.isJson || bytes.at(-1) === codes.space;
-  if (field !== unknownField && isComplete && known.length < leadsMax)
-    known.push(leadOf(bytes, { has: record.has ^ has, type: record.type, f: record.f, field }));
+  if (field !== unknownField && isComplete && cachedLeads.length < leadsMax)
+    cachedLeads.push(
+      leadOf(bytes, { has: record.has ^ fieldsBefore, type: record.type, f: record.f, field }),
+    );
   return field;
 }
 
 /** Trying more cached leads would take longer than parsing the names. */
 const leadsMax = 16;
+/** Returned instead of a field when the quick reader gives up on the record. */
 const unknownField = -2;
 
 /** Reads names, and the values of types and functions, up to the value of another field. */
@@ -177,6 +182,7 @@ function skipTag(cursor: Cursor): void {
   while (isInKeyword(bytes[cursor.at]!)) cursor.at++;
 }
 
+/** Whether it is an ASCII letter. Setting bit 32 makes it lower case; 97 to 122 are a to z. */
 const isLetter = (code: number): boolean => (code | 32) >= 97 && (code | 32) <= 122;
 
 function skipToValue(cursor: Cursor): boolean {
@@ -187,6 +193,7 @@ function skipToValue(cursor: Cursor): boolean {
   return true;
 }
 
+/** Reads the field's value into `record`. False if the value is too unusual for this reader. */
 function readField(cursor: Cursor, tables: Tables, record: QuickRecord, field: number): boolean {
   const name = fieldNames[field];
   if (name === undefined) return skipValue(cursor);

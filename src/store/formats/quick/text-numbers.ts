@@ -1,6 +1,7 @@
 /**
- * A hash table from the bytes of a string to its number in a `Numbering`, so that the quick reader
- * allocates no string for one that it has read before. Other code shares the numbering.
+ * A hash table from the bytes of a string to its number in a `Numbering`, which gives each distinct
+ * value a consecutive number. With it the parsers' fast path allocates no string for one that it
+ * has read before. The table is only a cache: other code adds to the numbering too.
  */
 import { numberOf, type Numbering } from '../../../core/data/numbering.ts';
 
@@ -39,7 +40,10 @@ export const unknownText = -1;
 /** To be called with each byte in turn, beginning with a hash of 0. */
 export const hashed = (hash: number, byte: number): number => (Math.imul(hash, 131) + byte) | 0;
 
-/** Up to this length no two ASCII strings of the same length have the same hash. */
+/**
+ * Up to this length, equal hashes prove that two ASCII strings of the same length are equal: the
+ * hash is their bytes as digits in base 131, and four such digits fit into 32 bits.
+ */
 const distinctMax = 4;
 /** Longer strings seldom repeat, so they are not cached. */
 const lengthMax = 64;
@@ -61,6 +65,7 @@ export function numberOfText(
     if (length <= distinctMax || isSame(bytes, slots[slot + beginField]!, source, from, to))
       return slots[slot + numberField]! - 1;
   }
+  // Not cached: ask the numbering, and cache the result in the free slot that ended the search.
   const text = source.toString('latin1', from, to);
   const number = table.addsNew
     ? numberOf<unknown>(table.numbering, text)
@@ -72,6 +77,7 @@ export function numberOfText(
   return number;
 }
 
+/** The offset at which probing starts, before masking: always a multiple of `slotLength`. */
 const firstSlotOf = (hash: number): number => Math.imul(hash ^ (hash >>> 15), slotLength);
 
 function isSame(
@@ -85,6 +91,7 @@ function isSame(
   return true;
 }
 
+/** Stores the bytes of a new entry, counts it, and doubles the table once it is over half full. */
 function storeBytes(table: TextNumbers, source: Buffer, from: number, to: number): void {
   const end = table.bytesUsed + to - from;
   if (end > table.bytes.length) {
@@ -93,7 +100,8 @@ function storeBytes(table: TextNumbers, source: Buffer, from: number, to: number
     table.bytes = more;
   }
   for (let at = from; at < to; at++) table.bytes[table.bytesUsed++] = source[at]!;
-  if (2 * slotLength * ++table.count > table.slots.length) rehash(table);
+  table.count++;
+  if (2 * slotLength * table.count > table.slots.length) rehash(table);
 }
 
 function rehash(table: TextNumbers): void {

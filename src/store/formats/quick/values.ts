@@ -1,6 +1,7 @@
 /**
  * The quick reader's parser for simple values: whole numbers, short strings, keywords, and lists of
- * these. It returns the number that `numberOfValue` would give the value, without building the
+ * these. The quick reader is the fast path for EDN and JSON histories. A history's columns store
+ * each value as a number (see `numberOfValue`), which this parser returns without building the
  * value.
  *
  * Everything else is `unusual` and left to the complete reader: escapes, decimals, maps, comments,
@@ -87,6 +88,7 @@ export function wordHere(cursor: Cursor, table?: TextNumbers): number {
   let end = at + 1;
   let hash = 0;
   for (; allowed[bytes[end]!] === 1; end++) hash = hashed(hash, bytes[end]!);
+  // A string must end at its quote. A keyword must not be empty, or go on with a non-ASCII byte.
   if (isQuoted ? bytes[end] !== codes.quote : end === at + 1 || bytes[end]! > 126) return unusual;
   cursor.at = isQuoted ? end + 1 : end;
   return table === undefined ? 0 : numberOfText(table, bytes, at + 1, end, hash);
@@ -108,6 +110,7 @@ export function wholeNumber(cursor: Cursor): number {
   return isNegative ? -number : number;
 }
 
+/** Longer numbers may not be exact. */
 const digitsMax = 15;
 const isDigit = (code: number): boolean => code >= codes.zero && code <= codes.zero + 9;
 
