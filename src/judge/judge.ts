@@ -90,6 +90,8 @@ export function openJudge({
         // An error ends the whole request, unless the process died after it had loaded the history:
         // then only the running check is to blame.
         if (outcome.kind === 'failed' && !(outcome.isLost && isLoaded)) throw outcome.error;
+        // It may also have died between its last result and the end of its response.
+        if (finished.length === request.checks.length) break;
         const checker = nameOf(request.checks[finished.length]!);
         finished.push({
           checkMs: request.budget.timeMsMax,
