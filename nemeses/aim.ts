@@ -19,6 +19,7 @@ import { allScopes, type Layout, requireScope, type Scope, scopeNames } from './
 
 /** The target of a fault as the seed determines it. It is part of the `start` operation's value. */
 export interface Aim<Keyword extends string> {
+  /** The keyword that selects among the nodes of `order`, such as `leader`. */
   readonly target: Keyword;
   /** Absent without roles, and for a target that spans all roles. */
   readonly role?: string;
@@ -40,13 +41,16 @@ export interface Vocabulary<Keyword extends string> {
   suits(keyword: Keyword, nodes: readonly NodeId[], role?: RoleNodes): boolean;
 }
 
-/** A keyword within a scope. */
+/** A target that may be drawn: a keyword, and the role or node (the scope) that it applies to. */
 export interface Candidate<Keyword extends string> {
   readonly target: Keyword;
   readonly scope: Scope;
 }
 
-/** Lists the targets that the option allows. Throws a usage error if it is invalid. */
+/**
+ * Lists the targets that the option named `option` allows, or all that make sense if it is absent.
+ * Throws a usage error if it is invalid.
+ */
 export function candidatesOf<Keyword extends string>(
   option: string,
   options: Readonly<Record<string, string>>,
@@ -57,8 +61,10 @@ export function candidatesOf<Keyword extends string>(
   const words = options[option]?.split(',');
   if (words === undefined) return scopes.flatMap((scope) => candidatesInScope(scope, vocabulary));
   return words.flatMap((word) => {
+    // A keyword alone: `leader`.
     const keyword = vocabulary.keywords.find((each) => each === word);
     if (keyword !== undefined) return candidatesInAllRoles(option, keyword, layout, vocabulary);
+    // A role or a node, possibly followed by a keyword: `db`, `api-1`, `etcd:leader`.
     const [name = '', ...afterColon] = word.split(':');
     const scope = requireScope(
       option,
@@ -99,6 +105,7 @@ export function rankAims<Keyword extends string>(
     });
 }
 
+/** Turns a non-empty list into its first item, with the remaining items as `fallbacks`. */
 export const ranked = <Choice>([first, ...fallbacks]: readonly Choice[]): Ranked<Choice> => ({
   ...first!,
   ...(fallbacks.length > 0 && { fallbacks }),
@@ -118,6 +125,7 @@ export async function firstThatHits<Choice>(
 export const aimEvidence = (drawn: Ranked<Aim<string>>, { target, role }: Aim<string>): object =>
   drawn.fallbacks === undefined ? {} : { target, role: role ?? null };
 
+/** The candidates for a role: every keyword that suits it. For a node, only that node. */
 function candidatesInScope<Keyword extends string>(
   scope: Scope,
   vocabulary: Vocabulary<Keyword>,

@@ -22,11 +22,12 @@ export const clockModes = ['offset', 'drift', 'strobe'] as const satisfies Clock
 const offsetMsMin = 20;
 const offsetMsMax = 5 * 60_000;
 /**
- * Far worse than any quartz, but small enough that a timeout is still longer than several
- * heartbeats.
+ * The range of the factor by which a drifting clock runs fast or slow. It is far worse than any
+ * quartz, but small enough that a timeout is still longer than several heartbeats.
  */
 const driftMin = 1.02;
 const driftMax = 1.25;
+/** The range of the period with which a strobing clock jumps. */
 const periodMsMin = 20;
 const periodMsMax = 500;
 
@@ -64,7 +65,10 @@ export function installClockFault(clocks: Clocks, node: NodeId, fault: ClockFaul
   }
 }
 
-/** Less than half of the smallest fault, so that no reading counts as both faulty and correct. */
+/**
+ * How far a measured offset or rate may be from the expected one. Each tolerance is less than half
+ * of the smallest fault, so that no reading counts as both faulty and correct.
+ */
 const errorMsMax = offsetMsMin / 4;
 const rateErrorMax = (driftMin - 1) / 4;
 

@@ -1,6 +1,6 @@
 /**
- * Reads a node's clocks for a second: one reading shows an offset, two a rate, and several a
- * strobe.
+ * Reads a node's clocks for a second, to verify a clock fault. One reading shows an offset, two
+ * show a rate, and several show a strobe (a clock that keeps jumping away and back).
  *
  * The intervals are uneven, because readings with the same period as a strobe would see it in one
  * state only. Readings at 0, 10, 30, 60, 100 … ms are not uneven enough: they all fall into the
@@ -20,7 +20,10 @@ export interface ObservedClock {
   readonly aheadMsMax: number;
   /** The rate of the monotonic clock, or of the wall clock if only that can be changed. */
   readonly rate: number;
-  /** No reading came from a process of the node; see `ClockReading`. */
+  /**
+   * The node had no process to read from, so the readings show the clock that its next process will
+   * get.
+   */
   readonly isPlanned?: true;
 }
 
@@ -49,6 +52,7 @@ export async function observeClock(
   };
 }
 
+/** The clock by which the node measures durations: the monotonic one, if the reading has it. */
 const durationClock = ({ monotonicMs, wallMs }: ClockReading): number => monotonicMs ?? wallMs;
 
 /** Rounds to what can be measured: a date in milliseconds has at most three decimal digits. */

@@ -51,6 +51,8 @@ async function clockEffect(
   const isSkewed = (observed: ObservedClock) =>
     observed.isPlanned !== true && showsFault(fault, observed);
   if (running.some((node) => isSkewed(after[node]!))) return { hit: true };
+  // A node that had no process at installation gave only a planned reading. It runs now, so read
+  // its real clock.
   const restarted = running.filter((node) => after[node]!.isPlanned);
   const readings = await Promise.all(
     restarted.map((node) => observeClock(clocksOf(cluster), cluster.clock, node)),

@@ -10,6 +10,7 @@ import { nsPerSecond } from '../src/core/time.ts';
 
 export interface Cycle {
   readonly random: Random;
+  /** The ranges, in seconds, from which the lengths of calm and fault periods are drawn. */
   readonly stability: Stability;
   /** Replaces the length of the calm before the first fault. */
   readonly firstCalmSeconds?: number;
@@ -23,8 +24,9 @@ export const cycle = (options: Cycle): Generator => inPeriod(options, 0, 'calm',
 type Period = 'calm' | 'fault';
 
 /**
- * The generator for one period of cycle number `ordinal`. `sinceNs` is when the period began; it is
- * undefined until the generator is first called.
+ * The generator for one period of cycle number `ordinal`, counted from 0. It waits until the period
+ * is over, and then emits the operation that ends it: `start` after a calm, `stop` after a fault.
+ * `sinceNs` is when the period began; it is undefined until the generator is first called.
  */
 function inPeriod(
   options: Cycle,
@@ -43,6 +45,7 @@ function inPeriod(
       lengthNs ??=
         (fixedSeconds ?? secondsBetween(bounds, random.fork(`${period}/${ordinal}`))) * nsPerSecond;
       const dueNs = beganNs + lengthNs;
+      // Wait while the period lasts, or while no thread is free to run the operation.
       if (context.timeNs < dueNs || context.free.length === 0) {
         const next = sinceNs === undefined ? inPeriod(options, ordinal, period, beganNs) : this;
         return { kind: 'pending', untilNs: dueNs, next };
@@ -63,6 +66,8 @@ function inPeriod(
           };
     },
     update(_context, entry) {
+      // The period counts from when the previous `start` or `stop` completed. In the history, the
+      // `process` of a nemesis is a string, and that of a client is a number.
       const completed = typeof entry.process === 'string' && entry.type !== 'invoke';
       return completed ? inPeriod(options, ordinal, period, entry.timeNs) : this;
     },

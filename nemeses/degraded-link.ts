@@ -30,6 +30,7 @@ import {
 } from './link-targets.ts';
 import { asksForLeader } from './targets.ts';
 
+/** One way to degrade a link: how to draw the fault, and how a probe detects it. */
 export interface Degradation<Fault extends LinkFault> {
   readonly family: string;
   readonly description: string;
@@ -70,6 +71,7 @@ export function degradedLinkNemesis<Fault extends LinkFault>(
     },
     async apply({ value }, cluster) {
       const drawn = value as Fault & TargetedLinks;
+      // The fault is what remains without the fields that select the links.
       const { target, order, role: _, fallbacks: __, senders: ___, ...fault } = drawn;
       const { links, evidence } = await resolveLinks(drawn, cluster, kind);
       if (links.length === 0)
@@ -84,6 +86,7 @@ export function degradedLinkNemesis<Fault extends LinkFault>(
   };
 }
 
+/** Installs the fault on the links, and probes those between running nodes to verify it. */
 async function degrade<Fault extends LinkFault>(
   cluster: Cluster,
   links: readonly Link[],
@@ -119,6 +122,7 @@ async function degrade<Fault extends LinkFault>(
   };
 }
 
+/** Removes the faults of this kind from all links, and verifies it with probes of `bytesMin`. */
 async function healDegraded(
   cluster: Cluster,
   kind: LinkFaultKind,
@@ -128,9 +132,10 @@ async function healDegraded(
   const namesOf = (result: ProbeResult) =>
     probes.filter(({ forward }) => forward === result).map(({ link }) => linkName(link));
   const broken = namesOf('reset');
-  const isOpen = probes.length === 0 || namesOf('open').length > 0;
+  const someProbePassed = probes.length === 0 || namesOf('open').length > 0;
   return {
-    outcome: isOpen && broken.length + failures.length === 0 ? 'installed' : 'indeterminate',
+    outcome:
+      someProbePassed && broken.length + failures.length === 0 ? 'installed' : 'indeterminate',
     evidence: { probes: summarize(probes), broken, failures },
   };
 }

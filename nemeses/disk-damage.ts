@@ -28,7 +28,8 @@ export const diskDamage = hostFaultNemesis<object, FaultyDisk>({
   },
   heal: repairDisk,
   read: readFaultyDisk,
-  // If the log is truncated at the damage, none is left afterwards, so `struck` is the evidence.
+  // A reading cannot verify this fault: a node that truncates its log at the flipped bit leaves no
+  // damage to read. The evidence is instead what `install` returned, which `struck` holds by node.
   isInstalled: () => true,
   isHealthy: isSound,
   effect: (cluster, { targets, struck = {} }) =>

@@ -12,6 +12,10 @@ interface Condition {
   readonly otherwise: string;
 }
 
+/**
+ * A disk fault is a hit if a target has written to its data folder and meets `condition`. Otherwise
+ * the result gives the most general reason why it missed.
+ */
 export async function diskEffect(
   cluster: Cluster,
   targets: readonly NodeId[],
@@ -33,7 +37,11 @@ export async function diskEffect(
   return { hit: false, why: condition.otherwise };
 }
 
-/** The effect of a fault on an unused data folder. `observation` starts the explanation. */
+/**
+ * The miss to report when the data folder was never written. If nodes can store files elsewhere
+ * (`hasOtherStorage`), the server is probably misconfigured; otherwise it has no durable state.
+ * `observation` starts the explanation.
+ */
 export const unusedDisks = ({ hasOtherStorage }: Cluster, observation: string): FaultEffect =>
   hasOtherStorage === true
     ? {

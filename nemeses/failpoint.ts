@@ -1,11 +1,19 @@
-/** failpoint: calls of `failpoint(name)` in the nodes' own code return true now and then. */
+/**
+ * failpoint: calls of `failpoint(name)` in the nodes' own code return true now and then ("fire"),
+ * so that the code takes an error path that its author marked.
+ *
+ * `cluster.assertions` keeps the active failpoints and counts their firings. Its `remote`, if
+ * present, exchanges both with the nodes.
+ */
 import { usageError } from '../src/core/errors.ts';
 import type { Random } from '../src/core/random.ts';
 import type { ActiveFailpoints } from '../src/core/seams/assertions.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import { cycle } from './cycle.ts';
 
+/** The shares of calls that fire, one of which is drawn for each fault. */
 const shares = [0.05, 0.2, 0.5];
+/** The share in the first fault of a run. */
 const firstShare = 0.2;
 
 export const failpoint: Nemesis = {
@@ -20,7 +28,8 @@ export const failpoint: Nemesis = {
   generator({ random, stability, options }) {
     const names = options['failpoint.name']?.split(',').map((name) => name.trim());
     const share = parseShare(options['failpoint.share']);
-    // If all were always active, an early failpoint could keep calls from reaching a later one.
+    // Some faults activate only half of the failpoints. If all were always active, an early
+    // failpoint could keep calls from reaching a later one.
     const draw = (drawn: Random, isFirst: boolean): ActiveFailpoints => ({
       share: share ?? (isFirst ? firstShare : drawn.fork('share').pick(shares)),
       names: names ?? (isFirst || drawn.fork('names').chance(0.5) ? 'all' : 'half'),

@@ -8,13 +8,19 @@
 import { logUniform } from '../src/core/random.ts';
 import { degradedLinkNemesis } from './degraded-link.ts';
 
-/** From a few messages to some seconds of heartbeats. */
+/**
+ * The range of bytes after which a connection breaks: from a few messages to some seconds of
+ * heartbeats.
+ */
 const afterBytesMin = 1000;
 const afterBytesMax = 16_000;
 
 /**
- * The probe's connection breaks before the response arrives, unless another fault delays the break.
- * So a response that took at least this long does not disprove the fault.
+ * The shortest round trip at which a probe that got a response still counts as affected.
+ *
+ * The fault should break the probe's connection before the response arrives, so a quick response
+ * shows that the fault is missing. But another fault may delay the break, so a slow response shows
+ * nothing.
  */
 const heldBackMs = 20;
 

@@ -51,6 +51,7 @@ export interface Injected<Fault, Reading> extends Evidence<Reading> {
   readonly targets: readonly NodeId[];
 }
 
+/** What the history records about installing or healing a fault. */
 interface Evidence<Reading> extends FaultEvidence {
   /** What `install` returned, by node. */
   readonly struck?: Readonly<Record<string, string>>;
@@ -89,6 +90,8 @@ export function hostFaultNemesis<Fault extends object, Reading>(
         change: (node) => host.install(cluster, node, fault),
         isChanged: (reading) => host.isInstalled(reading, fault),
       });
+      // The measurement tells later whether the fault hit anything. `unlessUnused` turns it into a
+      // miss if no other role uses the targets.
       const effect = () => host.effect(within, { fault, targets, ...report.evidence });
       return {
         ...report,

@@ -15,6 +15,11 @@ export const dependencyOption = (family: ErrorFamily): Record<string, string> =>
     'the links to draw from, never those of clients: all (the default), peers, one, leader, a node, a role, or ROLE:TARGET',
 });
 
+/**
+ * Returns a function that draws the links to affect, never those of clients. Throws if the option
+ * names the clients. A role in the option may still draw the keyword `clients`, which then becomes
+ * `all`.
+ */
 export function drawDependencies(
   family: ErrorFamily,
   context: NemesisContext,
@@ -48,16 +53,17 @@ export async function injectErrors(
     return { outcome: 'skipped', evidence: { why: 'its target has no link between nodes' } };
   const { errors, connections } = cluster.links;
   const names = links.map(linkName);
-  // The first call starts the counts.
+  // Traffic is counted from the first call of `activity`, and `measure` needs those counts.
   await connections!.activity();
   await install(links);
   const measure = async (): Promise<FaultEffect> => {
     if (Object.keys(await errors!.injectedErrors(family)).length > 0) return { hit: true };
-    const unread = (await connections!.activity()).find(
+    const unreadableLink = (await connections!.activity()).find(
       (link) => !link.protocol && link.requests > 0 && names.includes(linkName(link)),
     );
     const causes = 'TLS, an unknown protocol or wire.read=false';
-    const why = unread && `dsp cannot read ${unread.from} → ${unread.to} (${causes})`;
+    const why =
+      unreadableLink && `dsp cannot read ${unreadableLink.from} → ${unreadableLink.to} (${causes})`;
     return { hit: false, why: why ?? whyMissed };
   };
   return { outcome: 'installed', evidence: { ...evidence, links: names }, measure };

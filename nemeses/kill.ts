@@ -51,18 +51,24 @@ export const kill = nodeFaultNemesis({
 });
 
 /**
- * Expands one item of `kill.target` into targets that select a single node. A role without replicas
- * loses its data for good, so it is emptied only if the user names it, as one may for a cache.
+ * Expands one item of `kill.target` into targets that select a single node, for `kill.disk=empty`.
+ * The item is a node, a role, a keyword such as `leader`, or `ROLE:KEYWORD`.
+ *
+ * A role without replicas loses its data for good, so it is emptied only if the user names it, as
+ * one may for a cache. `layout.topology` is absent in a system without roles.
  */
 function expandToSingleNodes(word: string, layout: Layout): readonly string[] {
   const [name = '', keyword = name] = word.split(':');
-  if (word === name && !targetNames.some((each) => each === word)) {
+  const hasNoColon = word === name;
+  const isRoleOrNode = hasNoColon && !targetNames.some((each) => each === word);
+  if (isRoleOrNode) {
     const { role, isNode } = requireScope('kill.target', name, layout, singleNodeTargets);
     if (isNode) return [word];
     return (isReplicated(role!) ? singleNodeTargets : ['one']).map((each) => `${name}:${each}`);
   }
   const replicated = faultRoles(layout).filter(isReplicated);
-  if (word === name && (layout.topology ? replicated.length === 0 : layout.nodes.length === 1))
+  const lacksReplicas = layout.topology ? replicated.length === 0 : layout.nodes.length === 1;
+  if (hasNoColon && lacksReplicas)
     throw usageError(
       'option kill.disk: an emptied node needs others to copy from',
       layout.topology ? 'name a role that may lose its data in kill.target' : '--nodes 3',
@@ -72,9 +78,8 @@ function expandToSingleNodes(word: string, layout: Layout): readonly string[] {
       `option kill.target: kill.disk=empty strikes one node at a time, not ${word}`,
       '--option kill.target=one,leader',
     );
-  return word === name && layout.topology
-    ? replicated.map((role) => `${role.name}:${word}`)
-    : [word];
+  // A keyword without a role applies to each replicated role.
+  return hasNoColon && layout.topology ? replicated.map((role) => `${role.name}:${word}`) : [word];
 }
 
 const isEmptying = (start: object): boolean => 'disk' in start && start.disk === 'empty';

@@ -68,15 +68,18 @@ export const lateMessage: Nemesis = {
 };
 
 /**
- * Keeps one direction between each two hosts. Hosts are ranked by their number of links, so for the
- * links of one node the result is everything that this node sends, or everything that it receives.
+ * Keeps one direction between each two hosts. Hosts are ranked by their number of links, with ties
+ * in the drawn order. `from` keeps the direction from the higher rank to the lower, and `to` the
+ * opposite. So for the links of one node, the result is everything that this node sends, or
+ * everything that it receives.
  */
 function oneWay(both: readonly HostPair[], { direction, order }: LateMessageFault): HostPair[] {
   const pairs = [...new Map(both.map((pair) => [linkName(pair), pair])).values()];
   const outgoing = Map.groupBy(pairs, ({ from }) => from);
-  const hosts = [...new Set([...order, ...outgoing.keys()])].toSorted(
+  const rankedHosts = [...new Set([...order, ...outgoing.keys()])].toSorted(
     (a, b) => (outgoing.get(b)?.length ?? 0) - (outgoing.get(a)?.length ?? 0),
   );
-  const isOutgoing = ({ from, to }: HostPair): boolean => hosts.indexOf(from) < hosts.indexOf(to);
+  const isOutgoing = ({ from, to }: HostPair): boolean =>
+    rankedHosts.indexOf(from) < rankedHosts.indexOf(to);
   return pairs.filter((pair) => isOutgoing(pair) === (direction === 'from'));
 }

@@ -44,9 +44,11 @@ async function statusesOf(
 }
 
 /**
- * The leader of the newest generation that has one. If several are named in it, as in a system
- * without generations, it is the one that most nodes name: a deposed leader that is cut off still
- * names itself.
+ * The leader according to the nodes' statuses. Only statuses that name a running leader count, and
+ * of those only the ones with the newest generation (the term or epoch of an election).
+ *
+ * If they name several leaders, as in a system without generations, the one that most nodes name
+ * wins: a deposed leader that is cut off still names itself.
  */
 export function leaderAmong(
   running: readonly NodeId[],

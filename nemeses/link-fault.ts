@@ -1,8 +1,9 @@
 /**
- * Cuts and heals links, and verifies both with probes.
+ * Cuts and heals links, and verifies both with probes. A link is the route on which one host opens
+ * connections to another, and a probe is a test connection over it.
  *
- * A cut counts as installed only if Toxiproxy lists it (the façade reads each change back) and no
- * probe gets through. A silent probe proves nothing if its node is dead or stopped, and is not
+ * A cut counts as installed only if the proxy lists it (`cluster.links` reads each change back) and
+ * no probe gets through. A silent probe proves nothing if its node is dead or stopped, and is not
  * counted as proof. If a probe gets through a cut link, or stays silent on a healed link between
  * live nodes, the fault is indeterminate.
  */
@@ -20,9 +21,11 @@ const cutProbeTimeoutMs = 400;
 const healedProbeTimeoutMs = 2000;
 
 /**
- * Installs the fault between every pair of nodes, and probes each link. No link leads to a worker,
- * so that direction has only replies to drop, and nothing to probe. A pair without a link in either
- * direction is left out.
+ * Installs the fault on each wanted pair of hosts, and probes the pairs that are links.
+ *
+ * A pair may have a link in the opposite direction only: a worker opens connections but accepts
+ * none. Such a pair is cut too, which drops the replies, but it cannot be probed. A pair without a
+ * link in either direction is left out.
  */
 export async function cutLinks(
   cluster: Cluster,
@@ -30,24 +33,24 @@ export async function cutLinks(
   fault: LinkFault,
 ): Promise<FaultReport<FaultEvidence>> {
   const existing = new Set(strikableLinks(cluster).map(linkName));
-  const links = wanted.filter((pair) => existing.has(linkName(pair)));
-  const pairs = wanted.filter(
-    (pair) => links.includes(pair) || existing.has(linkName({ from: pair.to, to: pair.from })),
+  const probeable = wanted.filter((pair) => existing.has(linkName(pair)));
+  const pairsToCut = wanted.filter(
+    (pair) => probeable.includes(pair) || existing.has(linkName({ from: pair.to, to: pair.from })),
   );
-  if (pairs.length === 0 && wanted.length > 0)
+  if (pairsToCut.length === 0 && wanted.length > 0)
     return { outcome: 'skipped', evidence: { why: 'no link that allows faults joins its nodes' } };
-  const failures = await attemptAll(pairs, (pair) => cluster.links.install(pair, fault));
+  const failures = await attemptAll(pairsToCut, (pair) => cluster.links.install(pair, fault));
   const probes = await Promise.all(
-    links.map((link) => cluster.links.probe(link, cutProbeTimeoutMs)),
+    probeable.map((link) => cluster.links.probe(link, cutProbeTimeoutMs)),
   );
   const leaking = probes
     .filter((probe) => probe.forward === 'open')
     .map((probe) => linkName(probe.link));
-  const evidence = { cut: pairs.map(linkName), probes: summarize(probes), leaking, failures };
+  const evidence = { cut: pairsToCut.map(linkName), probes: summarize(probes), leaking, failures };
   return {
     outcome: leaking.length + failures.length === 0 ? 'installed' : 'indeterminate',
     evidence,
-    measure: () => linkEffect(cluster, links, fault.kind),
+    measure: () => linkEffect(cluster, probeable, fault.kind),
   };
 }
 
@@ -73,6 +76,7 @@ export async function healLinks(
   kinds: readonly LinkFaultKind[],
   bytesMin = 0,
 ): Promise<{ readonly probes: readonly LinkProbe[]; readonly failures: readonly string[] }> {
+  // There is one action only; `attemptAll` turns its error into a message.
   const failures = await attemptAll([undefined], () => cluster.links.healAll(kinds));
   const testable = await linksOfLiveNodes(cluster);
   const probes = await Promise.all(testable.map((link) => probeHealed(cluster, link, bytesMin)));

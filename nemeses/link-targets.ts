@@ -18,8 +18,12 @@ import { isReplicated, linksInUse, restrict, strikableLinks } from './roles.ts';
 import type { Layout } from './scopes.ts';
 import { type Candidates, leaderFirst } from './targets.ts';
 
+/** A keyword of the option `FAMILY.target`. */
 interface LinkTarget {
   readonly description: string;
+  /**
+   * Whether it selects the link. `candidates` has the nodes in their drawn order, and the leader.
+   */
   hits(link: Link, candidates: Candidates): boolean;
 }
 
@@ -63,6 +67,7 @@ export const linkTargetOption = (family: string): Readonly<Record<string, string
     .join(', ')}, a node, a role, or ROLE:TARGET`,
 });
 
+/** Says which keywords make sense for a role. `spanning` ones cover all roles at once. */
 const vocabulary: Vocabulary<LinkTargetName> = {
   keywords: linkTargetNames,
   spanning: ['peers', 'clients', 'all'],
@@ -107,6 +112,7 @@ export async function resolveLinks(
         ? drawn.senders.includes(link.from) && order.includes(link.to)
         : linkTargets[target].hits(link, { order, leader }),
     );
+  // The seed ranked one aim for each role. Take the first whose links carry traffic.
   const aim = await firstThatHits<Aim<LinkTargetName>>(
     drawn,
     async (each) => (await linksInUse(cluster, linksOf(each), kind)).length > 0,

@@ -23,13 +23,19 @@ import { asksForLeader } from './targets.ts';
 const family = 'lost-reply';
 const modes = ['reset', 'hang'] as const;
 
-/** Even at the maximum, about half of all three-statement transactions reach their commit. */
+/**
+ * The range of the share of replies that a fault drops. It is low enough that, even at the maximum,
+ * about half of all three-statement transactions reach their commit.
+ */
 const percentMin = 10;
 const percentMax = 20;
 
 /**
- * Unless options say otherwise, most faults reset connections on all links. A narrower target
- * often misses the link that matters, and hangs stop the clients after a few replies.
+ * The chance that a fault takes the default mode (`reset`), and likewise the default target (all
+ * links), where no option sets them. The first fault always takes both.
+ *
+ * The defaults are favoured because a narrower target often misses the link that matters, and hangs
+ * stop the clients after a few replies.
  */
 const defaultChoiceShare = 0.75;
 
@@ -59,7 +65,8 @@ export const lostReply: Nemesis = {
         ...(takesDefault('target') ? { target: 'all', order: nodes } : drawTarget(drawn)),
       };
     };
-    // Only a responsive system can lose replies, so the first fault precedes other nemeses' faults.
+    // Only a responsive system can lose replies. So the first calm lasts half of the usual minimum,
+    // which puts the first fault before those of other nemeses.
     return cycle({ random, stability, draw, firstCalmSeconds: stability.calmSeconds[0] / 2 });
   },
   async apply({ value }, cluster) {

@@ -7,6 +7,7 @@ import type { FaultEffect, FaultReport, Nemesis } from '../src/core/seams/nemesi
 
 /** Wraps a nemesis so that its reports have `effect`. The wrapper has state: use one per run. */
 export function measured(nemesis: Nemesis): Nemesis {
+  /** The measurement of the current fault, if that has hit nothing yet. */
   let pending: FaultReport['measure'];
   return {
     ...nemesis,
@@ -29,7 +30,7 @@ export function measured(nemesis: Nemesis): Nemesis {
   };
 }
 
-/** A failed measurement must not prevent healing. */
+/** Runs a measurement, and reports its failure as a miss so that it cannot prevent healing. */
 const measureSafely = (measure: () => Promise<FaultEffect>): Promise<FaultEffect> =>
   measure().catch((error: unknown) => ({
     hit: false,

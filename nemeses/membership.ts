@@ -11,6 +11,7 @@ import type { LeaveCall, Session } from '../src/core/seams/system.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 
+/** How long a node may take to respond to the request to leave. */
 const leaveMsMax = 2000;
 
 export const membership = nodeFaultNemesis({

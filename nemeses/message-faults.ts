@@ -17,12 +17,14 @@ import {
 import { asksForLeader } from './targets.ts';
 
 interface MessageFaultStart extends TargetedLinks {
+  /** The share of the messages that the fault affects, from 0 to 1. */
   readonly share: number;
 }
 
 const percentMin = 10;
 const percentMax = 50;
 
+/** Builds one of the two nemeses. `SHARE` in the template stands for the range of shares. */
 const messageNemesis = (
   family: string,
   fault: MessageFault,

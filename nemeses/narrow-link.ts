@@ -19,6 +19,7 @@ export const narrowLink = degradedLinkNemesis({
     kind: 'limit',
     kilobytesPerSec: Math.round(logUniform(random, kilobytesPerSecMin, kilobytesPerSecMax)),
   }),
+  // kB/s times ms gives bytes: as many as the limited link carries in `transferMs`.
   bytesToShow: ({ kilobytesPerSec }) => kilobytesPerSec * transferMs,
   isAffected: (roundTripMs) => roundTripMs >= transferMs / 2,
   bytesToHeal: 0,

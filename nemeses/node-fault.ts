@@ -109,7 +109,10 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
   };
 }
 
-/** Applies the fault to the running targets. `cluster` may be `whole` restricted to one role. */
+/**
+ * Applies the fault to the running targets, and verifies their states afterwards. `whole` is the
+ * entire cluster, and `cluster` is the same or its restriction to the targets' role.
+ */
 async function applyToAll(
   fault: NodeFault,
   { cluster, whole }: Readonly<Record<'cluster' | 'whole', Cluster>>,
@@ -127,8 +130,12 @@ async function applyToAll(
   const after = await statesOf(cluster.nodes, targets);
   const resultEvidence = Object.keys(results).length === 0 ? {} : { struck: results };
   const evidence = { before, after, ...resultEvidence, failures };
-  const effect = effects.find(({ hit }) => hit) ?? effects[0];
-  const measureFault = effect ? async () => effect : fault.effect?.bind(fault, cluster, running);
+  // The effect is what `apply` reported, preferably a hit, or else what `fault.effect` measures.
+  // `unlessUnused` turns it into a miss if no other role uses these nodes.
+  const reportedEffect = effects.find(({ hit }) => hit) ?? effects[0];
+  const measureFault = reportedEffect
+    ? async () => reportedEffect
+    : fault.effect?.bind(fault, cluster, running);
   const measure = unlessUnused(whole, running, measureFault);
   const report = { evidence, ...(measure && { measure }) };
   if (running.length === 0) return { outcome: 'skipped', ...report };
@@ -136,6 +143,7 @@ async function applyToAll(
   return { outcome: isInstalled ? 'installed' : 'indeterminate', ...report };
 }
 
+/** Undoes the fault on every node that is in the state it leaves, whichever fault caused that. */
 async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport> {
   const { nodes } = cluster;
   const faultable = strikableNodes(cluster);

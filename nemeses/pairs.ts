@@ -16,12 +16,16 @@ const weights: readonly (readonly [readonly string[], readonly string[], number]
   [['lost-reply', 'failpoint'], ['kill', 'restart'], 3],
 ];
 
-const weightOf = (one: string, other: string): number =>
-  weights.find(
+function weightOf(one: string, other: string): number {
+  const row = weights.find(
     ([first, second]) =>
       (first.includes(one) && second.includes(other)) ||
       (first.includes(other) && second.includes(one)),
-  )?.[2] ?? 1;
+  );
+  if (row === undefined) return 1;
+  const [, , weight] = row;
+  return weight;
+}
 
 /** Repeats each pair as many times as its weight. */
 export const byWeight = (pairs: readonly (readonly string[])[]): (readonly string[])[] =>

@@ -33,8 +33,8 @@ export function readGroups(text: string, layout: Layout): Groups {
     return nodes;
   };
   const groups = named.map((group) => group.flatMap(nodesOf));
-  const cut = new Set(linksBetween(groups, []).map(linkName));
-  if (layout.topology?.links.some((link) => cut.has(linkName(link))) === false)
+  const linksToCut = new Set(linksBetween(groups, []).map(linkName));
+  if (layout.topology?.links.some((link) => linksToCut.has(linkName(link))) === false)
     throw invalidGroups(
       `no link joins the groups of ${text}`,
       'nodes of one role reach each other only at `ports.peers`, and a role without ports is never reached',
@@ -45,7 +45,10 @@ export function readGroups(text: string, layout: Layout): Groups {
 const invalidGroups = (why: string, hint?: string) =>
   usageError(`option partition.groups: ${why}`, hint);
 
-/** Every link between nodes that are not in the same group. */
+/**
+ * Every link between two different groups. Each of `nodes` that is in no group forms a group of its
+ * own.
+ */
 export function linksBetween(groups: Groups, nodes: readonly NodeId[]): Link[] {
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)));
   const all = [...groups, ...others.map((node) => [node])];

@@ -29,6 +29,10 @@ export const roleShapeNames = ['role-alone', 'node-from-role'] as const;
 export type ShapeName = PartitionShapeName | (typeof roleShapeNames)[number];
 export const shapeNames: readonly ShapeName[] = [...partitionShapeNames, ...roleShapeNames];
 
+/**
+ * A partition as drawn from the seed: a shape, and the shuffled nodes of the role it divides or
+ * cuts off.
+ */
 export interface Split {
   readonly shape: ShapeName;
   readonly role?: string;
@@ -50,6 +54,7 @@ export function drawSplits(
   layout: Layout,
   leaderFirst: boolean,
 ): (random: Random, isFirst: boolean) => DrawnSplit {
+  // The candidates are all pairs of an allowed shape and a role or node that it suits.
   const shapes = choice(options, 'partition.shape', shapeNames);
   const candidates = scopesOf('partition.target', options, layout).flatMap((scope) =>
     shapes
@@ -61,6 +66,7 @@ export function drawSplits(
       `option partition.shape: ${shapes.join(', ')} divides the peers of one role, and ${options['partition.target'] ?? 'every role'} has too few`,
       layout.topology === undefined ? 'one' : `one, ${roleShapeNames.join(', ')}`,
     );
+  // With `leaderFirst`, the first fault of a run cuts off a leader if any candidate does.
   const isolating = candidates.filter(({ target }) => leaderFirst && isolatesLeader(target));
   const roles = faultRoles(layout).map(({ name }) => name);
   return (random, isFirst) => {
@@ -90,8 +96,9 @@ function suits(shape: ShapeName, { role, nodes, isNode }: Scope, isNamed: boolea
 }
 
 /**
- * Returns the first ranked split that cuts traffic. `sides` is absent if the shape divides the
- * nodes of one role.
+ * Decides what to cut when the fault is applied. The seed ranked one split for each role; this
+ * returns the first that cuts links in use, or else the first. `sides` is absent if the shape
+ * divides the nodes of one role.
  */
 export async function resolveSplit(
   drawn: DrawnSplit,
@@ -105,6 +112,7 @@ export async function resolveSplit(
     );
     return (await linksInUse(cluster, links, kind)).length > 0;
   };
+  // Two external nodes, which dsp did not start, are never cut from each other.
   const mayCut = (a: NodeId, b: NodeId): boolean =>
     !(roleOf(cluster.topology, a)?.external && roleOf(cluster.topology, b)?.external);
   const sidesOf = async ({ shape, role, order }: Split): Promise<Sides | undefined> => {
@@ -115,6 +123,8 @@ export async function resolveSplit(
     if (shape === 'one') return isolate(order.slice(0, 1));
     if (shape === 'role-alone') return isolate(order);
     if (shape !== 'node-from-role') return undefined;
+    // Cut the node from the first other role that it exchanges traffic with. Failing that, cut it
+    // from the first other role, or else from all nodes.
     const choices = (drawn.others ?? [])
       .filter((other) => other !== role)
       .map((other): Sides => [order.slice(0, 1), restrict(cluster, other).nodes.ids])
@@ -122,6 +132,7 @@ export async function resolveSplit(
     for (const sides of choices) if (await cutsTraffic(sides)) return sides;
     return choices[0] ?? isolate(order.slice(0, 1));
   };
+  // A shape without sides divides one role, so any traffic within that role counts.
   const split = await firstThatHits<Split>(drawn, async (each) =>
     cutsTraffic((await sidesOf(each)) ?? [each.order, each.order]),
   );

@@ -7,6 +7,7 @@ import { type Candidates, leaderFirst } from './targets.ts';
 
 export interface PartitionShape {
   readonly description: string;
+  /** The links to cut, given the nodes in their drawn order and the current leader. */
   links(candidates: Candidates): Link[];
 }
 
@@ -44,6 +45,8 @@ export const partitionShapes = {
   'majorities-ring': {
     description: 'every node sees a majority, but no two see the same one',
     links: ({ order }) => {
+      // The nodes form a ring. Each keeps its links to `reach` neighbours on either side, which
+      // with itself make a majority.
       const reach = Math.floor(majorityOf(order.length) / 2);
       return order.flatMap((from, i) =>
         order
@@ -74,6 +77,7 @@ export const partitionShapes = {
 export type PartitionShapeName = keyof typeof partitionShapes;
 export const partitionShapeNames = Object.keys(partitionShapes) as PartitionShapeName[];
 
+/** Whether the shape depends on which node leads. */
 export const isForLeader = (shape: string): boolean => leaderShapes.has(shape);
 
 const leaderShapes: ReadonlySet<string> = new Set<PartitionShapeName>([

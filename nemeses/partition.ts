@@ -77,8 +77,9 @@ export const partition = {
     const fault = value as PartitionFault;
     if ('groups' in fault)
       return cutLinks(cluster, linksBetween(fault.groups, fault.order), { kind: fault.mode });
-    const isWhole = fault.role === undefined && fault.order.length === cluster.nodes.ids.length;
-    return isWhole
+    const dividesWholeCluster =
+      fault.role === undefined && fault.order.length === cluster.nodes.ids.length;
+    return dividesWholeCluster
       ? cutShape(cluster, fault.shape as PartitionShapeName, fault.order, fault.mode)
       : cutPart(cluster, fault, fault.mode);
   },
@@ -129,17 +130,18 @@ function splitDrawer(
   context: NemesisContext,
 ): (random: Random, isFirst: boolean) => DrawnSplit | GroupSplit {
   const { options, nodes, topology, leaderFirst } = context;
-  const text = options['partition.groups'];
-  if (text !== undefined) {
-    const other = ['partition.shape', 'partition.target'].find((name) => name in options);
-    if (other !== undefined)
-      throw usageError(`options partition.groups and ${other} exclude each other`);
-    const groups = readGroups(text, context);
+  const groupsOption = options['partition.groups'];
+  if (groupsOption !== undefined) {
+    const conflicting = ['partition.shape', 'partition.target'].find((name) => name in options);
+    if (conflicting !== undefined)
+      throw usageError(`options partition.groups and ${conflicting} exclude each other`);
+    const groups = readGroups(groupsOption, context);
     const participants = topology === undefined ? nodes : groups.flat();
     return (random) => ({ groups, order: random.fork('order').shuffle(participants) });
   }
   if (topology !== undefined || 'partition.target' in options)
     return drawSplits(options, context, leaderFirst);
+  // A system without roles: draw among the shapes that cut a link of this many nodes.
   const shapes = effectiveChoice(
     options,
     'partition.shape',

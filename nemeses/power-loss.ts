@@ -15,7 +15,8 @@ export const powerLoss = nodeFaultNemesis({
   needs: ['nodes.kill', 'disks.lose-power'],
   leaves: 'dead',
   apply: (cluster, node) => disksOf(cluster).losePower(node),
-  // Not `bytesLost`: a server that syncs every write loses nothing, and has passed the test.
+  // The fault is a hit if the disk was in use, even if no bytes were lost: a server that syncs
+  // every write loses nothing, and has passed the test.
   effect: (cluster, targets) => diskEffect(cluster, targets),
   undo: (nodes, node) => nodes.restart(node),
 });

@@ -28,8 +28,10 @@ interface Roll {
 
 /** No further node is stopped after this time, so that `apply` ends within its one-minute limit. */
 const rollSecondsMax = 15;
+/** How long a restarted node may take to become ready. */
 const readySecondsMax = 10;
 const readyPollMs = 100;
+/** How often the ports of a stopping node are checked, and the timeout of each check. */
 const portPollMs = 20;
 const portTimeoutMs = 200;
 
@@ -68,6 +70,10 @@ export const restart = {
   },
 } satisfies Nemesis;
 
+/**
+ * The nodes that `restart.target` names. By default, all except those of ready-made roles (the
+ * databases that dsp provides), unless there are no others.
+ */
 function nodesToRestart(context: NemesisContext): readonly NodeId[] {
   const scopes = scopesOf('restart.target', context.options, context);
   const notReadyMade = scopes.filter(
@@ -115,6 +121,7 @@ async function roll(cluster: Cluster, { order, graceSeconds }: Roll): Promise<Fa
   if (failures.length > 0) return { outcome: 'indeterminate', evidence };
   if (stopped.length === 0)
     return { outcome: 'skipped', evidence: { why: 'none of its nodes was running' } };
+  // The restart counts as a miss if no other role uses these nodes.
   const measure = unlessUnused(cluster, stopped, undefined);
   return { outcome: 'installed', evidence, ...present({ measure }) };
 }
@@ -126,7 +133,7 @@ async function roll(cluster: Cluster, { order, graceSeconds }: Roll): Promise<Fa
 async function watchShutdown(
   { clock, links }: Cluster,
   node: NodeId,
-  { ended, ...sent }: Termination,
+  { ended, ...sentSignal }: Termination,
 ): Promise<Shutdown> {
   const link = links.all.find(({ from, to }) => from === clientsHost && to === node);
   const end = ended.then(
@@ -135,25 +142,29 @@ async function watchShutdown(
   );
   const isOpen = async () =>
     link !== undefined && (await links.closedPorts(link, portTimeoutMs)).length === 0;
-  let openNs = sent.atNs;
-  let closedNs = Number.POSITIVE_INFINITY;
+  // `lastOpenNs` is the latest poll that found all ports open. `closedSinceNs` is when the polls
+  // after it first found one closed, and is infinite until they do.
+  let lastOpenNs = sentSignal.atNs;
+  let closedSinceNs = Number.POSITIVE_INFINITY;
   // Keep polling after a port seems closed: on a busy host, that may have been a timeout.
   while ((await Promise.race([end, sleep(clock, portPollMs * nsPerMs)])) !== 'ended') {
     const polledNs = clock.now();
     if (await isOpen()) {
-      openNs = polledNs;
-      closedNs = Number.POSITIVE_INFINITY;
-    } else closedNs = Math.min(closedNs, clock.now());
+      lastOpenNs = polledNs;
+      closedSinceNs = Number.POSITIVE_INFINITY;
+    } else closedSinceNs = Math.min(closedSinceNs, clock.now());
   }
   const { by, atNs, ...exit } = await ended;
-  const sinceSignal = (ns: number): number => Math.ceil((ns - sent.atNs) / nsPerMs);
-  const wasOpenToTheEnd = by === 'grace-period' && closedNs >= atNs;
+  const sinceSignal = (ns: number): number => Math.ceil((ns - sentSignal.atNs) / nsPerMs);
+  // A node that was killed while its ports were open listened until its exit, not just until the
+  // last poll.
+  const wasOpenToTheEnd = by === 'grace-period' && closedSinceNs >= atNs;
   return {
-    ...sent,
+    ...sentSignal,
     endedBy: by,
     ...exit,
     tookMs: sinceSignal(atNs),
-    listenedMs: sinceSignal(wasOpenToTheEnd ? Math.max(atNs, openNs) : openNs),
+    listenedMs: sinceSignal(wasOpenToTheEnd ? Math.max(atNs, lastOpenNs) : lastOpenNs),
   };
 }
 

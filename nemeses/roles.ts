@@ -17,6 +17,7 @@ export function restrict(cluster: Cluster, role: string | undefined): Cluster {
 export const isReplicated = ({ replicated, nodes }: RoleNodes): boolean =>
   replicated === true && nodes.length > 1;
 
+/** The nodes that faults may target. */
 export function strikableNodes({ nodes, topology }: Cluster): readonly NodeId[] {
   const allowed = faultNodes(topology);
   return nodes.ids.filter((node) => allowed.includes(node));
@@ -36,16 +37,19 @@ export function strikableLinks({ links, topology }: Cluster): readonly Link[] {
 }
 
 /**
- * Keeps the links between two roles that have exchanged traffic on any link. Checking each link
- * alone is not enough: an instance connects to `db-2` only when its link to `db-1` has a fault.
+ * Filters `links` to those whose route is in use. A route is a pair of roles, sender and receiver,
+ * and is in use if any of its links has carried traffic.
+ *
+ * Checking each link alone is not enough: an instance connects to `db-2` only when its link to
+ * `db-1` has a fault.
  */
 export async function linksInUse(
   cluster: Cluster,
   links: readonly Link[],
   kind: LinkFaultKind,
 ): Promise<readonly Link[]> {
-  const nameOf = (host: HostId): string => roleOf(cluster.topology, host)?.name ?? '';
-  const routeOf = ({ from, to }: Link): string => `${nameOf(from)} ${nameOf(to)}`;
+  const roleNameOf = (host: HostId): string => roleOf(cluster.topology, host)?.name ?? '';
+  const routeOf = ({ from, to }: Link): string => `${roleNameOf(from)} ${roleNameOf(to)}`;
   const wanted = new Set(links.map(routeOf));
   const used = new Set<string>();
   for (const link of cluster.links.all) {

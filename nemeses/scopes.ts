@@ -1,11 +1,15 @@
-/** Resolves the name of a role or a node in an option of a nemesis. */
+/**
+ * Resolves the name of a role or a node in an option of a nemesis. A role is a group of nodes that
+ * run the same program, such as `api` or `db`. Parameters named `option` are the option's name, for
+ * error messages.
+ */
 import { usageError } from '../src/core/errors.ts';
 import type { NodeId } from '../src/core/model/ids.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 import type { NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { RoleNodes } from '../src/core/model/topology.ts';
 
-/** What the generator of a nemesis knows about the cluster. */
+/** What the generator of a nemesis knows about the cluster. `topology` is absent without roles. */
 export type Layout = Pick<NemesisContext, 'nodes' | 'topology'>;
 
 /** The nodes that a name stands for. */
@@ -23,9 +27,10 @@ export function scopeNamed(option: string, name: string, layout: Layout): Scope 
   if (layout.topology === undefined)
     return layout.nodes.includes(node) ? { nodes: [node], isNode: true } : undefined;
   const { roles } = layout.topology;
-  const named = roles.find((each) => each.name === name);
-  const role = named ?? roles.find(({ nodes }) => nodes.includes(node));
+  const namedRole = roles.find((each) => each.name === name);
+  const role = namedRole ?? roles.find(({ nodes }) => nodes.includes(node));
   if (role === undefined) return undefined;
+  // `role.why` is set if the role allows faults, but not those of this nemesis.
   if (role.why !== undefined)
     throw usageError(`option ${option}: ${role.why}`, `valid: ${scopeNames(layout).join(', ')}`);
   if (role.job || !role.faults)
@@ -33,7 +38,7 @@ export function scopeNamed(option: string, name: string, layout: Layout): Scope 
       `option ${option}: ${role.job ? `${name} is a job, which ends before the load` : `the role ${role.name} has faults: ${role.linkFaults ? "'links'" : false}`}`,
       `valid: ${scopeNames(layout).join(', ') || 'none'}`,
     );
-  return { role, nodes: named ? role.nodes : [node], isNode: named === undefined };
+  return { role, nodes: namedRole ? role.nodes : [node], isNode: namedRole === undefined };
 }
 
 /** Like `scopeNamed`, but throws on an unknown name. `alsoValid` adds suggestions to the hint. */
@@ -70,6 +75,7 @@ export function scopesOf(
   return named ?? allScopes(option, layout);
 }
 
+/** One scope for each role that allows faults, or all nodes in a system without roles. */
 export function allScopes(option: string, layout: Layout): readonly Scope[] {
   if (layout.topology === undefined) return [{ nodes: layout.nodes, isNode: false }];
   const roles = faultRoles(layout);

@@ -32,8 +32,10 @@ interface SuccessionFault {
   readonly order: readonly NodeId[];
 }
 
+/** The range of how many leaders one fault cuts off. */
 const leadersMin = 3;
 const leadersMax = 6;
+/** The range of how long each of them may lead first. */
 const termMsMin = 2;
 const termMsMax = 200;
 /** How often nodes are asked for a new leader, and how long to wait for one. */
@@ -107,6 +109,7 @@ function groupsOf(context: NemesisContext): readonly Scope[] {
 interface LeaderTerm {
   readonly leader: NodeId;
   readonly generation: number;
+  /** The links that were cut. */
   readonly links: readonly Link[];
   readonly report: FaultReport;
 }
@@ -119,26 +122,33 @@ async function nextLeader(
   { clock, nodes }: Cluster,
   terms: readonly LeaderTerm[],
 ): Promise<NodeStatus | undefined> {
-  const since = terms.at(-1)?.generation ?? -1;
+  const lastGeneration = terms.at(-1)?.generation ?? -1;
   const deadline = clock.now() + electionMsMax * nsPerMs;
   while (clock.now() < deadline) {
     const statuses = await runningStatuses(nodes);
-    const found = statuses.find(({ role, generation }) => role === 'leader' && generation > since);
+    const found = statuses.find(
+      ({ role, generation }) => role === 'leader' && generation > lastGeneration,
+    );
     if (found !== undefined) return found;
     await sleep(clock, pollMs * nsPerMs);
   }
   return undefined;
 }
 
-/** Cuts the leader off, possibly with one follower; then reconnects the previous leader. */
+/**
+ * Cuts the leader off, and meanwhile reconnects the previous leader. The first suitable node of
+ * `followerCandidates`, if any, is cut off together with the leader.
+ */
 async function endTerm(
   cluster: Cluster,
   { node: leader, generation }: NodeStatus,
-  order: readonly NodeId[],
+  followerCandidates: readonly NodeId[],
   previous: LeaderTerm | undefined,
 ): Promise<LeaderTerm> {
   const { ids } = cluster.nodes;
-  const follower = order.filter((node) => node !== leader && node !== previous?.leader).slice(0, 1);
+  const follower = followerCandidates
+    .filter((node) => node !== leader && node !== previous?.leader)
+    .slice(0, 1);
   const side = [leader, ...follower];
   const links = bothWays(
     side,

@@ -64,7 +64,10 @@ export const targetOption = (family: string): Readonly<Record<string, string>> =
 export const asksForLeader = (family: string, options: Readonly<Record<string, string>>): boolean =>
   options[`${family}.target`]?.split(',').some((word) => /(?:^|:)leader$/.test(word)) ?? false;
 
-/** Independent instances have no quorum and no leader: a fault hits one of them, or all. */
+/**
+ * Says which keywords make sense for a role. Independent instances have no quorum and no leader, so
+ * a fault hits one of them, or all.
+ */
 const vocabulary: Vocabulary<TargetName> = {
   keywords: targetNames,
   spanning: ['all'],
@@ -100,7 +103,8 @@ export function drawTargets(
   const leaders = allowed.filter(({ target }) => leaderFirst && target === 'leader');
   return (random, isFirst = false) => {
     const aims = rankAims(isFirst && leaders.length > 0 ? leaders : allowed, random);
-    // A role that the user has named is hit even if it stores nothing, and the run reports that.
+    // A disk fault keeps the other roles as fallbacks, in case the first stores nothing. But a role
+    // that the user has named is hit even then, and the run reports that.
     return needsData && !namesRoleOrNode(options[option]) ? ranked(aims) : aims[0]!;
   };
 }
@@ -125,6 +129,8 @@ export async function resolveTarget(
   fault: TargetedFault,
   cluster: Cluster,
 ): Promise<ResolvedTarget> {
+  // Only disk faults have fallbacks, so only they are tested here: take the first role whose disks
+  // are in use.
   const aim = await firstThatHits<Aim<TargetName>>(fault, async ({ order }) => {
     const activities = await Promise.all(order.map((node) => disksOf(cluster).activity(node)));
     return activities.some(({ isUsed }) => isUsed);

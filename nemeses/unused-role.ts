@@ -22,11 +22,14 @@ export function unlessUnused(
   const roles = [...new Set(targets.map((node) => roleOf(topology, node)!))];
   if (roles.length === 0 || roles.some(({ listens, servesClients }) => servesClients || !listens))
     return measure;
-  const isInside = (host: string) => roles.some(({ nodes }) => nodes.includes(host as NodeId));
+  const isInTargetRoles = (host: string) =>
+    roles.some(({ nodes }) => nodes.includes(host as NodeId));
   return async () => {
     // Queries of checks use the clients' links, and do not show that the service uses the role.
     const nodeLinks = links.all.filter(({ from }) => from !== clientsHost);
-    for (const link of nodeLinks.filter(({ from, to }) => isInside(from) !== isInside(to)))
+    for (const link of nodeLinks.filter(
+      ({ from, to }) => isInTargetRoles(from) !== isInTargetRoles(to),
+    ))
       if (await links.wasUsed(link, 'blackhole')) return measure?.() ?? { hit: true };
     const names = roles.map(({ name }) => name).join(' or ');
     return {

@@ -63,6 +63,7 @@ export const upgrade = {
     return { ...(await roll(cluster, order, 'next')), measure: () => upgradeEffect(cluster) };
   },
   async heal(cluster) {
+    // Normally all nodes roll back. With `upgrade.back=no`, healing only completes the upgrade.
     const { nodes } = cluster;
     const staying = upgraded.get(nodes);
     const toRoll = strikableNodes(cluster).filter((node) => staying?.includes(node) ?? true);
@@ -95,7 +96,10 @@ function goesBack(options: Readonly<Record<string, string>>): boolean {
   return value === 'yes';
 }
 
-/** A node that was dead at its turn runs the next version only once another nemesis restarts it. */
+/**
+ * The upgrade is a hit if some running node has the next version. That may happen late: a node that
+ * was dead at its turn runs it only once another nemesis restarts the node.
+ */
 async function upgradeEffect(cluster: Cluster): Promise<FaultEffect> {
   const running = await runningNodes(cluster.nodes);
   return running.some((node) => versionsOf(cluster).of(node) === 'next')
@@ -126,11 +130,11 @@ async function roll(
     }
   }
   const rolled = nodes.ids.filter((node) => order.includes(node));
-  const now = Object.fromEntries(rolled.map((node) => [node, versions.of(node)]));
+  const versionByNode = Object.fromEntries(rolled.map((node) => [node, versions.of(node)]));
   const isDone = rolled.every((node) => versions.of(node) === version);
   return {
     outcome: isDone && failures.length === 0 ? 'installed' : 'indeterminate',
-    evidence: { versions: now, failures },
+    evidence: { versions: versionByNode, failures },
   };
 }
 

@@ -9,6 +9,7 @@ import { previewsOf } from '../run/external/previews.ts';
 import { undoLines, unfinishedRecords } from '../runtimes/leftovers/undo-record.ts';
 import { say, sayAtOnce } from './output.ts';
 
+/** Prints the notice for these plans, and registers the exit handler once. */
 export function announce(plans: readonly Plan[], definitions: Definitions): void {
   const lines = previewsOf(plans, definitions);
   if (lines.length > 0) say(lines);

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 export const stampName = 'sources.digest';
 
 const folders = ['src', 'nodes', 'workloads', 'checkers', 'nemeses', 'scripts'];
+/** Names that do not affect the build: hidden files, tests, fixtures and Markdown. */
 const notBuilt = /^\.|\.(test\.ts|fixture\.ts|md)$/;
 
 export function isBuildCurrent(checkout: string): boolean {

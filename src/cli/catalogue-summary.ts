@@ -32,7 +32,10 @@ export function catalogueSummary(defined: Definitions, columns: number): string[
   ];
 }
 
-/** Compares definitions and not names, because some built-in ones may be replaced. */
+/**
+ * One row for each kind of which the user has defined some. It compares definitions and not names,
+ * because the user may replace some built-in ones.
+ */
 const customRows = (defined: Definitions): string[][] =>
   (['systems', 'workloads', 'nemeses'] as const).flatMap((kind) => {
     const names = Object.keys(defined[kind] ?? {}).filter(

@@ -42,10 +42,13 @@ export async function checkPath(
   if (!isFolder(path)) return checkFileBy(judge, path, { ...options, checker });
   if (options.rename !== undefined)
     throw usageError("--rename takes a history file, not a run's folder");
+  // Resolve symlinks once, because `latest` may move to another run meanwhile.
   const folder = itself(path);
   const { model, engine, consistency, keys } = options;
   const checkerFlags = [options.checker, options.options, model, engine, consistency, keys];
   try {
+    // A folder without any checker flag is judged as its run was. With one, only its history is
+    // checked, like a file. `readWhole` fails if the run is still being written.
     if (checkerFlags.every((each) => each === undefined))
       return rowOf(path, await judgedRun(folder, options));
     const run = isRunFolder(folder) ? { runFolder: folder } : {};

@@ -18,8 +18,8 @@ import { versions } from '../run/versions.ts';
 import { say } from './output.ts';
 
 /**
- * `row` must have a verdict. Resolves to 0, or to an error status if the report cannot be written,
- * which does not change the verdict.
+ * Writes the report to `path`. `row` is the result of the check, and must have a verdict. Resolves
+ * to 0, or to an error status if the report cannot be written, which does not change the verdict.
  */
 export async function writeCheckReport(
   row: CheckRow,
@@ -55,7 +55,7 @@ const malformedHistory = 'malformed-history';
 /** The options keyed by their flag names, without those that have no value. */
 function optionsAsFlags(options: CheckFileOptions): JudgedFile['asked'] {
   const { checker, model, engine, consistency, keys, format, independent, strict } = options;
-  const given = Object.entries(options.options ?? {}).map(
+  const optionPairs = Object.entries(options.options ?? {}).map(
     ([name, value]) => `${name}=${JSON.stringify(value)}`,
   );
   const flags = {
@@ -64,7 +64,7 @@ function optionsAsFlags(options: CheckFileOptions): JudgedFile['asked'] {
     engine,
     consistency,
     keys,
-    option: given.length === 0 ? undefined : given,
+    option: optionPairs.length === 0 ? undefined : optionPairs,
     rename: options.rename && Object.entries(options.rename).map(([from, to]) => `${from}=${to}`),
     format: format === 'auto' ? undefined : format,
     independent: independent === 'auto' ? undefined : independent === 'yes',
@@ -75,6 +75,10 @@ function optionsAsFlags(options: CheckFileOptions): JudgedFile['asked'] {
   );
 }
 
+/**
+ * Converts the row to a checker's result. Checkers of transactions also set `not` and `alsoNot`,
+ * the isolation levels that the anomalies rule out.
+ */
 function checkOf(row: CheckRow, checker: string): CheckResult {
   const { summary, findings, anomalyTypes, not, alsoNot } = row;
   return {

@@ -9,6 +9,7 @@ import type { Budget } from '../core/seams/checker.ts';
 import { unreadable, type CheckRow } from '../judge/check-files.ts';
 import { readTraceFiles } from '../store/traces.ts';
 
+/** Whether the name is that of a pattern's invariant, which checks traces instead of a history. */
 export const judgesTraces = (checker: string | undefined): checker is string =>
   invariantsOf(patternNames).some(({ name }) => name === checker);
 
@@ -19,6 +20,7 @@ export async function checkTraces(
   budget: Budget,
 ): Promise<CheckRow> {
   const file = files.join(' ');
+  // Every checker takes a history, but an invariant reads only the trace, so it gets an empty one.
   const header = { format: 'dsp-history', version: 1, originNs: 0, startedAt: '' } as const;
   const history = { header, entries: [], torn: false };
   const startMs = performance.now();

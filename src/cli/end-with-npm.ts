@@ -23,7 +23,7 @@ export function endWithNpm(): void {
   timer.unref();
 }
 
-/** Other package managers set this variable too. */
+/** The variable that npm sets for the processes it starts. Other package managers set it too. */
 const setByNpm = 'npm_config_user_agent';
 
 /** The ancestor processes up to and including npm, which is the first one without the variable. */
@@ -34,7 +34,10 @@ function* ancestorsUpToNpm(parent: number): Generator<number> {
   if (pid !== undefined && pid !== 0) yield pid;
 }
 
-/** Only known on Linux. On other systems npm's shell is replaced by the program that it starts. */
+/**
+ * Whether the process has npm's variable. This can be read only on Linux; on other systems npm's
+ * shell is replaced by the program that it starts, so watching the parent is enough.
+ */
 function isFromNpm(pid: number): boolean {
   try {
     return readFileSync(`/proc/${pid}/environ`, 'utf8').includes(`\0${setByNpm}=`);

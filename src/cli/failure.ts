@@ -20,9 +20,9 @@ export function failureOf(thrown: unknown): Failure {
       hint: error.hint,
       stack: stackOf(error),
     };
-  const silent = exitRequest(thrown);
-  if (silent !== undefined)
-    return { status: silent, message: '', hint: undefined, stack: undefined };
+  const requestedStatus = exitRequest(thrown);
+  if (requestedStatus !== undefined)
+    return { status: requestedStatus, message: '', hint: undefined, stack: undefined };
   return {
     status: exitStatus.harness,
     message: `the harness failed: ${messageOf(thrown)}`,

@@ -9,8 +9,9 @@ export function findRun(wanted: string, outFolder: string): string {
   if (isRunFolder(wanted)) return wanted;
   const runs = allRuns(outFolder);
   if (wanted === 'latest') return latestOf(outFolder, runs);
-  const fitting = runs.filter((run) => basename(run).endsWith(`-${wanted}`));
-  const found = fitting.at(-1) ?? runs.findLast((run) => run.includes(wanted, outFolder.length));
+  // A run's name ends with its seed. Failing that, match any part of the path below `outFolder`.
+  const withSeed = runs.filter((run) => basename(run).endsWith(`-${wanted}`));
+  const found = withSeed.at(-1) ?? runs.findLast((run) => run.includes(wanted, outFolder.length));
   if (found !== undefined) return found;
   const hasCampaigns = existsSync(join(outFolder, 'campaigns'));
   throw usageError(

@@ -54,7 +54,7 @@ const unfinished = (folder: string): Error =>
     'try again when it has ended, or name another run',
   );
 
-/** The sizes of the files that grow during a run. */
+/** The inodes and sizes of the files that grow during a run, as one string to compare. */
 function fileSizes(folder: string): string {
   const nodes = join(folder, runFiles.nodes);
   const files = existsSync(nodes)
@@ -87,7 +87,10 @@ function namesIn(folder: string): readonly string[] {
   }
 }
 
-/** The last octal digit of `flags` is the access mode: 0 means read only (proc(5)). */
+/**
+ * Whether the descriptor is open on `path` for writing. The lowest two bits of the octal `flags`
+ * are the access mode, and 0 means read only (proc(5)).
+ */
 function isWritingFd(pid: string, fd: string, path: string): boolean {
   try {
     if (readlinkSync(`/proc/${pid}/fd/${fd}`) !== path) return false;

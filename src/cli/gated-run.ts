@@ -1,4 +1,7 @@
-/** Applies `--known` and `--fail-on` to one run of `dsp test`. */
+/**
+ * Applies `--known` and `--fail-on` to one run of `dsp test`. The two flags make up the `Policy` of
+ * a gate, which excuses some failures so that they do not fail the command.
+ */
 import {
   failureKindsOf,
   kindOfFinding,
@@ -22,6 +25,8 @@ export interface GatedRun {
 }
 
 /**
+ * Decides whether the run fails under the policy, and which finding to show for it.
+ *
  * `stoppedBy` is the violation that ended the load early. The final check of the whole history may
  * classify it as another, known failure. The run must fail anyway, because most of its load never
  * ran.
@@ -53,7 +58,8 @@ export function gatedRun(
       })),
   );
   const newFindings = violations.filter(({ isNew }) => isNew).map(({ finding }) => finding);
-  // A crash is more informative than the client timeouts that it caused.
+  // Prefer a safety violation, then a crash, which is more informative than the client timeouts
+  // that it caused.
   const first =
     newFindings.find(({ kind }) => kind === 'safety') ??
     newFindings.find(({ type }) => type === 'unexpected-exit') ??

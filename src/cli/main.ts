@@ -49,6 +49,7 @@ export async function main(argv: readonly string[] = process.argv.slice(2)): Pro
 /** The command's exit status; undefined until it has ended. */
 let status: number | undefined;
 
+/** Runs on exit, and overrides any exit code that other code has set. */
 function enforceStatus(): void {
   status ??= reportEarlyExit();
   process.exitCode = status;
@@ -56,11 +57,13 @@ function enforceStatus(): void {
 
 /** Reports that the process is exiting before the command has finished, and returns the status. */
 function reportEarlyExit(): number {
+  // The user's code called `process.exit`, for example in the configuration.
   if (isExitOfUser()) return exitStatus.usage;
   sayAtOnce('dsp: the harness failed: the command ended without a result');
   return exitStatus.harness;
 }
 
+/** Prints the error, and returns its exit status. */
 function report(thrown: unknown, debug: boolean): number {
   const { status, message, hint, stack } = failureOf(thrown);
   const lines = [`dsp: ${message}`, ...(hint === undefined ? [] : [`  hint: ${hint}`])];
@@ -76,8 +79,8 @@ function report(thrown: unknown, debug: boolean): number {
 function die(thrown: unknown, debug: boolean): void {
   // The terminal was closed. The SIGHUP that follows ends the run normally.
   if (messageOf(thrown) === 'write EIO') return;
-  // For example a connection that a user's driver left open after its run, which has already been
-  // judged.
+  // An error from the user's code does not end dsp. It may come, for example, from a connection
+  // that a driver left open after its run, which has already been judged.
   if (isOfUserCode(thrown)) return;
   status = report(thrown, debug);
   process.exit(status);
@@ -93,7 +96,10 @@ function ignoreBrokenPipes(): void {
 
 const graceMs = 5000;
 
-/** An open handle must not block a CI job. The timer itself does not keep the process running. */
+/**
+ * Exits soon even if a handle is still open, which would block a CI job. The timer itself does not
+ * keep the process running.
+ */
 function exitAfterGrace(): void {
   setTimeout(() => process.exit(), graceMs).unref();
 }

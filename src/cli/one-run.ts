@@ -16,8 +16,10 @@ export interface OneRunOptions {
   readonly definitions: Definitions;
   readonly outFolder: string;
   readonly keep: boolean;
+  /** A folder for snapshots that several runs share. */
   readonly snapshots?: string | undefined;
   readonly stopOnViolation: boolean;
+  /** `--known` and `--fail-on`: a violation that they excuse does not end the load. */
   readonly policy?: Policy | undefined;
   /** Shown above the progress. */
   readonly title: string;
@@ -40,6 +42,7 @@ export async function runWithProgress(plan: Plan, options: OneRunOptions): Promi
   const warnings: string[] = [];
   // Printed after the progress view closes, because closing erases its output.
   using _ = { [Symbol.dispose]: () => say(warnings) };
+  // An exploration (`dsp explore`) has no client load, and shows its own progress instead.
   let explored: ExploreProgress | undefined;
   const lineOf: typeof statusLine = modeTraitsOf(plan).hasClientLoad
     ? statusLine

@@ -42,6 +42,7 @@ export const sayJson = (value: unknown): void => void process.stderr.write(jsonT
 export const printCommands = (commands: readonly string[]): void =>
   void process.stdout.write(`${commands.join('\n')}\n`);
 
+/** Hides known secrets, and escapes control characters other than dsp's own colours. */
 const formatLines = (lines: Lines): string =>
   [lines]
     .flat()

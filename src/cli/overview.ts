@@ -6,7 +6,10 @@ import { refuseFile } from '../store/run-folder.ts';
 import { print, printJson, say } from './output.ts';
 import { table } from './table.ts';
 
-/** CI does not depend on the page, so a failure to write it does not change the exit status. */
+/**
+ * Rewrites `index.html`. A failure is only printed: CI does not depend on the page, so it must not
+ * change the exit status.
+ */
 export function updateIndex(outFolder: string): void {
   try {
     writeIndex(outFolder);
@@ -15,7 +18,7 @@ export function updateIndex(outFolder: string): void {
   }
 }
 
-/** The newest run is last, next to the prompt. */
+/** Prints the runs as a table or as JSON. The newest run is last, next to the prompt. */
 export function listRuns(outFolder: string, json: boolean): void {
   refuseFile(outFolder);
   const runs = readOverview(outFolder).runs.map((listed) => {

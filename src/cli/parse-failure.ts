@@ -34,6 +34,7 @@ function unknownFlag(typed: string, error: ParseError, cause: Error): DspError {
   );
 }
 
+/** oclif lists unexpected arguments as strings, and missing ones as objects. */
 function wrongArguments(args: NonNullable<ParseError['args']>, cause: Error): DspError {
   const [first = ''] = args;
   // The URL of a queue may have a password, which oclif's own message repeats.
@@ -44,7 +45,10 @@ function wrongArguments(args: NonNullable<ParseError['args']>, cause: Error): Ds
     : usageError(`the argument ${first.name.toUpperCase()} is missing`, 'see --help', cause);
 }
 
-/** oclif's own message about a value, without the text that it appends. */
+/**
+ * Recognises oclif's other errors by their messages, and rewords them. An unrecognised message is
+ * kept, without the pointer to the help that oclif appends.
+ */
 function wrongValue(error: Error): DspError {
   const message = (error.message.split('\nSee more help')[0] ?? '').trim();
   const [, unknown] = /^command (-\S*) not found$/.exec(message) ?? [];

@@ -8,6 +8,7 @@ interface PolicyFlags {
   readonly 'fail-on'?: string | undefined;
 }
 
+/** The policy that decides which failures fail the command; undefined without either flag. */
 export function policyOf(flags: PolicyFlags, isCampaign = false): Policy | undefined {
   const policy = readPolicy(flags.known, flags['fail-on']);
   if (!isCampaign && policy?.failOn.includes('unreached'))

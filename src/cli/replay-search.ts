@@ -28,6 +28,7 @@ export async function replayWithSearch(run: RecordedRun, options: RunAllOptions)
   if (typeof result === 'number') return result;
   if (result.message !== undefined) say(result.message);
   if (result.outcome === 'inconclusive') return exitStatus.unknown;
+  // Run the plan that decided the search once more, to record and report it.
   const status = await runAll([result.plan], options);
   const didNotFail = status === exitStatus.valid || status === exitStatus.unknown;
   if (result.outcome === 'passed' || !didNotFail) return status;
@@ -47,6 +48,8 @@ async function interruptibleSearch(
   if (!quiet) say(`searching for ${finding} · at most ${budgetSeconds} s`);
   try {
     const stops = { signal: interruption.graceful, stopNow: interruption.now };
+    // `start` is the plan with the recorded operations and faults as its schedule. Sweeps have no
+    // such schedule, and are searched from their plan.
     const searched = modeTraitsOf(plan).hasPlannedLoad ? start : plan;
     return await retest(searched, { finding, budgetSeconds }, stops);
   } catch (thrown) {

@@ -31,12 +31,13 @@ export async function replay(
 ): Promise<number> {
   const { folder, plan, definitions } = run;
   const history = readHistory(folder);
-  const exact = traitsOf(plan.runtime).isVirtual;
+  const isSimulated = traitsOf(plan.runtime).isVirtual;
   const { hasPlannedLoad, isExhaustive } = modeTraitsOf(plan);
-  const planToRun: Plan =
-    exact || !hasPlannedLoad || plan.schedule !== undefined
-      ? plan
-      : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
+  // A sweep or an exploration has no planned load, and a shrunk plan already has its schedule.
+  const runsAsPlanned = isSimulated || !hasPlannedLoad || plan.schedule !== undefined;
+  const planToRun: Plan = runsAsPlanned
+    ? plan
+    : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
   const output = options.json ? say : print;
   const settings = {
     ...options,
@@ -52,17 +53,21 @@ export async function replay(
   const status = await runAll(Array<Plan>(times).fill(planToRun), {
     ...settings,
     onResult: (result) => {
-      if (!exact) return;
-      const recorded = serversIn(history.entries);
-      const now = recorded && serversIn(readHistory(result.folder).entries);
-      const hasOtherServers = now !== '' && now !== recorded;
+      if (!isSimulated) return;
+      // The versions of the databases in each run, as text; empty if the run has none.
+      const recordedServers = serversIn(history.entries);
+      const replayedServers = recordedServers && serversIn(readHistory(result.folder).entries);
+      const hasOtherServers = replayedServers !== '' && replayedServers !== recordedServers;
       if (hasOtherServers)
-        output(`recorded with ${shortened(recorded, lineMax)}, and replayed with ${now}`);
+        output(
+          `recorded with ${shortened(recordedServers, lineMax)}, and replayed with ${replayedServers}`,
+        );
       const comparison = compareRuns(linesInFolder(folder), linesInFolder(result.folder));
       output(comparisonText(comparison, hasOtherServers));
     },
   });
   const didNotFail = status === exitStatus.valid || status === exitStatus.unknown;
+  // Warn if a failure did not recur, unless the run was an exploration, which tries every case.
   if (
     didNotFail &&
     !isExhaustive &&

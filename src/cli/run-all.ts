@@ -1,6 +1,8 @@
 /**
  * Runs one plan after the other. A single run is reported in full, several runs with one row each.
- * The exit status is that of the worst run that the policy does not excuse.
+ *
+ * The exit status is that of the worst run. With a policy (`--known`, `--fail-on`), a gate decides
+ * it instead, from the failures that the policy does not excuse.
  */
 import { type CompleteConfig, configSchema } from '../config/schema.ts';
 import { existsSync, readFileSync } from 'node:fs';
@@ -56,15 +58,18 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   const tally = new Map<VerdictFile['verdict'], number>();
   const verdicts: VerdictFile[] = [];
   const { policy } = options;
+  // `groups` collects the runs by their kind of failure.
   const groups = openGroups();
   const gate = policy && openGate(policy);
   let status: number = exitStatus.valid;
-  let interruption: number | undefined;
+  let signalStatus: number | undefined;
+  // The first simulated run that failed, which is shrunk at the end.
   let toShrink: FailedTest | undefined;
   let ordinal = 0;
   using snapshots = runs > 1 ? snapshotFolder() : undefined;
   for (const plan of plans) {
-    const title = titleOf(plan, ++ordinal, runs);
+    ordinal += 1;
+    const title = titleOf(plan, ordinal, runs);
     if (ordinal === 1) announce([plan], options.definitions);
     if (options.verbose) sayJson(plan);
     const { result, stoppedBy, interruptedBy } = await runWithProgress(plan, {
@@ -73,6 +78,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       snapshots: snapshots?.pathFor(plan),
       title,
     });
+    // There is no result if a second signal aborted the run.
     let hasFailed = true;
     if (result !== undefined) {
       const { verdict } = result;
@@ -91,20 +97,20 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       if (!options.json && (hasFailed || verdict.verdict === 'valid')) annotate(result.folder);
       options.onResult?.(result);
     }
-    interruption = interruptedBy;
+    signalStatus = interruptedBy;
     if (interruptedBy !== undefined) break;
     if (options.untilFail && hasFailed) break;
   }
   if (options.json) printJson(runs === 1 ? verdicts[0] : verdicts);
   else if (runs > 1 && tally.size > 0) print([...groups.all().map(groupLine), tallyLine(tally)]);
   if (gate !== undefined) {
-    const outcome = gate.result(groups.all(), interruption === undefined);
+    const outcome = gate.result(groups.all(), signalStatus === undefined);
     (options.json ? say : print)(gateLines(outcome));
     status = worstStatus([status, gateStatus(outcome)]);
   }
-  if (options.shrink && toShrink !== undefined && interruption === undefined)
+  if (options.shrink && toShrink !== undefined && signalStatus === undefined)
     await shrinkAfterTest(toShrink, options);
-  return interruption ?? status;
+  return signalStatus ?? status;
 }
 
 /** Prints a run's result. For the verdict `error` it goes to stderr, even with `--json`. */
@@ -116,6 +122,7 @@ function printResult(
   newFinding: Finding | undefined,
 ): void {
   const { verdict } = result.verdict;
+  // Rows to add to the report of a single run, by label.
   const extraRows = {
     ...(newFinding === undefined ? {} : { new: newFinding.summary }),
     ...(definitions.file === undefined && isConfigLikelyMissing(plan)

@@ -85,6 +85,7 @@ function withBugs(
   return complete;
 }
 
+/** The flags that would turn `before` into `after`. */
 const flagsThatDiffer = (before: CompleteConfig, after: CompleteConfig): readonly string[] => [
   ...(['system', 'workload', 'nemesis'] as const)
     .filter((setting) => String(after[setting]) !== String(before[setting]))

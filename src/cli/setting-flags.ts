@@ -24,6 +24,7 @@ export const settingFlags = Object.fromEntries(
   configKeys.map((key) => [flagName(key), flagOf(key)]),
 );
 
+/** The settings that the user typed as flags, by configuration key and still unparsed. */
 export function typedSettings(flags: Readonly<Record<string, unknown>>): TypedFlags {
   const typed = configKeys.flatMap((key) => {
     const value = flags[flagName(key)];
@@ -48,6 +49,7 @@ function flagOf(key: ConfigKey) {
       });
 }
 
+/** The default for the help, such as ` [30]`, or ` [1-5]` for a range. Switches show none. */
 function defaultSuffix(key: ConfigKey): string {
   const value = defaults[key];
   if (value === undefined || typeof value === 'boolean') return '';

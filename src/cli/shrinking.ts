@@ -2,6 +2,10 @@
  * `dsp shrink`: reduces a recorded run to a smaller one that fails too, and writes its folder with
  * a report and a test for the user's suite.
  *
+ * A sweep (each fault in turn) or an exploration (every race) is first narrowed to the part that
+ * failed: `failed.narrowed`. A narrowed exploration is already the result. For other runs, a search
+ * then tries smaller candidates.
+ *
  * The first signal ends the search, and so does the time limit, early enough to write the smallest
  * run found so far.
  */
@@ -31,6 +35,7 @@ import { statusOf, worstStatus } from './verdict-status.ts';
 export interface ShrinkingOptions {
   /** By default a value that depends on the runtime. */
   readonly budgetSeconds: number | undefined;
+  /** The most runs of one candidate, where runs do not repeat exactly. */
   readonly trials: number;
   readonly out: string;
   readonly json: boolean;
@@ -62,8 +67,10 @@ export async function shrinkRecorded(
   const { isExhaustive, selection } = modeTraitsOf(failed.narrowed ?? recorded.plan);
   if (isExhaustive && !options.quiet) say(`exploring ${selection ?? 'everything'} again`);
   const found = isExhaustive ? undefined : await search(recorded, failed, options, interruption);
-  // The failed step of a sweep is a result even if no candidate has failed in time.
+  // If the search found nothing smaller than a narrowed plan, that plan is the result: without
+  // `shrunk`, `write` uses it.
   const shrunk = failed.narrowed && !found?.isSmaller ? undefined : found;
+  // Three cases leave nothing to write: a signal, a run that no longer fails, and no smaller run.
   if (interruption.now.aborted || (shrunk === undefined && interruption.graceful.aborted))
     return interruption.status!;
   if (shrunk === undefined && failed.narrowed === undefined)
@@ -95,11 +102,12 @@ const firstSignalMessage =
 const secondSignalMessage = 'stopping at once';
 
 /**
- * A candidate takes a moment under the simulator. In other runtimes it takes at least the time to
- * start its processes.
+ * The default time limit. A candidate takes a moment under the simulator, but in other runtimes at
+ * least the time to start its processes.
  */
 const budgetSecondsOf = (runtime: string): number => (traitsOf(runtime).isVirtual ? 120 : 900);
 
+/** Searches with a progress display. Resolves to undefined if no run failed. */
 async function search(
   { folder, definitions }: RecordedRun,
   failed: FailedRun,
@@ -126,6 +134,9 @@ async function search(
   });
 }
 
+/**
+ * Runs the smallest plan once more into a new folder, prints the result, and returns the status.
+ */
 async function write(
   { folder: from, definitions }: RecordedRun,
   failed: FailedRun,
@@ -147,14 +158,14 @@ async function write(
   else {
     const run = readJudgedRun(folder);
     const ending = shrunk?.isSmallest ? 'nothing smaller fails' : 'the search was ended';
-    const more = {
+    const sizeRows = {
       before: sizeText(sizeOf(failed.start)),
       after: shrunk
         ? `${sizeText(sizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${ending})`
         : 'the failed step of the sweep, since its operations alone did not show the failure',
       test,
     };
-    const rows = modeTraitsOf(smallest).isExhaustive ? { test } : more;
+    const rows = modeTraitsOf(smallest).isExhaustive ? { test } : sizeRows;
     print(closingText(run, paint, rows, terminalColumns()));
     const { header, entries } = readHistory(folder);
     const originUs = timestampOrigin(run.verdict.findings[0]?.type ?? '', header.startedAt);

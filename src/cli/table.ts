@@ -21,7 +21,9 @@ export function table(rows: readonly (readonly string[])[], indent = ''): string
     .map((line) => line.trimEnd());
 }
 
-/** Narrower text is harder to read than lines that the terminal breaks. */
+/**
+ * The least width to wrap to. Narrower text is harder to read than lines that the terminal breaks.
+ */
 const wrappedWidthMin = 16;
 
 /** Wraps the last column, which must have no colours, so that the table fits into `columns`. */

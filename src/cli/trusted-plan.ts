@@ -16,13 +16,17 @@ import { say } from './output.ts';
 import type { ParsedFlags } from './select-pattern.ts';
 import { typedSettings } from './setting-flags.ts';
 
-/** Throws a usage error that names the missing flag. */
+/**
+ * Returns the plan with this user's choices of program, images and configuration file. Throws a
+ * usage error that names the missing flag.
+ */
 export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<Plan> {
   const plan = withConfig(
     withProgram(recorded, flags['bin'] as string | undefined),
     flags['config'] as string | undefined,
   );
   const { toxiproxy, image } = flags;
+  // The setting `toxiproxy` is one of a few keywords, or else the path of a program to start.
   const namesProgram =
     traitsOf(plan.runtime).hasHostProxies &&
     !toxiproxyChoices.some((choice) => choice === plan.toxiproxy);
@@ -35,6 +39,7 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
     path: flags['config'] as string | undefined,
     folder: process.cwd(),
   });
+  // `auto` is the default, so the user has not named a program.
   if (namesProgram && toxiproxy === undefined && local.toxiproxy === 'auto')
     throw refusal('starts the program', 'toxiproxy', plan.toxiproxy);
   const untrusted = images.find(([name]) => local.image[name] === undefined);
@@ -46,6 +51,7 @@ export async function trustedPlan(recorded: Plan, flags: ParsedFlags): Promise<P
   };
 }
 
+/** For a run of `dsp maelstrom`: replaces the recorded node program with that of `--bin`. */
 function withProgram(plan: Plan, bin: string | undefined): Plan {
   if (plan.system !== 'maelstrom' || (bin === undefined && plan.options['bin'] === undefined))
     return plan;
@@ -56,7 +62,10 @@ function withProgram(plan: Plan, bin: string | undefined): Plan {
   return { ...plan, options: { ...plan.options, bin } };
 }
 
-/** A configuration file is only loaded for a system or a workload that it defines. */
+/**
+ * Checks the configuration file that the plan names. It is allowed if `--config` replaces it, if
+ * the plan needs nothing from it, or if it is the one in the working folder.
+ */
 function withConfig(plan: Plan, config: string | undefined): Plan {
   if (config !== undefined) return { ...plan, given: { settings: [], ...plan.given, config } };
   const named = plan.given?.config;

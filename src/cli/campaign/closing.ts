@@ -1,6 +1,7 @@
 /**
- * The last lines of a campaign's output: the summary, a row for each cell, the kinds of
- * failure, and the command that continues the campaign.
+ * The last lines of a campaign's output: the summary, the kinds of failure, a row for each cell,
+ * and the command that continues the campaign. A campaign runs many seeds in each cell, and a cell
+ * is one combination of system, workload and faults.
  */
 import { join } from 'node:path';
 import { campaignFiles } from '../../campaign/campaign-folder.ts';
@@ -15,6 +16,7 @@ import { verdictColours } from '../closing.ts';
 import { paint } from '../paint.ts';
 import { table } from '../table.ts';
 
+/** The most kinds of failure to print. A group holds the runs that failed in the same way. */
 const groupsShown = 10;
 
 export function campaignClosing(
@@ -39,6 +41,8 @@ export function campaignClosing(
       ],
       '  ',
     ),
+    // What the runs reached, then the result of the gate: the rules that decide the exit status in
+    // CI.
     ...reachLines(summary, folder, groupsShown),
     ...(gate === undefined ? [] : gateLines(gate)),
   ];
@@ -54,6 +58,9 @@ export const failureLine = (row: Row): string =>
     row.summary,
   ].join(' · ');
 
+/**
+ * One kind of failure: its title, then the summary, replay command and folder of its smallest run.
+ */
 function groupLines(group: FailureGroup, folder: string): string[] {
   const { smallest } = group;
   return [

@@ -26,8 +26,13 @@ import { sizeLine, totalRuns } from './size.ts';
 
 export interface ConductOptions {
   readonly folder: string;
+  /**
+   * Where the runs are made, such as local workers or a queue. It supplies a row for each finished
+   * run.
+   */
   readonly origin: Origin;
   readonly stopAtFirst: boolean;
+  /** The rules of the gate, which then decides the exit status instead of the worst verdict. */
   readonly policy: Policy | undefined;
   readonly json: boolean;
   readonly quiet: boolean;
@@ -52,7 +57,8 @@ export async function conduct(campaign: Campaign, options: ConductOptions): Prom
   if (basename(parent) === 'campaigns') updateIndex(dirname(parent));
   const status = summary.gate === undefined ? statusOf(summary) : gateStatus(summary.gate);
   if (failure !== undefined) {
-    // A violation takes precedence over an error, as among the rows.
+    // A violation that was found takes precedence over an error in the exit status, so in that case
+    // the error is only printed.
     if (status !== exitStatus.invalid) throw failure;
     say(`dsp: ${failure.message}`);
   }
@@ -61,11 +67,15 @@ export async function conduct(campaign: Campaign, options: ConductOptions): Prom
 
 interface CampaignOutcome {
   readonly summary: CampaignSummary;
+  /** The exit status for the signal that interrupted the campaign, if one did. */
   readonly interruptedBy: number | undefined;
   /** The error with which the source of rows gave up. The rows so far are still summarized. */
   readonly failure: DspError | undefined;
 }
 
+/**
+ * Runs the campaign with a progress display, and notes each kind of failure when it first occurs.
+ */
 async function runWithProgress(
   campaign: Campaign,
   options: ConductOptions,
@@ -76,9 +86,10 @@ async function runWithProgress(
   );
   const startMs = performance.now();
   const planned = totalRuns(campaign);
-  const seen = new Set<string>();
+  const seenFingerprints = new Set<string>();
+  // Runs that finished in this process. `totals` also counts earlier runs of a resumed campaign.
   let finishedNow = 0;
-  let active: number | undefined;
+  let activeRuns: number | undefined;
   let failure: DspError | undefined;
   let totals: Pick<Counts, 'runs' | 'valid'> = { runs: 0, valid: 0 };
   const updateView = (): void =>
@@ -89,7 +100,7 @@ async function runWithProgress(
       madeNow: finishedNow,
       planned,
       failed: totals.runs - totals.valid,
-      active,
+      active: activeRuns,
     });
   const timer = setInterval(updateView, progressMs);
   try {
@@ -100,14 +111,14 @@ async function runWithProgress(
           if (!(thrown instanceof DspError)) throw thrown;
           failure = thrown;
         }),
-      onActive: (runs) => void (active = runs),
+      onActive: (runs) => void (activeRuns = runs),
       onTally: (counts) => void (totals = counts),
       onRow(row) {
         finishedNow += 1;
         for (const { fingerprint } of kindsOfRun(row)) {
-          if (!seen.has(fingerprint))
+          if (!seenFingerprints.has(fingerprint))
             view.note(`found ${fingerprint} · ${row.cell} · seed ${row.seed}`);
-          seen.add(fingerprint);
+          seenFingerprints.add(fingerprint);
         }
       },
       onNote: (line) => view.note(line),

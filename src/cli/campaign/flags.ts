@@ -27,19 +27,26 @@ const settings = Object.fromEntries(
 export const settingFlagsWithout = (...names: readonly string[]): typeof settings =>
   Object.fromEntries(Object.entries(settings).filter(([name]) => !names.includes(name)));
 
-const entry = (helpValue: string, summary: string) =>
+const matrixFlag = (helpValue: string, summary: string) =>
   Flags.string({ multiple: true, multipleNonGreedy: true, helpValue, summary });
 
-/** Repeatable: each occurrence is an entry of the matrix. */
+/**
+ * The flags that span the matrix: the campaign runs every combination (cell) of their values. Each
+ * may be repeated.
+ */
 export const matrixFlags = {
-  system: entry('replicated-log', 'what is tested; repeatable, each is an entry of the matrix'),
-  workload: entry('register', 'what clients do; repeatable, each is an entry of the matrix'),
-  nemesis: entry(
+  system: matrixFlag(
+    'replicated-log',
+    'what is tested; repeatable, each is an entry of the matrix',
+  ),
+  workload: matrixFlag('register', 'what clients do; repeatable, each is an entry of the matrix'),
+  nemesis: matrixFlag(
     'partition,kill',
     'kinds of faults used together; none; or all: each kind alone, then all together; repeatable, each is an entry of the matrix',
   ),
 };
 
+/** The flags for how runs are varied and spread over workers, and the configuration file. */
 export const poolFlags = {
   vary: Flags.boolean({
     allowNo: true,

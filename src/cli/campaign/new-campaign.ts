@@ -22,14 +22,21 @@ export interface CampaignTexts {
   readonly shard: string | undefined;
   readonly keep: string | undefined;
   readonly runSecondsMax: string | undefined;
-  /** Absent if nothing varies with the seed. */
+  /** Tells whether a setting was left unset, and so may vary with the seed. Absent if none may. */
   readonly isFree?: IsFree;
 }
 
 /** The defaults for settings that are not given. */
 export interface Usual {
   readonly workloadOf: (system: string) => string;
+  /**
+   * Whether that workload is a default, configured or chosen, which decides whether seeds may vary
+   * it.
+   */
   readonly workloadIs?: MatrixEntries['workloadIs'];
+  /**
+   * The fault families to leave out unless they are named, because this host cannot inject them.
+   */
   readonly without?: readonly string[];
   /** Default options from the selected pattern and planted bugs, for the runs that read them. */
   readonly options: Readonly<Record<string, string>>;
@@ -38,7 +45,10 @@ export interface Usual {
 const seedsDefault = 100;
 const runSecondsLimit = 1_000_000;
 
-/** Throws a usage error for an invalid matrix. */
+/**
+ * Builds the matrix of systems, workloads and faults, whose combinations are the campaign's cells.
+ * Throws a usage error if it is invalid.
+ */
 export function newCampaign(
   { config, given }: Pick<ResolvedConfig, 'config' | 'given'>,
   flags: CampaignTexts,
@@ -83,7 +93,10 @@ export function newCampaign(
   return campaign;
 }
 
-/** Without any run, the shard would pass without having tested anything. */
+/**
+ * Throws if the shard (this machine's part of the runs) is empty, because it would pass without
+ * having tested anything.
+ */
 function refuseEmptyShard(campaign: Campaign): void {
   if ([...runsPlanned(campaign).values()].some((runs) => runs > 0)) return;
   const all = campaign.cells.length * campaign.seeds.count;

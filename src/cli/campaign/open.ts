@@ -1,6 +1,9 @@
 /**
  * Turns the flags of `dsp campaign` into a campaign: a new one, a resumed one, or a merge of
  * shards. It validates everything, but starts and writes nothing.
+ *
+ * A campaign runs many seeds in each cell of a matrix of systems, workloads and faults. A shard is
+ * the part of those runs that one machine makes.
  */
 import { dirname, resolve } from 'node:path';
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
@@ -45,6 +48,7 @@ import { originFrom, plainOrigin, type OpenOrigin } from './origin.ts';
 
 export interface OpenedCampaign {
   readonly campaign: Campaign;
+  /** Opens the source of the runs' results: local workers, a queue, or the shards to merge. */
   readonly origin: OpenOrigin;
   /** Creates the folder of a new campaign; returns the existing one of a resumed campaign. */
   readonly folder: () => string;
@@ -65,17 +69,18 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   });
   const definitions = definitionsWith(resolved.file);
   const config = withSelection(resolved, flags, definitions);
-  // A workload from a flag, a setting, a pattern or a bug applies to all systems.
-  const isChosen = flags['pattern'] !== undefined || config.bug.length > 0;
-  const isSelected = isChosen || resolved.given.settings.includes('workload');
+  // A workload from a flag, a setting, a pattern or a planted bug applies to all systems. Otherwise
+  // each system runs its own default workload.
+  const hasPatternOrBug = flags['pattern'] !== undefined || config.bug.length > 0;
+  const hasCommonWorkload = hasPatternOrBug || resolved.given.settings.includes('workload');
   const unavailable = await unavailableFamilies(config.runtime);
   const defaults: Usual = {
     without: [...unavailable.keys()],
     workloadOf: (system) =>
-      isSelected
+      hasCommonWorkload
         ? config.workload
         : (definitions.systems[system]?.workload ?? resolved.config.workload),
-    workloadIs: isChosen ? 'chosen' : isSelected ? 'configured' : 'default',
+    workloadIs: hasPatternOrBug ? 'chosen' : hasCommonWorkload ? 'configured' : 'default',
     options: {
       ...(flags['known'] !== undefined && pastKnownFailures),
       ...patternNamed(stringFlag(flags, 'pattern') ?? '')?.options,
@@ -83,6 +88,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     },
   };
   const matrix = newCampaign(
+    // Pass only the user's own options: those of the pattern and the bugs are in `defaults`.
     { ...resolved, config: { ...config, option: resolved.config.option } },
     {
       system: listFlag(flags, 'system'),
@@ -98,6 +104,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     definitions,
   );
   const plans = matrix.cells.map(({ plan }) => plan);
+  // Goals are the reachability assertions that are written in the source of the user's systems.
   const goals = await writtenGoals(sourceFolders(plans, definitions));
   const campaign: Campaign = {
     ...matrix,
@@ -115,7 +122,10 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   };
 }
 
-/** Includes the nemeses that a seed may add to those of its cell. */
+/**
+ * Prints what the runs will do to external hosts, including by the nemeses that a seed may add to
+ * its cell.
+ */
 function announceCells({ cells }: Campaign, definitions: Definitions): void {
   const plans = cells.map(({ plan, variation }) => ({
     ...plan,
@@ -124,7 +134,10 @@ function announceCells({ cells }: Campaign, definitions: Definitions): void {
   announce(plans, definitions);
 }
 
-/** The folders that may contain the source code of the user's systems. */
+/**
+ * The folders that may contain the source code of the user's systems. `usesEnv` identifies dsp's
+ * own demo programs.
+ */
 function sourceFolders(plans: readonly Plan[], { systems, file }: Definitions): string[] {
   const userSystems = plans
     .map(({ system }) => systems[system]!)
@@ -135,7 +148,10 @@ function sourceFolders(plans: readonly Plan[], { systems, file }: Definitions): 
   return folders.map((folder) => resolve(folder));
 }
 
-/** Throws a usage error for flags that would change the campaign. */
+/**
+ * Opens the recorded campaign that `wanted` names. Throws a usage error for flags that would change
+ * it.
+ */
 async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<OpenedCampaign> {
   refuseOtherFlags(flags, 'resume', besideResume);
   const { out } = await resolveConfig(sourcesOf(flags));
@@ -147,9 +163,12 @@ async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<Opene
   const campaign = { ...recorded, cells };
   if (campaign.dsp !== versions().dsp)
     say(`dsp: this campaign was started by dsp ${campaign.dsp}, and this is dsp ${versions().dsp}`);
-  const shown = cells.map(({ plan }) => plan).filter(hasPreview);
-  const definitions = shown[0] ? await definitionsFor(shown[0], process.cwd()) : builtIn;
-  for (const plan of shown) checkPlan(plan, definitions);
+  // Only plans with external nodes or custom nemeses are announced, which needs their definitions.
+  const plansToAnnounce = cells.map(({ plan }) => plan).filter(hasPreview);
+  const definitions = plansToAnnounce[0]
+    ? await definitionsFor(plansToAnnounce[0], process.cwd())
+    : builtIn;
+  for (const plan of plansToAnnounce) checkPlan(plan, definitions);
   announceCells(campaign, definitions);
   return {
     campaign,
@@ -188,8 +207,8 @@ function refuseOtherFlags(flags: ParsedFlags, flag: string, allowed: ReadonlySet
 }
 
 /**
- * Settings take only the first value of a repeatable flag. The others are checked as entries of the
- * matrix.
+ * Where the configuration is read from. A setting takes only the first value of a repeatable flag;
+ * the other values are checked later, as entries of the matrix.
  */
 function sourcesOf(flags: ParsedFlags): ConfigSources {
   const { keep: _, system, workload, nemesis, ...rest } = flags;
@@ -224,12 +243,14 @@ const workersMax = 1000;
 /** The value of `--workers`, or else the runtime's default. */
 export function workersFrom(flags: ParsedFlags, { cells }: Pick<Campaign, 'cells'>): number {
   const workers = workersAsked(flags) ?? workersFor(cells[0]!.plan);
-  const shared = cells.find(({ plan }) => plan.roles?.some(({ external }) => external));
+  const cellWithExternalNodes = cells.find(({ plan }) =>
+    plan.roles?.some(({ external }) => external),
+  );
   const hasQueue = Boolean(flags['queue'] ?? process.env['DSP_QUEUE']);
   const flag = hasQueue ? '--queue' : '--workers';
-  if (shared !== undefined && (hasQueue || workers > 1))
+  if (cellWithExternalNodes !== undefined && (hasQueue || workers > 1))
     throw usageError(
-      `${flag}: ${shared.plan.system} has nodes that already run, where parallel runs would meet each other's faults`,
+      `${flag}: ${cellWithExternalNodes.plan.system} has nodes that already run, where parallel runs would meet each other's faults`,
       `leave ${flag} out`,
     );
   return workers;

@@ -1,4 +1,7 @@
-/** Where the rows of a campaign come from: this machine, workers behind a queue, or shards. */
+/**
+ * Where the results of a campaign's runs come from: this machine, workers behind a queue, or
+ * finished shards (parts of the campaign) that are merged. The result of one run is a "row".
+ */
 import { localRuns } from '../../campaign/local-runs.ts';
 import type { RowSource } from '../../campaign/run-campaign.ts';
 import { usageError } from '../../core/errors.ts';
@@ -20,6 +23,7 @@ export interface Origin extends Disposable {
 
 export type OpenOrigin = () => Origin | Promise<Origin>;
 
+/** An origin that needs no connection, and no flags to resume. */
 export const plainOrigin = (name: string, source: RowSource): Origin => ({
   name,
   source,
@@ -36,6 +40,7 @@ export function originFrom(flags: ParsedFlags, workers: number): OpenOrigin {
   return () => plainOrigin(`${workers} worker${workers === 1 ? '' : 's'}`, localRuns(workers));
 }
 
+/** The origin for `--queue`: this process hands runs to workers on other machines. */
 function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
   if (flags['workers'] !== undefined)
     throw usageError(
@@ -43,8 +48,9 @@ function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
       'give it to dsp worker',
     );
   const { address, idleSeconds = 600 } = settings;
-  const lost = (flags['lost-seconds'] as string | undefined) ?? '30';
-  const lostSeconds = wholeNumber('--lost-seconds', lost, 1, lostSecondsMax, 30);
+  const lostText = (flags['lost-seconds'] as string | undefined) ?? '30';
+  const lostSeconds = wholeNumber('--lost-seconds', lostText, 1, lostSecondsMax, 30);
+  // Repeat the queue's flags in the resume command, with the address in its printable form.
   const resumeFlags = Object.keys(coordinatorFlags)
     .filter((name) => flags[name] !== undefined)
     .map(
@@ -53,6 +59,8 @@ function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
   return async () => {
     const { connect } = await import('../../campaign/queue/server.ts');
     const { coordinate } = await import('../../campaign/queue/coordinator.ts');
+    // Notes about the connection are printed directly until the campaign starts, and then go to its
+    // progress display.
     let note: (line: string) => void = say;
     const onNote = (line: string): void => note(line);
     const server = await connect(address, { awaySecondsMax: idleSeconds, onNote });

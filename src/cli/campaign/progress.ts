@@ -16,17 +16,21 @@ export interface ManyRuns extends Snapshot {
   readonly active?: number | undefined;
 }
 
-/** The rate is the average of this process, because the duration of runs varies widely. */
+/**
+ * Formats the progress line. It ignores the previous snapshot: the rate is the average since this
+ * process started, because the duration of runs varies widely.
+ */
 export function manyRunsLine(_: ManyRuns | undefined, now: ManyRuns): string {
   const { made, madeNow, planned, failed, elapsedSeconds } = now;
   const perSecond = elapsedSeconds > 0 ? madeNow / elapsedSeconds : 0;
-  const left = planned === undefined || madeNow === 0 ? undefined : (planned - made) / perSecond;
+  const secondsLeft =
+    planned === undefined || madeNow === 0 ? undefined : (planned - made) / perSecond;
   return [
     planned === undefined ? `${made} runs` : `${made} of ${planned} runs`,
     `${Math.round(perSecond * 60)} a minute`,
     `${failed} not valid`,
     ...(now.active === undefined ? [] : [`${now.active} in progress`]),
-    ...(left === undefined ? [] : [`${duration(left)} left`]),
+    ...(secondsLeft === undefined ? [] : [`${duration(secondsLeft)} left`]),
   ].join(' · ');
 }
 

@@ -54,8 +54,9 @@ const firstSignalMessage =
   'interrupted: unfinished runs go back to the queue; once more to stop at once';
 
 /**
- * Drops the coordinator's configuration path, which is meaningless on this machine. The contents of
- * the files are compared instead.
+ * Checks that a plan from the queue may run on this machine (`trustedPlan`). It first drops the
+ * path of the coordinator's configuration file, which is meaningless here; the contents of the
+ * files are compared instead.
  */
 function localPlan(plan: Plan, flags: ParsedFlags): Promise<Plan> {
   if (plan.given === undefined) return trustedPlan(plan, flags);

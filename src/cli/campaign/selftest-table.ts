@@ -1,6 +1,7 @@
 /**
  * The table of a selftest: each bug and each correct system under each nemesis, and the overall
- * result.
+ * result. A "hunt" is the search for one planted bug under one nemesis, and `right` holds the runs
+ * of the correct systems.
  */
 import type { HuntResult } from '../../campaign/hunt.ts';
 import type { SelftestSummary } from '../../campaign/run-selftest.ts';
@@ -35,7 +36,10 @@ const outcome = ({ passed, complete }: SelftestSummary): string => {
 
 const head = (...words: readonly string[]): string[] => words.map((word) => paint('dim', word));
 
-/** A bug that was not found does not count as missed if another nemesis exposed it. */
+/**
+ * The row of one hunt. If it did not find the bug, "no" is red, or only yellow if another nemesis
+ * exposed the bug (`isCaught`).
+ */
 const huntRow = (
   { bug, nemesis, found, as, runs, cpuSeconds, errors }: HuntResult,
   isCaught: boolean,

@@ -1,5 +1,7 @@
 /**
- * Runs a selftest for the command line: shows its progress, handles signals, and prints a table.
+ * Runs a selftest for the command line: shows its progress, handles signals, and prints a table. A
+ * selftest hunts for each planted bug under each nemesis that should expose it, and runs the
+ * correct ("right") systems to check for false alarms.
  */
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
 import {
@@ -29,9 +31,11 @@ export interface OpenedSelftest {
   readonly selftest: Selftest;
   readonly workers: number;
   readonly title: string;
+  /** The file with seeds to try first, in which the seeds that find bugs are then recorded. */
   readonly seedsFile: string | undefined;
 }
 
+/** The unparsed values of the flags. */
 export interface SelftestTexts {
   readonly config: string | undefined;
   readonly seeds: string | undefined;
@@ -78,10 +82,10 @@ export async function openSelftest(
     values.workers === undefined
       ? workersFor(settings)
       : wholeNumber('--workers', values.workers, 1, 1000);
-  const bugs = new Set(selftest.hunts.map(({ bug }) => bug.id)).size;
+  const bugCount = new Set(selftest.hunts.map(({ bug }) => bug.id)).size;
   const title = [
     `seed ${settings.seed}`,
-    `${bugs} bugs, at most ${seeds} seeds under each nemesis; right systems, ${rightSeeds} seeds under each`,
+    `${bugCount} bugs, at most ${seeds} seeds under each nemesis; right systems, ${rightSeeds} seeds under each`,
     `${settings.nodes} nodes, ${settings.timeLimitSeconds} s, ${runtime}, ${workers} workers`,
   ].join(' · ');
   return { selftest, workers, title, seedsFile };
@@ -100,6 +104,7 @@ function bugsOf(pattern: string): string[] {
 const numberOf = (flag: string, text: string | undefined, min: number, fallback: number): number =>
   text === undefined ? fallback : wholeNumber(flag, text, min, seedsMax);
 
+/** Runs the selftest, prints its result, and resolves to the exit status. */
 export async function conductSelftest(
   { selftest, workers, title, seedsFile }: OpenedSelftest,
   { json, quiet, stopAtFirst }: Readonly<Record<'json' | 'quiet' | 'stopAtFirst', boolean>>,
@@ -129,15 +134,15 @@ async function runWithProgress(
     view.note('interrupted: no new runs will start'),
   );
   const startMs = performance.now();
-  let now: SelftestProgress | undefined;
+  let latest: SelftestProgress | undefined;
   const timer = setInterval(() => {
     const elapsedSeconds = (performance.now() - startMs) / 1000;
-    if (now !== undefined) view.update({ ...now, step: 'runs', elapsedSeconds });
+    if (latest !== undefined) view.update({ ...latest, step: 'runs', elapsedSeconds });
   }, progressMs);
   try {
     const summary = await runSelftest(selftest, {
       ...options,
-      onProgress: (progress) => void (now = progress),
+      onProgress: (progress) => void (latest = progress),
       signal: interruption.graceful,
       stopNow: interruption.now,
     });

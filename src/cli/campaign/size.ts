@@ -19,7 +19,8 @@ export function sizeLine(matrix: Matrix): string {
 }
 
 /**
- * The duration is estimated from a sample, because planning millions of runs would delay the start.
+ * The duration is estimated from this many runs at most, because planning millions of runs would
+ * delay the start.
  */
 const sampledRunsMax = 2000;
 

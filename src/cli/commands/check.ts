@@ -158,12 +158,14 @@ export class Check extends DspCommand {
         '--report takes only one history file',
         'a run has its report in its folder; dsp report renders it again',
       );
-    const piped = paths.filter((path) => path === standardInput).length;
-    if (piped > 1 || (piped === 1 && flags.report !== undefined))
+    const stdinCount = paths.filter((path) => path === standardInput).length;
+    if (stdinCount > 1 || (stdinCount === 1 && flags.report !== undefined))
       throw usageError(
         'the standard input can be read only once',
         'write it to a file, and check that',
       );
+    // If the checker is a pattern's invariant, the files are the traces of one run's nodes, and are
+    // checked together. The first test only avoids the import in the common case.
     if (
       checkerOf(options) !== 'linearizable' &&
       !paths.some((path) => path === standardInput || isFolder(path))
@@ -177,7 +179,10 @@ export class Check extends DspCommand {
         return exitStatusOfRows([row]);
       }
     }
-    await using judge = openJudge({ ...options.budget, stdin: piped > 0 ? 'inherit' : 'ignore' });
+    await using judge = openJudge({
+      ...options.budget,
+      stdin: stdinCount > 0 ? 'inherit' : 'ignore',
+    });
     const rows: CheckRow[] = [];
     let reportStatus: number = exitStatus.valid;
     for (const path of paths) {
@@ -231,7 +236,7 @@ function resultLines(rows: readonly CheckRow[]): string[] {
   if (rows.length === 1 && first !== undefined) {
     const [headline, ...rest] = headlineLines(first.summary, { checks: [], ...first });
     return [
-      `${verdictOf(first)}: ${headline}`,
+      `${verdictLabel(first)}: ${headline}`,
       ...[...rest, ...(first.findings[0]?.story ?? []).flatMap(linesOf)].map((line) => `  ${line}`),
       ...interleavingLines(first, terminalColumns()),
       ...findingsOf(first),
@@ -239,7 +244,7 @@ function resultLines(rows: readonly CheckRow[]): string[] {
   }
   return table(
     rows.map((row) => [
-      verdictOf(row),
+      verdictLabel(row),
       `${row.operations} operations`,
       `${row.checkMs} ms`,
       row.file,
@@ -251,7 +256,7 @@ function resultLines(rows: readonly CheckRow[]): string[] {
 const findingsOf = ({ findings }: CheckRow): string[] =>
   findings.map(({ kind, type, summary }) => `  ${kind} · ${type} · ${summary}`);
 
-function verdictOf({ verdict, kind, reason }: CheckRow): string {
+function verdictLabel({ verdict, kind, reason }: CheckRow): string {
   const why = kind ?? reason;
   return paint(verdictColours[verdict], why === undefined ? verdict : `${verdict} (${why})`);
 }

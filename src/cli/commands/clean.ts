@@ -1,7 +1,9 @@
 /**
  * `dsp clean`: removes what was left behind by runs whose dsp process is gone. Active runs are not
- * touched. Faults on external clusters are only listed, because their undo commands come from a
- * file and are never executed.
+ * touched.
+ *
+ * A run also records the faults that it injects into external clusters, with commands to undo them.
+ * Those that remain are only listed, because commands that come from a file are never executed.
  */
 import { resolve } from 'node:path';
 import { Flags } from '@oclif/core';
@@ -71,7 +73,10 @@ interface LeftInDocker {
   readonly inDoubt: readonly string[];
 }
 
-/** Without a daemon there is nothing to remove; one that refuses access is reported. */
+/**
+ * Finds the Docker resources of ended runs, by run folder. If the daemon is missing or refuses
+ * access, it prints why and returns nothing.
+ */
 async function leftInDocker(): Promise<LeftInDocker> {
   const { connectDocker } = await import('../../runtimes/docker/daemon.ts');
   const { removeResources, resourcesOf } = await import('../../runtimes/docker/leftovers.ts');

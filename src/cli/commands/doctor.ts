@@ -33,6 +33,7 @@ export class Doctor extends DspCommand {
       folder: process.cwd(),
     });
     const diagnoses = await examine({ outFolder: config.out, images: config.image });
+    // `withSays` adds `says`, another name for `description` in the JSON output.
     if (flags.json) printJson(diagnoses.map(withSays));
     else {
       const { faultTable } = await import('../doctor/runtimes.ts');

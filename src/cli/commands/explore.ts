@@ -18,7 +18,7 @@ import { summaries } from './summaries.ts';
 import { Test } from './test.ts';
 
 /** The settings of `dsp test` that apply, with their help where it differs. */
-const shared: Partial<
+const sharedSettings: Partial<
   Record<ConfigKey, { readonly summary?: string; readonly helpValue?: string }>
 > = {
   system: { summary: 'the service, from the configuration file', helpValue: 'shop' },
@@ -74,7 +74,7 @@ export class Explore extends DspCommand {
       summary: 'seconds after which no trial is started [none]',
     }),
     ...Object.fromEntries(
-      Object.entries(shared).map(([key, help]) => [
+      Object.entries(sharedSettings).map(([key, help]) => [
         flagName(key),
         { ...settingFlags[flagName(key)]!, ...help },
       ]),
@@ -91,6 +91,7 @@ export class Explore extends DspCommand {
     const { flags } = await this.parse(Explore);
     const settings = exploreSettings(flags);
     const policy = (await import('../policy.ts')).policyOf(flags);
+    // Here `--time-limit` limits the exploration, and is not the setting of the same name.
     const typed = typedSettings({ ...flags, 'time-limit': undefined });
     const resolved = await resolveWithFile({
       flags: typed,
@@ -101,7 +102,8 @@ export class Explore extends DspCommand {
     const { definitionsWith } = await import('../../run/plan/definitions.ts');
     const { explorationPlan } = await import('../../run/exploration/plan.ts');
     const definitions = definitionsWith(resolved.file);
-    const overrides = Object.keys(shared).filter(
+    // The settings that a flag or a variable gives, as opposed to the configuration file.
+    const overrides = Object.keys(sharedSettings).filter(
       (key) => key in typed || (process.env[variableName(key)] ?? '') !== '',
     );
     const plan = explorationPlan(resolved, { ...settings, overrides }, definitions);

@@ -46,14 +46,15 @@ export class Init extends DspCommand {
     const { folder = '.' } = args;
     const { server, openapi } = flags;
     const mayAsk = isatty(0) && isatty(2) && !process.env['CI'] && server === undefined;
+    // If it is unclear which service the clients should call, ask the user on a terminal.
     const candidates = mayAsk ? candidatesIn(folder, reservedSystemNames, { openapi }) : [];
-    const clients = candidates.length > 1 ? await ask(candidates) : undefined;
+    const chosenService = candidates.length > 1 ? await ask(candidates) : undefined;
     const initArguments = [
       folder,
       server,
       reservedSystemNames,
       packageFolder,
-      { openapi, clients },
+      { openapi, clients: chosenService },
     ] as const;
     const { written, rows } =
       flags.ci === undefined ? init(...initArguments) : initWithCi(flags.ci, ...initArguments);

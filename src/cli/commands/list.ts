@@ -50,6 +50,7 @@ export class List extends DspCommand {
     const all = catalogue(defined);
     const wanted = sections.filter((name) => args.section === undefined || name === args.section);
     if (flags.json) {
+      // `withSays` adds `says`, another name for `description` in the JSON output.
       const listed = wanted.map((name) => [name, all[name].map(withSays)] as const);
       printJson(args.section === undefined ? Object.fromEntries(listed) : listed[0]![1]);
       return exitStatus.valid;
@@ -60,7 +61,7 @@ export class List extends DspCommand {
       return exitStatus.valid;
     }
     const listed = all[wanted[0]!];
-    const rows = listed.map((each) => [each.name, sentence(each)]);
+    const rows = listed.map((each) => [each.name, describe(each)]);
     print([args.section, ...table(rows, '  '), ...optionsOf(listed)]);
     return exitStatus.valid;
   }
@@ -72,7 +73,7 @@ function optionsOf(listed: readonly Listed[]): string[] {
   return rows.length === 0 ? [] : ['', 'options (--option NAME=VALUE)', ...table(rows, '  ')];
 }
 
-const sentence = (each: { description: string; shownUnder?: readonly string[] }): string =>
+const describe = (each: { description: string; shownUnder?: readonly string[] }): string =>
   each.shownUnder === undefined
     ? each.description
     : `${each.description} (shown by ${each.shownUnder.join(', ')})`;

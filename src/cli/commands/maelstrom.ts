@@ -1,4 +1,8 @@
-/** `dsp maelstrom`: runs a program that was written for Maelstrom, with Maelstrom's flags. */
+/**
+ * `dsp maelstrom`: runs a program that was written for Maelstrom, Jepsen's workbench for toy
+ * distributed systems. It translates Maelstrom's flags into dsp's, and calls `dsp test` or `dsp
+ * campaign` with them.
+ */
 import { Args, Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import { usageError } from '../../core/errors.ts';
@@ -10,7 +14,7 @@ import { summaries } from './summaries.ts';
 
 const workloads = Object.keys(maelstromWorkloads).map((name) => name.replace('maelstrom-', ''));
 
-const value = (helpValue: string, summary: string) => Flags.string({ helpValue, summary });
+const stringFlag = (helpValue: string, summary: string) => Flags.string({ helpValue, summary });
 const dspGroup = { helpGroup: "DSP'S OWN" };
 
 /** dsp's flags that Maelstrom does not have. They are forwarded unchanged. */
@@ -81,32 +85,41 @@ export class Maelstrom extends DspCommand {
       options: workloads,
       summary: `what clients do: ${workloads.join(', ')}`,
     }),
-    bin: value('./node', "the node's program, or a command such as 'python3 node.py'"),
-    'node-count': value('5', 'how many nodes: n0, n1, …; without it there are n1 to n5'),
-    nodes: value('n1,n2,n3', 'the names of the nodes, instead of a count'),
-    'time-limit': value('20', 'seconds of load [60]'),
-    rate: value('10', 'operations per second of all clients together [5]'),
-    concurrency: value('2n', 'clients: a number, or a multiple of the nodes [1n]'),
-    latency: value('100', 'the mean delay of a message between servers, in ms [0]'),
-    'latency-dist': value('exponential', `its distribution: ${latencyNames.join(', ')} [constant]`),
-    nemesis: value(
+    bin: stringFlag('./node', "the node's program, or a command such as 'python3 node.py'"),
+    'node-count': stringFlag('5', 'how many nodes: n0, n1, …; without it there are n1 to n5'),
+    nodes: stringFlag('n1,n2,n3', 'the names of the nodes, instead of a count'),
+    'time-limit': stringFlag('20', 'seconds of load [60]'),
+    rate: stringFlag('10', 'operations per second of all clients together [5]'),
+    concurrency: stringFlag('2n', 'clients: a number, or a multiple of the nodes [1n]'),
+    latency: stringFlag('100', 'the mean delay of a message between servers, in ms [0]'),
+    'latency-dist': stringFlag(
+      'exponential',
+      `its distribution: ${latencyNames.join(', ')} [constant]`,
+    ),
+    nemesis: stringFlag(
       'partition',
       'faults, comma-separated: partition, kill, pause, slow-link, lost-message, duplicate-message',
     ),
-    'nemesis-interval': value(
+    'nemesis-interval': stringFlag(
       '10',
       'the mean seconds between the start and the end of faults [10]',
     ),
-    topology: value('tree4', `the neighbours for broadcast: ${topologyNames.join(', ')} [grid]`),
-    availability: value('total', 'the share of operations that must succeed: total, or 0 to 1'),
-    'consistency-models': value(
+    topology: stringFlag(
+      'tree4',
+      `the neighbours for broadcast: ${topologyNames.join(', ')} [grid]`,
+    ),
+    availability: stringFlag(
+      'total',
+      'the share of operations that must succeed: total, or 0 to 1',
+    ),
+    'consistency-models': stringFlag(
       'read-committed',
       'isolation levels to check, comma-separated [strict-serializable]',
     ),
-    'key-count': value('10', 'keys in use at a time, for transactions and kafka [10]'),
-    'max-txn-length': value('4', 'the most reads and writes in a transaction [4]'),
-    'max-writes-per-key': value('16', 'the writes after which a key is replaced [16]'),
-    'test-count': value('10', 'how many runs; the first that fails is the last [1]'),
+    'key-count': stringFlag('10', 'keys in use at a time, for transactions and kafka [10]'),
+    'max-txn-length': stringFlag('4', 'the most reads and writes in a transaction [4]'),
+    'max-writes-per-key': stringFlag('16', 'the writes after which a key is replaced [16]'),
+    'test-count': stringFlag('10', 'how many runs; the first that fails is the last [1]'),
     'log-stderr': Flags.boolean({ summary: "also print the nodes' logs" }),
     'log-net-send': Flags.boolean({ summary: 'print each message when it is sent' }),
     'log-net-recv': Flags.boolean({ summary: 'print each message when it arrives' }),
@@ -114,9 +127,9 @@ export class Maelstrom extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const end = this.argv.includes('--') ? this.argv.indexOf('--') : this.argv.length;
-    const programArguments = this.argv.slice(end + 1);
-    const { args, flags } = await this.parse(Maelstrom, this.argv.slice(0, end));
+    const separatorIndex = this.argv.includes('--') ? this.argv.indexOf('--') : this.argv.length;
+    const programArguments = this.argv.slice(separatorIndex + 1);
+    const { args, flags } = await this.parse(Maelstrom, this.argv.slice(0, separatorIndex));
     if (args.action === 'serve')
       throw usageError(
         'reports are files, and need no server',
@@ -126,21 +139,22 @@ export class Maelstrom extends DspCommand {
       throw usageError('--workload is missing', `-w ${workloads.join('|')}`);
     if (flags.bin === undefined)
       throw usageError('--bin is missing', "it names the node's program: --bin ./node");
-    const given = Object.entries(
+    const setFlags = Object.entries(
       flags as Record<string, string | string[] | boolean | undefined>,
     ).filter(([, each]) => each !== undefined && each !== false);
-    const values = Object.fromEntries(given.map(([name, each]) => [name, String(each)]));
-    const count = flags['test-count'] ?? '1';
-    const isLogging = given.some(([name]) => name.startsWith('log-'));
+    const values = Object.fromEntries(setFlags.map(([name, each]) => [name, String(each)]));
+    const testCount = flags['test-count'] ?? '1';
+    const isLogging = setFlags.some(([name]) => name.startsWith('log-'));
     const argv = [
+      // Maelstrom's flags in translation, then dsp's own flags unchanged.
       ...dspFlagsOf(values, programArguments),
-      ...given
+      ...setFlags
         .filter(([name]) => name in dspFlags)
         .flatMap(([name, each]) =>
           each === true ? [`--${name}`] : [each].flat().map((text) => `--${name}=${text}`),
         ),
-      ...(count === '1' ? [] : [`--repeat=${count}`, '--until-fail']),
-      // The progress display would overwrite the lines.
+      ...(testCount === '1' ? [] : [`--repeat=${testCount}`, '--until-fail']),
+      // The progress display would overwrite the logged lines.
       ...(isLogging ? ['--quiet'] : []),
     ];
     const Command =

@@ -67,6 +67,8 @@ export class Test extends DspCommand {
     const definitions = definitionsWith(resolved.file);
     const config = withSelection(resolved, flags, definitions);
     const { isSweep, pastKnownFailures } = await import('../../run/plan/sweep-settings.ts');
+    // A sweep tries each fault in turn. With `--known`, it continues after a known violation, so
+    // that the later faults are still tried.
     const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
     const option = { ...(continuesPastKnown && pastKnownFailures), ...config.option };
     const plans = plansOf({ ...config, option }, definitions, resolved.given);

@@ -11,6 +11,8 @@ import type { Finding, Probe } from './probe.ts';
 const servers = ['postgres', 'redis-server', 'valkey-server', 'mariadbd'];
 
 export const probeDatabases: Probe = async () => {
+  // For each installed server, `why` is the reason that the simulator cannot control its binary, if
+  // there is one.
   const installed = servers.flatMap((name) =>
     installedPaths(name)
       .slice(0, 1)
@@ -39,7 +41,9 @@ const warning = (why: string, remedy: string): Finding => ({
 });
 
 /**
- * Starts `sleep 1` under the simulator, and checks that it waits for one second of virtual time.
+ * Starts `sleep 1` under the simulator, and checks that it waits for one second of virtual time. A
+ * `Conductor` runs a native program in steps, and each step returns the virtual time until which
+ * the program then waits.
  */
 async function sleepsInVirtualTime(): Promise<boolean> {
   const tools = await steppingTools();
@@ -47,6 +51,7 @@ async function sleepsInVirtualTime(): Promise<boolean> {
   const command = [installedPaths('sleep')[0] ?? '/bin/sleep', '1'];
   const spec = { tools, folder: folder.path, command, environment: {}, busySeconds: 5 };
   await using conductor = await Conductor.open(spec);
+  // The monotonic clock starts at 0, so the deadline must be 1e6 µs. The date is arbitrary.
   const moment = { wallUs: 1e15, monotonicUs: 0, chance: 0 };
   return conductor.step({ kind: 'start' }, moment).deadlineUs === 1e6;
 }

@@ -20,10 +20,11 @@ export const probeDisk: Probe = async ({ outFolder }) => {
       description: `${folder} cannot be written`,
       remedy: 'choose another folder with --out',
     };
-  const { bavail, bsize } = await statfs(folder);
-  const gigabytes = ((bavail * bsize) / 2 ** 30).toFixed(1);
+  const { bavail: freeBlocks, bsize: blockBytes } = await statfs(folder);
+  const freeBytes = freeBlocks * blockBytes;
+  const gigabytes = (freeBytes / 2 ** 30).toFixed(1);
   const description = `${gigabytes} GiB free in ${folder}, a sync takes ${syncMs.toFixed(1)} ms`;
-  return bavail * bsize < roomBytesMin
+  return freeBytes < roomBytesMin
     ? {
         status: 'warn',
         description,

@@ -27,33 +27,41 @@ async function examineDaemon({ images, outFolder }: ProbeContext): Promise<Findi
   const docker = await connectDocker();
   const { Version } = await docker.version();
   const wanted = { ...publicImages, ...images };
-  const missing: string[] = [];
+  const missingImages: string[] = [];
   for (const image of Object.values(wanted))
-    if ((await imageId(docker, image)) === undefined) missing.push(image);
+    if ((await imageId(docker, image)) === undefined) missingImages.push(image);
   const labels = runLabels(freshRunId(), outFolder);
-  const isLocal = await showsProcesses(docker, wanted.base, labels).catch((cause: unknown) => {
-    const message = `cannot start a container of ${wanted.base}: ${daemonSaid(cause)}`;
-    throw environmentError(message, `check that docker run --rm ${wanted.base} true works`, cause);
-  });
+  // Start a container, and test whether its processes are visible on this host. Some faults need
+  // that.
+  const areProcessesVisible = await showsProcesses(docker, wanted.base, labels).catch(
+    (cause: unknown) => {
+      const message = `cannot start a container of ${wanted.base}: ${daemonSaid(cause)}`;
+      throw environmentError(
+        message,
+        `check that docker run --rm ${wanted.base} true works`,
+        cause,
+      );
+    },
+  );
   const unavailable: Unavailable = {
     ...(await reportedUnavailable(docker)),
-    ...(!isLocal && withHiddenProcesses),
+    ...(!areProcessesVisible && withHiddenProcesses),
   };
-  const needs = Object.keys(unavailable) as Capability[];
+  const lackedCapabilities = Object.keys(unavailable) as Capability[];
   const facts = [
     `${(await isPodman(docker)) ? 'Podman' : 'Docker'} ${Version}`,
     "a helper with NET_ADMIN in its own network sets the links' addresses",
     ...new Set(Object.values(unavailable)),
-    ...(missing.length > 0
-      ? [`images that will be pulled when needed: ${missing.join(', ')}`]
+    ...(missingImages.length > 0
+      ? [`images that will be pulled when needed: ${missingImages.join(', ')}`]
       : []),
   ];
   return {
     status: 'ok',
     description: facts.join('; '),
-    ...(missing.length > 0 && {
+    ...(missingImages.length > 0 && {
       remedy: 'without a registry: build or load the images, and pass --image NAME=IMAGE',
     }),
-    ...(needs.length > 0 && { missingCapabilities: needs }),
+    ...(lackedCapabilities.length > 0 && { missingCapabilities: lackedCapabilities }),
   };
 }

@@ -11,6 +11,7 @@ import {
 import { wrappedTable } from '../table.ts';
 import type { Finding } from './probe.ts';
 
+/** The levels of partial support, as they appear in the table. */
 const legend = {
   demo: "for dsp's demo systems, but not for your servers on this host",
   services: 'for services with their databases and the demo systems, but not for clusters',
@@ -43,25 +44,35 @@ export function diagnoseRuntimes(findings: Findings): Finding & { readonly fault
   return { status: 'ok', description: usable.join(', '), faults };
 }
 
+/**
+ * How far one fault works under one runtime. The rules go from the most restrictive result to full
+ * support. `needs` lists the fault's capabilities, such as `disks.slow`.
+ */
 function supportOf({ needs }: Nemesis, runtime: RuntimeName, findings: Findings): Support {
   const profile = runtimeProfiles[runtime];
-  const lacks = (probe: string): boolean =>
+  const isProbeUnavailable = (probe: string): boolean =>
     findings[probe]?.unavailableIn?.includes(runtime) === true;
-  const uses = (area: string): boolean => needs.some((need) => need.startsWith(`${area}.`));
+  const needsArea = (area: string): boolean => needs.some((need) => need.startsWith(`${area}.`));
+  // A `server` node is a third-party server, and a `program` is one of dsp's demo systems.
   const suits = (kind: NodeKind): boolean => missingCapabilities(profile, kind, needs).length === 0;
-  if (lacks('docker')) return 'no';
-  if (uses('messages')) return profile.usesImages ? 'no' : 'maelstrom';
+  if (isProbeUnavailable('docker')) return 'no';
+  // Faults on single messages exist only where dsp passes the messages itself.
+  if (needsArea('messages')) return profile.usesImages ? 'no' : 'maelstrom';
   const daemonLacks = profile.usesImages ? (findings['docker']?.missingCapabilities ?? []) : [];
   const refused = needs.filter((need) => daemonLacks.includes(need));
-  // The demo systems inject clock and disk faults themselves.
+  // `hostCapabilities` are the clock and disk faults. The demo systems inject those themselves, so
+  // they work even if the daemon refuses them.
   if (refused.some((need) => !hostCapabilities.includes(need))) return 'no';
-  const isBlocked =
-    refused.length > 0 || lacks('servers') || ['clocks', 'disks'].filter(uses).some(lacks);
-  if (isBlocked || !suits('server')) return suits('program') ? 'demo' : 'no';
+  const isBlockedForServers =
+    refused.length > 0 ||
+    isProbeUnavailable('servers') ||
+    ['clocks', 'disks'].filter(needsArea).some(isProbeUnavailable);
+  if (isBlockedForServers || !suits('server')) return suits('program') ? 'demo' : 'no';
+  // Without a separate hosts file for each process, members of a cluster cannot find their peers.
   const usesProcesses = !profile.usesImages && !profile.isVirtual;
   if (usesProcesses && findings['servers']?.status === 'warn') return 'services';
-  // A simulated database writes to the real disk.
-  const suitsDatabases = findings['databases']?.status === 'ok' && !uses('disks');
+  // A database in the simulator writes to the real disk, so disk faults do not reach it.
+  const suitsDatabases = findings['databases']?.status === 'ok' && !needsArea('disks');
   return profile.isVirtual && !suitsDatabases ? 'Node.js' : 'yes';
 }
 

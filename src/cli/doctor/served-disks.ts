@@ -1,5 +1,7 @@
 /**
  * The `dsp doctor` check of whether disk faults work for servers, as processes and in containers.
+ * They need a disk that dsp serves through FUSE. Each `no…` function returns the reason why a
+ * feature is unavailable, or undefined if it works.
  */
 import { noDisksInContainers, noServedDisks } from '../../runtimes/disks/served/no-disks.ts';
 import { noPageHolder } from '../../runtimes/disks/served/page-holder.ts';

@@ -1,6 +1,9 @@
 /**
- * Generates the configuration code for an "added role": the project's application when no Compose
- * file starts it, with the migration and seed jobs that run before it.
+ * For `dsp init`: generates the configuration code for an "added role", which is the project's
+ * application when no Compose file starts it, with the migration and seed jobs that run before it.
+ *
+ * A `Survey` is what `dsp init` found in the project's files. `source(finding)` is a comment that
+ * names the file a value came from, and `fillIn` is a comment that asks the user for a value.
  */
 import type { SetUpJob } from './application.ts';
 import { type Database, springVariablesFor, variablesFor } from './database.ts';
@@ -23,7 +26,10 @@ export interface AddedRole {
   readonly usesDocker: boolean;
 }
 
-/** What the host needs in order to run the application. */
+/**
+ * What the host needs in order to run the application: Docker for its image, Node.js, or the
+ * toolchain of another language.
+ */
 export function needOfAdded({ findings: { command, image }, application }: Survey): Need {
   if (command === undefined && image !== undefined) return 'image';
   return (application?.image ?? 'node').startsWith('node') ? 'node' : 'toolchain';
@@ -61,12 +67,13 @@ export function appLines(surveyed: Survey, role: AddedRole): string {
   return `const app = {\n${indented(lines, '  ')}};\n\n`;
 }
 
+/** The variables that tell the application its port and how to reach its databases. */
 function environmentOf(surveyed: Survey, { databases }: AddedRole): Map<string, string> {
   const port = String(portOf(surveyed));
   // At most one SQL database and one Redis, in that order.
-  const used = [false, true].flatMap(
-    (isCache) => databases.find(({ kind }) => (kind === 'redis') === isCache) ?? [],
-  );
+  const sql = databases.find(({ kind }) => kind !== 'redis');
+  const redis = databases.find(({ kind }) => kind === 'redis');
+  const used = [sql, redis].filter((database) => database !== undefined);
   const spring = surveyed.application?.spring;
   if (spring === undefined)
     return new Map([
@@ -88,10 +95,13 @@ export function roleLines(surveyed: Survey, role: AddedRole): string {
   const { command, image, ports, dataFolder } = surveyed.findings;
   const { name, jobs, dependsOn } = role;
   const port = portOf(surveyed);
+  // The jobs form a chain: the first waits for the role's dependencies, each other for the job
+  // before it, and the role for the last.
   const jobDependencies = (index: number) =>
     printed(index === 0 ? dependsOn : [jobs[index - 1]!.name]);
   const dependencies = [...dependsOn, ...jobs.slice(-1).map((job) => job.name)];
-  // Only npm puts the executables of the project's packages on PATH.
+  // A start command from package.json may be an executable of one of the project's packages. Only
+  // npm puts those on PATH, so in a container or a subfolder it becomes `npm start`.
   const needsNpm =
     command?.from.includes('package.json') &&
     command.value[0] !== 'node' &&
@@ -122,7 +132,10 @@ export function roleLines(surveyed: Survey, role: AddedRole): string {
   return indented([...jobLines, ...roleEntry], '    ');
 }
 
-/** Prints a command as code, replacing the placeholders `$HOST` and `$PORT`. */
+/**
+ * Prints a command as code. `$PORT` becomes the port. A word with `$HOST`, such as `--host=$HOST`
+ * or `$HOST:$PORT`, becomes a template, and the command then a function of `listenHost`.
+ */
 function commandText(command: readonly string[], port: number): string {
   const words = command.map((word) =>
     /^[\w=-]*\$HOST(:\$PORT)?$/.test(word)

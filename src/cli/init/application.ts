@@ -78,6 +78,7 @@ const frameworks: readonly Framework[] = [
   },
 ];
 
+/** Manifests that reveal the language, but not how the application starts. */
 const languages: readonly Framework[] = [
   { manifest: 'alembic.ini', image: 'python:3', migrate: 'alembic upgrade head' },
   { manifest: 'pyproject.toml requirements.txt Pipfile', image: 'python:3' },
@@ -96,7 +97,8 @@ const serverFolders = ['', 'apps/', 'packages/'].flatMap((parent) =>
 
 /** Searches `root` and its likely subfolders, preferring an application with a start command. */
 export function findApplication(root: string, hasCompose: boolean): Application | undefined {
-  // Django names the folder after the project.
+  // Django names its folder after the project, so search for manage.py. Skip examples, tests and
+  // docs.
   const django = globSync('*/manage.py', { cwd: root })
     .map((file) => dirname(file))
     .filter((folder) => !/(^|[-_])(example|test|doc)s?($|[-_])/.test(folder))
@@ -107,6 +109,9 @@ export function findApplication(root: string, hasCompose: boolean): Application 
   return all.find(({ findings }) => findings.command) ?? all[0];
 }
 
+/**
+ * The application in one folder: that of the first framework or language whose manifest is there.
+ */
 export function applicationIn(root: string, folder: string): Application | undefined {
   const cwd = join(root, folder);
   // The trailing slash makes the check fail for a plain file.
@@ -114,6 +119,7 @@ export function applicationIn(root: string, folder: string): Application | undef
   const read = (file: string): string => readProjectFile(join(cwd, file)) ?? '';
   const exists = (file: string): boolean => existsSync(join(cwd, file));
   const node = nodePackage(read('package.json'), exists);
+  // A package.json with a start command outranks the other languages; without one it comes last.
   const others = node[0]?.start ? node : [...languages, ...node];
   for (const framework of [...frameworks, ...others]) {
     const { mentions, image, start, port } = framework;
@@ -138,10 +144,14 @@ export function applicationIn(root: string, folder: string): Application | undef
 
 /** Names of migration scripts, best first. `migrate:undo` and `migration:generate` match none. */
 const migrateScripts = [
+  // `migrate:deploy`, `db:migrations-run`, `prisma:deploy`
   /^(\w+[:-])?migrat(e|ions?)[:_-](deploy|run|up|latest|apply)$|^(db|prisma):deploy$/,
+  // `migrate`, `db:migrate`, `migrate-db`
   /^((db|database|prisma|knex|typeorm|drizzle|sequelize|run)[:_-])?migrat(e|ions)([:-]db)?$/,
+  // `db:push`
   /^(db|prisma|drizzle)[:-]push$/,
 ];
+/** Names of seed scripts, such as `seed`, `db:seed` and `seed:run`. */
 const seedScripts = [/^((db|database|prisma|knex|run)[:_-])?seeds?([:-](run|up|all|db))?$/];
 
 /** Describes a Node.js package. The result is empty if the package has nothing to start. */
@@ -153,10 +163,11 @@ function nodePackage(text: string, exists: (file: string) => boolean): readonly 
     patterns
       .flatMap((pattern) => [...scripts.keys()].filter((name) => pattern.test(name)))
       .map((name) => `npm run ${name}`)[0];
-  // A script for Prisma is often `migrate dev`, which prompts.
+  // With Prisma, call it directly: the project's script is often `migrate dev`, which prompts.
   const hasPrisma = dependenciesIn(text).includes('prisma') && exists('prisma/migrations');
   const migrate = hasPrisma ? 'npx --no prisma migrate deploy' : scriptCommand(migrateScripts);
-  const jobs = !/migrat/.test(scripts.get('start') ?? '') && {
+  const migratesOnStart = /migrat/.test(scripts.get('start') ?? '');
+  const jobs = !migratesOnStart && {
     migrate,
     seed: scriptCommand(seedScripts),
   };

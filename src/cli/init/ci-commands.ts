@@ -15,8 +15,9 @@ export interface CiCommands {
 }
 
 /**
- * `code` is the result of `configText`, Compose files are resolved from `folder`, and `flags` are
- * added to every command.
+ * Returns `dsp explore` if the configuration allows it, and one command that injects faults. `code`
+ * is the configuration's source without comments, Compose files are resolved from `folder`, and
+ * `flags` are added to every command.
  */
 export function ciCommands(code: string, folder: string, flags: readonly string[]): CiCommands {
   const whyNot = whyNotExplored(code, folder);
@@ -41,8 +42,10 @@ const exploreCommand = (code: string): CiCommand => ({
 
 const checksRow: Row = ['next', 'write once or invariants', 'without them the job cannot pass'];
 
+/** Whether the code has a property `actions`, possibly in shorthand: it describes a service. */
 const hasActions = (code: string): boolean => /\bactions\s*[:,}]/.test(code);
 
+/** Whether the code has a property `once`, `invariants` or `checks` that is not `{}` or `[]`. */
 const hasChecks = (code: string): boolean =>
   /\b(once|invariants|checks)\s*([,}]|:(?!\s*(\{\s*\}|\[\s*\])))/.test(code);
 
@@ -53,17 +56,23 @@ const hasChecks = (code: string): boolean =>
 function whyNotExplored(code: string, folder: string): string | undefined {
   if (!hasActions(code)) return 'it needs a workload of actions';
   if (/\baddresses\s*:/.test(code)) return 'a role has addresses, so dsp cannot restore it';
+  // `outside` lists the `host:port` addresses beyond the run that nodes may reach.
   const outside = /\boutside\s*:\s*\[([^\]]*)/.exec(code)?.[1] ?? '';
   if (outside.match(/(?<=:)\d+/g)?.some((port) => isDatabasePort(Number(port))))
     return 'outside names a database, which dsp cannot restore';
   if (/wire\.read['"]\s*:\s*['"]?false/.test(code)) return 'wire.read is false';
   const schemes = restorableProtocols.flatMap(({ urlSchemes }) => urlSchemes).join('|');
+  // A database that dsp starts is a ready-made role, or a role whose `url` has a database's scheme.
   const hasStore =
     serversIn(code, folder).readyMade.length > 0 ||
     new RegExp(`\\burl\\s*:[^\`]*=>\\s*\`(${schemes})s?:`).test(code);
   return hasStore ? undefined : 'it needs a PostgreSQL, MySQL, MariaDB or Redis that dsp starts';
 }
 
+/**
+ * The command that injects faults: a campaign under the simulator, and otherwise one test. A sweep
+ * tries each fault in turn.
+ */
 function faultCommand(code: string): CiCommand {
   const isSweep = /\bnemesis\s*:\s*\[?\s*['"]sweep['"]/.test(code);
   // The configuration of a service names its own nemeses, and a flag would replace them.

@@ -29,14 +29,16 @@ interface Servers {
   readonly all: readonly string[];
 }
 
-/** Lists the servers that a configuration uses. `code` is the result of `configText`. */
+/** Lists the servers that a configuration uses. `code` is its source without comments. */
 export function serversIn(code: string, folder: string): Servers {
   const images = composeImages(code, folder);
   const readyMade = [
+    // Calls of `postgres()`, `mysql()` and `redis()`, which define ready-made roles.
     ...(code.match(/(?<![\w.])(postgres|mysql|redis)(?=\()/g) ?? []),
     ...images.flatMap((image) => readyMadeFor(image) ?? []),
   ];
   const others = [
+    // The values of `image`, then server programs that are named in a string.
     ...(code.match(/(?<=\bimage: ['"])[^'"]+/g) ?? []),
     ...(code.match(/(?<=['"])(\w+-server|etcd|mysqld|mariadbd|valkey\.sh)(?=['"])/g) ?? []),
   ];
@@ -72,16 +74,18 @@ export function serverPackages(code: string, folder: string, service: CiService)
   ];
 }
 
+/** The images of the Compose files that the configuration names. */
 function composeImages(code: string, folder: string): string[] {
-  const strings = (field: string): string[] => {
+  // The string literals in the value of a field, which is one string or an array of them.
+  const stringsOfField = (field: string): string[] => {
     const value =
       new RegExp(`\\b(?:${field}):\\s*(\\[[^\\]]*|['"][^,}\\n]*)`).exec(code)?.[1] ?? '';
     return Array.from(value.matchAll(/['"]([^'"]+)['"]/g), ([, text]) => text!);
   };
-  const files = strings('compose|files');
+  const files = stringsOfField('compose|files');
   try {
-    const profiles = strings('profiles');
-    const exclude = strings('exclude');
+    const profiles = stringsOfField('profiles');
+    const exclude = stringsOfField('exclude');
     const source = {
       files: files.length === 1 ? files[0]! : files,
       exclude,

@@ -14,12 +14,13 @@ import {
 import { DspError } from '../../core/errors.ts';
 
 const folders = ['.', 'docker', '.docker', 'compose', 'deploy', 'deployment', 'infra', 'dev'];
-const variants = ['', '.dev', '-dev', '.development', '.local', '-local', '.test', '-test'];
+const nameSuffixes = ['', '.dev', '-dev', '.development', '.local', '-local', '.test', '-test'];
 
+/** The relative path of the first Compose file found, such as `docker/compose.dev.yaml`. */
 export const findComposeFile = (root: string): string | undefined =>
   folders
     .flatMap((folder) =>
-      variants.flatMap((variant) =>
+      nameSuffixes.flatMap((variant) =>
         composeFileNames.map((name) => join(folder, name.replace('.', `${variant}.`))),
       ),
     )
@@ -43,6 +44,7 @@ export function readWithSamples(
   } catch (thrown) {
     if (!(thrown instanceof DspError)) throw thrown;
   }
+  // The callback chooses the file to read for each env file: itself, a sample, or an empty one.
   const project = readProject(source, root, process.env, (path, isRequired) => {
     if (existsSync(path)) return path;
     const samples = samplesOf(path);

@@ -28,6 +28,8 @@ export function missingJobs(
 ): readonly SetUpJob[] {
   const jobs = applicationIn(source, '.')?.jobs ?? [];
   if (jobs.length === 0) return [];
+  // Collect all text that describes what runs at startup: the words of the services' commands, and
+  // the npm scripts and shell scripts that those words name.
   const words = [
     ...services.flatMap(({ name, command = [], entrypoint = [] }) => [
       name,
@@ -43,7 +45,8 @@ export function missingJobs(
     ...words.flatMap((word) => [scripts.get(word), scripts.get(`pre${word}`)]),
     ...[...new Set(words)].flatMap((word) => shellScripts(word, source)),
   ].join(' ');
-  // A seed cannot run before a service that creates the tables itself.
+  // If something already migrates, add no job at all. A seed job would run before that service has
+  // created the tables.
   if (migrates.test(startupText)) return [];
   return jobs.filter(({ name }) => !startupText.includes(name));
 }
@@ -63,7 +66,11 @@ function shellScripts(path: string, cwd: string): (string | undefined)[] {
 
 const json = (value: unknown): string => JSON.stringify(value).replaceAll('","', '", "');
 
-/** Generates the second Compose file. `services` wait for the jobs, which wait for `databases`. */
+/**
+ * Generates the second Compose file. `services` wait for the jobs, which run in order after
+ * `databases`. The first argument is the project's Compose file, and its override file if it has
+ * one.
+ */
 export function jobsText(
   [file = '', override]: readonly string[],
   services: readonly string[],
@@ -91,5 +98,6 @@ ${note}services:
 ${[...entries, ...waiting].join('')}`;
 }
 
+/** The keys of the extended service that a job resets, because they suit only a server. */
 const notInherited =
   'container_name deploy healthcheck hostname networks ports restart scale'.split(' ');

@@ -1,4 +1,7 @@
-/** Generates a new `dsp.config.ts` whose roles come from a Compose file. */
+/**
+ * For `dsp init`: generates a new `dsp.config.ts` whose roles come from a Compose file. `fillIn` is
+ * a comment that asks the user for a value, and `printed` turns a value into source code.
+ */
 import { appLines, roleLines } from './added-role.ts';
 import { jobsFileBeside } from './compose-jobs.ts';
 import { candidateText, type ComposeSystem } from './compose-system.ts';
@@ -8,8 +11,13 @@ import { serviceLines } from './service-workload.ts';
 import type { Survey } from './survey.ts';
 import { commentText, fieldName, printed, quoted } from './typescript.ts';
 
+/**
+ * The text of the file. A service gets a workload of actions, and anything else a key-value client
+ * to fill in. `system.added` is the project's application if Compose does not start it.
+ */
 export function composeScaffold(surveyed: Survey, system: ComposeSystem): string {
   const { compose, clients, added, jobs, isService } = system;
+  // The jobs of a Compose service are in a second Compose file. Those of an added role are roles.
   const files = printed(
     added || jobs.length === 0 ? compose.file : [...compose.files, jobsFileBeside(compose.file)],
   );
@@ -50,6 +58,10 @@ ${exportLines(surveyed.name, settings)}
 `;
 }
 
+/**
+ * The `roles` field, which corrects the client port of the role that clients use if its first port
+ * is not the right one or it has none. Otherwise it is a comment with an example.
+ */
 function roleOverrideLines({ envPort }: Survey, { compose, clients }: ComposeSystem): string {
   const { port, ports } = compose.roles.find(({ name }) => name === clients)!;
   const others = ports.filter((each) => each !== port).map((each) => `port${each}: ${each}`);

@@ -10,6 +10,7 @@ import { chooseRuntime, type RuntimeChoice } from './runtime.ts';
 import type { Survey } from './survey.ts';
 import { doubtMargin, outsideScore } from './target.ts';
 
+/** A role that clients might connect to. A higher `score` makes that more likely. */
 export type Candidate = Pick<ComposeRole, 'name' | 'origin' | 'port' | 'score'>;
 
 export interface ComposeSystem {
@@ -39,16 +40,20 @@ export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
   const candidates = candidatesOf(surveyed, compose);
   const clients = candidates[0]?.name;
   if (clients === undefined) return undefined;
-  const role = roles.find(({ name }) => name === clients);
+  // Undefined if clients use the project's application and Compose does not start it. The
+  // application is then added as a role.
+  const clientRole = roles.find(({ name }) => name === clients);
   const databases = roles.flatMap(({ database }) => database ?? []);
+  // What the host must have to run each role, such as Node.js or a Docker image.
   const needs = new Map(roles.map(({ name, need }) => [name, need]));
-  if (role === undefined) needs.set(clients, needOfAdded(surveyed));
-  const runtime = chooseRuntime(host, needs, (role ?? findings.image) !== undefined);
-  const jobs = ((role ?? application)?.jobs ?? []).filter(
+  if (clientRole === undefined) needs.set(clients, needOfAdded(surveyed));
+  const runtime = chooseRuntime(host, needs, (clientRole ?? findings.image) !== undefined);
+  // Set-up jobs need an SQL database, and a name that no role has taken.
+  const jobs = ((clientRole ?? application)?.jobs ?? []).filter(
     ({ name }) => hasSql(databases) && !needs.has(name),
   );
-  const others = roles.filter(({ port, database }) => port && !database);
-  const addresses = others.map(({ name, port }) => `${name}:${port}`).join(', ');
+  const otherServers = roles.filter(({ port, database }) => port && !database);
+  const addresses = otherServers.map(({ name, port }) => `${name}:${port}`).join(', ');
   const added = {
     name: clients,
     dependsOn: roles.filter(({ kind }) => kind !== 'own').map(({ name }) => name),
@@ -61,12 +66,13 @@ export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
   const hasProjectCode = roles.some(
     ({ kind, origin }) => kind === 'own' || origin.startsWith('built '),
   );
-  const isService = !role || surveyed.api !== undefined || (hasProjectCode && !role.isCluster);
+  const isService =
+    !clientRole || surveyed.api !== undefined || (hasProjectCode && !clientRole.isCluster);
   return {
     compose,
     clients,
     candidates,
-    added: role ? undefined : added,
+    added: clientRole ? undefined : added,
     jobs,
     databases,
     runtime,
@@ -74,6 +80,11 @@ export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
   };
 }
 
+/**
+ * The roles that clients might use, likeliest first. It considers the project's own code, or else
+ * third-party programs such as proxies. Of those it keeps the one that the user chose, or all whose
+ * score is close to the best.
+ */
 function candidatesOf(surveyed: Survey, compose: ComposeSurvey): readonly Candidate[] {
   const own = ranked(compose, 'own');
   const infrastructure = ranked(compose, 'infrastructure');
@@ -100,6 +111,8 @@ function uncomposedApplication(
 ): Candidate[] {
   const own = ranked(compose, 'own');
   const folder = application?.folder ?? '.';
+  // A service runs the application if it has the project's name, has that name in its image, is a
+  // cluster, or is built from the application's folder.
   const isRunByCompose = own.some(
     ({ name: role, origin, source, isCluster }) =>
       role === name ||
@@ -107,14 +120,16 @@ function uncomposedApplication(
       isCluster ||
       (source !== undefined && (folder === '.' || source === '.' || source === folder)),
   );
+  // Without a manifest or an entry file, a Dockerfile or an OpenAPI file also shows that there is
+  // an application, unless Compose runs code of the project.
   const described = own.length === 0 ? (findings.image ? 'Dockerfile' : api?.file) : undefined;
-  const from = application?.manifest ?? findings.program?.value ?? described;
-  if (from === undefined || isRunByCompose) return [];
+  const evidenceFile = application?.manifest ?? findings.program?.value ?? described;
+  if (evidenceFile === undefined || isRunByCompose) return [];
   const isTaken = compose.roles.some((role) => role.name === name);
   return [
     {
       name: isTaken ? `${name}-server` : name,
-      origin: `${from}, not in ${compose.file}`,
+      origin: `${evidenceFile}, not in ${compose.file}`,
       port: findings.ports?.value[0],
       score: outsideScore,
     },

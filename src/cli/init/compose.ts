@@ -1,4 +1,7 @@
-/** Analyses a project's Compose file: groups its services into roles, and classifies each role. */
+/**
+ * For `dsp init`: analyses a project's Compose file. It groups the services into roles (nodes that
+ * run the same program), and classifies each role.
+ */
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { buildOf, stageOf } from '../../compose/project/build.ts';
 import { type Group, groupServices } from '../../compose/project/groups.ts';
@@ -23,6 +26,7 @@ export interface ComposeSurvey {
   readonly file: string;
   /** The Compose file and its override file. */
   readonly files: readonly string[];
+  /** The env files that it refers to and that do not exist, each with its samples. */
   readonly missing: MissingFiles;
   /** Empty unless every service needs a profile. The first is enabled. */
   readonly profiles: readonly string[];
@@ -52,6 +56,7 @@ export interface ComposeRole {
    * third-party program, such as a proxy. `job`: a command that runs to completion.
    */
   readonly kind: 'own' | 'infrastructure' | 'stock' | 'job';
+  /** What the host must have to run it. */
   readonly need: Need;
   readonly database: Database | undefined;
   /** The application's migration and seed jobs that the Compose file does not run. */
@@ -78,8 +83,11 @@ export function surveyCompose(
 function surveyOf(file: string, root: string, projectName: string): ComposeSurvey {
   const { project: fullProject, missing, profiles } = readWithProfile(file, root);
   const { services } = fullProject;
+  // A service's image, or the base image of the Dockerfile stage that it is built from.
   const baseOf = (service: Service): string =>
     stageOf(service, fullProject)?.base ?? service.image!;
+  // Keep every service that is not a tool, and all that those use. The loop also visits the
+  // services that it adds.
   const needed = new Set(services.filter((service) => !isTool(baseOf(service))));
   for (const service of needed) for (const other of usedBy(service, fullProject)) needed.add(other);
   const project = { ...fullProject, services: services.filter((service) => needed.has(service)) };
@@ -88,10 +96,10 @@ function surveyOf(file: string, root: string, projectName: string): ComposeSurve
     return value === undefined ? [] : [{ value, from: `${file} (${service.name})` }];
   });
   const stores = new Set(project.services.filter((service) => serverOfImage(baseOf(service))));
-  const text = [file, ...[...missing.values()].flat()]
+  const publicText = [file, ...[...missing.values()].flat()]
     .map((each) => readProjectFile(join(root, each)))
     .join('\n');
-  const context = { project, root, projectName, stores, text };
+  const context = { project, root, projectName, stores, text: publicText };
   return {
     file,
     files: pathsOf(file, root).map((path) => relative(root, path)),
@@ -119,6 +127,7 @@ interface Context {
   readonly stores: ReadonlySet<Service>;
 }
 
+/** Describes one group of services. Its first service stands for all of them. */
 function roleOf(group: Group, { project, root, projectName, stores, text }: Context): ComposeRole {
   const { name, members } = group;
   const [service] = members;
@@ -141,6 +150,8 @@ function roleOf(group: Group, { project, root, projectName, stores, text }: Cont
     name,
     services: members.map((member) => member.name),
     nodes,
+    // Several services form a cluster if they have peer ports, or do not look like a web service,
+    // which uses a database or listens on a web port.
     isCluster:
       members.length > 1 && (peers !== undefined || !(usesDatabase || ports.some(isWebPort))),
     origin: stage === undefined ? base : `built from ${base}`,
@@ -162,6 +173,10 @@ function kindOf({ name, isJob }: Service, base: string): ComposeRole['kind'] {
   return isInfrastructure(base) || isInfrastructure(name) ? 'infrastructure' : 'own';
 }
 
+/**
+ * What the host must have to run the service: Node.js, another toolchain, an installed database, or
+ * else Docker for its `image`.
+ */
 function needOf(service: Service, base: string, isBuilt: boolean, kind: ComposeRole['kind']): Need {
   if (isBuilt && (kind === 'own' || kind === 'job'))
     return imageName(base) === 'node' ? 'node' : 'toolchain';

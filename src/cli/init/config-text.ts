@@ -11,6 +11,7 @@ const filesMax = 20;
  */
 export function configText(folder: string): string {
   const sources = new Map<string, string>();
+  // Adds the first of these files that exists.
   const addFirstOf = (paths: readonly string[]): void => {
     for (const path of paths) {
       const text = readProjectFile(path);

@@ -36,6 +36,7 @@ export function databaseOf(kind: ReadyMade, service: Service, publicText: string
       .map((prefix) => service.environment[`${prefix}_${suffix}`])
       .find(Boolean);
   const user = get('USER') ?? defaults.user;
+  // The root password for root, else the user's password, else Redis's `--requirepass`.
   const password =
     (user === 'root' ? get('ROOT_PASSWORD') : undefined) ??
     get('PASSWORD') ??
@@ -53,6 +54,7 @@ export function databaseOf(kind: ReadyMade, service: Service, publicText: string
   };
 }
 
+/** How the names of variables for each kind of database begin. */
 const prefixes: Readonly<Record<ReadyMade, RegExp>> = {
   postgres: /^(DB_|DATABASE_|POSTGRES(QL)?_|PG_?)/,
   mysql: /^(DB|DATABASE|MYSQL|MARIADB)_/,
@@ -68,7 +70,7 @@ export function variablesFor(database: Database, names: readonly string[]): [str
   const login = [user, ...(password === '' ? [] : [password])].map(encoded).join(':');
   const address = port === defaultDatabases[kind].port ? host : `${host}:${port}`;
   const url = `${kind}://${login && `${login}@`}${address}${name && `/${encoded(name)}`}`;
-  const parts: readonly (readonly [RegExp, string])[] = [
+  const valueBySuffix: readonly (readonly [RegExp, string])[] = [
     [/^(URL|URI|DSN)$/, url],
     [/^(HOST|HOSTNAME|SERVER)$/, host],
     [/^PORT$/, String(port)],
@@ -79,16 +81,22 @@ export function variablesFor(database: Database, names: readonly string[]): [str
   return [kind === 'redis' ? 'REDIS_URL' : 'DATABASE_URL', ...names]
     .filter((variable) => prefixes[kind].test(variable))
     .flatMap((variable) => {
-      const part = parts.find(([suffix]) => suffix.test(variable.replace(prefixes[kind], '')));
+      const part = valueBySuffix.find(([suffix]) =>
+        suffix.test(variable.replace(prefixes[kind], '')),
+      );
       return part === undefined ? [] : [[variable, part[1]] as [string, string]];
     });
 }
 
 const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
 
+/** The same connection settings under the names that Spring Boot reads. */
 export function springVariablesFor(database: Database): [string, string][] {
   const { kind, host, port, user, password, name } = database;
-  if (kind === 'redis') return [['SPRING_DATA_REDIS_URL', variablesFor(database, [])[0]![1]]];
+  if (kind === 'redis') {
+    const [, url] = variablesFor(database, [])[0]!;
+    return [['SPRING_DATA_REDIS_URL', url]];
+  }
   return Object.entries({
     SPRING_DATASOURCE_URL: `jdbc:${kind === 'mysql' ? kind : 'postgresql'}://${host}:${port}/${name}`,
     SPRING_DATASOURCE_USERNAME: user,

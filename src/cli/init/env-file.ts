@@ -34,7 +34,11 @@ export const namesInEnvFiles = (folder: string): readonly string[] =>
     ),
   );
 
-/** A quoted value may span lines, and may contain what looks like an assignment. */
+/**
+ * Matches `NAME=value` or `NAME: value`, after an optional `export` or `set`. The groups are the
+ * name, then the value in double quotes, in single quotes, or bare. A quoted value may span lines,
+ * and may contain what looks like an assignment.
+ */
 const assignment =
   /^[^\S\n]*(?:(?:export|set)[^\S\n]+)?([\w.-]+)[^\S\n]*[=:][^\S\n]*(?:"([^"]*)"(?!\w)|'([^']*)'(?!\w)|(.*))/gim;
 
@@ -46,8 +50,12 @@ export function portText(text: string): string {
   const values = new Map<string, string>();
   for (const [, name, double, single, bare] of text.matchAll(assignment)) {
     const value = (double ?? single ?? bare!.replace(/(#|\/\/).*/, '')).trim();
-    const [, other, fallback = ''] = /^\$\{?(\w+)(?::?[-=](\d+))?\}?$/.exec(value) ?? [];
-    values.set(name!, other === undefined ? value : values.get(other) || fallback || value);
+    // The value may be a reference: `$NAME`, `${NAME}` or `${NAME:-3000}`.
+    const [, referencedName, fallback = ''] = /^\$\{?(\w+)(?::?[-=](\d+))?\}?$/.exec(value) ?? [];
+    values.set(
+      name!,
+      referencedName === undefined ? value : values.get(referencedName) || fallback || value,
+    );
   }
   const port = values.get('PORT') ?? values.get('port') ?? values.get('Port') ?? '';
   // Tolerate Go's `:8080`, curly quotes and a trailing semicolon or comma.

@@ -23,8 +23,8 @@ export interface Initialized {
 }
 
 /**
- * `server` is the value of `--server`, and `reservedNames` are names that a new system must not
- * use.
+ * Writes the configuration into `folder`. `server` is the value of `--server`, `reservedNames` are
+ * names that a new system must not use, and `dspPackage` is the folder of dsp itself.
  */
 export function init(
   folder: string,
@@ -39,9 +39,9 @@ export function init(
   const system = composeSystemOf(surveyed);
   const hasOwnServer = (system ?? findings.command ?? findings.image ?? surveyed.api) !== undefined;
   const detectedServer = hasOwnServer ? undefined : stock[0];
-  const name =
+  const exampleName =
     server === undefined ? detectedServer?.value.example : exampleNamed(server, examples);
-  if (name === undefined) {
+  if (exampleName === undefined) {
     const written = writeConfig(folder, surveyed);
     const rows = [
       ...brokenRows(surveyed),
@@ -51,9 +51,12 @@ export function init(
     ];
     return { written, rows };
   }
-  const example = writeExample(folder, isModule, new URL(`${name}/`, examples));
+  const example = writeExample(folder, isModule, new URL(`${exampleName}/`, examples));
   const from = server === undefined ? detectedServer!.from : '--server';
-  const rows = [...brokenRows(surveyed), ...exampleRows(name, from, example, surveyed, dspPackage)];
+  const rows = [
+    ...brokenRows(surveyed),
+    ...exampleRows(exampleName, from, example, surveyed, dspPackage),
+  ];
   return { written: example.paths, rows };
 }
 

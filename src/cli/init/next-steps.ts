@@ -1,4 +1,8 @@
-/** The rows that `dsp init` prints: what was found and where, and what to do next. */
+/**
+ * The rows that `dsp init` prints: what was found and where, and what to do next. A row has three
+ * columns: a label, a value or command, and its source or purpose. A `Survey` holds what was found
+ * in the project's files.
+ */
 import { fileURLToPath } from 'node:url';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import type { SetUpJob } from './application.ts';
@@ -12,9 +16,11 @@ import { stockServerNames, stockServers } from './stock-servers.ts';
 import type { Survey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
 
+/** The project's files that could not be read, each with its error. */
 export const brokenRows = ({ broken }: Survey): readonly Row[] =>
   broken.map(({ from, value }) => ['broken', `${from}, left out`, value]);
 
+/** What was found in a project without a Compose system. `stock` lists well-known databases. */
 export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
   const { command, image, ports, dataFolder } = findings;
   const rows = [
@@ -36,6 +42,7 @@ export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
   return rows.filter((row) => row !== undefined);
 }
 
+/** The next steps for a project without a Compose system: a service, or else a replicated store. */
 export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[] {
   const { hasDsp, findings } = surveyed;
   const install = installRow(hasDsp ? [] : dspPackages(dspPackage));
@@ -57,6 +64,10 @@ export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[]
   ];
 }
 
+/**
+ * The roles of a Compose system and the next steps. `added` is the project's application if Compose
+ * does not start it.
+ */
 export function composeRows(
   surveyed: Survey,
   { compose, clients, added, candidates, ...system }: ComposeSystem,
@@ -122,7 +133,10 @@ const stockServerRow: Row = [
   `in an empty folder, for a stock ${stockServerNames.join(', ')}`,
 ];
 
-/** `name` is the example's folder, `from` says why it was chosen. */
+/**
+ * The next steps after copying a bundled example: run its safe setting, then its unsafe one. `name`
+ * is the example's folder, and `from` says why it was chosen.
+ */
 export function exampleRows(
   name: string,
   from: string,
@@ -133,6 +147,7 @@ export function exampleRows(
   const { server, needs, safe, unsafe, seconds } = finding;
   const stockServer = stockServers.find(({ example }) => example === name);
   const missing = missingPrograms(needs);
+  // Each package is given as `name@version`.
   const isNew = (each: string) => !dependencies.includes(each.slice(0, each.lastIndexOf('@')));
   const install = stockServer?.install ?? `install ${server}`;
   return [
@@ -153,7 +168,8 @@ export function exampleRows(
 }
 
 /**
- * dsp is not published to a registry, so projects install it from the folder of the running copy.
+ * The packages to install for dsp itself. It is not published to a registry, so projects install it
+ * from the folder of the running copy.
  */
 const dspPackages = (dspPackage: URL): readonly string[] => [
   'node@24',

@@ -8,8 +8,9 @@ import { lowerCaseFields } from './project-files.ts';
 export const isModulePackage = (text: string): boolean => fieldsOf(text)['type'] === 'module';
 
 /**
- * No findings for invalid JSON. `exists` is needed because `npm init`
- * names a main file that may not exist.
+ * The server's name, command, entry file and port, each with its source. The command is the `start`
+ * script, or else Node.js with the entry file. Invalid JSON gives no findings. `exists` is needed
+ * because `npm init` names a main file that may not exist.
  */
 export function packageFindings(text: string, exists: (file: string) => boolean): Findings {
   const { name, scripts, main } = fieldsOf(text);
@@ -21,6 +22,7 @@ export function packageFindings(text: string, exists: (file: string) => boolean)
   const command = script === undefined ? mainCommand : commandOf(script);
   const source = mainFile === undefined ? 'its name' : 'package.json (main)';
   const port = script === undefined ? undefined : portIn(script);
+  // The first existing JavaScript or TypeScript file that the script names.
   const program = script?.match(/[\w./-]+\.[cm]?[jt]s\b/g)?.find(exists) ?? entryFile;
   return {
     ...found('name', textOf(name), 'package.json'),
@@ -35,7 +37,10 @@ const commonEntryFiles = ['server', 'app', 'index', 'src/server', 'src/app', 'sr
   (name) => ['js', 'mjs', 'cjs', 'ts', 'mts'].map((extension) => `${name}.${extension}`),
 );
 
-/** Splits a simple script into arguments. A script that needs a shell is run through npm. */
+/**
+ * Splits a simple script into arguments. A script that needs a shell, because it has special
+ * characters or starts with `NAME=value`, is run through npm.
+ */
 const commandOf = (script: string): readonly string[] =>
   /^[\w./@:=,+-]+( +[\w./@:=,+-]+)*$/.test(script) && !/^\w+=/.test(script)
     ? script.split(/ +/)
@@ -76,6 +81,7 @@ export function workspacesIn(text: string): unknown {
 /** The parse error of a package.json, if it has one. */
 export const packageProblem = (text: string): string | undefined => parsed(text).problem;
 
+/** The top-level fields, with their names in lower case, such as `devdependencies`. */
 const fieldsOf = (text: string): Readonly<Record<string, unknown>> =>
   lowerCaseFields(parsed(text).value);
 

@@ -35,7 +35,10 @@ const lockFiles = {
 
 type Manager = keyof typeof lockFiles;
 
-/** Bun can write a `yarn.lock` too, and a `package-lock.json` beside another is usually stale. */
+/**
+ * The order in which lock files count. Bun can write a `yarn.lock` too, and a `package-lock.json`
+ * beside another is usually stale.
+ */
 const managers: readonly Manager[] = ['pnpm', 'bun', 'yarn', 'npm'];
 
 const pnpmWorkspace = 'pnpm-workspace.yaml';
@@ -44,12 +47,15 @@ const pnpmWorkspace = 'pnpm-workspace.yaml';
 export function installation(root: string, folder: string): Installation {
   const tested = join(root, folder);
   const packageFolder = foldersUp(tested, root).find((each) => has(each, 'package.json')) ?? tested;
+  // A package with its own lock file is installed alone. Otherwise it is installed from the root of
+  // the workspace that lists it, if there is one.
   const hasLock = managers.some((each) => lockIn(packageFolder, each));
   const installFolder = hasLock
     ? packageFolder
     : (foldersUp(packageFolder, root).find((each) => isMember(packageFolder, each)) ??
       packageFolder);
   const [pinnedManager, version] = packageManagerIn(packageIn(installFolder));
+  // The manager that package.json pins, else the one whose lock file exists, else a default.
   const manager =
     managers.find((each) => each === pinnedManager) ??
     managers.find((each) => lockIn(installFolder, each)) ??
@@ -101,6 +107,7 @@ const packageIn = (folder: string): string => readProjectFile(join(folder, 'pack
 const lockIn = (folder: string, manager: Manager): string | undefined =>
   lockFiles[manager].map((file) => join(folder, file)).find((path) => existsSync(path));
 
+/** Whether the patterns of the workspace, in pnpm's file or in package.json, include `member`. */
 function isMember(member: string, workspace: string): boolean {
   const { packages } = fieldsOf(yamlIn(join(workspace, pnpmWorkspace)));
   const listed = [packages ?? workspacesIn(packageIn(workspace))].flat();
@@ -153,6 +160,7 @@ const commands: Readonly<Record<Manager, (project: Project) => Commands>> = {
   }),
   yarn({ version, lock, isDspAbove, isInsideMember, nodeLinker }) {
     const setUp = ['corepack enable'];
+    // Yarn 1 is "classic". The lock files of later versions have a `__metadata` entry.
     const isClassic = version ? /^\D*1\b/.test(version) : !/^__metadata:/m.test(lock ?? '');
     // Classic `yarn run` would change from the tested folder to the package's folder.
     if (isClassic)
@@ -172,6 +180,9 @@ const frozen = (lock: string | undefined): string =>
 const fromNpm = (name: string, version: string): string =>
   `npm install --global ${quoted(`${name}@${version}`)}`;
 
-/** The pnpm version for a lock file's format, because pnpm refuses an older one when frozen. */
+/**
+ * The pnpm version for a lock file's format: pnpm 7 for format 5, 8 for format 6, and otherwise 10.
+ * With `--frozen-lockfile`, pnpm refuses an older format than its own.
+ */
 const pnpmVersionFor = (lock: string): string =>
   ({ 5: '7', 6: '8' })[/^lockfileVersion: '?(\d+)/m.exec(lock)?.[1] ?? ''] ?? '10';

@@ -10,9 +10,11 @@ export interface Host {
   readonly isLinux: boolean;
   readonly allowsNamespaces: boolean;
   readonly hasDocker: boolean;
+  /** The kinds of databases whose servers are installed. */
   readonly installed: readonly ReadyMade[];
 }
 
+/** Each kind of database, with the names of its server program; `a|b` is either of the two. */
 const programs = [
   ['postgres', 'postgres'],
   ['mysql', 'mysqld|mariadbd'],
@@ -51,20 +53,21 @@ export function chooseRuntime(
 ): RuntimeChoice {
   const rolesWith = (need: Need): string =>
     [...needs.keys()].filter((role) => needs.get(role) === need).join(', ');
-  const images = rolesWith('image');
-  const built = rolesWith('toolchain');
-  const missing = programs
+  const imageRoles = rolesWith('image');
+  const toolchainRoles = rolesWith('toolchain');
+  const missingDatabases = programs
     .filter(([kind]) => rolesWith(kind) !== '' && !host.installed.includes(kind))
     .map(([kind]) => serverOfImage(kind)!);
   const canUseDocker = host.hasDocker && hasImages;
+  // The reasons to choose Docker. The first that applies is shown to the user.
   const reasons: readonly (readonly [boolean, string])[] = [
     [!host.isLinux, 'servers run as processes only on Linux'],
-    [images !== '', `for ${images}; docs/guides/compose.md says how to run without it`],
+    [imageRoles !== '', `for ${imageRoles}; docs/guides/compose.md says how to run without it`],
     [
-      canUseDocker && built !== '',
-      `for ${built}; docs/guides/compose.md says how to run without it`,
+      canUseDocker && toolchainRoles !== '',
+      `for ${toolchainRoles}; docs/guides/compose.md says how to run without it`,
     ],
-    [canUseDocker && missing.length > 0, `${missing[0]?.title} is not installed`],
+    [canUseDocker && missingDatabases.length > 0, `${missingDatabases[0]?.title} is not installed`],
     [canUseDocker && !host.allowsNamespaces, 'this host forbids user namespaces'],
   ];
   const reason = reasons.find(([applies]) => applies)?.[1];
@@ -73,8 +76,10 @@ export function chooseRuntime(
     return { usesDocker: true, rows: [['runtime', 'docker', reason], ...install] };
   }
   const rows = [
-    ...missing.map(({ install, title }) => ['next', install, `${title} is not installed`]),
-    ...(built === '' ? [] : [['next', `build or install ${built}`, 'it runs as a process']]),
+    ...missingDatabases.map(({ install, title }) => ['next', install, `${title} is not installed`]),
+    ...(toolchainRoles === ''
+      ? []
+      : [['next', `build or install ${toolchainRoles}`, 'it runs as a process']]),
   ];
   return { usesDocker: false, rows };
 }

@@ -1,6 +1,10 @@
 /**
- * Generates the `once` and `invariants` of a new configuration. Both are left empty, with examples
- * in comments: only the user knows what must hold, and a guessed check could pass falsely.
+ * For `dsp init`: generates the two kinds of checks of a new configuration. `once` lists the `id`s
+ * of the actions that took effect, to find lost and repeated ones, and `invariants` are conditions
+ * on the final state.
+ *
+ * Both are left empty, with examples in comments: only the user knows what must hold, and a guessed
+ * check could pass falsely.
  */
 import type { Database } from './database.ts';
 import type { Action } from './openapi/action.ts';
@@ -54,6 +58,7 @@ function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
       ({ operation, variables }) =>
         operation.method === 'get' && operation.path === path && !variables.includes('prepared'),
     );
+  // Each criterion is one bit of the rank, the first the most significant.
   const rankOf = (each: Action): number =>
     [each.operation.method === 'post', each.marked, listingAction(each), each.isIdempotent].reduce(
       (rank: number, criterion) => rank * 2 + (criterion ? 1 : 0),
@@ -65,7 +70,10 @@ function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
       `${action.name}: async () => [], // Send \`id\` in its request, and read them all here.`,
     ];
   const { name, code } = action.marked;
+  // If `prepare` sends the same request, its objects must be left out. Their ids start at
+  // `preparedIdBase`, above those of the actions.
   const isPrepared = [...prepared.values()].some(({ operation }) => operation === action.operation);
+  // A plain query is enough if the field holds the `id` unchanged. Table and column are guesses.
   if (hasSql && /^(id|String\(id\))$/.test(code.text)) {
     const column = wordsOf(name).join('_');
     const table = wordsOf(action.operation.path.replaceAll(/\{[^{}]*\}/g, '')).at(-1) ?? 'orders';
@@ -77,6 +85,7 @@ function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
       `${action.name}: 'SELECT ${column} FROM ${table}${isPrepared ? ` WHERE ${notPrepared}` : ''}',`,
     ];
   }
+  // Otherwise list the objects over HTTP, for each of the five keys if the listing depends on one.
   const list = listingAction(action);
   const get = `http.get(${list?.target ?? "'/path/that/lists/them'"})`;
   const all = list?.variables.includes('key')

@@ -23,11 +23,16 @@ export const isService = ({ api, findings: { command, image, ports } }: Survey):
   command !== undefined ||
   (image !== undefined && (ports?.value.length ?? 0) < 2);
 
-/** The service's role. Its database drivers determine which databases it gets. */
+/**
+ * The service's role. Its database drivers (`stock`) determine which databases it gets. A server
+ * for which dsp has no ready-made role is left to the user.
+ */
 export function serviceRoleOf(surveyed: Survey): AddedRole & RuntimeChoice {
   const { stock, application, findings } = surveyed;
+  // The ready-made kind of each stock server, or undefined.
   const kinds = stock.map(({ value }) => readyMadeFor(value.images[0]));
   const all = kinds.flatMap((kind) => (kind === undefined ? [] : [defaultDatabases[kind]]));
+  // Keep one database for each host name: PostgreSQL and MySQL are both called `db`.
   const databases = all.filter(
     ({ host }, index) => all.findIndex((each) => each.host === host) === index,
   );
@@ -48,6 +53,7 @@ export function serviceRoleOf(surveyed: Survey): AddedRole & RuntimeChoice {
   };
 }
 
+/** The text of the file: the databases, the service's role and jobs, and its workload. */
 export function serviceScaffold(surveyed: Survey): string {
   const role = serviceRoleOf(surveyed);
   const { databases, jobs } = role;
@@ -57,7 +63,7 @@ export function serviceScaffold(surveyed: Survey): string {
     'defineWorkload',
     ...databases.map(({ kind }) => kind),
   ];
-  const lines = databases.flatMap(({ host, kind }) => [
+  const databaseLines = databases.flatMap(({ host, kind }) => [
     ...(kind === 'redis' || jobs[0]?.name === 'migrate'
       ? []
       : [fillIn(`init: 'schema.sql', unless the service creates its tables`)]),
@@ -68,7 +74,7 @@ import { ${imports.join(', ')} } from 'dsp-harness';
 
 ${appLines(surveyed, role)}const server = defineSystem({
   roles: {
-${indented(lines, '    ')}${roleLines(surveyed, role)}  },
+${indented(databaseLines, '    ')}${roleLines(surveyed, role)}  },
 });
 
 ${serviceLines(surveyed, role.usesDocker ? ["runtime: 'docker'"] : [], databases)}

@@ -1,4 +1,8 @@
-/** Generates the workload and the settings of a new configuration for a service. */
+/**
+ * For `dsp init`: generates the workload and the settings of a new configuration for a service. The
+ * actions come from the project's OpenAPI file (`api`), or else from a template. `printed(value,
+ * indent, width)` turns a value into source code.
+ */
 import type { Database } from './database.ts';
 import type { Action } from './openapi/action.ts';
 import type { Api } from './openapi/api.ts';
@@ -45,6 +49,7 @@ export function serviceLines(
   return lines.join('\n');
 }
 
+/** The workload's fields if no actions could be generated. */
 const templateLines = [
   '  // For each client, which keeps its cookies and `http.headers`:',
   "  // login: ({ http }) => http.post('/login', { user: 'demo', password: 'demo' }),",
@@ -58,6 +63,7 @@ const templateLines = [
   '  },',
 ];
 
+/** The workload's fields from an OpenAPI file: credentials, login, `prepare`, keys and actions. */
 function apiLines({ file, actions, credentials, login, prepared }: Api): string[] {
   const headers = credentials.filter(
     (each) => each.place === 'header' && each !== login?.credential,
@@ -94,6 +100,10 @@ function apiLines({ file, actions, credentials, login, prepared }: Api): string[
   ];
 }
 
+/**
+ * The field `keys`: fixed keys if a request uses `key` as the id of an existing object, and fresh
+ * ones if a request uses it as a unique value, which succeeds only once.
+ */
 function keyLines(requests: readonly Action[]): string[] {
   if (requests.some(({ needsSeed }) => needsSeed))
     return [
@@ -105,9 +115,11 @@ function keyLines(requests: readonly Action[]): string[] {
     : [];
 }
 
+/** The function `prepare`, which sends the requests that create the objects the actions use. */
 function prepareLines(prepared: Api['prepared']): string[] {
   const requests = [...prepared.values()];
   const used = new Set(requests.flatMap(({ variables }) => variables));
+  // A second object from the same operation needs another `id`, so the variable must be mutable.
   const needsNewId = ({ operation, variables }: Action, index: number): boolean =>
     variables.includes('id') && requests.findIndex((each) => each.operation === operation) < index;
   const keyword = requests.some(needsNewId) ? 'let' : 'const';
@@ -131,6 +143,9 @@ function prepareLines(prepared: Api['prepared']): string[] {
   ];
 }
 
+/**
+ * A helper for `prepare` that searches the `Location` header and the body for a new object's id.
+ */
 const createLines = [
   '    // The OpenAPI file does not say where the id of the new object is.',
   '    const create = async (path: string, sent?: any, options = {}) => {',

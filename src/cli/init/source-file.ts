@@ -3,14 +3,16 @@ import { found, portOf, type Findings } from './findings.ts';
 
 export function sourceFindings(text: string, file: string): Findings {
   const code = withoutComments(text);
-  const port = ports.map((pattern) => portOf(pattern.exec(code)?.[1] ?? '')).find(Boolean);
+  const port = portPatterns.map((pattern) => portOf(pattern.exec(code)?.[1] ?? '')).find(Boolean);
   return found('ports', port === undefined ? [] : [port], file);
 }
 
 /** Whether the server listens on a hard-coded port that no environment variable overrides. */
 export function hasFixedPort(text: string): boolean {
   const code = withoutComments(text);
-  return fixedPort.test(code) || (!/\benv\b/.test(code) && ports.some((each) => each.test(code)));
+  return (
+    fixedPort.test(code) || (!/\benv\b/.test(code) && portPatterns.some((each) => each.test(code)))
+  );
 }
 
 const withoutComments = (text: string): string => text.replaceAll(/^\s*(\/\/|\*|\/\*).*$/gm, '');
@@ -18,7 +20,7 @@ const withoutComments = (text: string): string => text.replaceAll(/^\s*(\/\/|\*|
 /** `listen(3000`, `listen({ port: 3000` */
 const fixedPort = /\blisten\(\s*(?:\{[^}]*?\bport:\s*)?(\d+)/;
 
-const ports: readonly RegExp[] = [
+const portPatterns: readonly RegExp[] = [
   fixedPort,
   // `process.env.PORT ?? 3000`, `Number(process.env['PORT'] || '3000')`, `const port = 3000`
   /\bport\b['"\])]*\s*(?:\?\?|\|\||[:=])\s*['"]?(\d+)/i,

@@ -81,6 +81,10 @@ export const serversOfDrivers = (packages: readonly string[]): readonly Sourced<
     return driver === undefined ? [] : [{ value: server, from: `package.json (${driver})` }];
   });
 
+/**
+ * Matches a name that starts with one of these words and does not continue with a letter. The words
+ * are separated by white space, and may be patterns.
+ */
 const startsWithOneOf = (names: string): RegExp =>
   new RegExp(`^(${names.trim().replaceAll(/\s+/g, '|')})(?![a-z])`);
 

@@ -22,6 +22,7 @@ import { type Host, thisHost } from './runtime.ts';
 import { hasFixedPort, sourceFindings } from './source-file.ts';
 import { serversOfDrivers, type StockServer } from './stock-servers.ts';
 
+/** What the user specified, by flags or at the prompt. */
 export interface Given {
   /** The path of the service's OpenAPI file. */
   readonly openapi?: string | undefined;
@@ -72,16 +73,20 @@ export function survey(
   const application = findApplication(root, compose !== undefined);
   const applicationFolder = join(root, application?.folder ?? '.');
   const { port: envPort, problem: envProblem } = portInEnvFiles(applicationFolder);
+  // `PORT` in an env file has no effect if the start script or the code fixes the port.
   const ignoresEnv = fromPackage.ports !== undefined || hasFixedPort(code);
+  // Among several OpenAPI files, prefer one in the folder of the service that clients use.
   const apiSurvey = surveyApi(
     root,
     openapi,
     clients ?? (compose && ranked(compose, 'own')[0]?.name),
   );
-  const isFramework = application?.findings.command && !application.image.startsWith('node');
+  const isOtherThanNode = application?.findings.command && !application.image.startsWith('node');
+  // For each field the first source wins: the env file, the Dockerfile, the framework's defaults,
+  // package.json, and the entry file's code.
   const findings = firstOf([
     envPort === undefined || ignoresEnv ? {} : { ports: { ...envPort, value: [envPort.value] } },
-    dockerfile === undefined || (isFramework && hasOnlyTools(dockerfile))
+    dockerfile === undefined || (isOtherThanNode && hasOnlyTools(dockerfile))
       ? {}
       : dockerfileFindings(dockerfile, name),
     application?.manifest === 'package.json' ? {} : (application?.findings ?? {}),
@@ -89,6 +94,7 @@ export function survey(
     program === undefined ? {} : sourceFindings(code, program),
   ]);
   const dependencies = dependenciesIn(manifest);
+  // The nearest package.json, here or above, decides whether `.ts` files are ES modules.
   const manifests = foldersUp(root).map((each) => readProjectFile(join(each, 'package.json')));
   return {
     host,
@@ -109,7 +115,7 @@ export function survey(
     stock: uniqueServers([
       ...(compose?.stock ?? []),
       ...serversOfDrivers(dependencies),
-      ...(isFramework ? serversOfManifests(root, application.folder) : []),
+      ...(isOtherThanNode ? serversOfManifests(root, application.folder) : []),
     ]),
     dependencies,
     isModule: isModulePackage(manifests.find((text) => text !== undefined) ?? ''),

@@ -4,6 +4,7 @@ import type { Service } from '../../compose/project/service.ts';
 import { dependenciesIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
 
+/** The facts about a service that its score depends on. */
 export interface Signs {
   readonly service: Service;
   /** The absolute path of its code, if that is in the project. */
@@ -23,6 +24,9 @@ export const outsideScore = 8;
 /** Scores that differ by at most this leave the choice to the user. */
 export const doubtMargin = 2;
 
+/**
+ * Adds points for the signs of an HTTP API, and subtracts some for workers, tests and front ends.
+ */
 export function scoreOf(signals: Signs): number {
   const { service, source, port, nodes } = signals;
   const points: readonly (readonly [boolean, number])[] = [
@@ -40,10 +44,14 @@ export function scoreOf(signals: Signs): number {
   return points.reduce((sum, [applies, value]) => sum + (applies ? value : 0), 0);
 }
 
+/** Whether a part of the service's name, without a trailing number, matches the pattern `words`. */
 const isNamed = ({ name }: Service, words: string): boolean =>
   new RegExp(`(^|[-_.])(${words})\\d*($|[-_.])`, 'i').test(name);
 
-/** A front end with a database does not count: it renders on the server and has the API too. */
+/**
+ * Whether the service only serves a user interface, by its name or packages. One with a database
+ * does not count: it renders on the server and has the API too.
+ */
 function isFrontEnd({ service, source, usesDatabase }: Signs): boolean {
   if (usesDatabase) return false;
   const packages = dependenciesIn((source && readProjectFile(join(source, 'package.json'))) ?? '');
@@ -64,6 +72,8 @@ export const mayBeHttp = (port: number): boolean => !otherProtocols.has(port);
 
 export const isWebPort = (port: number): boolean => [80, 3000, 5000, 8000, 8080].includes(port);
 
-/** The first port that may serve plain HTTP, or else the first port. */
+/**
+ * The first port that may serve plain HTTP, or else the first port. 443, 8443 and so on are TLS.
+ */
 export const httpPortOf = (ports: readonly number[]): number | undefined =>
   ports.find((port) => mayBeHttp(port) && port % 1000 !== 443) ?? ports[0];

@@ -33,16 +33,23 @@ export const workflowText = (service: CiService, job: Job): string =>
 /** The job's name, quoted for YAML if necessary. */
 export const jobName = (folder: string): string => scalar(`dsp ${folder}`.trim());
 
+/** The text as a YAML scalar on one line, quoted if necessary. */
 const scalar = (text: string): string =>
   stringify(text, { lineWidth: 0, blockQuote: false }).trimEnd();
 
-/** A glob for `files` below the folder. Both CI services read `[*]` as a literal `*`. */
+/**
+ * A glob for `files` below the folder. Glob characters in the folder's name are escaped with
+ * brackets: both CI services read `[*]` as a literal `*`.
+ */
 const pattern = (folder: string, files: string): string =>
   join(folder.replaceAll(/[[*?]/g, '[$&]'), files);
 
 const yamlPattern = (folder: string, files: string): string => scalar(pattern(folder, files));
 
-/** A run's folder is `results/<kind of run>/<time and seed>`. Neither pattern matches `latest`. */
+/**
+ * The glob for a command's result folders. A run's folder is `results/<kind of run>/<time and
+ * seed>`, where the kind has a hyphen. So neither pattern matches the link `results/latest`.
+ */
 const folderOf = ({ name }: CiCommand): string =>
   name === 'campaign' ? 'results/campaigns/*' : 'results/*-*/*';
 
@@ -63,6 +70,10 @@ const step = (command: string, folder = ''): readonly string[] => [
   ...(folder === '' ? [] : [`  working-directory: ${scalar(folder)}`]),
 ];
 
+/**
+ * The GitHub steps that install Node.js and the project's packages. setup-node can cache only for a
+ * package manager that is installed, so it runs a second time if one must be set up.
+ */
 function installSteps({ manager, setUp, install, folder, lockFile }: Installation): string[] {
   const node = (...inputs: string[]): string[] => [
     '- uses: actions/setup-node@v7',
@@ -97,7 +108,8 @@ const aptInstall = (servers: readonly string[], prefix: string): readonly string
       ];
 
 /**
- * The runner has an AppArmor profile for MySQL. Installing reloads it, so this step comes later.
+ * Unloads the runner's AppArmor profile for MySQL. Installing the server reloads the profile, so
+ * this step must come after that.
  */
 const appArmorStep = [
   '- name: Let mysqld use a data folder outside /var/lib/mysql',
@@ -121,6 +133,7 @@ const dspSteps = (job: Job): readonly string[] =>
     ];
   });
 
+/** The GitHub steps that publish the summary and upload the results, even after a failure. */
 function resultSteps(job: Job): readonly string[] {
   const summaries = resultFolders(job).map((each) => `${each}/summary.md`);
   const paths = resultFolders(job).map((each) => pattern(job.folder, each));
@@ -164,14 +177,20 @@ const script = (commands: readonly string[]): string =>
     commands.map((command) => `- ${scalar(command)}`),
   );
 
-/** GitLab ends a script at the first command that fails. */
+/**
+ * The script lines that run dsp. GitLab ends a script at the first command that fails, so with
+ * several commands a failing status is saved, and returned at the end.
+ */
 function dspLines(job: Job): readonly string[] {
   const lines = job.commands.map((command) => commandLine(command, job));
   if (lines.length === 1) return lines;
   return [...lines.map((line) => `${line} || dsp_status=$?`), 'exit "${dsp_status:-0}"'];
 }
 
-/** Without `--tls=false`, the daemon delays its startup to warn about the missing TLS. */
+/**
+ * The Docker-in-Docker service for GitLab. Without `--tls=false`, the daemon delays its startup to
+ * warn about the missing TLS.
+ */
 const dockerService = `  services:
     - name: docker:28-dind
       alias: docker

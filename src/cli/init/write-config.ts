@@ -16,6 +16,8 @@ export function writeConfig(folder: string, surveyed: Survey): readonly string[]
   const system = composeSystemOf(surveyed);
   const withoutCompose = isService(surveyed) ? serviceScaffold : scaffold;
   const text = system ? composeScaffold(surveyed, system) : withoutCompose(surveyed);
+  // A second file is needed only for the migration and seed jobs of a Compose service. If the
+  // application is added as a role (`added`), its jobs are in the configuration.
   if (system === undefined || system.added || system.jobs.length === 0)
     return [writeNew(path, text)];
   const { compose, clients, jobs, databases } = system;

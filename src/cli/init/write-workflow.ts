@@ -41,6 +41,8 @@ export function newWorkflow(testedFolder: string, service: CiService): Workflow 
 /** Returns the file that already has the folder's job, or else an unused file name. */
 function fileFor(service: CiService, root: string, folder: string): string {
   const name = jobName(folder);
+  // A file qualifies if it does not exist, or has this job: as its `name` on GitHub, or as a key on
+  // GitLab.
   const isFreeOrOwn = (file: string): boolean =>
     readProjectFile(join(root, file))
       ?.split(/\r?\n/)
@@ -50,13 +52,14 @@ function fileFor(service: CiService, root: string, folder: string): string {
   const base = `${service === 'github' ? '.github/workflows' : '.gitlab'}/${stem}`;
   let file = `${base}.yml`;
   if (folder === '') return file;
-  // The folders `a/b` and `a-b` have the same stem.
+  // Number the file if its name is taken, as the folders `a/b` and `a-b` have the same stem.
+  // `dsp.yml` is reserved for the root's job.
   for (let copy = 2; file.endsWith('/dsp.yml') || !isFreeOrOwn(file); copy++)
     file = `${base}-${copy}.yml`;
   return file;
 }
 
-/** Returns what the job runs, and the next steps. */
+/** Writes the job. Returns rows for the user: what the job runs, and the next steps. */
 export function writeWorkflow({ service, root, folder, file, path }: Workflow): readonly Row[] {
   const packages = installation(root, folder);
   const tested = join(root, folder);

@@ -14,6 +14,8 @@ const listedMax = 12;
 export function liveView<S extends Snapshot>(title: string, lineOf: LineOf<S>): ProgressView<S> {
   const shownTitle = terminalLine(title);
   const ended = Promise.withResolvers<void>();
+  // listr2 passes in the object through which a task changes its display. This stands in until
+  // then.
   let wrapper: { title: string | undefined; output: string } = { title: shownTitle, output: '' };
   const task = {
     title: shownTitle,
@@ -31,6 +33,8 @@ export function liveView<S extends Snapshot>(title: string, lineOf: LineOf<S>): 
       logger: stderrLogger(),
     },
   }).run();
+  // The snapshots of the last `windowSeconds`, oldest first, and the lines that stay above the
+  // status.
   const recent: S[] = [];
   const listed: string[] = [];
   return {

@@ -28,6 +28,8 @@ export function explorationLine(now: RunSnapshot, progress: ExploreProgress | un
   const { subject, tried = 0, planned = 0 } = progress ?? {};
   if (now.step !== 'load') return statusLine(undefined, { ...now, progress: undefined });
   const time = `${Math.round(now.elapsedSeconds)} s`;
+  // An exploration first sends each request alone, and then plans its trials: the races and
+  // failures to try.
   if (planned === 0) return `${time} · sending each request once`;
   const bar = '#'.repeat(barWidth * Math.min(1, tried / planned)).padEnd(barWidth, '-');
   return `${time} · [${bar}] ${tried} of ${planned} trials · ${subject}`;

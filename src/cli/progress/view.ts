@@ -8,8 +8,8 @@ import { liveView } from './live.ts';
 import type { Snapshot, LineOf, ProgressView } from './snapshot.ts';
 
 /**
- * With `CI` set, the output does not count as a terminal. listr2 does not draw either while stdout
- * is redirected to a file.
+ * Chooses the view. The live one needs stdout to be a terminal too, because listr2 does not draw
+ * while stdout is redirected, and is not used if `CI` is set.
  */
 export function progressView<S extends Snapshot>(
   title: string,

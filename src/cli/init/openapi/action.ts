@@ -1,6 +1,11 @@
 /**
  * Generates the source code of a workload action from one OpenAPI operation. Strings from the
  * OpenAPI file only ever end up inside literals, so the file cannot inject code.
+ *
+ * An action can read three variables: `key` is a small number that clients share so that they
+ * collide, `id` is unique in the run, and `prepared` holds the objects that were created before the
+ * load. A `VariableCode` is an expression that uses one of them, and a `ContestedCode` one that
+ * puts `key` into a unique field.
  */
 import { Code, type Literal, printed } from '../typescript.ts';
 import { type SampleBody, sampleBody } from './body.ts';
@@ -37,9 +42,9 @@ export interface Action extends Pick<SampleBody, 'marked'> {
 }
 
 /**
- * `takenNames` are the names of other actions, `credentials` are query parameters with an API key,
- * and `linked` supplies values from prepared objects. With `collides`, clients of the same key send
- * the same unique values, so that they compete.
+ * Generates the action. `takenNames` are the names of other actions, `credentials` are query
+ * parameters with an API key, and `linked` supplies values from prepared objects. With `collides`,
+ * clients of the same key send the same unique values, so that they compete.
  */
 export function actionOf(
   document: ApiDocument,
@@ -50,12 +55,13 @@ export function actionOf(
   collides = false,
 ): Action {
   const { method, parameters, body, mayConflict } = operation;
+  // Only required parameters are sent, and those that take an idempotency key (`carriesKey`).
   const parametersIn = (location: string): [string, Scalar][] =>
     parameters
       .filter((each) => each.place === location && (each.isRequired || carriesKey(each)))
       .map((each) => [each.name, valueOf(document, each, linked)]);
   const sampled = body && sampleBody(document, body, linked, { collides, mayConflict });
-  const parts = [
+  const urlParts = [
     ...pathParts(document, operation, linked),
     ...[...parametersIn('query'), ...credentials].flatMap(([name, value], index) => [
       `${index === 0 ? '?' : '&'}${encoded(name)}=`,
@@ -63,25 +69,27 @@ export function actionOf(
     ]),
   ];
   const headers = headersOf(operation, parametersIn('header'), parametersIn('cookie'));
-  const used = variablesIn([parts, headers, sampled?.value ?? null]);
+  const used = variablesIn([urlParts, headers, sampled?.value ?? null]);
   const variables = ['key', 'id', 'prepared'].filter((name) =>
     used.some(({ variable }) => variable === name),
   );
-  const target = templateOf(parts);
+  const target = templateOf(urlParts);
   const takesBody = method !== 'get' && (sampled !== undefined || headers.size > 0);
-  const values = [
+  // The arguments after the URL. The body precedes the headers, so it may be a placeholder.
+  const callArguments = [
     ...(takesBody ? [sampled ? bodyValue(sampled.value, body) : new Code('undefined')] : []),
     ...(headers.size > 0 ? [new Map([['headers', headers]])] : []),
   ];
   const name = nameOf(operation, takenNames);
   const head = `({ ${['http', ...variables].join(', ')} }) =>`;
-  const call = callCode(method, target, values, '      ');
+  const call = callCode(method, target, callArguments, '      ');
+  // 92 columns leave room for the indentation and punctuation in a line of 100.
   const fitsLine = name.length + head.length + call.length <= 92 && !call.includes('\n');
   return {
     name,
     operation,
     code: `${head}${fitsLine ? ' ' : '\n      '}${call}`,
-    call: callCode(method, target, values, '    '),
+    call: callCode(method, target, callArguments, '    '),
     target,
     variables,
     takesKey: used.some((each) => each instanceof ContestedCode),
@@ -137,6 +145,7 @@ function pathParts(
   { prefix, path, parameters }: Operation,
   linked: Linked,
 ): Scalar[] {
+  // Splitting at `{name}` and `:name` puts the parameters' names at the odd indices.
   // Files that are generated from Express routes keep `:id`.
   const segments = path
     .replace(/[?#][^]*/, '')
@@ -158,12 +167,18 @@ function pathParts(
 
 const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
 
-/** Percent-encodes a path, which also makes it safe in a template literal. */
+/**
+ * Percent-encodes a path, except for its existing escapes. That also makes it safe in a template
+ * literal.
+ */
 const encodedPath = (text: string): string =>
   encodeURI(text.toWellFormed()).replaceAll(/%25([\da-f]{2})/gi, '%$1');
 
 const urlEncoded = (value: Scalar): Scalar => (value instanceof Code ? value : encoded(value));
 
+/**
+ * Joins the parts as a string literal, or as a template if one is code. `String(x)` becomes `x`.
+ */
 function templateOf(parts: readonly Scalar[]): string {
   if (parts.every((part) => typeof part === 'string')) return printed(parts.join(''));
   const inner = (part: Scalar) =>
@@ -171,12 +186,17 @@ function templateOf(parts: readonly Scalar[]): string {
   return `\`${parts.map(inner).join('')}\``;
 }
 
+/**
+ * The request's headers: the declared ones, the content type unless it is plain JSON, and the
+ * cookies.
+ */
 function headersOf(
   { body }: Operation,
   declared: readonly [string, Scalar][],
   cookies: readonly [string, Scalar][],
 ): ReadonlyMap<string, Literal> {
-  const asHeader = (value: Scalar): Scalar =>
+  // Keep only printable ASCII.
+  const asHeaderValue = (value: Scalar): Scalar =>
     value instanceof Code ? value : value.replaceAll(/[^ -~]/g, '');
   const isPlainJson = body?.kind !== 'json' || /^application\/json\b|\*/i.test(body.type);
   const cookie = cookies.map(
@@ -186,12 +206,16 @@ function headersOf(
     // OpenAPI says to ignore parameters with these names.
     ...declared
       .filter(([name]) => !/^(accept|content-type|content-length|authorization|host)$/i.test(name))
-      .map(([name, value]) => [headerName(name), asHeader(value)] as const),
-    ...(isPlainJson ? [] : [['content-type', asHeader(body.type)] as const]),
+      .map(([name, value]) => [headerName(name), asHeaderValue(value)] as const),
+    ...(isPlainJson ? [] : [['content-type', asHeaderValue(body.type)] as const]),
     ...(cookie.length === 0 ? [] : [['cookie', cookie.join('; ')] as const]),
   ]);
 }
 
+/**
+ * A form body is wrapped in `URLSearchParams`, with every field as a string. Others stay as they
+ * are.
+ */
 function bodyValue(value: Literal, body: Operation['body']): Literal {
   if (body?.kind !== 'form') return value;
   const fields = value instanceof Map ? [...(value as ReadonlyMap<string, Literal>)] : [];
@@ -209,7 +233,11 @@ function variablesIn(value: Literal): VariableCode[] {
   return [...(value.values() as Iterable<Literal>)].flatMap(variablesIn);
 }
 
-/** `createOrder` for the id `OrdersController_createOrder`; without an id, `postOrders`. */
+/**
+ * The action's name, from the operation's id: `ordersCreate` for `OrdersController_create`. Without
+ * a usable id it comes from the method and the path: `postOrders`. A name that is taken gets a
+ * number.
+ */
 function nameOf({ id, method, path }: Operation, takenNames: readonly string[]): string {
   const idWords = wordsOf((id ?? '').replace(/^(\w+?)Controller[_.]/, '$1 '));
   const pathWords = wordsOf(path.replaceAll(/\{/g, ' by ')).filter(
@@ -225,7 +253,7 @@ function nameOf({ id, method, path }: Operation, takenNames: readonly string[]):
     .slice(0, 50);
   const isFree = (each: string): boolean =>
     !takenNames.includes(each) && !(each in Object.prototype);
-  let number = 1;
-  while (!isFree(number === 1 ? name : name + number)) number += 1;
-  return number === 1 ? name : name + number;
+  let suffix = 1;
+  while (!isFree(suffix === 1 ? name : name + suffix)) suffix += 1;
+  return suffix === 1 ? name : name + suffix;
 }

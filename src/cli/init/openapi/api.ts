@@ -29,7 +29,7 @@ export interface Api extends Pick<Selection, 'leftOut'> {
   readonly unresolved: readonly string[];
 }
 
-/** A folder such as `openapi/` may have hundreds of fragments. */
+/** The most files to try, because a folder such as `openapi/` may have hundreds of fragments. */
 const triedMax = 30;
 
 /**
@@ -50,7 +50,8 @@ export function surveyApi(
       return { api: readApi(resolve(folder, file), folder), ...(problem && { problem }) };
     } catch (thrown) {
       if (!(thrown instanceof DspError)) throw thrown;
-      // Files such as `openapitools.json` are not API descriptions, so they are not reported.
+      // Report only a file that was meant to describe an API: it has a syntax error (the `cause`)
+      // or exactly the usual name. That excludes files such as `openapitools.json`.
       const isApiDescription =
         hasApiName(file) &&
         (thrown.cause !== undefined || /(^|\/)(openapi|swagger)\.\w+$/i.test(file));
@@ -68,6 +69,7 @@ export function readApi(path: string, folder: string): Api {
   const { chosen, suitable, leftOut } = select(operations);
   const schemes = new Set<string>();
   const actions: Action[] = [];
+  // Generates one request, and collects the security schemes that it needs in `schemes`.
   const generateAction = (operation: Operation, linked: Linked, collides = false): Action => {
     for (const scheme of operation.security) schemes.add(scheme);
     const inQuery = operation.security
@@ -77,9 +79,11 @@ export function readApi(path: string, folder: string): Api {
     const takenNames = actions.map(({ name }) => name);
     return actionOf(document, operation, takenNames, new Map(inQuery), linked, collides);
   };
-  const { of, prepared } = linksOf(document, suitable, generateAction);
+  // `linksOf` adds to `prepared` the requests that create the objects which the actions refer to.
+  // POST actions collide: clients of one key compete for the same unique values.
+  const { of: linkedValuesOf, prepared } = linksOf(document, suitable, generateAction);
   for (const operation of chosen)
-    actions.push(generateAction(operation, of(operation), operation.method === 'post'));
+    actions.push(generateAction(operation, linkedValuesOf(operation), operation.method === 'post'));
   const credentials = [...schemes].map((scheme) => credentialOf(document, scheme));
   const login = loginOf(document, operations, credentials);
   const unresolved = [...document.unresolved];

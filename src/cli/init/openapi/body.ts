@@ -20,6 +20,7 @@ export interface SampleBody {
 
 /** Fields for which a server would refuse a second request with the same value. */
 const mustBeUnique = /^(e-?mail|user_?name|login|slug|sku)$/i;
+/** Fields that count as unique only if the OpenAPI file hints at it. */
 const mayBeUnique = /^(name|title|code|key|handle)$/i;
 
 /** Names of fields that are probably stored unchanged and can carry the `id`, best first. */
@@ -32,7 +33,12 @@ const markers = [
 ];
 
 /**
- * With `collides`, unique fields depend only on the key, so clients of one key compete for them.
+ * Generates a sample body, and puts the action's `id` into its unique fields, its idempotency key
+ * and the marked field.
+ *
+ * `linked` supplies the fields that refer to prepared objects. `mayConflict` means that the
+ * operation may respond that the object exists. With `collides`, unique fields depend on the `key`
+ * that clients share instead, so that clients of one key compete for them.
  */
 export function sampleBody(
   document: ApiDocument,
@@ -61,11 +67,14 @@ export function sampleBody(
       : [{ name, code, isUnique }];
   });
   const unique = fillable.filter(({ name, isUnique }) => isUnique && value.has(name));
+  // A contested field cannot also carry the `id`. `sent` are the candidates that the sample has.
   const candidates = fillable.filter((each) => !collides || !unique.includes(each));
   const sent = candidates.filter(({ name }) => value.has(name));
   const firstMatch = (fields: typeof candidates, patterns: readonly RegExp[]) =>
     patterns.map((pattern) => fields.find(({ name }) => pattern.test(name))).find(Boolean);
   const idempotencyKey = candidates.find(({ name }) => isIdempotencyKey(name));
+  // Mark a field with a well-known name, preferably one that is sent anyway. Failing that, mark the
+  // idempotency key, or any sent field of free text.
   const marked =
     firstMatch(sent, markers) ??
     firstMatch(

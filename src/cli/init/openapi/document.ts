@@ -22,16 +22,20 @@ export interface ApiDocument {
  * below `folder` or below the file's own folder.
  */
 export function readDocument(path: string, folder: string): ApiDocument {
+  // The parsed content by path, and the file of each object, to which its `$ref` is relative.
   const files = new Map<string, unknown>();
   const fileOf = new WeakMap<object, string>();
   const unresolved = new Set<string>();
   const load = (file: string): unknown => {
+    // Set first, so that a file which fails to parse is not read again.
     files.set(file, undefined);
     files.set(file, parseFile(file));
     for (const each of objectsIn(files.get(file))) fileOf.set(each, file);
     return files.get(file);
   };
-  const target = (reference: string, from: string): unknown => {
+  // The value that a reference in the file `from` points to; undefined if it is missing or not
+  // allowed.
+  const followReference = (reference: string, from: string): unknown => {
     const [name = '', pointer = ''] = reference.split('#').map(decoded);
     const file = name === '' ? from : resolve(dirname(from), name);
     const isInside = (outer: string) => relative(outer, file).split(sep)[0] !== '..';
@@ -48,7 +52,7 @@ export function readDocument(path: string, folder: string): ApiDocument {
     const { $ref: reference, ...siblings } = fieldsOf(value);
     if (typeof reference !== 'string') return fieldsOf(value);
     const from = fileOf.get(value as object) ?? resolve(path);
-    const found = hops < hopsMax ? target(reference, from) : undefined;
+    const found = hops < hopsMax ? followReference(reference, from) : undefined;
     if (found === undefined) unresolved.add(reference);
     return { ...resolved(found, hops + 1), ...siblings };
   };
@@ -58,10 +62,15 @@ export function readDocument(path: string, folder: string): ApiDocument {
   return { root, resolved: (value) => resolved(value), unresolved };
 }
 
+/** The longest chain of references to follow, because they may form a cycle. */
 const hopsMax = 20;
 const isDataFile = /\.(json|ya?ml)$/i;
 const bytesMax = 50_000_000;
 
+/**
+ * Parses a file as JSON, with comments allowed, if it starts like JSON; otherwise, or if that
+ * fails, as YAML. Throws with the first line of the first parser's error.
+ */
 function parseFile(path: string): unknown {
   const stats = existsSync(path) ? statSync(path) : undefined;
   if (stats !== undefined && (!stats.isFile() || stats.size > bytesMax))
@@ -84,6 +93,7 @@ function parseFile(path: string): unknown {
 
 /** All objects nested in a value, each once, because YAML aliases can form cycles. */
 function objectsIn(value: unknown): ReadonlySet<object> {
+  // Starts from a wrapper array. The loop also visits the objects that it adds.
   const found = new Set<object>([[value]]);
   for (const each of found)
     for (const inner of Object.values(each) as unknown[])

@@ -29,8 +29,13 @@ export interface Links<Request> {
   readonly prepared: ReadonlyMap<string, Request & Use>;
 }
 
+/** The most objects that `prepare` creates. */
 const creatorsMax = 8;
 
+/**
+ * Returns the linker for these operations. `requestOf` generates a creator's request, whose own
+ * values may be linked to further creators.
+ */
 export function linksOf<Request>(
   document: ApiDocument,
   operations: readonly Operation[],
@@ -38,41 +43,51 @@ export function linksOf<Request>(
 ): Links<Request> {
   const posts = operations.filter(({ method }) => method === 'post');
   const prepared = new Map<string, Request & Use>();
-  const fields = new Map<string, string | undefined>();
+  // The field of `prepared` for each creator that was asked for; undefined while it is generated.
+  const fieldByCreator = new Map<string, string | undefined>();
   // Returns the field of `prepared` that holds a creator's result. `isSecond` asks for a second
   // object of that kind, such as the receiver of a transfer.
   const fieldFor = (creator: Operation, isSecond: boolean): string | undefined => {
     const id = `${isSecond} ${creator.path}`;
-    if (fields.has(id) || fields.size >= creatorsMax) return fields.get(id);
+    if (fieldByCreator.has(id) || fieldByCreator.size >= creatorsMax) return fieldByCreator.get(id);
     // Set first, so that creators which depend on each other do not recurse forever.
-    fields.set(id, undefined);
+    fieldByCreator.set(id, undefined);
     const request = requestOf(creator, of(creator));
     const noun = nounOf(creator);
     const field = prepared.has(noun) ? `${noun}_${prepared.size}` : noun;
     prepared.set(field, { ...request, isUndescribed: false });
-    fields.set(id, field);
+    fieldByCreator.set(id, field);
     return field;
   };
+  // For each parameter or field of the operation, tries the strategies in order and returns code
+  // such as `prepared.order.id`.
   const of =
     (operation: Operation): Linked =>
     (fieldName) => {
-      // The `id` in the body of an update is that of the object in its path.
+      // The `id` in the body of an update is that of the object in its path, so it is looked up by
+      // the name of the path's last parameter.
       const path = withBraces(operation.path);
       const isOwnId = fieldName === 'id' && operation.method !== 'post' && !path.includes('{id}');
       const name = (isOwnId ? /\{([^{}]*)\}\/?$/.exec(path)?.[1] : undefined) ?? fieldName;
       const others = posts.filter((each) => each !== operation);
-      const likely = [
+      const likelyCreators = [
         ...others.filter((each) => isParent(each, operation, name)),
         ...others.filter((each) => isIdOf(wordsOf(name), each) || isTransferParty(name, each)),
       ];
+      // An explicit link may come from any POST. The other strategies need a matching path or name.
       for (const find of [findByLink, findInResponse, findByGuess])
-        for (const creator of find === findByLink ? others : likely) {
-          const steps = find(document, creator, operation, name);
+        for (const creator of find === findByLink ? others : likelyCreators) {
+          const pathInResponse = find(document, creator, operation, name);
           const field =
-            steps && fieldFor(creator, isTransferParty(name, creator) && isReceiver.test(name));
-          if (!steps || field === undefined) continue;
+            pathInResponse &&
+            fieldFor(creator, isTransferParty(name, creator) && isReceiver.test(name));
+          if (!pathInResponse || field === undefined) continue;
           prepared.get(field)!.isUndescribed ||= find === findByGuess;
-          return new VariableCode('prepared', 'string', accessor('prepared', [field, ...steps]));
+          return new VariableCode(
+            'prepared',
+            'string',
+            accessor('prepared', [field, ...pathInResponse]),
+          );
         }
       return undefined;
     };
@@ -87,6 +102,10 @@ type Find = (
   name: string,
 ) => readonly string[] | undefined;
 
+/**
+ * Finds a link of the creator that leads to the consumer and gives `name` as `$response.body#/a/b`,
+ * and returns `['a', 'b']`.
+ */
 const findByLink: Find = ({ resolved }, creator, consumer, name) => {
   const pointers = Object.values(resolved(creator.response.links))
     .map(resolved)
@@ -107,18 +126,22 @@ const leadsTo = ({ operationId, operationRef }: Fields, { id, path, method }: Op
   (id !== undefined && operationId === id) ||
   unescaped(decoded(textOf(operationRef) ?? '')).endsWith(`#/paths/${path}/${method}`);
 
+/** `/orders/:id` becomes `/orders/{id}`. */
 const withBraces = (path: string): string => path.replaceAll(/(?<=\/):(\w+)/g, '{$1}');
 
+/** The path without its parameters' names: `/orders/{}`. */
 const shapeOf = (path: string): string =>
   withBraces(path)
     .replaceAll(/\{[^{}]*\}/g, '{}')
     .replace(/\/$/, '');
 
+/** Whether the creator's path is the part of the consumer's path before the parameter `name`. */
 function isParent(creator: Operation, consumer: Operation, name: string): boolean {
   const [before, after] = withBraces(consumer.path).split(`/{${name}}`);
   return after !== undefined && shapeOf(before!) === shapeOf(creator.path);
 }
 
+/** Whether the words name the id of what the creator creates, as `orderId` does for `/orders`. */
 const isIdOf = (words: readonly string[], creator: Operation): boolean =>
   words.join('') === `${nounOf(creator)}id`;
 
@@ -127,6 +150,7 @@ const isTransferParty = (name: string, creator: Operation): boolean =>
   (isReceiver.test(name) || /^(from|source|sender|payer)/.test(name)) &&
   isIdOf(wordsOf(name).slice(1), creator);
 
+/** The names under which a response may hold the value: for `orderId`, also `id` and `_id`. */
 const spellingsOf = (name: string): string[] => [name, wordsOf(name).at(-1) ?? '', 'id', '_id'];
 
 const findInResponse: Find = (document, creator, _, name) =>

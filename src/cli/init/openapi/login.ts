@@ -21,11 +21,16 @@ const isPassword = /^pass(word|wd)?$/i;
 const isUser = /^(e-?mail|user(_?name)?|login|identifier)$/i;
 const tokenNames = 'access_token accessToken token access jwt id_token auth_token key'.split(' ');
 
+/**
+ * Returns undefined if the API has no login operation, or if its actions need credentials that a
+ * login does not supply, such as an API key.
+ */
 export function loginOf(
   document: ApiDocument,
   operations: readonly Operation[],
   credentials: readonly Credential[],
 ): Login | undefined {
+  // Looks at the body's fields, and one level deeper.
   const hasPassword = (schema: unknown, depth = 0): boolean =>
     [...flattened(document, schema).properties].some(
       ([name, inner]) => isPassword.test(name) || (depth === 0 && hasPassword(inner, 1)),
@@ -37,6 +42,7 @@ export function loginOf(
       body?.kind !== 'other' &&
       hasPassword(body?.schema),
   );
+  // The credential that a login can obtain: a bearer token, a cookie or another token.
   const credential = credentials.find(
     ({ name, value }) => /^(authorization|cookie)$|token/.test(name) && !value.startsWith('Basic'),
   );
@@ -46,17 +52,18 @@ export function loginOf(
     isPassword.test(name) || isUser.test(name) ? new Code(quoted(placeholder)) : undefined,
   );
   const token = fieldIn(document, operation, tokenNames);
+  // A login has no `key` or `id`, so it defines those that its request uses.
   const constants = variables.map((name) => `const ${name} = 1;`);
   // The HTTP client keeps cookies by itself, so a cookie session needs no further code.
-  if (credential ? credential.name === 'cookie' : token === undefined)
-    return { lines: [...constants, `await ${call};`], credential, usesUuid };
+  const usesCookie = credential ? credential.name === 'cookie' : token === undefined;
+  if (usesCookie) return { lines: [...constants, `await ${call};`], credential, usesUuid };
   const name = credential?.name ?? 'authorization';
-  const read = accessor('session', token ?? ['token']);
+  const tokenExpression = accessor('session', token ?? ['token']);
   const lines = [
     ...constants,
     `const session = await ${call};`,
     ...(token ? [] : ['// FILL IN: where the response has the token.']),
-    `http.headers[${quoted(name)}] = ${name === 'authorization' ? `\`Bearer \${${read}}\`` : read};`,
+    `http.headers[${quoted(name)}] = ${name === 'authorization' ? `\`Bearer \${${tokenExpression}}\`` : tokenExpression};`,
   ];
   return { lines, credential, usesUuid };
 }

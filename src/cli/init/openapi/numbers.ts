@@ -21,18 +21,22 @@ export function plainNumber(schema: Schema): number {
   const { minimum, maximum, above, below, step = 1 } = limitsOf(schema);
   const low = Math.max(minimum, above);
   const high = Math.min(maximum, below);
-  const nearest = Math.ceil(rounded(Math.min(Math.max(1, low), high) / step));
-  const multiples = [0, 1, -1, 2, -2, 3, 4].map((offset) => (nearest + offset) * step);
+  // Try the multiples of `step` around 1, moved into the range, and then the middle of the range.
+  const nearestStepCount = Math.ceil(rounded(Math.min(Math.max(1, low), high) / step));
+  const multiples = [0, 1, -1, 2, -2, 3, 4].map((offset) => (nearestStepCount + offset) * step);
   const allowed = [...multiples, (Math.max(low, 0) + high) / 2, (low + high) / 2]
     .map(rounded)
     .filter((value) => allowsNumber(schema, value));
   return allowed.find((value) => value > 0) ?? allowed[0] ?? 1;
 }
 
-/** Removes floating-point noise: 3 * 0.1 is 0.30000000000000004. */
+/** Removes floating-point noise: 3 * 0.1 is 0.30000000000000004. Adding 0 turns -0 into 0. */
 const rounded = (value: number): number =>
   Number.isInteger(value) ? value + 0 : Number(value.toPrecision(14));
 
+/**
+ * The schema's limits. `above` and `below` are the exclusive bounds, and `step` is `multipleOf`.
+ */
 function limitsOf(schema: Schema) {
   const minimum = numberIn(schema, 'minimum') ?? -Infinity;
   const maximum = numberIn(schema, 'maximum') ?? Infinity;

@@ -53,6 +53,10 @@ export function operationsOf(document: ApiDocument): Operation[] {
     });
 }
 
+/**
+ * Parses one method of a path. `item` is the path's entry. Keys such as `operationid` are in lower
+ * case because `lowerCaseFields` has converted them.
+ */
 function operationOf(
   document: ApiDocument,
   path: string,
@@ -61,13 +65,16 @@ function operationOf(
 ): Operation {
   const { root, resolved } = document;
   const definition = lowerCaseFields(resolved(item[method]));
-  const raw = [...listOf(item['parameters']), ...listOf(definition['parameters'])].map(resolved);
+  const declaredParameters = [
+    ...listOf(item['parameters']),
+    ...listOf(definition['parameters']),
+  ].map(resolved);
   // A parameter of the operation overrides the same parameter of its path.
   const byName = new Map(
-    raw.map((each) => [`${textOf(each['in'])} ${textOf(each['name'])}`, each]),
+    declaredParameters.map((each) => [`${textOf(each['in'])} ${textOf(each['name'])}`, each]),
   );
-  const all = [...byName.values()];
-  const parameters = all.map((each) => parameterOf(document, each));
+  const rawParameters = [...byName.values()];
+  const parameters = rawParameters.map((each) => parameterOf(document, each));
   const requirements = listOf(definition['security'] ?? root['security']).map((each) =>
     Object.keys(fieldsOf(each)),
   );
@@ -78,7 +85,8 @@ function operationOf(
     (type) => textOf(type) ?? '',
   );
   const body =
-    bodyOf(document, definition['requestbody']) ?? swaggerBodyOf(all, parameters, consumes);
+    bodyOf(document, definition['requestbody']) ??
+    swaggerBodyOf(rawParameters, parameters, consumes);
   const success = Object.entries(resolved(definition['responses'])).find(([code]) =>
     code.startsWith('2'),
   )?.[1];
@@ -124,12 +132,16 @@ const kindOf = (type: string): Body['kind'] => {
   return /x-www-form-urlencoded/i.test(type) ? 'form' : 'other';
 };
 
+/**
+ * The media type that is easiest to generate: plain JSON, other JSON, a form, or else the first.
+ */
 const preferredType = (types: readonly string[]): string | undefined =>
   types.find((type) => /^application\/json\b/i.test(type)) ??
   types.find((type) => kindOf(type) === 'json') ??
   types.find((type) => kindOf(type) === 'form') ??
   types[0];
 
+/** The content of an OpenAPI 3 request body or response. */
 function bodyOf(document: ApiDocument, raw: unknown): Body | undefined {
   const content = document.resolved(document.resolved(raw)['content']);
   const type = preferredType(Object.keys(content));
@@ -138,6 +150,7 @@ function bodyOf(document: ApiDocument, raw: unknown): Body | undefined {
   return { type, kind: kindOf(type), schema: media['schema'], example: exampleOf(document, media) };
 }
 
+/** In Swagger 2, the body is one parameter `in: body`, or the parameters `in: formData`. */
 function swaggerBodyOf(
   raw: readonly Fields[],
   parameters: readonly Parameter[],
@@ -161,7 +174,10 @@ function swaggerBodyOf(
   return { type, kind: kindOf(type), schema, example: undefined };
 }
 
-/** A local server is preferred: a public one may be behind a gateway that adds a prefix. */
+/**
+ * The path of the server's URL, such as `/api/v1`, with the defaults of its variables filled in. A
+ * local server is preferred: a public one may be behind a gateway that adds a prefix.
+ */
 function prefixOf(servers: unknown, basePath: unknown): string {
   const urls = listOf(servers).map((server) => {
     const { url, variables } = fieldsOf(server);
@@ -171,6 +187,7 @@ function prefixOf(servers: unknown, basePath: unknown): string {
   });
   const local = urls.find((url) => /localhost|127\.0\.0\.1|0\.0\.0\.0|^\/(?!\/)/.test(url));
   const url = local ?? urls[0] ?? textOf(basePath) ?? '';
+  // Remove the scheme and host, or a host without a scheme, and then the query and fragment.
   const path = url
     .replace(/^([\w+.-]*:)?\/\/[^/]*|^(localhost|[^/]*[.:][^/]*)/, '')
     .replace(/[?#][^]*/, '');

@@ -17,12 +17,15 @@ export function allowsText(schema: Schema, text: string): boolean {
   );
 }
 
+// A match runs as a `vm` script, because only that can be given a timeout.
 const context = createContext();
 const match = new Script('regExp.test(text)');
+/** The patterns that were invalid or timed out. */
 const unusable = new Set<string>();
 
 /**
- * A pattern may backtrack forever, so it runs with a timeout, and is not tried again if it fails.
+ * Tests the text against a pattern. The pattern may backtrack forever, so it runs with a timeout,
+ * and is not tried again after an error.
  */
 function matches(pattern: string, text: string): boolean {
   if (unusable.has(pattern)) return false;
@@ -35,7 +38,10 @@ function matches(pattern: string, text: string): boolean {
   }
 }
 
-/** The flag `u` refuses escapes that other dialects allow, such as `\_`. */
+/**
+ * Uses the flag `u` only for patterns with `\p{…}`, because it refuses escapes that other dialects
+ * allow, such as `\_`.
+ */
 const regExpOf = (pattern: string): RegExp =>
   new RegExp(pattern, /\\p\{/i.test(pattern) ? 'u' : '');
 
@@ -55,17 +61,28 @@ export function textMatching(schema: Schema): string | undefined {
   }
 }
 
-/** An atom or a parenthesis, and its quantifier. */
+/**
+ * One token of a regular expression. Group 1 is the atom: the opening of a group such as `(?:`, a
+ * character class, an escape, or any one character, including `)` and `|`. Group 2 is its
+ * quantifier, if any.
+ */
 const token =
   /(\((?:\?(?:<?[=!]|:|<\w+>))?|\[(?:\\.|[^\\\]])*\]|\\(?:[pP]\{[^}]*\}|u\w{4}|x\w\w|.)|.)(?:([*+?]|\{\d+(?:,\d*)?\})\??)?/gs;
 
+/** The printable ASCII characters, from `~` down to the space. */
 const ascii = String.fromCodePoint(...Array.from({ length: 95 }, (_, index) => 126 - index));
-const bounds: Readonly<Record<string, string>> = { '*': '{0,}', '+': '{1,}', '?': '{0,1}' };
+const quantifierRanges: Readonly<Record<string, string>> = {
+  '*': '{0,}',
+  '+': '{1,}',
+  '?': '{0,1}',
+};
 
 /**
  * Generates a string for a regular expression. It takes the first alternative and the fewest
  * repeats, and adds `extra` characters where a quantifier allows it. Lookarounds are skipped, so
  * the result must be checked.
+ *
+ * For example, `^[A-Z]{2}-\d+$` gives `AA-1`, and `AA-111` with an `extra` of 2.
  */
 function generate(pattern: string, extra: number): string {
   let extraLeft = extra;
@@ -77,22 +94,28 @@ function generate(pattern: string, extra: number): string {
       groups.push({ text: '', isDone: groups.at(-1)!.isDone || /[=!]$/.test(atom) });
     else if (atom === '|') groups.at(-1)!.isDone = true;
     else {
-      const unit = atom === ')' && groups.length > 1 ? groups.pop()!.text : characterFor(atom);
+      // The unit to repeat is the text of a group that closes here, or one character.
+      const closesGroup = atom === ')' && groups.length > 1;
+      const unit = closesGroup ? groups.pop()!.text : characterFor(atom);
       const group = groups.at(-1)!;
       if (group.isDone || unit === '') continue;
-      const [min, max = min] = (bounds[quantifier] ?? quantifier).slice(1, -1).split(',');
-      const room = Number(max || Infinity) - Number(min);
-      const more = Math.max(0, Math.min(room, Math.ceil(extraLeft / unit.length)));
-      extraLeft -= more * unit.length;
-      group.text = (group.text + unit.repeat(Math.min(Number(min) + more, lengthMax))).slice(
+      // `{2}` gives 2 and 2; `{2,}` gives 2 and an empty `max`, which means no limit.
+      const [min, max = min] = (quantifierRanges[quantifier] ?? quantifier).slice(1, -1).split(',');
+      const optionalRepeats = Number(max || Infinity) - Number(min);
+      const extraRepeats = Math.max(
         0,
-        lengthMax,
+        Math.min(optionalRepeats, Math.ceil(extraLeft / unit.length)),
       );
+      extraLeft -= extraRepeats * unit.length;
+      group.text = (
+        group.text + unit.repeat(Math.min(Number(min) + extraRepeats, lengthMax))
+      ).slice(0, lengthMax);
     }
   }
   return groups[0]!.text;
 }
 
+/** A character that the atom matches, preferably `a`, `1` or `A`. Anchors give an empty string. */
 function characterFor(atom: string): string {
   if (/^([$^]|\\[bB])$/.test(atom)) return '';
   const regExp = regExpOf(atom);

@@ -30,9 +30,16 @@ export class Sampler {
     this.#document = document;
   }
 
-  /** `outerExample` is the part of an enclosing object's example that belongs to this value. */
+  /**
+   * Generates a value for the field `name`. In order of preference it is a value of a prepared
+   * object (`linked`), the action's `key` for a reference, the example, or a default.
+   *
+   * `outerExample` is the part of an enclosing object's example that belongs to this value.
+   */
   value(schema: Schema, name = '', outerExample?: unknown, depth = 0): Literal {
-    if (depth > depthMax || (this.#valuesLeft -= 1) < 0) return null;
+    if (depth > depthMax) return null;
+    this.#valuesLeft -= 1;
+    if (this.#valuesLeft < 0) return null;
     const { type, fields } = schema;
     const example =
       outerExample ?? fields['example'] ?? listOf(fields['examples'])[0] ?? fields['default'];
@@ -53,11 +60,16 @@ export class Sampler {
     return scalarOf(schema, name, example);
   }
 
+  /**
+   * Generates the required fields. If none is required, it takes those of the example, or else some
+   * of the declared ones. Read-only fields are never sent.
+   */
   #object(schema: Schema, example: Readonly<Record<string, unknown>>, depth: number): Literal {
     const { properties, required } = schema;
     const schemaOf = (name: string) => flattened(this.#document, properties.get(name));
     const isWritable = (name: string) => schemaOf(name).fields['readOnly'] !== true;
     const exampleNames = Object.keys(example);
+    // From depth 2 on, optional fields that are objects themselves are left out.
     const isPlain = (name: string) => depth < 2 || schemaOf(name).properties.size === 0;
     // The server usually assigns `id` and the dates.
     const optional = (
@@ -78,6 +90,7 @@ export class Sampler {
   }
 }
 
+/** The example if the schema allows it; otherwise the first choice of an enum, or a default. */
 function scalarOf(schema: Schema, name: string, example: unknown): Literal {
   const { type } = schema;
   const choices = choicesOf(schema);
@@ -118,13 +131,18 @@ const byFormat = new Map([
 
 export const plainestText = 'test';
 
+/**
+ * A default string for the schema's format, or else for the field's name, within its length limits.
+ * If that does not match the schema's pattern, it tries the fallbacks below.
+ */
 function plainText(schema: Schema, name: string, example: string | undefined): string {
   const known = byFormat.get(textOf(schema.fields['format']) ?? name.toLowerCase());
   const length = Math.min(numberIn(schema, 'minLength') ?? 0, exampleLengthMax);
   const plain = (known ?? plainestText).padEnd(length, 't').slice(0, numberIn(schema, 'maxLength'));
   if (schema.fields['pattern'] === undefined || allowsText(schema, plain)) return plain;
-  // Lookaheads usually demand several character classes, which `mixed` has. The example is a later
-  // fallback: it may match a pattern that is written in another regex dialect.
+  // First generate a string from the pattern. That ignores lookaheads, which usually demand several
+  // character classes, so `mixed` has those. The example may match a pattern that is written in
+  // another regex dialect. The last resort is a placeholder for the user to fill in.
   const mixed = ['Test1234!', 'Test1234', 'Test@12345678901'].find((text) =>
     allowsText(schema, text),
   );

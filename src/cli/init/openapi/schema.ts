@@ -18,6 +18,7 @@ const partsMax = 50;
 
 /** Merges the parts of `allOf`, and the first of `oneOf` or `anyOf` that is not null. */
 export function flattened({ resolved }: ApiDocument, rawSchema: unknown): Schema {
+  // Collect the schema and all parts nested in it. The loop also visits the parts that it appends.
   const parts = [resolved(rawSchema)];
   const seen = new Set<unknown>();
   for (const part of parts) {
@@ -25,21 +26,21 @@ export function flattened({ resolved }: ApiDocument, rawSchema: unknown): Schema
     const alternatives = listOf(part['oneOf'] ?? part['anyOf']);
     const first = alternatives.find((each) => resolved(each)['type'] !== 'null');
     const inner = [...listOf(part['allOf']).slice(0, partsMax), ...(first ? [first] : [])];
-    const unseen = inner.filter((each) => !seen.has(each) && seen.add(each));
+    const unseen = [...new Set(inner)].filter((each) => !seen.has(each));
+    for (const each of unseen) seen.add(each);
     parts.push(...unseen.map(resolved), ...discriminated(part, first));
   }
+  // Merge the keywords in reverse, so that an outer part overrides an inner one.
   const entries = parts.toReversed().flatMap((part) => Object.entries(part));
   const fields = Object.fromEntries(entries.filter(([, value]) => value !== undefined));
   const properties = new Map<string, unknown>();
-  for (const [name, schema] of parts.flatMap((part) =>
-    Object.entries(resolved(part['properties'])),
-  ))
-    properties.set(
-      name,
-      (properties.get(name) ?? schema) !== schema
-        ? { allOf: [properties.get(name), schema] }
-        : schema,
-    );
+  const declaredProperties = parts.flatMap((part) => Object.entries(resolved(part['properties'])));
+  for (const [name, schema] of declaredProperties) {
+    // A property that several parts declare must satisfy all of them.
+    const earlier = properties.get(name) ?? schema;
+    properties.set(name, earlier === schema ? schema : { allOf: [earlier, schema] });
+  }
+  // `type` may be a list such as `['string', 'null']`, or be implied by other keywords.
   const declared = [fields['type']]
     .flat()
     .map(textOf)

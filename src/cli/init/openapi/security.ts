@@ -15,6 +15,7 @@ export interface Credential {
 
 export const placeholder = 'FILL-IN';
 
+/** Removes the characters that the name of an HTTP header must not have. */
 export const headerName = (name: string): string =>
   name.replaceAll(/[^\w!#$%&'*+.^`|~-]/g, '') || 'x-unnamed';
 
@@ -22,7 +23,7 @@ export const headerName = (name: string): string =>
 export function credentialOf({ root, resolved }: ApiDocument, scheme: string): Credential {
   const schemes = root['securitydefinitions'] ?? resolved(root['components'])['securitySchemes'];
   const definition = resolved(fieldsOf(resolved(schemes))[scheme]);
-  const [type, place, name = '', kind] = ['type', 'in', 'name', 'scheme'].map((key) =>
+  const [type, place, name = '', httpScheme] = ['type', 'in', 'name', 'scheme'].map((key) =>
     textOf(definition[key]),
   );
   const header = (field: string, value: string): Credential => ({
@@ -32,7 +33,7 @@ export function credentialOf({ root, resolved }: ApiDocument, scheme: string): C
     value,
   });
   if (type?.toLowerCase() !== 'apikey') {
-    const isBasic = type === 'basic' || kind?.toLowerCase() === 'basic';
+    const isBasic = type === 'basic' || httpScheme?.toLowerCase() === 'basic';
     return header('authorization', `${isBasic ? 'Basic' : 'Bearer'} ${placeholder}`);
   }
   if (place === 'query') return { scheme, place, name, value: placeholder };

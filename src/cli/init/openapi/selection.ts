@@ -10,10 +10,14 @@ export interface Selection {
   readonly leftOut: ReadonlyMap<string, readonly Operation[]>;
 }
 
-/** With more, each action is rare in a short run, and the file is too long to review. */
+/** The most actions. With more, each is rare in a short run, and the file is too long to review. */
 const actionsMax = 12;
+/** The most writes, unless there are too few reads to fill the rest. */
 const writesMax = 8;
 
+/**
+ * Takes the writes that are most likely to race, then reads, first those of the written resources.
+ */
 export function select(operations: readonly Operation[]): Selection {
   const suitable = operations.filter((operation) => exclusionReason(operation) === undefined);
   const reads = suitable.filter(({ method }) => method === 'get');
@@ -40,6 +44,7 @@ export function select(operations: readonly Operation[]): Selection {
 export const isIdempotencyKey = (name: string): boolean =>
   /^(x[-_]?)?idempoten(cy|ce|t)[-_]?(key|token|id)$/i.test(name);
 
+/** Whether the parameter takes an idempotency key. */
 export const carriesKey = ({ name, place }: Parameter): boolean =>
   (place === 'header' || place === 'query') && isIdempotencyKey(name);
 
@@ -53,11 +58,13 @@ const segmentsOf = ({ path }: Operation): string[] =>
 
 const resourceOf = (operation: Operation): string => segmentsOf(operation)[0] ?? '';
 
+/** Path segments of endpoints for operators, such as `health`, `_status` or `metrics.json`. */
 const operational =
   /^[_.]*(health\w*|health-check|ready|readyz|readiness|live|livez|liveness|ping|status|metrics|version|info|actuator|debug|docs|api-docs|swagger|openapi|well-known|shutdown|reset)(\.\w+|-ui)?$/i;
 const aboutLogin =
   /\b(log ?(in|out|on|off)|sign ?(in|out|up)|auth|authenticate|authentication|oauth2?|sso|token|password|otp|mfa|2fa)\b/;
 
+/** Splits a name into lower-case words: `getHTTPStatus` gives `get`, `http`, `status`. */
 export const wordsOf = (text: string): string[] =>
   text
     .replaceAll(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})/g, ' ')
@@ -65,6 +72,7 @@ export const wordsOf = (text: string): string[] =>
     .split(/[^a-z\d]+/)
     .filter((word) => word !== '');
 
+/** Why the operation is unsuitable as an action; undefined if it is suitable. */
 function exclusionReason(operation: Operation): string | undefined {
   const { method, path, body, isDeprecated, isStream } = operation;
   const segments = segmentsOf(operation);

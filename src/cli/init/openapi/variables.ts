@@ -9,6 +9,7 @@ import { allowsNumber } from './numbers.ts';
 import { allowsText } from './pattern.ts';
 import { choicesOf, isNumeric, numberIn, type Schema } from './schema.ts';
 
+/** `prepared` holds the objects that the workload created before the load. */
 type Variable = 'key' | 'id' | 'prepared';
 
 /** An expression that depends on one of an action's variables. */
@@ -43,8 +44,8 @@ export const preparedIdBase = 90_000_000;
 const greatest = { key: 5, id: 99_999_999 };
 
 /**
- * Returns undefined if the schema allows too few values, or requires a format that dsp cannot
- * generate.
+ * An expression that derives a value for the field `name` from the variable. Returns undefined if
+ * the schema allows too few values, or requires a format that dsp cannot generate.
  */
 export function fromVariable(
   variable: keyof typeof greatest,
@@ -52,6 +53,8 @@ export function fromVariable(
   name = '',
 ): VariableCode | undefined {
   const { type = 'string', fields } = schema;
+  // The receiver of a transfer gets the next of the keys 1 to 5, so that it differs from the
+  // sender.
   const source = variable === 'key' && isReceiver.test(name) ? '(key % 5) + 1' : variable;
   const codeOf = (form: VariableCode['form'], text: string) =>
     new VariableCode(variable, form, text);
@@ -66,6 +69,8 @@ export function fromVariable(
     return codeOf('uuid', `uuid(${source})`);
   if (format === 'email' && allowsText(schema, 'user1@example.com'))
     return codeOf('email', `\`user\${${source}}@example.com\``);
+  // A plain string is the number, padded with zeros to the minimum length. The schema must allow
+  // the smallest and the largest.
   const length = Math.min(Math.ceil(numberIn(schema, 'minLength') ?? 0), 255);
   const extremes = ['1', String(greatest[variable])].map((text) => text.padStart(length, '0'));
   const isPlain = /^(string|text|decimal|u?int\d+)$/.test(format);
@@ -83,7 +88,10 @@ function formatByName(name: string, example: unknown): string | undefined {
   return isUuid || /uuid$/i.test(name) ? 'uuid' : undefined;
 }
 
-/** The inverse of `fromVariable`: code that recovers the `id` from the expression `read`. */
+/**
+ * The inverse of `fromVariable`: code that recovers the `id` from the expression `read`. It is the
+ * last 12 digits of a UUID, and follows `user` in an email address.
+ */
 export function idFrom({ form }: VariableCode, read: string): string {
   if (form === 'uuid') return `Number(${read}.slice(-12))`;
   return form === 'email' ? `parseInt(${read}.slice(4))` : `Number(${read})`;
