@@ -158,14 +158,13 @@ export class Check extends DspCommand {
         '--report takes only one history file',
         'a run has its report in its folder; dsp report renders it again',
       );
-    const stdinCount = paths.filter((path) => path === standardInput).length;
-    if (stdinCount > 1 || (stdinCount === 1 && flags.report !== undefined))
+    const piped = paths.filter((path) => path === standardInput).length;
+    if (piped > 1 || (piped === 1 && flags.report !== undefined))
       throw usageError(
         'the standard input can be read only once',
         'write it to a file, and check that',
       );
-    // If the checker is a pattern's invariant, the files are the traces of one run's nodes, and are
-    // checked together. The first test only avoids the import in the common case.
+    // A checker that is a pattern's invariant checks all files together, as the nodes' traces.
     if (
       checkerOf(options) !== 'linearizable' &&
       !paths.some((path) => path === standardInput || isFolder(path))
@@ -179,10 +178,7 @@ export class Check extends DspCommand {
         return exitStatusOfRows([row]);
       }
     }
-    await using judge = openJudge({
-      ...options.budget,
-      stdin: stdinCount > 0 ? 'inherit' : 'ignore',
-    });
+    await using judge = openJudge({ ...options.budget, stdin: piped > 0 ? 'inherit' : 'ignore' });
     const rows: CheckRow[] = [];
     let reportStatus: number = exitStatus.valid;
     for (const path of paths) {
