@@ -15,6 +15,7 @@ export type ClusterOptions = Pick<
   'runFolder' | 'keepDisks' | 'snapshots' | 'coverage' | 'storage' | 'warn'
 >;
 
+/** `calm` has the bounds that the system declares for times without a fault. */
 export function clusterSpecOf(
   plan: Plan,
   resolved: ResolvedPlan,
@@ -39,13 +40,17 @@ export function clusterSpecOf(
     readsLinks: readsLinks(plan, resolved),
     readyTimeoutMs: plan.readyTimeoutMs,
     statusTimeoutMs: plan.statusTimeoutMs,
+    // Slow starts are awaited for third-party servers, not for dsp's own programs (`usesEnv`). The
+    // rule `restartsCrashed` is off in plans of older versions, which must replay unchanged.
     awaitsSlowStarts:
       rulesOf(plan).restartsCrashed && !usesEnv(system) && hasDefaultReadyTimeout(plan),
+    // A mode that controls the cluster's data shares no database snapshots with other runs.
     snapshots: running.controlsCluster ? undefined : options.snapshots,
     ...running.clusterSpec?.({ system, topology }),
   };
 }
 
+/** What the runtime must be able to do. A bound on idle traffic needs messages to be counted. */
 const capabilitiesOf = ({ nemeses }: ResolvedPlan, calm: CalmBounds): Capability[] => [
   ...nemeses.flatMap((nemesis) => nemesis.needs),
   ...(calm.idleMessagesPerSecondMax === undefined ? [] : (['links.count'] as const)),

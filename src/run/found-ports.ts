@@ -1,6 +1,7 @@
 /**
- * Gives links to Compose services that listen without a declared port. Links are part of the plan,
- * and ports show only in a running cluster, so the run starts again with a plan that has them.
+ * Gives links to Compose services that listen without a declared port. A link is a proxy through
+ * which dsp injects network faults. Links are part of the plan, and ports show only in a running
+ * cluster, so the run starts again with a plan that has them.
  */
 import { rmSync } from 'node:fs';
 import type { Plan } from '../core/model/plan.ts';
@@ -8,7 +9,10 @@ import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { FoundPorts, PortSearch } from './phases/listening-roles.ts';
 import { listeningAt } from './plan/planned-ports.ts';
 
-/** Calls `attempt` up to three times, and resolves to the result of the attempt that counts. */
+/**
+ * Calls `attempt` up to three times: as planned, then with links to the ports that it found, and as
+ * planned again if the cluster does not start with those. Resolves to the last result.
+ */
 export async function withFoundPorts<Result extends { readonly folder: string }>(
   plan: Plan,
   { signal, onWarning }: { signal: AbortSignal; onWarning?: (line: string) => void },
@@ -33,6 +37,7 @@ export async function withFoundPorts<Result extends { readonly folder: string }>
     );
 
   const roles = plan.roles!.map((role) => listeningAt(role, found.get(role.name)));
+  // Ports are reported only once the cluster is ready, so any report shows that it has started.
   let hasStarted = false;
   const second = await attempt(
     { ...plan, roles },
@@ -40,7 +45,8 @@ export async function withFoundPorts<Result extends { readonly folder: string }>
   );
   if (hasStarted || signal.aborted) return second;
 
-  // The protocol is unknown, so the port may ignore the probe. That must not fail the run.
+  // A new link must respond to a probe, which a port with an unknown protocol may ignore. That must
+  // not fail the run.
   rmSync(second.folder, { recursive: true });
   onWarning?.('the cluster did not become ready with these links: starting again without them');
   return attempt(plan);

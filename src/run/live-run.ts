@@ -1,7 +1,9 @@
 /**
- * The part of a run that needs a cluster: starts it, waits for it to settle, runs the phases and
- * stops it. The caller stores the history. Real and simulated runs share this code, so keep its
- * `await`s as they are: see `phases/phases.ts`.
+ * The part of a run that needs a cluster: starts it, waits for it to settle (its nodes respond and
+ * agree), runs the phases and stops it. The caller stores the history.
+ *
+ * Real and simulated runs share this code. Keep its `await`s as they are: one more or less can
+ * reorder a simulation, and so break the replay of recorded runs.
  */
 import { type HistoryHeader, isNemesis } from '../core/history/entry.ts';
 import type { Plan } from '../core/model/plan.ts';
@@ -74,12 +76,20 @@ export async function liveRun(
   try {
     await startAndRun(plan, resolved, runtime, { ...run, onStart });
   } catch (error) {
+    // A third-party server may fail to start only because it is simulated. dsp's own programs
+    // (`usesEnv`) do not.
     if (runtime.isVirtual && !usesEnv(resolved.system) && isFailedStart(error, areNodesReady))
       suggestProcesses(error, plan);
     throw error;
   }
 }
 
+/**
+ * Starts the cluster and runs the phases on it. `calm` has the bounds that the system declares for
+ * times without a fault. The ledger records faults that must be undone however the run ends. `wire`
+ * records the traffic on the links, and delays `holdShare` of the database statements. Each of the
+ * `losses` aborts if something that the run depends on has failed.
+ */
 async function startAndRun(
   plan: Plan,
   planned: ResolvedPlan,

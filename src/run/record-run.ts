@@ -30,6 +30,7 @@ export interface RunInFolder {
   readonly options: RunOptions;
   /** Notices if the run's folder or its temporary files vanish. */
   readonly storage: StorageWatch;
+  /** Present if the run looks for ports that its services listen on but do not declare. */
   readonly portSearch: PortSearch | undefined;
 }
 
@@ -46,9 +47,12 @@ interface RecordingHooks {
 export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promise<void> {
   const { plan, folder, options, storage } = run;
   const { log } = hooks;
+  // An exploration controls all traffic of its cluster, so it gets no live checker and no polls for
+  // the leader.
   const { controlsCluster } = modeOf(plan).running;
   const runtime = runtimeOf(plan).make(plan, hooks.onDelivery);
   const header = historyHeader(runtime);
+  // When the run ends, this records the lengths of the nodes' traces.
   using _traceEnds = traceEnds(folder, plan);
   await using writer = openHistoryWriter(join(folder, runFiles.history), header);
   // Creating the temporary folder may fail, and the verdict of that failure needs the history.
@@ -98,6 +102,9 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
   if (options.checkDeterminism === true) await assertDeterministic(plan, folder, options);
 }
 
+/**
+ * Repeats the simulated run, and throws a harness error if it differs from the one in the folder.
+ */
 async function assertDeterministic(plan: Plan, folder: string, options: RunOptions): Promise<void> {
   const found = await differences(folder, plan, options.definitions, options.signal);
   if (found.length > 0)

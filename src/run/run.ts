@@ -41,6 +41,7 @@ export interface RunResult {
  * aborts: any other failure is in the verdict.
  */
 export function runPlan(plan: Plan, options: RunOptions): Promise<RunResult> {
+  // A run starts again, in a new folder, if it finds that its services listen on undeclared ports.
   return withFoundPorts(plan, options, (each, search) => runInNewFolder(each, options, search));
 }
 
@@ -73,12 +74,14 @@ async function recordAndJudge(run: RunInFolder): Promise<VerdictFile> {
   const log = (line: string): void => runLog.write(line);
   using _uncaughtErrors = interceptUncaughtErrors();
   log(`seed ${plan.seed}`);
+  // Earlier runs that were killed may have left something behind.
   await removeLeftovers(log);
 
   // Record the history.
   const deliveries = bufferDeliveries(isVirtual);
   await using judge = openJudge(budgetOf(plan));
   const hooks = { log, onDelivery: deliveries.keep, onSettle: () => judge.prepare() };
+  // `thrown` is undefined if the run succeeded.
   const thrown = await recordRun(run, hooks).then(() => undefined, firstFailure);
   storage.check();
   const failure: unknown = storage.lost.aborted ? storage.lost.reason : thrown;

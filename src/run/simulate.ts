@@ -109,11 +109,13 @@ export async function judgeSimulated(
 ): Promise<RunVerdict> {
   const verdict = await judgeUnredacted(plan, run, definitions);
   if (!mayHaveSecrets(plan)) return verdict;
+  // The verdict may quote the user's values. Let the redactor learn the secrets in them first.
   if (verdict.verdict !== 'valid' && judgesUserValues(plan, definitions))
     for (const { process, value } of run.history.entries)
       if (isClient(process)) redactor().learn(value);
   if (!quotesLogs(verdict)) return redactRecord(verdict);
-  // Titles must match those of the same run on disk, which come from redacted log lines.
+  // The verdict quotes log lines. Its titles must match those of the same run on disk, which come
+  // from redacted lines, so judge again with those.
   const logs = (run.logs?.() ?? []).map(({ node, file, lines }) => ({
     node,
     file,

@@ -9,11 +9,15 @@ import { conditionsOf } from '../simulator/options.ts';
 
 const advice = 'try --runtime process, to see whether only the simulator fails';
 
-/** Extends the hint in place, because callers compare errors and test their classes. */
+/**
+ * Adds the advice to the error's hint, unless it is there already. The error is mutated, because
+ * callers compare errors and test their classes.
+ */
 export function suggestProcesses(thrown: unknown, plan?: Plan): void {
   const error = firstFailure(thrown);
   if (!(error instanceof DspError)) return;
   if (`${error.message} ${error.hint}`.includes('--runtime process')) return;
+  // The message of a timeout says that something did not happen "within" its limit.
   const isTimeout = plan !== undefined && error.message.includes(' within ');
   const hints = [error.hint, isTimeout && slowNetworkHint(plan), advice];
   Object.assign(error, { hint: hints.filter(Boolean).join('; ') });
@@ -28,7 +32,10 @@ function slowNetworkHint({ options, seed }: Plan): string | undefined {
   return `messages take up to ${Math.round(latencyMsMax)} ms in this run, which --option sim.latency-ms=0.1-1 shortens`;
 }
 
-/** Other usage errors, such as an invalid init file, are the same in every runtime. */
+/**
+ * Whether the error means that the system did not start, so that the advice may help. Most usage
+ * errors, such as an invalid init file, do not count, because they are the same in every runtime.
+ */
 export function isFailedStart(thrown: unknown, areNodesReady: boolean): boolean {
   const error = firstFailure(thrown);
   if (error instanceof StartError) return true;

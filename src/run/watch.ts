@@ -28,14 +28,15 @@ export interface RunSnapshot {
 const watchIntervalMs = 500;
 
 export interface Watch extends AsyncDisposable {
-  /** Without a cluster, its leader is not polled. */
+  /** Starts to report the interpreter's progress. Without a cluster, its leader is not polled. */
   follow(interpreter: Interpreter, cluster: Cluster | undefined): void;
+  /** Makes further reports show the step `stop`. */
   stopping(): void;
 }
 
 /**
- * Requests the leader at most once per report, and never under the simulator, where a request would
- * change the run.
+ * Calls `onProgress` at intervals until it is disposed of. It requests the leader at most once per
+ * report, and never under the simulator, where a request would change the run.
  */
 export function watchRun(
   { clock, isVirtual }: Runtime,

@@ -21,6 +21,7 @@ export interface ProcessSpec {
   /** Holds its `stderr.log`; removed if the log stays empty. */
   readonly folder: string;
   readonly nodes: readonly string[];
+  /** Tracks the run's processes, so that none outlives the run. */
   readonly supervisor: Supervisor;
   readonly onError: (error: DspError) => void;
 }
@@ -39,9 +40,11 @@ export class ClientProcess {
   readonly ended: Promise<void>;
   readonly #spec: ProcessSpec;
   readonly #child: ChildProcess;
+  /** The requests without a result, oldest first. */
   readonly #pending: Pending[] = [];
   #lastId = 0;
-  #lastLine = '';
+  #lastRequestLine = '';
+  /** Output after the last newline. */
   #partialLine = '';
   /** Set once the process has failed or been asked to end; its output and exit are then ignored. */
   #isRetired = false;
@@ -73,7 +76,7 @@ export class ClientProcess {
   send(call: string, fields: string, onResult: Pending['onResult'], returns?: ReturnType): void {
     const id = ++this.#lastId;
     const line = `{"id":${id},"call":${JSON.stringify(call)},${fields}}`;
-    this.#lastLine = line;
+    this.#lastRequestLine = line;
     this.#pending.push({ id, line, returns, onResult });
     this.#child.stdin?.write(`${line}\n`);
   }
@@ -105,6 +108,7 @@ export class ClientProcess {
     if (!this.#hasExited && this.#child.pid !== undefined) signalNode(this.#child.pid, 'SIGKILL');
   }
 
+  /** Splits stdout into lines, and handles each complete one. */
   #read(chunk: string): void {
     let from = 0;
     for (let to; !this.#isRetired && (to = chunk.indexOf('\n', from)) >= 0; from = to + 1) {
@@ -120,12 +124,17 @@ export class ClientProcess {
 
   #handleLine(line: string): void {
     const request = this.#pending[0];
+    // A string instead of a result describes what was expected.
     const result = readResult(line, request, this.#spec.nodes);
     if (typeof result !== 'string') return this.#pending.shift()!.onResult(result);
     const inReply = request === undefined ? '' : ` in reply to ${this.pendingRequest}`;
     this.#fail(`wrote ${quoted(line)}${inReply}: expected ${result}`);
   }
 
+  /**
+   * Calls `onEnd` once the process has exited and its stdout has closed. If only one of the two
+   * happens, a timer closes the pipe or reports the error.
+   */
   #watchEnd(pid: number, onEnd: () => void): void {
     const child = this.#child;
     let timer: NodeJS.Timeout | undefined;
@@ -161,7 +170,10 @@ export class ClientProcess {
     const [when, expected] =
       this.#pending.length > 0
         ? [`before it responded to ${this.pendingRequest}`, 'a result']
-        : [`after it responded with ${quoted(this.#lastLine)}`, 'it to run until stdin ends'];
+        : [
+            `after it responded with ${quoted(this.#lastRequestLine)}`,
+            'it to run until stdin ends',
+          ];
     const logSuffix = loggedError === undefined ? '' : `, after logging "${quoted(loggedError)}"`;
     this.#fail(
       `${exitDescription} ${when}${logSuffix}: expected ${expected}`,
@@ -187,7 +199,8 @@ function spawnClient({ command, workingFolder, folder, supervisor }: ProcessSpec
   try {
     return spawn(command[0]!, command.slice(1), {
       cwd: workingFolder,
-      // A killed `go run` cannot remove its temporary files.
+      // Redirect temporary files to a folder of the run, because a killed `go run` cannot remove
+      // its own.
       env: {
         ...process.env,
         TMPDIR: supervisor.temporaryFolder,

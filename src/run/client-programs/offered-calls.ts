@@ -25,8 +25,9 @@ export function offeredCalls(offers: readonly string[]): OfferedCalls {
 }
 
 /**
- * Many drivers return every value as a string. A client that passes on "3" for the 3 that was
- * written would make a correct store look as if it invented values.
+ * The calls of a key-value register. `get` rejects a numeral string such as "3", unless one has
+ * been written. Many drivers return every value as a string, and a client that passes on "3" for
+ * the 3 that was written would make a correct store look as if it invented values.
  */
 function registerCalls(): [string, OfferedCall][] {
   let isNumeralWritten = false;
@@ -46,7 +47,10 @@ function registerCalls(): [string, OfferedCall][] {
   ];
 }
 
-/** The nemesis that makes this call closes its session only when the call has ended. */
+/**
+ * The call that removes a node from its cluster. Its session is closed here when the signal aborts,
+ * because the nemesis that makes the call closes it only once the call has ended.
+ */
 const leaveCluster: OfferedCall = {
   returns: returns.nothing,
   onCall: ([signal], closeSession) =>

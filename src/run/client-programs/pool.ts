@@ -26,9 +26,15 @@ export interface PoolSpec extends Pick<ProcessSpec, 'command' | 'workingFolder' 
   readonly log: (line: string) => void;
 }
 
-/** A driver whose timeout is that of the operation returns within this time after it. */
+/**
+ * The shortest wait for a response to `close`. A driver that uses the operation's timeout gives up
+ * within this time after dsp has.
+ */
 const overdueMsMin = 250;
-/** A new JVM's first call takes several times its startup time, and must not get it killed. */
+/**
+ * An overdue process is killed after this many startup times, or the operation timeout if that is
+ * longer. A new JVM's first call takes several startup times, and must not get it killed.
+ */
 const startsBeforeKill = 4;
 const exitGraceMs = 500;
 const noArguments = '"args":[]';
@@ -42,11 +48,16 @@ export class ClientPool implements AsyncDisposable {
   readonly #starting = new Set<ClientProcess>();
   /** Processes that are presumed hung, and are being replaced. */
   readonly #overdue = new Set<ClientProcess>();
+  /** Callbacks of sessions that wait for a process, oldest first. */
   readonly #waiters = new Set<(process: ClientProcess) => void>();
   readonly #timers = new Set<NodeJS.Timeout>();
+  /** Resolves once the first set of processes has started. */
   readonly #filled = Promise.withResolvers<void>();
-  #started = 0;
-  /** Grows with each overdue process, so that a client that often hangs has its successor ready. */
+  #startedCount = 0;
+  /**
+   * The number of processes beyond one per session. It grows with each overdue process, so that a
+   * client that often hangs has its successor ready.
+   */
   #spares = 1;
   /** Duration of the latest startup; undefined until the first process is ready. */
   #startMs: number | undefined;
@@ -87,7 +98,11 @@ export class ClientPool implements AsyncDisposable {
     return () => void this.#waiters.delete(waiter);
   }
 
-  /** Ends the session of a process, which may be in the middle of a call. */
+  /**
+   * Ends the session of a process, which may be in the middle of a call. The process is reused once
+   * it responds to `close`. If that is overdue, a replacement starts, and later the process is
+   * killed.
+   */
   release(process: ClientProcess): void {
     if (this.#isClosed) return;
     // A replacement costs one startup, so it is worth waiting that long.
@@ -125,7 +140,10 @@ export class ClientPool implements AsyncDisposable {
     return this.#isDisposed || this.failed.aborted;
   }
 
-  /** The first process starts alone, because it may compile what the others then find cached. */
+  /**
+   * Starts processes until there are enough. The first starts alone, because it may compile what
+   * the others then find cached.
+   */
   #fill(): void {
     const parallelStarts = this.#startMs === undefined ? 1 : availableParallelism();
     const needsMore = () =>
@@ -139,13 +157,16 @@ export class ClientPool implements AsyncDisposable {
     if (this.#starting.size === 0) this.#filled.resolve();
   }
 
-  /** A first `close` checks at once that the program accepts one without an open session. */
+  /**
+   * Starts a process, and sends it `init` and `close`. That `close` checks at once that the program
+   * accepts one without an open session.
+   */
   #startOne(): void {
     const { folder, readyTimeoutMs } = this.#spec;
     const startedMs = performance.now();
     const process = new ClientProcess({
       ...this.#spec,
-      folder: join(folder, String(++this.#started)),
+      folder: join(folder, String(++this.#startedCount)),
       supervisor: this.#supervisor,
       onError: (error) => this.fail(error),
     });
@@ -171,7 +192,10 @@ export class ClientPool implements AsyncDisposable {
     );
   }
 
-  /** The process that ran last is taken first, and a new one last, because its JIT is cold. */
+  /**
+   * Gives the process to a waiter, or makes it idle. Idle processes are taken from the end of the
+   * list, so a used one is pushed there, and a new one goes to the front, because its JIT is cold.
+   */
   #offer(process: ClientProcess, put: 'push' | 'unshift'): void {
     const [waiter] = this.#waiters;
     if (waiter === undefined) return void this.#idle[put](process);
@@ -179,6 +203,7 @@ export class ClientPool implements AsyncDisposable {
     waiter(process);
   }
 
+  /** Sets a timer that disposal clears. Returns a function that cancels it. */
   #after(ms: number, work: () => void): () => void {
     const cancel = (): void => {
       this.#timers.delete(timer);

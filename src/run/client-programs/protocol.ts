@@ -45,6 +45,7 @@ export function readResult(
   if (result.type !== 'ok') return result;
   if (request.returns?.accepts(result.value) === false)
     return `a "value" that is ${request.returns.description}`;
+  // An integer beyond 2^53 has at least 16 digits, so other lines need no second parse.
   const rounded = /\d{16}/.test(line) ? unsafeIntegerIn(line) : undefined;
   return rounded === undefined
     ? result
@@ -61,7 +62,10 @@ function objectIn(line: string): Readonly<Record<string, unknown>> | undefined {
   }
 }
 
-/** Null counts as absent, because that is how many libraries write an unset field. */
+/**
+ * Describes what was expected of the first invalid field; undefined if all are valid. Null counts
+ * as absent, because that is how many libraries write an unset field.
+ */
 function wrongField(
   result: Readonly<Record<string, unknown>>,
   nodes: readonly string[],
@@ -79,7 +83,10 @@ function wrongField(
   return undefined;
 }
 
-/** Two distinct 64-bit ids may round to the same number, which would look like a duplicate. */
+/**
+ * The first integer in the line that a number cannot hold exactly. Two distinct 64-bit ids may
+ * round to the same number, which would look like a duplicate.
+ */
 function unsafeIntegerIn(line: string): string | undefined {
   let found: string | undefined;
   JSON.parse(line, (_, value: unknown, context?: { readonly source?: string }) => {

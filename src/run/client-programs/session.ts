@@ -1,6 +1,8 @@
 /**
- * Sessions that a client program serves. Each takes a process from the pool at `connect`, forwards
- * its calls to it as lines of JSON, and returns the process at `close`.
+ * Sessions that a client program (a client that the user has written in any language) serves. Each
+ * takes a process from the pool at `connect`, forwards its calls to it as lines of JSON, and
+ * returns the process at `close`. A result is `ok`, `fail` (it had no effect) or `info` (it may
+ * have had one).
  */
 import { SessionError } from '../../core/model/error-registry.ts';
 import { usageError } from '../../core/errors.ts';
@@ -52,10 +54,12 @@ export function connectThrough(
 
 class OpenSession {
   isOpen = true;
+  /** The node that served the last call, if the program has named one. */
   answeredBy: string | undefined;
   readonly #pool: ClientPool;
   /** Undefined once it is closed: the process may be serving another session. */
   #process: ClientProcess | undefined;
+  /** The `reject` functions of the requests without a result, oldest first. */
   readonly #rejects: ((error: Error) => void)[] = [];
 
   constructor(pool: ClientPool, process: ClientProcess, offered: OfferedCalls) {
@@ -80,16 +84,19 @@ class OpenSession {
     return Promise.reject(error);
   };
 
+  /** Sends a request and resolves to its value. `fields` is a JSON object without its braces. */
   request(call: string, fields: string, returns?: ReturnType): Promise<unknown> {
     const process = this.#process;
-    // Not `fail`: earlier calls of the same operation may have had an effect.
+    // The session is closed. The error must not mean `fail`, because earlier calls of the same
+    // operation may have had an effect.
     if (process === undefined) return Promise.reject(new SessionError('aborted'));
     return new Promise((resolve, reject) => {
       this.#rejects.push(reject);
       const onResult = ({ type, value, error, isOpen, answeredBy }: Result) => {
         if (this.#process === undefined) return;
         this.#rejects.shift();
-        // A connection that failed once may be dead, and a plain client would never replace it.
+        // An error ends the session, unless it is `fail` and the program reports `isOpen`. A
+        // connection that failed once may be dead, and a plain client would never replace it.
         this.isOpen &&= type !== 'info' && (isOpen ?? type === 'ok');
         if (answeredBy) this.answeredBy = answeredBy;
         if (type === 'ok') resolve(value);

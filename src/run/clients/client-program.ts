@@ -1,4 +1,7 @@
-/** Starts the processes of a system whose `connect` is a program, before its cluster. */
+/**
+ * Starts the processes of a client program, before the cluster starts. A client program is a
+ * system's client that the user has written in any language; each process serves one session.
+ */
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { ClientPool } from '../client-programs/pool.ts';
@@ -25,7 +28,8 @@ export interface RunningProgram extends AsyncDisposable {
   readonly admission: ClientAdmission;
   /**
    * Lets every process open and close one session, outside any operation: a JVM loads its driver
-   * only then, which may take longer than an operation's timeout. Errors are left to the trials.
+   * only then, which may take longer than an operation's timeout. Errors are ignored, because the
+   * first operations will report them.
    */
   loadDrivers(cluster: Cluster, signal: AbortSignal): Promise<void>;
 }
@@ -38,7 +42,7 @@ interface Context {
   readonly signal: AbortSignal;
 }
 
-/** Each session is a process. */
+/** The number of clients is limited, because each needs a process. */
 const concurrencyMax = 250;
 
 /** Undefined for a system with any other `connect`. */
@@ -60,7 +64,7 @@ export async function startClientProgram(
       workingFolder: program.folder,
       folder: join(folder, runFiles.clients),
       nodes: topologyOf(plan).nodes,
-      // A duplicate is sent on a second session.
+      // A fault that duplicates requests sends the copy on a second session.
       sessions: concurrency * (modeTraitsOf(plan).mayDuplicateRequests ? 2 : 1),
       operationTimeoutMs,
       readyTimeoutMs,
@@ -101,6 +105,7 @@ async function loadDrivers(
   await Promise.race([Promise.allSettled(loads), once(signal, 'abort')]);
 }
 
+/** The program and its arguments. Throws if they are invalid, or if the program does not exist. */
 function commandOf(program: ClientProgram, { options }: Plan): readonly string[] {
   const { command: configured, folder } = program;
   const configPath = `${program.place}.connect`;

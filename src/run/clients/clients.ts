@@ -1,5 +1,6 @@
 /**
  * The clients of a run: each thread has a session with one node, through the clients' link to it.
+ * As in Jepsen, a process is a logical client, which a thread replaces after an unknown outcome.
  */
 import type { NoteMark } from '../../core/model/action-marks.ts';
 import { classify } from '../../core/model/error-registry.ts';
@@ -18,6 +19,7 @@ import { sessionAges } from './session-ages.ts';
 import { sessionClients } from './session-client.ts';
 
 export interface Clients {
+  /** The controls of faults that clients inject themselves: duplicated requests. */
   readonly faults: ClientFaults;
   /** Opens the client of a process that runs on the thread. */
   open(process: ProcessId, thread: number): Promise<Client>;
@@ -52,9 +54,14 @@ export function clientsOf(
   workloadRun?: WorkloadRun,
 ): Clients {
   const ids = clientNodes(cluster.topology);
+  /**
+   * For each thread, how often a node has refused it as a non-leader. Each moves it on by one node.
+   */
   const refusalsOf = new Map<number, number>();
   const ages = sessionAges(seed);
+  // Sessions are replaced after faults only if both the system and the workload allow that.
   const sessionsExpire = system.sessions.pooled && workload.poolsSessions === true;
+  /** While set, this replaces the refusals as the offset from a thread's number to its node. */
   let fixedOffset: number | undefined;
   let isRoundRobin = false;
   /** Incremented when all sessions are to be renewed. */
@@ -96,6 +103,7 @@ export function clientsOf(
         isRefused: (thrown) => isRefused(thread, thrown),
         isWanted: () => openedGeneration === generation && nodeOf(thread) === node,
       });
+      // A renewal while the session was being opened does not make it stale.
       openedGeneration = generation;
       if (sessionsExpire) client.isOver = ages.begin(thread);
       if (idempotent.length === 0) return client;

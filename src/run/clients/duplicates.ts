@@ -20,8 +20,9 @@ export function duplicatesOf(
   nodes: readonly NodeId[],
 ): Duplicates {
   const randoms = seededRandom(seed).fork('duplicates');
+  /** The ways in which the active fault may send the copy; empty while there is no such fault. */
   let modes: readonly DuplicateMode[] = [];
-  let count = 0;
+  let duplicatedCount = 0;
   /** Decides whether this operation is sent twice, when, and to which node. */
   const planDuplicate = ({ f, value }: OperationSpec, firstNode: NodeId) => {
     if (modes.length === 0 || !idempotent.includes(f)) return undefined;
@@ -35,8 +36,9 @@ export function duplicatesOf(
   };
   return {
     duplicateRequests: (chosen) => void (modes = chosen),
-    requestsDuplicated: () => count,
+    requestsDuplicated: () => duplicatedCount,
     wrap(client, open) {
+      /** Set if the current operation was duplicated, so that `requests` can list the copy too. */
       let second: { readonly secondClient: Client; readonly label: string } | undefined;
       return {
         get node() {
@@ -73,7 +75,7 @@ export function duplicatesOf(
               secondClient,
               label: `again ${plan.isLater ? 'afterwards' : 'at once'} at ${plan.node}`,
             };
-            count += 1;
+            duplicatedCount += 1;
             return mergeCompletions(await Promise.all([first, send(secondClient)]));
           } finally {
             secondClient.close().catch(() => {});

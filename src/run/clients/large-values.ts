@@ -15,6 +15,7 @@ interface KeyValueCalls {
 const prefix = 'dsp:';
 
 export function withLargeValues(session: Session<KeyValueCalls>, bytes: number): Session {
+  // The format is `dsp:<JSON>:<filler>`. The filler repeats a hash of the value, and has no colon.
   const padded = (value: Value): Value => {
     const start = `${prefix}${JSON.stringify(value)}:`;
     if (value === null || start.length > bytes) return value;

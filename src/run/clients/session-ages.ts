@@ -6,7 +6,7 @@
  */
 import { seededRandom } from '../../core/random.ts';
 
-/** The maximum number of operations that a session may still make. */
+/** The most operations that a session may still make after a fault has begun or ended. */
 const operationsMax = 7;
 
 export interface SessionAges {

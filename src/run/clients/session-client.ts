@@ -36,7 +36,7 @@ interface Owner {
   isWanted(): boolean;
 }
 
-/** `name` is unique among the clients of the run. */
+/** Opens a client at a node. `name` is unique among the clients of the run. */
 type OpenClient = (node: NodeId, thread: number, name: string, owner?: Owner) => Promise<Client>;
 
 export function sessionClients(clientOptions: SessionClientOptions): OpenClient {
@@ -44,6 +44,7 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
   const binding = bindCalls(workload, system)!;
   const bytes = Number(options[valueBytes] ?? 0);
   const { clientAddresses: nodes = {}, keyPrefix } = cluster;
+  // The sink receives the errors that the user's code leaves uncaught.
   const asUser = <T>(work: () => T): T => (sink === undefined ? work() : asUserCode(sink, work));
   return async (node, thread, name, owner) => {
     let session: Session;
@@ -56,6 +57,9 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
     }
     const client = new SessionNode(session, node);
     let onClose: (() => void) | undefined;
+
+    // Wrap the session's calls in layers: type checks, the run's key prefix, padded values, and the
+    // calls that the workload builds from those that the system offers.
     const plain = checkedCalls(system.name, session, binding.calls);
     const checked = keyPrefix === undefined ? plain : withKeyPrefix(plain, keyPrefix);
     const calls = binding.build(bytes > 0 ? withLargeValues(checked, bytes) : checked);
@@ -91,6 +95,7 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
           return value;
         } catch (thrown) {
           failures.set(node, thrown);
+          // A session that cannot report whether it is open is not trusted after an error.
           isBroken = owner?.isRefused(thrown) === true || session.isOpen === undefined;
           throw thrown;
         }
@@ -104,7 +109,10 @@ export function sessionClients(clientOptions: SessionClientOptions): OpenClient 
   };
 }
 
-/** Reports the node that served the last call. A getter in an object literal is slow (ADR 10). */
+/**
+ * The base of a client: it reports the node that served the last call. It is a class because a
+ * getter in an object literal is slow (ADR 10).
+ */
 class SessionNode {
   readonly #session: Session;
   readonly #connectedTo: NodeId;

@@ -22,6 +22,7 @@ import { originOf } from '../../core/host/origin.ts';
 /** The `f` of the mark, whose value is `{ message, origin }`. */
 export const uncaughtError = 'uncaught-error';
 
+/** The most distinct errors in the history, and the most errors in the log. */
 const notesMax = 20;
 const linesMax = 100;
 
@@ -75,6 +76,7 @@ export function interceptUncaughtErrors(): Disposable {
   return stack;
 }
 
+/** Installs a listener for uncaught errors. It returns true for an error that it has handled. */
 const listen = uncaughtListener((_, thrown) => {
   // Work that a simulated node gave to real threads may finish after its cluster has stopped.
   if (currentProcess()?.state === 'dead') return true;

@@ -34,6 +34,10 @@ const contextOf = ({ seed, ...nodes }: FaultTarget): FaultContext => ({
   random: seededRandom(seed),
 });
 
+/**
+ * Builds the fault without starting it. `ledger` runs its commands. `defined.place` is the path of
+ * the definition in the configuration, for messages.
+ */
 export function customFault(
   defined: DefinedNemesis,
   faultTarget: FaultTarget,
@@ -42,6 +46,7 @@ export function customFault(
   const { place, name, definition } = defined;
   const timeoutMs = Math.ceil((definition.timeoutSeconds ?? timeoutSecondsDefault) * 1000);
   const labelOf = (stepName: string) => `${stepName} of ${name} at ${faultTarget.node.id}`;
+  /** Calls a step that is a function, and gives it `run` for commands of its own. */
   const call = (stepName: string, code: (context: FaultStepContext) => unknown) =>
     withTimeout(labelOf(stepName), timeoutMs, (signal) => {
       const run = async (command: unknown) => {
@@ -65,6 +70,7 @@ export function customFault(
     timeoutMs,
     apply: () => perform('start'),
     undo: () => perform('stop'),
+    // What the user must do by hand if dsp cannot undo the fault.
     undoneBy:
       commandOfStep(defined, 'stop', faultTarget) ??
       `what ${place}.stop does at ${faultTarget.node.host} (targets: ${targets})`,
@@ -81,7 +87,10 @@ export function customFault(
   };
 }
 
-/** Code that ignores its signal cannot delay the run. */
+/**
+ * Runs the user's code, and turns a timeout or a thrown error into an environment error. It stops
+ * waiting at the timeout, so code that ignores its signal cannot delay the run.
+ */
 async function withTimeout(
   label: string,
   timeoutMs: number,

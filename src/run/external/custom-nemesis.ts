@@ -79,7 +79,10 @@ function faultTargetAt(
   };
 }
 
-/** Skips a node at which the fault is already active, because injecting it would prove nothing. */
+/**
+ * Injects the fault at each target. Skips a node that is down, or at which the fault is already
+ * active, because injecting it would prove nothing.
+ */
 async function apply(
   defined: DefinedNemesis,
   drawn: DrawnFault,
@@ -88,19 +91,21 @@ async function apply(
   const { nodes, topology } = cluster;
   const ledger = cluster.ledger!;
   const { targets: candidates, evidence: targetEvidence } = await resolveTarget(drawn, cluster);
-  // A recorded schedule may name any node.
+  // A recorded schedule may name any node, so keep only those that allow faults.
   const targets = candidates.filter((node) => strikableNodes(cluster).includes(node));
+  // The state of the fault at each node where it was started.
   const after: Record<string, string> = {};
-  let why = 'none of its targets was running';
+  let whySkipped = 'none of its targets was running';
   const failures = await attemptAll(targets, async (node) => {
     const isDown = async () => (await nodes.state(node)) !== 'running';
     if (await isDown()) return;
-    // The state lags: a kill may not be read back yet, and a restarted node may not listen yet.
+    // A node counts as disturbed if it is down or gives no status. Its state alone lags: a kill may
+    // not be read back yet, and a restarted node may not listen yet.
     const isDisturbed = async () => (await isDown()) || (await nodes.status(node)) === undefined;
     const faultTarget = faultTargetAt(node, targets, drawn.seed, topology, nodes.address!);
     const fault = { ...customFault(defined, faultTarget, ledger), isDisturbed };
     if (ledger.state(fault.name) !== undefined || (await ledger.isActiveAlready(fault))) {
-      why = 'verify returned true before start';
+      whySkipped = 'verify returned true before start';
       return;
     }
     after[node] = 'unconfirmed';
@@ -110,11 +115,15 @@ async function apply(
   const evidence = { ...targetEvidence, custom: true, after, failures };
   const states = Object.values(after);
   if (states.length === 0)
-    return { outcome: 'skipped', evidence: { ...evidence, why: failures[0] ?? why } };
+    return { outcome: 'skipped', evidence: { ...evidence, why: failures[0] ?? whySkipped } };
   const isInstalled = failures.length === 0 && states.length === targets.length;
   return { outcome: isInstalled ? 'installed' : 'indeterminate', evidence };
 }
 
+/**
+ * Undoes the fault at every node where the ledger has it, under the name that `customFault` gave
+ * it.
+ */
 async function heal(family: string, { ledger, nodes }: Cluster): Promise<FaultReport> {
   const stateAt = (node: NodeId) => ledger!.state(`${family} of ${node}`);
   const affected = nodes.ids.filter((node) => stateAt(node) !== undefined);

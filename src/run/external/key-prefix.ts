@@ -15,6 +15,7 @@ export const newKeyPrefix = (): string => `dsp${randomUUID().slice(-12)}x`;
 
 type Call = (...args: unknown[]) => Promise<unknown>;
 type Rename = (key: unknown) => unknown;
+/** Wraps a call, given functions that add the prefix to a key and remove it. */
 type Wrap = (call: Call, add: Rename, remove: Rename) => Call;
 
 const unchanged: Wrap = (call) => call;
@@ -29,6 +30,7 @@ const inColumn = (index: number, rows: unknown, rename: Rename): unknown[][] =>
     row.map((cell, column) => (column === index ? rename(cell) : cell)),
   );
 
+/** The calls whose only key is their first argument. */
 const withOneKey = [
   'get',
   'put',
@@ -59,6 +61,7 @@ const wraps: Readonly<Record<string, Wrap>> = {
   'next-id': unchanged,
   members: unchanged,
   'suspected-nodes': unchanged,
+  // The key is at index 0 in a row of a scan, and at index 1 in a step of a transaction.
   scan: (call, add, remove) => async (from, to, signal) =>
     inColumn(0, await call(add(from), add(to), signal), remove),
   transact: (call, add, remove) => async (steps, signal) =>
@@ -81,7 +84,10 @@ export function withKeyPrefix(calls: Session, prefix: string): Session {
   );
 }
 
-/** Completes "the workload …"; undefined if all its keys can get a prefix. */
+/**
+ * Why the workload's keys cannot get a prefix, as words that follow "the workload"; undefined if
+ * they can.
+ */
 export function whyNoPrefix(workload: Workload, system: System): string | undefined {
   if (workload.namesItsKeys) return 'names its keys itself';
   const calls = Object.keys(bindCalls(workload, system)?.calls ?? {});

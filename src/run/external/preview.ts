@@ -23,6 +23,7 @@ export function previewOf(
   const roleOf = (node: NodeId) => roleAt({ system, topology }, node);
   const addressOf = (node: NodeId): Address =>
     roleOf(node).external?.[node] ?? { host: `<${node}>`, port: roleOf(node).ports?.client ?? 0 };
+  /** The user's commands that the nemesis may run at the node, one line each. */
   const stepsAt = (node: NodeId, nemesis: Nemesis): readonly string[] => {
     const { family, needs, custom } = nemesis;
     const commands = roleOf(node).external?.[node]?.commands;

@@ -1,7 +1,8 @@
 /**
- * Which roles a nemesis can target. An external role allows only faults of the links that lead to
- * it, and those for which it has commands; a custom nemesis may name its role. The nemesis then
- * sees the other roles as if they had `faults: false`.
+ * Decides which roles (groups of equal nodes) a nemesis can target. An external role has nodes that
+ * already run, and that dsp did not start. It allows only faults of the links that lead to it, and
+ * those for which it has commands. A custom nemesis, which the user defines, may name its role. The
+ * nemesis sees all other roles as if they had `faults: false`.
  */
 import { type DspError, usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -12,6 +13,7 @@ import type { System } from '../../core/seams/system.ts';
 import { faultNodes, type Topology } from '../../core/model/topology.ts';
 import { hasHostFaults } from '../../runtimes/capabilities.ts';
 
+/** Why a nemesis cannot target a role, and what the user can do about it. */
 interface Obstacle {
   readonly why: string;
   readonly hint: string;
@@ -69,6 +71,7 @@ export const reachOf = (
   }),
 });
 
+/** Why the nemesis cannot target the role; undefined if it can. */
 function obstacleAt(
   role: string,
   { family, needs, needsLeader, custom }: Nemesis,
@@ -77,19 +80,22 @@ function obstacleAt(
 ): Obstacle | undefined {
   if (custom?.role !== undefined && custom.role !== role)
     return { why: `${family} strikes only ${custom.role}`, hint: `let ${custom.role} have faults` };
+  // The remaining obstacles apply only to external roles. One node stands for all of the role.
   const [node] = Object.values(roles[role]?.external ?? {});
   if (node === undefined) return undefined;
-  const running = (what: string): Obstacle => ({
+  const alreadyRunning = (what: string): Obstacle => ({
     why: `the nodes of ${role} already run, so dsp ${what}`,
     hint: useCustom,
   });
+  // A partition is still possible if dsp starts another role that can be cut off, unless it must
+  // isolate a leader.
   const cutsOthers = plannedRoles.some(({ external, faults, job }) => !external && faults && !job);
   if (needs.includes('links.blackhole') && (needsLeader || !cutsOthers))
-    return running('has no links between them to cut');
+    return alreadyRunning('has no links between them to cut');
   if (family === 'kill' && options['kill.disk'] === 'empty')
-    return running('cannot empty their disks');
+    return alreadyRunning('cannot empty their disks');
   if (needs.some((need) => needsManagedProcess.has(need)))
-    return running('does not control their processes and connections');
+    return alreadyRunning('does not control their processes and connections');
   const lacks = (need: Capability, fault: 'kill' | 'pause', undo: string) =>
     needs.includes(need) && node.commands[fault] === undefined
       ? {
@@ -100,6 +106,7 @@ function obstacleAt(
   return lacks('nodes.kill', 'kill', 'start') ?? lacks('nodes.pause', 'pause', 'resume');
 }
 
+/** The capabilities that work only on a process that dsp has started. */
 const needsManagedProcess: ReadonlySet<Capability> = new Set<Capability>([
   'nodes.terminate',
   'nodes.upgrade',

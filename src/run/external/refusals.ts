@@ -1,4 +1,7 @@
-/** Rejects plan settings that cannot work with external nodes or custom nemeses. */
+/**
+ * Rejects plan settings that cannot work with external nodes, which already run and which dsp did
+ * not start, or with custom nemeses, which run the user's commands.
+ */
 import { roleShapeNames, shapeNames } from '../../../nemeses/partition-roles.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -42,7 +45,10 @@ export function validateExternal(plan: Plan, resolved: ResolvedPlan): void {
   rejectPeerLinkOptions(plan, resolved);
 }
 
-/** Options that target links between external nodes would silently affect fewer links. */
+/**
+ * Rejects options that target links between external nodes. dsp has no such links, so the fault
+ * would silently affect fewer links than the user expects.
+ */
 function rejectPeerLinkOptions(plan: Plan, { system }: ResolvedPlan): void {
   const { roles } = topologyOf(plan);
   const external = roles.filter((role) => role.external);
@@ -52,6 +58,8 @@ function rejectPeerLinkOptions(plan: Plan, { system }: ResolvedPlan): void {
       'defineNemesis can cut them with your commands: docs/guides/custom-faults.md',
     );
   };
+
+  // A target that names the links among the peers of an external role.
   const peers = external.map(({ name }) => `${name}:peers`);
   if (startsNoNode(system)) peers.push('peers');
   for (const family of plan.nemeses) {
@@ -59,12 +67,16 @@ function rejectPeerLinkOptions(plan: Plan, { system }: ResolvedPlan): void {
     if (words.some((word) => peers.includes(word))) refuse(`${family}.target`);
   }
   if (!plan.nemeses.includes('partition')) return;
+
+  // A shape that splits peers, if dsp starts no peers that it could split.
   const betweenRoles = new Set(['one', ...roleShapeNames]);
   const isPeerShape = (shape: string) =>
     shapeNames.some((each) => each === shape && !betweenRoles.has(each));
   const startsPeers = roles.some(({ hasPeers, nodes }) => hasPeers && nodes.length > 1);
   if (!startsPeers && plan.options['partition.shape']?.split(',').some(isPeerShape))
     refuse('partition.shape');
+
+  // Groups, as in `a,b/c`, that put external nodes on more than one side.
   const names = new Set<string>(external.flatMap(({ name, nodes }) => [name].concat(nodes)));
   const groups = plan.options['partition.groups']?.split('/') ?? [];
   const withExternal = groups.filter((group) => group.split(',').some((n) => names.has(n.trim())));

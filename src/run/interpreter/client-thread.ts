@@ -1,10 +1,11 @@
 /**
  * A client thread: one client at a time, opened when an operation needs it, closed and replaced
- * when it is no longer reliable.
+ * when it is no longer reliable. `Performer` documents the public methods.
  *
- * After `info` its client is dropped, because a late response to the old operation could be
- * mistaken for the response to the next. An operation that was never sent definitely did not
- * happen: if no client can be opened the operation is `fail`, even if opening timed out.
+ * An operation ends as `ok`, `fail` (it did not happen) or `info` (it may have). After `info` its
+ * client is dropped, because a late response to the old operation could be mistaken for the
+ * response to the next. An operation that was never sent definitely did not happen: if no client
+ * can be opened the operation is `fail`, even if opening timed out.
  */
 import { DspError, messageOf } from '../../core/errors.ts';
 import type { ProcessId } from '../../core/history/entry.ts';
@@ -42,7 +43,10 @@ export class ClientThread implements Performer {
   #client: Client | undefined;
   /** The last result showed that the client cannot be used again. */
   #isBroken = false;
-  /** The signal of the operation whose client is being opened or prepared, or failed at that. */
+  /**
+   * Set while the current operation has not been sent, because its client is being opened or
+   * prepared, or failed at that. It holds the operation's signal, which identifies it.
+   */
   #opening: AbortSignal | undefined;
   /** The client's last call threw. */
   #hasThrown = false;
@@ -128,6 +132,10 @@ export class ClientThread implements Performer {
     return this.#prepareAndInvoke(client, operation, signal, suspendTimeout);
   }
 
+  /**
+   * Lets the client prepare the operation, if it needs to, and then sends it. The operation's
+   * timeout does not run during the preparation.
+   */
   #prepareAndInvoke(
     client: Client,
     operation: OperationSpec,
@@ -170,6 +178,7 @@ export class ClientThread implements Performer {
     // A late response must not affect the client that has replaced this one.
     if (this.#client === client) {
       this.#hasThrown = thrown;
+      // A client that cannot report whether it is open is not trusted after it has thrown.
       this.#isBroken = client.isOpen?.() === false || (thrown && client.isOpen === undefined);
     }
     return outcomeOf(operation, completion, client);
@@ -189,6 +198,7 @@ export class ClientThread implements Performer {
     this.#isBroken = false;
   }
 
+  /** The pause before the next operation: none after one failure, then doubling with each. */
   #backOffMs(): number {
     const { backOffMsFirst, backOffMsMax } = this.#limits;
     if (this.#consecutiveFailures < 2) return 0;

@@ -1,12 +1,14 @@
 /**
- * Drives a generator against clients and nemeses, and records each event as it happens.
+ * Drives a generator against clients and nemeses, and records each event as it happens. The terms
+ * are Jepsen's: a nemesis injects faults, `info` is an unknown outcome, and a process is a logical
+ * client, which its thread retires and replaces after `info`.
  *
  * It gets operations from the generator, passes each to a free thread, and records its invocation
  * before the call and its completion after it, by true time. It is single-threaded and
  * event-driven: code runs only in response to a completion or a timer, and all time comes from the
  * given clock, so that the same code runs in virtual time. It stores no entries, so memory does not
  * grow with the run. Whatever clients and nemeses do (refuse, throw, hang, respond late), every
- * operation is completed exactly once, within its timeout, and `info` retires its process.
+ * operation is completed exactly once, within its timeout.
  */
 import { harnessError } from '../../core/errors.ts';
 import type { Entry, EntryType, ProcessId } from '../../core/history/entry.ts';
@@ -24,7 +26,7 @@ import { Recorder } from './recorder.ts';
 
 export interface InterpreterOptions extends ClientSource {
   readonly clientThreads: number;
-  /** Families; each has one thread. */
+  /** The names of the nemeses; each has one thread. */
   readonly nemeses: readonly string[];
   readonly clock: Clock;
   /** The clock's time at the run's origin. */
@@ -82,6 +84,7 @@ export interface Interpreter extends AsyncDisposable {
 export const openInterpreter = (options: InterpreterOptions): Interpreter =>
   new EventDrivenInterpreter(options);
 
+/** How often a thread that cannot open a client yet is checked again. */
 const readyPollNs = 5 * nsPerMs;
 
 /** The state of one running generator. */
@@ -99,6 +102,7 @@ class EventDrivenInterpreter implements Interpreter {
   readonly #options: InterpreterOptions;
   readonly #limits: InterpreterLimits;
   readonly #threads: Threads;
+  /** What performs the operations of each thread: a client or a nemesis. */
   readonly #performers: ReadonlyMap<ThreadId, Performer>;
   readonly #recorder: Recorder;
   readonly #counter = new ProgressCounter();
@@ -108,12 +112,14 @@ class EventDrivenInterpreter implements Interpreter {
   #threadsBackingOff = 0;
   /** Operations begun in this turn of the event loop. */
   #operationsThisTurn = 0;
+  /** Set while dispatching is paused to give the event loop a turn. */
   #yielding = false;
   /** The time of the event loop's last turn, and the number of consecutive turns at that time. */
   #lastTurn = { atNs: 0, count: 0 };
   /** The timer that abandons open operations after an interruption. */
   #cancelGrace: Cancel | undefined;
   #disposed = false;
+  /** The first error that ended a run. Every later `interpret` rejects with it. */
   #fatal: { readonly error: unknown } | undefined;
 
   constructor(options: InterpreterOptions) {
@@ -230,6 +236,7 @@ class EventDrivenInterpreter implements Interpreter {
     this.#calls.begin({ thread, process, operation, performer, startedNs });
   }
 
+  /** Records the completion, and frees the thread, at once or after its back-off. */
   #ended(call: Call, outcome: RecordedCompletion): void {
     const { thread, process, operation, performer, startedNs } = call;
     try {
@@ -244,6 +251,7 @@ class EventDrivenInterpreter implements Interpreter {
     this.#dispatch();
   }
 
+  /** Records an entry, and updates the generator with it. */
   #record(
     process: ProcessId,
     operation: OperationSpec,
@@ -255,6 +263,10 @@ class EventDrivenInterpreter implements Interpreter {
     run.generator = run.generator.update(this.#threads.context(entry.timeNs), entry);
   }
 
+  /**
+   * The generator has nothing yet. Sets a timer if it names a time; otherwise only a completion can
+   * wake it.
+   */
   #wait(nowNs: number, untilNs: number | undefined): void {
     if (untilNs !== undefined && untilNs > nowNs)
       this.#wakeTimer.at(this.#options.originNs + untilNs);
@@ -262,6 +274,7 @@ class EventDrivenInterpreter implements Interpreter {
       throw harnessError('the generator waits for a completion while no operation is open');
   }
 
+  /** Frees the thread after a pause, and only once it is ready. */
   #backOff(thread: ThreadId, backOffNs: number): void {
     this.#threadsBackingOff += 1;
     this.#options.clock.after(backOffNs, () => {
@@ -273,6 +286,10 @@ class EventDrivenInterpreter implements Interpreter {
     });
   }
 
+  /**
+   * Resumes dispatching in the next turn of the event loop. Throws if too many turns pass while the
+   * clock stands still.
+   */
   #yield(): void {
     const atNs = this.#recorder.nowNs();
     this.#lastTurn = { atNs, count: atNs === this.#lastTurn.atNs ? this.#lastTurn.count + 1 : 1 };
@@ -289,6 +306,7 @@ class EventDrivenInterpreter implements Interpreter {
     });
   }
 
+  /** Begins no more operations, and abandons the open ones after a grace period. */
   #interrupt(): void {
     const run = this.#run;
     if (run === undefined || run.ending === 'interrupted') return;
@@ -301,6 +319,7 @@ class EventDrivenInterpreter implements Interpreter {
     this.#finish();
   }
 
+  /** Resolves the run if it is ending and no operation is open. */
   #finish(): void {
     const run = this.#run;
     if (run?.ending === undefined || this.#calls.size > 0) return;

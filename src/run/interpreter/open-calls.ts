@@ -37,6 +37,7 @@ export class OpenCalls {
   readonly #options: OpenCallsOptions;
   readonly #open = new Set<OpenCall>();
   readonly #deadline: Alarm;
+  /** The number of abandoned calls that have not returned yet. */
   #abandoned = 0;
 
   constructor(options: OpenCallsOptions) {
@@ -80,11 +81,13 @@ export class OpenCalls {
   }
 
   #onSettled(open: OpenCall, outcome: RecordedCompletion | undefined, error?: unknown): void {
-    if (!this.#open.delete(open)) this.#abandoned -= 1;
+    const wasOpen = this.#open.delete(open);
+    if (!wasOpen) this.#abandoned -= 1;
     else if (outcome === undefined) this.#options.failed(error);
     else this.#options.ended(open.call, outcome);
   }
 
+  /** Abandons the calls that are past their deadline, and sets the alarm for the others. */
   #expire(): void {
     const nowNs = this.#options.clock.now();
     const expired: OpenCall[] = [];

@@ -17,8 +17,9 @@ export const explorationMode: Mode = {
     checks: () => [{ checker: 'explore' }, { checker: 'actions', options: { onlyErrors: true } }],
   },
   running: {
-    // A status request may query the database in the middle of a trial, and other runs must never
-    // start from a database with an exploration's triggers.
+    // The run must add no traffic and share no data: a status request may query the database in the
+    // middle of a trial, and other runs must never start from a database with an exploration's
+    // triggers.
     controlsCluster: true,
     clusterSpec: (deployment) => ({
       guard: ownDataGuard(deployment),

@@ -32,6 +32,10 @@ export const randomMode: Mode = {
   replayCommand: testCommand,
 };
 
+/**
+ * The checkers of every random run. Each `rules.x` is off for plans recorded by older versions, so
+ * that they are judged as before.
+ */
 function generalCheckers(plan: Plan): readonly string[] {
   const rules = rulesOf(plan);
   return [
@@ -45,7 +49,10 @@ function generalCheckers(plan: Plan): readonly string[] {
   ];
 }
 
-/** For plans that do not list their invariants. A damaged plan may name even `toString`. */
+/**
+ * The invariants of a built-in system, for plans that do not list theirs. Only own properties
+ * count, because a damaged plan may name even `toString`.
+ */
 function invariantsOfBuiltIn(system: string): readonly string[] {
   const patterns = Object.hasOwn(builtIn.systems, system) ? builtIn.systems[system]!.patterns : [];
   return invariantNamesOf(patterns);

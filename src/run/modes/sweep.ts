@@ -38,7 +38,10 @@ export const sweepMode: Mode = {
   replayCommand: (settings) => randomMode.replayCommand(settings),
 };
 
-/** The sweep measures the service first, and then chooses how many of these clients it uses. */
+/**
+ * The most clients that the sweep can use, and its first timeout. It measures the service first,
+ * and then chooses how many it does use.
+ */
 function clientSettings({ resolved, cluster }: RunContext): ClientSettings {
   const settings = resolved.sweep!;
   return {
@@ -54,7 +57,8 @@ function sweepLoadOf(run: ActiveRun): Load {
     includesRecovery: true,
     hasStopped: () => sweep.hasStopped,
     async run() {
-      // Each step turns the holds on for as long as it needs them.
+      // Holds (delays of database statements that provoke races) start off. Each step turns them on
+      // for as long as it needs them.
       const { until, mark } = beginLoad(run, { holdsStatements: false });
       run.interpreter.markPhase('load', mark);
       await sweep.run(until);

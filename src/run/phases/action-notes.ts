@@ -14,8 +14,12 @@ export interface ActionNotes {
   readonly hasProblem: () => boolean;
 }
 
+/** The most distinct errors of the workload's code that are recorded. */
 const errorsMax = 5;
-/** The limit is per action, so that a frequent failure cannot hide a rare one. */
+/**
+ * The most failed assertions that are recorded. The limit is per action, so that a frequent failure
+ * cannot hide a rare one.
+ */
 const assertionsMax = 20;
 
 /** `onViolation` gets each kind of violation once, as soon as it is certain. */
@@ -25,8 +29,12 @@ export function actionNotes(
 ): ActionNotes {
   const errors = new Set<string>();
   const warnings = new Set<string>();
+  /** The number of failed assertions of each action. */
   const assertions = new Map<string, number>();
-  /** For each kind of mark: notes it, and returns whether it goes into the history. */
+  /**
+   * For each kind of mark: counts it, reports a violation if it is one, and returns whether it goes
+   * into the history.
+   */
   const shouldRecord: {
     readonly [Name in keyof ActionMarks]: (value: ActionMarks[Name]) => boolean;
   } = {

@@ -1,7 +1,8 @@
 /**
- * What a workload of actions (ADR 24) adds to the phases of a run: its `setUp` hook, a log of the
- * performed actions, and the inspector, which checks the user's invariants before, during and after
- * the load.
+ * A workload of actions (ADR 24) consists of the user's functions that send requests to a service.
+ * This module has what it adds to the phases of a run: its `setUp` hook, a log of the performed
+ * actions, and the inspector, which runs the inspections (the user's invariants) before, during and
+ * after the load.
  */
 import { rootCauseOf } from '../../core/errors.ts';
 import { ActionLog } from '../../core/history/performed-actions.ts';
@@ -80,6 +81,7 @@ export function actionsRun(
     async afterWarmUp(anySucceeded, failures) {
       if (hasProblem() || signal.aborted) return true;
       if (anySucceeded) await inspector.beforeLoad();
+      // Without any HTTP status among the errors, no request has reached the service.
       else if (!log.actions.some(({ error }) => error?.startsWith('HTTP '))) return false;
       else
         note('workload-error', { message: `no action succeeds: ${firstErrorMessage(failures)}` });
@@ -111,6 +113,9 @@ export function directUrl(
   return urlAt(roleAt({ system, topology }, node), nodes.address!(node), account);
 }
 
+/**
+ * The URL of a role's database at an address. `adminUrl` falls back to `url` if the role has none.
+ */
 export function urlAt(role: Role, address: Address, account: 'url' | 'adminUrl'): string {
   const url = role[role.adminUrl ? account : 'url']!(address);
   return role.external ? url : (protocolOfUrl(url)?.trustedUrl?.(url) ?? url);

@@ -17,10 +17,13 @@ import { type Trials, trialsOf } from './trials.ts';
 import type { NodeExit } from './first-operation.ts';
 
 export interface ActiveRun extends RunContext {
+  /** Switches that are off for plans recorded by older versions, so that they replay unchanged. */
   readonly rules: Rules;
   readonly interpreter: Interpreter;
   readonly clients: Clients;
+  /** What later phases need to know about earlier operations. */
   readonly observations: Observations;
+  /** Makes trials: one operation of each kind, to test whether the system serves clients. */
   readonly trials: Trials;
   /** Only for an actions workload. */
   readonly actions: ActionsRun | undefined;
@@ -36,11 +39,11 @@ export interface ActiveRun extends RunContext {
 export interface ClientSettings {
   readonly concurrency: number;
   readonly operationTimeoutMs: number;
-  /** Only for a load whose length is bounded. */
+  /** Whether to keep all entries in memory, which suits only a load whose length is bounded. */
   readonly keepsHistory: boolean;
 }
 
-/** The caller disposes of the interpreter. */
+/** Creates the clients and the interpreter of a run. The caller disposes of the interpreter. */
 export function openRun(context: RunContext, settings: ClientSettings): ActiveRun {
   const { resolved, cluster, program, originNs, record } = context;
   const plan = { ...context.plan, concurrency: settings.concurrency };
@@ -58,6 +61,7 @@ export function openRun(context: RunContext, settings: ClientSettings): ActiveRu
     actions?.note,
     actions?.workload,
   );
+  // `measured` makes a nemesis report whether each of its faults hit anything.
   const nemeses = rules.faultEffects ? resolved.nemeses.map(measured) : resolved.nemeses;
   const families = new Map(nemeses.map((nemesis) => [nemesis.family, nemesis]));
   const interpreter = openInterpreter({

@@ -22,7 +22,10 @@ import type { LoadWatch } from './load-watch.ts';
 const goalsMax = 2000;
 const violationsMax = 200;
 
-/** Disposal stops the recording, and is idempotent. */
+/**
+ * Records assertions until it is disposed of, which writes the totals and is idempotent.
+ * `strictChecks` is off for plans of older versions, which do not report misused assertions.
+ */
 export function recordAssertions(
   assertions: Assertions | undefined,
   interpreter: Pick<Interpreter, 'note'>,
@@ -30,10 +33,12 @@ export function recordAssertions(
   loadWatch?: Pick<LoadWatch, 'report'>,
 ): Disposable | undefined {
   if (assertions === undefined) return undefined;
+  // The keys of the `always` assertions that were evaluated, and of all that were violated.
   const evaluated = new Set<string>();
   const violated = new Set<string>();
   const goals = new Map<string, Goal>();
   let isClosed = false;
+  // The description of the first assertion that was used in a way that checks nothing.
   let misused: string | undefined;
   assertions.listen((report) => {
     const { condition, isGoal, misuse, ...failed } = report;
@@ -45,7 +50,10 @@ export function recordAssertions(
       return;
     }
     if (kind === 'always' && condition !== undefined) evaluated.add(key);
-    if (isGoal && goals.get(key)?.isMet !== true && (goals.has(key) || goals.size < goalsMax)) {
+    const isOpenGoal = isGoal && goals.get(key)?.isMet !== true;
+    if (isOpenGoal && (goals.has(key) || goals.size < goalsMax)) {
+      // A `sometimes` goal needs a true condition. Any other only needs to be reached, and its
+      // condition is undefined until then.
       const isMet = kind === 'sometimes' ? condition === true : condition !== undefined;
       goals.set(key, { kind, message, ...present({ place }), isMet });
     }

@@ -1,4 +1,7 @@
-/** Waits until a cluster that has just started can be tested. */
+/**
+ * Waits until a cluster that has just started can be tested: it has settled (its nodes respond and
+ * their statuses agree), and its links work.
+ */
 import { environmentError } from '../../core/errors.ts';
 import { hasExternalRoles } from '../../core/model/roles.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
@@ -25,6 +28,7 @@ export async function awaitCluster(
   const died = new AbortController();
   let lastExit: Error | undefined;
   cluster.nodes.onUnexpectedExit((node, how, _error, outcome) => {
+    // A job that has done its work may exit.
     if (outcome === 'finished') return;
     const folder = nodeFolder(runFolder, node);
     const line = errorLine(folder, { stderr: 0, stdout: 0 });
@@ -41,7 +45,10 @@ export async function awaitCluster(
   return unsettled;
 }
 
-/** For a cluster that may be unhealthy for unrelated reasons, so that this is not a verdict. */
+/**
+ * The error for a cluster that has not settled, where that must not become a verdict, because the
+ * cluster may be unhealthy for unrelated reasons.
+ */
 export function unsettledError(system: string, { leaders, silent }: Unsettled): Error {
   const states = [
     ...Object.entries(leaders).map(([node, leader]) => `${node} names ${leader ?? 'no leader'}`),

@@ -7,8 +7,11 @@ import { kindOf } from '../../../checkers/availability/kinds.ts';
 import type { Entry, ProcessId } from '../../core/history/entry.ts';
 
 export class Backlog {
+  /** When each process invoked its open operation. */
   readonly #invokedNs = new Map<ProcessId, number>();
+  /** For each kind of operation, the duration of its fastest success. */
   readonly #fastestNs = new Map<string, number>();
+  /** For each kind of operation, how many were abandoned. */
   readonly #abandoned = new Map<string, number>();
 
   /** Must be called with every entry of a client. */

@@ -17,6 +17,7 @@ import type { System } from '../../core/seams/system.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 
+/** The system's bounds; none for a plan recorded before they existed (the rule `calmBounds`). */
 export const calmBoundsOf = (plan: Plan, system: System, isVirtual: boolean): CalmBounds =>
   (rulesOf(plan).calmBounds && system.calm?.({ ...plan, isVirtual })) || {};
 
@@ -46,10 +47,10 @@ export async function noteIdleTraffic(
   let seconds = 0;
   while (perSecond > max && (seconds === 0 || seconds < secondsMax)) {
     const fromNs = clock.now();
-    const before = await links.connections!.messageCount();
+    const countBefore = await links.connections!.messageCount();
     await sleep(clock, nsPerSecond);
     if (signal.aborted) return;
-    const sent = (await links.connections!.messageCount()) - before;
+    const sent = (await links.connections!.messageCount()) - countBefore;
     perSecond = Math.min(perSecond, Math.round((sent * nsPerSecond) / (clock.now() - fromNs)));
     seconds += 1;
   }

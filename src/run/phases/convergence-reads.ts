@@ -49,13 +49,16 @@ export async function readUntilConverged(options: ConvergenceReadOptions): Promi
   for (let pauseMs = pauseMsFirst; ; pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
     const isLast = clock.now() >= deadlineNs;
     entries.push(...(await readAtEveryNode(options, keysToRead)));
-    if (pauseMs === pauseMsFirst) options.onFirstRound?.();
+    const isFirstRound = pauseMs === pauseMsFirst;
+    if (isFirstRound) options.onFirstRound?.();
     const differing = divergentObjects(entries, anyOrder);
     const responding = new Set(entries.filter(({ type }) => type === 'ok').map(({ node }) => node));
     const mustRetrySilentNode =
-      options.retriesSilent === true && pauseMs === pauseMsFirst && responding.size < options.nodes;
+      options.retriesSilent === true && isFirstRound && responding.size < options.nodes;
     if ((differing.length === 0 && !mustRetrySilentNode) || isLast || signal.aborted) return;
     const differingKeys = differing.flatMap(({ key }) => (key === undefined ? [] : [key]));
+    // Read only the differing keys next. All are read if a differing object has no key, or a node
+    // was silent.
     keysToRead =
       differingKeys.length === differing.length && !mustRetrySilentNode
         ? [...new Set(differingKeys)]

@@ -13,11 +13,15 @@ import type { Generator } from '../../core/seams/generator.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import type { ActiveRun } from './active-run.ts';
 
-/** The estimate assumes the fastest response that was seen, so it is doubled. */
+/** The drain may take this many times the estimate, which assumes the fastest response seen. */
 const estimateFactor = 2;
 /** The pause between attempts, in operation timeouts. It keeps them from adding to the backlog. */
 const pauseFactor = 3;
 
+/**
+ * Retries the trial (one operation of each kind) of one client per node, until it works or the time
+ * is up. It returns nothing: the attempts are in the history, and update `progress`.
+ */
 export async function drainBacklog(
   { plan, cluster: { clock }, clients, interpreter, observations, signal }: ActiveRun,
   progress: RecoveryProgress,
@@ -25,6 +29,7 @@ export async function drainBacklog(
 ): Promise<void> {
   const timeoutNs = plan.operationTimeoutMs * nsPerMs;
   const { workNs } = observations.backlog;
+  // The threads whose recovery failed with an abandoned request, each with its node.
   const waiting = [...clients.lastNodes].filter(([thread]) =>
     progress.failuresOf(thread).some(isAbandoned),
   );

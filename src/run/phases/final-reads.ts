@@ -23,6 +23,7 @@ import type { ActiveRun } from './active-run.ts';
 export async function runFinalReads(run: ActiveRun): Promise<void> {
   const { plan, resolved, cluster, interpreter, clients, observations, signal } = run;
   const finalReads = (keys: readonly Key[]) => finalGenerator(plan, resolved, keys);
+  // `pooled` means that an old session may behave differently from a new one.
   const { pooled } = resolved.system.sessions;
   const renew = () => {
     clients.renew();
@@ -67,6 +68,10 @@ interface ConvergenceOptions {
   readonly renew: () => void;
 }
 
+/**
+ * Reads every node until all agree. If the system declares how soon they must agree
+ * (`calm.agreeWithinSeconds`), the first round starts after that time, and a mark records its end.
+ */
 async function runConvergenceReads(
   { plan, rules, resolved, cluster, calm, interpreter, observations, signal }: ActiveRun,
   atNodes: NodeReadOptions,
@@ -92,6 +97,7 @@ async function runConvergenceReads(
     interpreter.note(firstReadsDone, present({ afterSeconds, anyOrder }));
   };
   const keys = observations.keys();
+  // The rule is off for plans of older versions. A node that serves no clients is silent anyway.
   const retriesSilent = rules.rereadsSilentNodes && withoutClients === undefined;
   return readUntilConverged({
     ...atNodes,

@@ -3,9 +3,9 @@
  * when it cannot. Without this check, a wrong password or a bug in the client would be reported as
  * a system that does not recover.
  *
- * Current runs check more, in `warm-up.ts`. `tryFirstOperation` serves plans of the first rules
- * version (ADR 21), and the diagnosis of a cluster that never settles. Its operation is recorded
- * like any other, so checkers know what it has changed.
+ * Current runs check more, in `warm-up.ts`. `tryFirstOperation` serves plans recorded by the first
+ * version of dsp, which must replay unchanged (ADR 21), and the diagnosis of a cluster whose nodes
+ * never agree. Its operation is recorded like any other, so checkers know what it has changed.
  */
 import { type DspError, environmentError, rootCauseOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -72,13 +72,16 @@ export function noOperationSucceeded({
 
 export interface NodeExit {
   readonly node: NodeId;
-  /** `exit code 1`. */
+  /** How it ended, such as `exit code 1`. */
   readonly how: string;
   /** The log line that explains the exit. */
   readonly error: string | undefined;
 }
 
-/** Reported instead of the clients' errors, which are only a symptom. */
+/**
+ * The error for a node that exited before the load. It replaces the clients' errors, which are only
+ * a symptom.
+ */
 export const exitedBeforeLoad = ({ node, how, error }: NodeExit): DspError =>
   environmentError(
     `node ${node} exited before any operation succeeded: ${how}${error ? `, after logging "${error}"` : ''}`,

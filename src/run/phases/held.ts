@@ -29,9 +29,9 @@ const pollMs = 250;
 const countSecondsMax = 10;
 
 /**
- * Resolves as soon as nothing exceeds its limit, or with the last reports when the time is up: an
- * abandoned request may take a moment to expire. Nodes that do not report it are left out. Throws a
- * usage error if one of the system's `counts` still fails then.
+ * Polls the counts. Resolves as soon as none exceeds its limit, or with the last reports when the
+ * time is up: an abandoned request may take a moment to expire. Nodes that report no counts are
+ * left out. Throws a usage error if one of the system's `counts` still fails at the deadline.
  */
 export async function pollHeldResources(
   cluster: Cluster,
@@ -54,15 +54,16 @@ export async function pollHeldResources(
     }
     const leaks = reports.some(([, held]) => Object.values(held).some(isLeak));
     const isPastDeadline = clock.now() >= deadlineNs;
-    // A node that has crashed explains the error, and is reported as such.
-    if (failure !== undefined && isPastDeadline && !leaks && statuses.length === nodes.ids.length)
-      throw failure;
-    if ((!leaks && failure === undefined) || isPastDeadline || signal.aborted)
-      return Object.fromEntries(reports);
+    // A count that keeps failing is the user's error, unless a leak or a crashed node explains it.
+    const allNodesRespond = statuses.length === nodes.ids.length;
+    if (failure !== undefined && isPastDeadline && !leaks && allNodesRespond) throw failure;
+    const isClean = !leaks && failure === undefined;
+    if (isClean || isPastDeadline || signal.aborted) return Object.fromEntries(reports);
     await sleep(clock, pollMs * nsPerMs);
   }
 }
 
+/** Calls each of the user's count functions with a timeout, and checks that it returns a number. */
 async function runCounts(
   counts: NonNullable<System['held']>,
   { clock, clientAddresses: nodes = {} }: Cluster,

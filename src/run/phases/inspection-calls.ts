@@ -1,7 +1,11 @@
 /**
- * Calls one inspection, which is a user's check of the service's state (an invariant, or `once`).
- * Each call has a timeout. An inspection that sends requests to the service is called once for each
- * instance, and the worst result counts. `inspector.ts` decides when to call it.
+ * Calls one inspection, which is a user's check of the service's state: an invariant, or `once`,
+ * which checks that each action took effect exactly once. Each call has a timeout. An inspection
+ * that sends requests to the service is called once for each instance, and the worst result counts.
+ * `inspector.ts` decides when to call it.
+ *
+ * A result is `holds`, `broken` (a violation), `late` (effects are missing, but may still arrive),
+ * `unread` (the state could not be read) or `mistaken` (a bug in the inspection).
  */
 import { rootCauseOf } from '../../core/errors.ts';
 import type { ActionLog } from '../../core/history/performed-actions.ts';
@@ -23,8 +27,11 @@ import { nsPerSecond } from '../../core/time.ts';
 export interface CallOptions {
   readonly plan: Plan;
   readonly cluster: Pick<Cluster, 'clock' | 'topology' | 'clientAddresses'>;
+  /** The actions performed so far, which the inspection compares with the state. */
   readonly log: ActionLog;
+  /** Writes a mark to the history. */
   readonly note: NoteMark;
+  /** Receives the errors that the user's code leaves uncaught. */
   readonly sink: ErrorSink | undefined;
   readonly signal: AbortSignal;
 }
@@ -44,10 +51,12 @@ export class InspectionCalls {
   constructor(inspection: Inspection, options: CallOptions) {
     const nodes = clientNodes(options.cluster.topology);
     this.inspection = inspection;
+    // Plans recorded before the rule `strictChecks` inspect only the first instance.
     this.nodes = rulesOf(options.plan).strictChecks && nodes.length > 0 ? nodes : [nodes[0]!];
     this.#options = options;
   }
 
+  /** Whether a call has sent a request to the service, as opposed to querying a database. */
   get sendsRequests(): boolean {
     return this.#sendsRequests;
   }
@@ -58,10 +67,12 @@ export class InspectionCalls {
     if (this.#sendsRequests) yield* this.nodes.slice(1);
   }
 
+  /** Calls the inspection's `begin` hook, if it has one. */
   begin(node: NodeId, seconds: number): Promise<void> {
     return this.#call(async (context) => this.inspection.begin?.(context), node, seconds);
   }
 
+  /** Inspects each instance. A call that throws or times out gives the result `unread`. */
   async inspect(seconds: number, until?: AbortSignal): Promise<Result> {
     const results = new Map<NodeId, InspectionResult>();
     for (const node of this.instances())
@@ -90,7 +101,10 @@ export class InspectionCalls {
     this.#options.note('workload-warning', { type, title, message: `${title} ${problem}` });
   }
 
-  /** Stops waiting at the timeout, also for a function that ignores its signal. */
+  /**
+   * Calls the user's function with a timeout of `secondsMin`, or the operation timeout if that is
+   * longer. It stops waiting then, or when `until` aborts, even if the function ignores its signal.
+   */
   #call<T>(
     work: (context: InspectionContext) => Promise<T>,
     node: NodeId,
@@ -146,6 +160,10 @@ export const isSuspect = (result: Result): boolean => 'isSuspect' in result;
 /** `unread` ranks low, so that an unreachable instance hides no failure at another. */
 const severity = { holds: 0, unread: 1, late: 2, mistaken: 3, broken: 4 };
 
+/**
+ * Picks the worst result: by state, then by backlog, then a suspect one. If other instances passed,
+ * the result is extended to name the instance that failed.
+ */
 function worstOf(results: readonly (readonly [NodeId, InspectionResult])[]): Result {
   const [node, worst] = results.toSorted(
     ([, a], [, b]) =>

@@ -21,7 +21,10 @@ interface Run {
   readonly resolved: ResolvedPlan;
 }
 
-/** The roles that the report names as untested. Older rules do not record them. */
+/**
+ * The roles that listen on ports without links, which the report names as untested. Undefined for
+ * plans of older versions, where the rule `followsImages` is off.
+ */
 export const findUnlinkedRoles = (
   run: Run & { readonly rules: Rules },
 ): Promise<FoundPorts> | undefined => (run.rules.followsImages ? listeningRoles(run) : undefined);
@@ -29,6 +32,7 @@ export const findUnlinkedRoles = (
 /** Returns undefined if no role could have such ports, which spares a simulation the `await`. */
 export function listeningRoles({ cluster, resolved }: Run): Promise<FoundPorts> | undefined {
   const { topology, listeningPorts } = cluster;
+  // Only a role whose ports may still be discovered has `withPorts`.
   const roles = topology.roles.filter(({ name }) => resolved.system.roles[name]!.withPorts);
   if (roles.length === 0 || listeningPorts === undefined) return undefined;
   const found = roles.map(async ({ name, nodes }) => {
@@ -39,5 +43,8 @@ export function listeningRoles({ cluster, resolved }: Run): Promise<FoundPorts> 
   return Promise.all(found).then((all) => new Map(all.filter(([, ports]) => ports.length > 0)));
 }
 
-/** Linux assigns random ports from 32768 on. The conventional ports of gRPC are in that range. */
+/**
+ * Whether a port was probably chosen on purpose. Linux assigns random ports from 32768 on, but the
+ * conventional ports of gRPC are in that range too.
+ */
 const isFixed = (port: number): boolean => port < 32_768 || (port >= 50_051 && port <= 50_059);

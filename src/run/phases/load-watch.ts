@@ -39,7 +39,10 @@ export interface LoadWatch extends AsyncDisposable {
 /** The mark of a reported violation in the history. */
 const violationSeen = 'violation-seen';
 
-/** The verdict on a shorter load comes soon enough, and judging it early would only cost time. */
+/**
+ * A shorter load is watched only if it must stop at a violation. Its verdict comes soon enough, and
+ * judging it early would only cost time.
+ */
 const loadSecondsMin = 10;
 
 /** Undefined if nothing is to be reported. */
@@ -53,6 +56,7 @@ export function watchLoad(
   if (!stopOnViolation && (onViolation === undefined || isShort)) return undefined;
   let judge: LiveJudge | undefined;
   const started = () => (judge ??= openLiveJudge());
+  // Set only while the load lasts.
   let report: LoadWatch['report'] | undefined;
   const end = async () => {
     report = undefined;

@@ -37,7 +37,10 @@ export const randomLoadOf = (run: ActiveRun): Load => ({
   },
 });
 
-/** Notifies the cluster and the watchers that the load begins. The caller marks the phase. */
+/**
+ * Notifies the cluster and the watchers that the load begins. The caller marks the phase. With
+ * `holdsStatements`, some database statements are delayed to provoke races.
+ */
 export function beginLoad(
   run: ActiveRun,
   { holdsStatements }: { readonly holdsStatements: boolean },
@@ -56,6 +59,11 @@ export function heal(run: ActiveRun): Promise<Interpretation> {
   return runPhase(run, 'heal', healGenerator(run.resolved.nemeses), run.stopNow);
 }
 
+/**
+ * The generator of the load. Faults wait for nodes that restart slowly, and `endingFaults` stops
+ * those that are active when time is up. Each `rules.x` is off for plans of older versions, so that
+ * they replay unchanged.
+ */
 function operationsAndFaults(run: ActiveRun): Generator {
   const { plan, rules, resolved, cluster } = run;
   const paceFaults = (faults: Generator): Generator =>
@@ -64,6 +72,7 @@ function operationsAndFaults(run: ActiveRun): Generator {
   return rules.endingFaults || !run.isVirtual ? endingFaults(generator) : generator;
 }
 
+/** The facts about the load that checkers need, as the value of its mark in the history. */
 function loadMark(run: ActiveRun): object {
   const { plan, rules, cluster, calm, interpreter } = run;
   const { nemeses, system } = run.resolved;
@@ -74,6 +83,7 @@ function loadMark(run: ActiveRun): object {
     ...(plan.roles && { roles: cluster.topology.roles }),
     leaderAskedBy: families(nemeses.filter((nemesis) => nemesis.asksForLeader?.(plan.options))),
     ...(stallSecondsMax === undefined ? {} : { stallSecondsMax }),
+    // `usesEnv` is true for dsp's own demo programs, as opposed to third-party servers.
     ...(rules.awaitsRestarts && !usesEnv(system) && { needsProgress: true }),
     ...calmLoad(calm, cluster),
     logLines: run.logLines,

@@ -1,6 +1,7 @@
 /**
- * Distinguishes a configuration error from a cluster that does not settle. Only the latter is a
- * finding about the system.
+ * A cluster has settled when its nodes respond and their statuses agree. If that never happens, the
+ * cause may be the user's `ready`, `status` or `settled` function. This module detects such errors
+ * of the configuration, which are not findings about the system.
  */
 import { environmentError, rootCauseOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -48,6 +49,8 @@ export async function throwIfMisconfigured(
         `status of ${name} says that ${node} follows "${leader}", and the nodes of this run are ${nodes.join(', ')}`,
         hint,
       );
+  // If all nodes report the same leader, or none, and an operation works, the cluster is healthy
+  // and the user's code misjudges it.
   const reportedLeaders = new Set(Object.values(leaders));
   if (reportedLeaders.size > 1 || !(await tryFirstOperation(run))) return;
   const [leader] = reportedLeaders;

@@ -1,6 +1,6 @@
 /**
- * Verifies, once a cluster has settled, that faults of its links will have an effect that can be
- * proved.
+ * Verifies, before the load, that faults of a cluster's links (the proxies between its nodes) will
+ * have an effect that can be proved.
  *
  * A fault is proved by probes that fail to get through. That is evidence only on links where probes
  * succeeded before the fault: a server that does not understand the probe, or listens on other
@@ -71,16 +71,16 @@ async function closedPorts({ links, topology }: Cluster): Promise<Error | undefi
 }
 
 async function closedPortsOf({ name, nodes }: RoleNodes, links: Links): Promise<Error | undefined> {
-  const from = (senders: readonly HostId[]) =>
+  const linksFrom = (senders: readonly HostId[]) =>
     links.all.filter((link) => senders.includes(link.from) && nodes.includes(link.to));
   const node = name === soleRole ? 'node' : `node of ${name}`;
-  const peerPort = await closedEverywhere(links, from(nodes));
+  const peerPort = await closedEverywhere(links, linksFrom(nodes));
   if (peerPort !== undefined)
     return environmentError(
       `no ${node} listens at port ${peerPort}, which is one of ports.peers: a partition would cut nothing there`,
       'ports.peers names the ports at which members reach each other: docs/reference/networks.md',
     );
-  const clientPort = await closedEverywhere(links, from([clientsHost]));
+  const clientPort = await closedEverywhere(links, linksFrom([clientsHost]));
   if (clientPort === undefined) return undefined;
   return environmentError(
     `no ${node} listens at port ${clientPort}, which is one of ports.others`,

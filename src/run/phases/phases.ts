@@ -36,6 +36,7 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
     interpreter.note(notSettled, neverSettled);
   }
 
+  // Record the last evidence: ports without links, blocked calls, and the nodes' assertions.
   const unlinkedRoles = findUnlinkedRoles(run);
   if (unlinkedRoles !== undefined)
     for (const [role, ports] of await unlinkedRoles)
@@ -48,6 +49,9 @@ export async function runPhases(context: RunContext, mode: Mode): Promise<void> 
   markDone(run, assertions);
 }
 
+/**
+ * Writes what the watchers have buffered, and then the mark `done`, which completes the history.
+ */
 function markDone(run: ActiveRun, assertions: Disposable | undefined): void {
   const { cluster, interpreter, host, program, wire, signal } = run;
   host?.flush();

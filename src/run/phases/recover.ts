@@ -12,18 +12,21 @@ import { recoveryTrials, trialsAfterHealing } from './trials.ts';
 /** Resolves to whether any trial got a response. */
 export async function recover(run: ActiveRun): Promise<boolean> {
   const { plan, rules, resolved, cluster, observations, signal } = run;
-  const bound = { boundSeconds: plan.recoveryBoundSeconds, threads: plan.concurrency };
+  const limitsMark = { boundSeconds: plan.recoveryBoundSeconds, threads: plan.concurrency };
   if (!rules.trials) {
-    // In plans of the first rules version (ADR 21), one successful operation of any kind is enough.
-    await runPhase(run, 'recover', recoveryGenerator(plan, resolved), signal, bound);
+    // Plans recorded by the first version must replay unchanged (ADR 21). They have no trials: one
+    // successful operation of any kind is enough.
+    await runPhase(run, 'recover', recoveryGenerator(plan, resolved), signal, limitsMark);
     return false;
   }
   const progress = observations.startRecovery(plan.concurrency);
   const trialOf = trialsAfterHealing(run.trials, observations.keys(), progress);
   const { refusalsMayLast } = resolved.workload;
-  const mark = { ...bound, trials: true, ...present({ refusalsMayLast }) };
+  const mark = { ...limitsMark, trials: true, ...present({ refusalsMayLast }) };
   const generator = recoveryTrials(run, trialOf, progress, cluster.clock);
   await runPhase(run, 'recover', generator, signal, mark);
+  // A third-party server, unlike dsp's own programs (`usesEnv`), may still be working on requests
+  // that clients have abandoned, so it gets time for them. Older plans have this rule off.
   if (rules.gentleRecovery && !usesEnv(resolved.system)) await drainBacklog(run, progress, trialOf);
   return progress.isAnyAnswered;
 }

@@ -21,6 +21,7 @@ export interface RunContext {
   readonly plan: Plan;
   readonly resolved: ResolvedPlan;
   readonly cluster: Cluster;
+  /** The bounds that the system declares for times without a fault. */
   readonly calm: CalmBounds;
   /** The checks that will judge the run. */
   readonly checks: readonly CheckerSpec[];
@@ -28,6 +29,7 @@ export interface RunContext {
   readonly neverSettled?: NeverSettled | undefined;
   /** The clock's time at the run's origin. */
   readonly originNs: number;
+  /** Appends an entry to the history. */
   readonly record: (entry: Entry) => void;
   /** Ends the load; only healing follows. */
   readonly signal: AbortSignal;

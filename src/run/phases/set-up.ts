@@ -1,6 +1,10 @@
 /**
- * The set-up phase, once the cluster has settled: the workload's hooks run, and clients show that
- * operations work. A failure here is a problem of the configuration, never a verdict.
+ * The set-up phase, once the cluster has settled: the workload's hooks run, and in the warm-up
+ * clients show that operations work. A failure here is a problem of the configuration, never a
+ * verdict.
+ *
+ * Each `rules.x` is a switch that is off for plans recorded by older versions, so that they replay
+ * unchanged.
  */
 import { jobFinished, nodeExited, nodeRecovered } from '../../../checkers/unexpected-exits.ts';
 import { present } from '../../core/data/present.ts';
@@ -33,6 +37,10 @@ export function setUp(run: ActiveRun, beforeWarmUp?: () => Promise<void>): Promi
 export const hasEndedInSetUp = ({ actions, portSearch }: ActiveRun): boolean =>
   actions?.hasProblem() === true || portSearch?.needsRestart() === true;
 
+/**
+ * Marks each unexpected exit of a node in the history, and collects in `exits` those that may
+ * explain a failure.
+ */
 function recordExits({ rules, cluster, interpreter, exits }: ActiveRun): void {
   // The listener is first called for the exits that happened while the cluster started.
   let isFromStartup = true;
@@ -46,6 +54,10 @@ function recordExits({ rules, cluster, interpreter, exits }: ActiveRun): void {
   isFromStartup = false;
 }
 
+/**
+ * Runs `prepare`, and looks for ports without links before and after it. If some are found before,
+ * it is skipped, because the run will start again.
+ */
 async function withPortSearch(
   run: ActiveRun,
   search: PortSearch,
@@ -61,13 +73,15 @@ async function withPortSearch(
   }
 }
 
+/** Runs the workload's `setUp` and the warm-up. Throws if no operation succeeds. */
 async function prepareWorkload(run: ActiveRun, beforeWarmUp?: () => Promise<void>): Promise<void> {
   const { rules, resolved, cluster, actions, exits, signal } = run;
   // The clients of dsp's own simulated programs are known to work, so their failures are judged.
   const isBuiltInSimulation = run.isVirtual && usesEnv(resolved.system);
   if (isBuiltInSimulation && !rules.trials) return;
   if (actions?.setUp !== undefined) {
-    // A reset in the middle of `setUp` or `prepare` would look like an error in the workload.
+    // Turn the simulator's random connection resets off: one in the middle of `setUp` or `prepare`
+    // would look like an error in the workload.
     cluster.allowResets?.(false);
     await actions.setUp();
     cluster.allowResets?.(true);
@@ -82,6 +96,7 @@ async function prepareWorkload(run: ActiveRun, beforeWarmUp?: () => Promise<void
   const anySucceeded = await (rules.trials
     ? warmUp(run, cluster.clock, actions?.hasProblem)
     : tryFirstOperation(run));
+  // A workload of actions reports its own failures, unless no request reached the service.
   if (actions !== undefined && (await actions.afterWarmUp(anySucceeded, run.clients.failures)))
     return;
   if (anySucceeded || isBuiltInSimulation || signal.aborted) return;

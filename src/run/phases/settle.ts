@@ -15,6 +15,7 @@ import { nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 
 const startPollMs = 50;
 const quietPollMs = 200;
+/** The number of status requests to a silent node in one poll, once retries are on. */
 const attemptsMax = 5;
 
 /**
@@ -69,7 +70,12 @@ export async function waitForQuiet(
   signal: AbortSignal,
 ): Promise<Unsettled | undefined> {
   const { clock } = cluster;
-  let latestNs: number | undefined;
+  /**
+   * The time by which the quiet period must have begun: the deadline, or the first poll if that is
+   * later.
+   */
+  let latestStartNs: number | undefined;
+  /** The current settled stretch. It starts anew when the reported leaders change. */
   let quiet: { readonly sinceNs: number; readonly leaders: string } | undefined;
   /** What the previous poll found, if the cluster was not settled or a node was silent. */
   let problem: Unsettled | undefined;
@@ -79,23 +85,27 @@ export async function waitForQuiet(
     const attempts = clock.now() < retryFromNs ? 1 : attemptsMax;
     const { isSettled, statuses } = await pollStatuses(cluster, system, running, attempts);
     const nowNs = clock.now();
-    latestNs ??= Math.max(deadlineNs, nowNs);
+    latestStartNs ??= Math.max(deadlineNs, nowNs);
     const leaders = statuses.map(({ leader }) => leader).join();
     if (!isSettled) quiet = undefined;
     else if (quiet?.leaders !== leaders) quiet = { sinceNs: nowNs, leaders };
     const remainingNs = (quiet?.sinceNs ?? nowNs) + quietSeconds * nsPerSecond - nowNs;
     if (quiet !== undefined && remainingNs <= 0) return undefined;
     // Settled after the deadline: report the previous poll, where a node may only have been silent.
-    if (quiet !== undefined && quiet.sinceNs > latestNs)
+    if (quiet !== undefined && quiet.sinceNs > latestStartNs)
       return problem ?? unsettled(running, statuses);
     const allAgree = isSettled && statuses.length === running.length;
     problem = allAgree ? undefined : unsettled(running, statuses);
-    if (!isSettled && nowNs >= latestNs) return problem;
+    if (!isSettled && nowNs >= latestStartNs) return problem;
     await sleep(clock, Math.min(quietPollMs * nsPerMs, Math.max(remainingNs, nsPerMs)));
   }
   return undefined;
 }
 
+/**
+ * Asks the nodes for their statuses. Periodic workers, which exit and are started again, are not
+ * asked.
+ */
 async function pollStatuses(
   { nodes, topology }: Cluster,
   system: System,

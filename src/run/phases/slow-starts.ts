@@ -11,7 +11,10 @@ import type { Nodes, Restart } from '../../core/seams/runtime.ts';
 import { type Clock, nsPerMs, nsPerSecond, sleep } from '../../core/time.ts';
 import type { RunContext } from './run-context.ts';
 
-/** A shorter start delays no fault, so that a crash during crash recovery is still tested. */
+/**
+ * A start that takes at least this long is slow. A shorter one delays no fault, so that a crash
+ * during crash recovery is still tested.
+ */
 const slowStartNs = 2 * nsPerSecond;
 /**
  * A restart may take this many times as long as the first start: one attempt may fail because a
@@ -24,7 +27,8 @@ const pollNs = 100 * nsPerMs;
 export function slowStartEndNs({ plan, resolved, cluster, originNs }: RunContext): number {
   const { topology, nodes, clock } = cluster;
   const nowNs = clock.now();
-  // A replicated group serves without one member, and overlapping faults are what tests it.
+  // Members of a replicated group are not waited for: the group serves without one member, and
+  // overlapping faults are what tests it.
   const isGroupMember = ({ node }: Restart): boolean => {
     const role = roleOf(topology, node)!;
     const { dependsOn = [] } = roleAt({ system: resolved.system, topology }, node);
@@ -35,6 +39,8 @@ export function slowStartEndNs({ plan, resolved, cluster, originNs }: RunContext
     .filter((each) => !isGroupMember(each))
     .map(({ launchedNs, readyNs, firstStartNs }) => {
       const limitNs = Math.max(plan.readyTimeoutMs * nsPerMs, firstStartFactor * firstStartNs);
+      // A start in progress delays faults (Infinity) until its limit, and is ignored (-Infinity)
+      // after that.
       return readyNs ?? (nowNs < launchedNs + limitNs ? Infinity : -Infinity);
     });
   return Math.max(...ends) - originNs;
@@ -46,8 +52,12 @@ export function slowStartEndNs({ plan, resolved, cluster, originNs }: RunContext
  */
 export function calmAfter(readyNs: () => number, faults: Generator): Generator {
   /**
-   * `sinceNs` is when the calm period began, and `calmNs` its length, which is known once the fault
-   * has been due. `dueNs` remembers the postponed time, even if the node is killed again.
+   * Wraps `inner` with the state of the current calm period. `sinceNs` is when the period began,
+   * and `calmNs` its length, which is known once `inner` has offered the next fault. `dueNs`
+   * remembers the postponed time, even if the node is killed again.
+   *
+   * For example, a fault is healed at 10 s and the next is offered at 13 s. If the node is ready at
+   * 30 s, that fault is postponed to 33 s.
    */
   const postponing = (
     inner: Generator,
@@ -63,6 +73,7 @@ export function calmAfter(readyNs: () => number, faults: Generator): Generator {
         const lengthNs = calmNs ?? timeNs - beganNs;
         const untilNs = Math.max(dueNs, readyNs() + lengthNs);
         const held = postponing(inner, beganNs, lengthNs, untilNs === Infinity ? dueNs : untilNs);
+        // `untilNs` is Infinity while a node is starting, so the wait is a poll.
         if (timeNs < untilNs) return pending(held, Math.min(untilNs, timeNs + pollNs));
       }
       return mapNext(step, (next) => postponing(next, beganNs));

@@ -9,6 +9,7 @@
  */
 import type { Key } from '../../core/history/entry.ts';
 
+/** The number of first spare keys that retries return to. */
 const revisitedMax = 3;
 
 /**
@@ -20,7 +21,9 @@ export function spareKeys(
   isUnreached: (thread: number) => boolean,
 ): (thread: number) => number {
   const used = new Set(usedKeys);
+  /** The spare keys handed out so far, in ascending order. */
   const taken: number[] = [];
+  /** Each thread's last key, and the number of that attempt, from 0. */
   const latest = new Map<number, { readonly key: number; readonly attempt: number }>();
   const takeNew = (): number => {
     let key = (taken.at(-1) ?? 0) + 1;
@@ -32,6 +35,8 @@ export function spareKeys(
     const last = latest.get(thread);
     if (last !== undefined && isUnreached(thread)) return last.key;
     const attempt = last === undefined ? 0 : last.attempt + 1;
+    // Even attempts take a new key. Odd ones cycle through the first spare keys, each thread from
+    // its own offset.
     const index = (thread + Math.floor(attempt / 2)) % Math.min(revisitedMax, taken.length);
     const key = attempt % 2 === 0 ? takeNew() : taken[index]!;
     latest.set(thread, { key, attempt });

@@ -26,16 +26,22 @@ import type { ResolvedPlan } from '../plan/resolved-plan.ts';
  */
 export type Trials = (phase: TrialPhase, freshKey?: Key) => Generator;
 
-/** Far above the values that the load writes to one key. */
+/**
+ * Trials derive their values from numbers that start here, far above the values that the load
+ * writes to one key.
+ */
 const firstNumber = 1_000_000;
 const pauseSeconds = 0.1;
 
 export function trialsOf(plan: Plan, resolved: ResolvedPlan): Trials {
   const { workload } = resolved;
   let count = 0;
+  // The rule is off for plans of older versions, which must replay unchanged.
   const takesKeys = workload.usesFreshKeys === true && rulesOf(plan).gentleRecovery;
   return (phase, key) => {
     const ordinal = count++;
+    // Each trial gets two numbers. A workload without its own `trial` makes two recovery
+    // operations.
     const unique = firstNumber + 2 * ordinal;
     const context = workloadContext(plan, resolved, `trial/${unique}`);
     const trial =
@@ -67,7 +73,7 @@ export function recoveryTrials(
   clock: Clock,
 ): Generator {
   const deadlineNs = clock.now() + plan.recoveryBoundSeconds * nsPerSecond;
-  const others =
+  const needOfOthers =
     resolved.workload.trialsMayBlock === true
       ? needOfOtherClients(plan, progress, clock)
       : undefined;
@@ -75,7 +81,9 @@ export function recoveryTrials(
   const nextStep = (thread: number, n: number): Generator | undefined => {
     if (n === 0) return trialOf(thread);
     if (clock.now() >= deadlineNs) return undefined;
-    const need = progress.isRecovered(thread) ? (others?.() ?? 'nothing') : 'trial';
+    // A client that has not recovered needs another trial. One that has is done, unless others
+    // depend on it.
+    const need = progress.isRecovered(thread) ? (needOfOthers?.() ?? 'nothing') : 'trial';
     if (need === 'nothing') return undefined;
     if (n % 2 === 1) return sleep(pauseSeconds);
     return need === 'trial' ? trialOf(thread) : nothing;

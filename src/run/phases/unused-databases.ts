@@ -12,7 +12,10 @@ import type { RunContext } from './run-context.ts';
 
 const mark = 'unused-databases';
 
-/** A service that writes in the background may connect only after it has responded. */
+/**
+ * How long to wait for a connection to a database. A service that writes in the background may
+ * connect only after it has responded.
+ */
 const waitSeconds = 5;
 const pollSeconds = 0.25;
 
@@ -22,12 +25,15 @@ export async function usesDatabases(
   interpreter: Interpreter,
 ): Promise<boolean> {
   const databases = topology.roles.filter(({ name }) => isDatabase(system.roles[name]!));
+  // The check concerns only the databases whose role is marked `readyMade`.
   const roles = databases.map(({ name }) => name).filter((name) => system.roles[name]!.readyMade);
-  // The traffic of a running cluster need not pass the links.
+  // The check does not apply to nodes that dsp did not start, whose traffic need not pass the
+  // links.
   if (roles.length === 0 || hasExternalRoles(system)) return true;
   const databaseNodes = new Set<string>(databases.flatMap(({ nodes }) => nodes));
   const services = new Set<string>(topology.nodes.filter((node) => !databaseNodes.has(node)));
-  // Unless a database serves clients, their traffic to it comes from checks, and does not count.
+  // Clients that use a database directly prove its use. Otherwise their traffic to it comes from
+  // the user's checks, so only links from the services count.
   if (databases.some(({ servesClients }) => servesClients)) return true;
   const inbound = topology.links.filter(
     ({ from, to }) => services.has(from) && databaseNodes.has(to),

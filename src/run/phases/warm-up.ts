@@ -34,8 +34,10 @@ export async function warmUp(
   const startedNs = clock.now();
   const writeTimeoutSeconds = Math.max(plan.readyTimeoutMs / 1000, plan.recoveryBoundSeconds);
   for (let round = 0; ; round++) {
+    // Thread t uses node t, so the rounds go through the nodes.
     const thread = round % Math.min(plan.concurrency, clientNodes(topologyOf(plan)).length);
-    // Each trial takes a new key, and would soon be past the seeded data, so some reuse the first.
+    // A trial normally takes a new key, and would soon be past the data that the user has seeded.
+    // So every third one reuses the first key.
     const key = round % 3 === 2 ? entries[0]?.key : undefined;
     const trial = untilCompletion(isTimeout, trials('warm-up', key));
     await interpreter.interpret(

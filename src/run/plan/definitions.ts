@@ -56,6 +56,10 @@ export const definitionsWith = (
         redact: file.redact,
       };
 
+/**
+ * The names of built-in nemeses that a user's nemesis must not have. Those that run only when named
+ * may be redefined.
+ */
 const reservedFamilies = Object.values<Nemesis>(nemeses)
   .filter(({ isOnlyByName }) => !isOnlyByName)
   .map(({ family }) => family);
@@ -78,11 +82,17 @@ export const hasBuiltInClients = ({ system, workload }: Plan): boolean =>
   (Object.hasOwn(systems, system) && Object.hasOwn(workloads, workload)) ||
   isMaelstromPlan({ system, workload });
 
-/** Checks both names, because a configuration file may define a custom system `maelstrom`. */
+/**
+ * Whether the plan tests a Maelstrom node. It checks both names, because a configuration file may
+ * define a custom system `maelstrom`.
+ */
 export const isMaelstromPlan = ({ system, workload }: Pick<Plan, 'system' | 'workload'>): boolean =>
   system === maelstrom.name && Object.hasOwn(maelstromWorkloads, workload);
 
-/** Also true for a built-in nemesis whose name the configuration may redefine. */
+/**
+ * Whether the plan may use a nemesis of the configuration. Also true for a built-in nemesis whose
+ * name the configuration may redefine.
+ */
 export const hasCustomNemeses = (plan: Plan): boolean =>
   plan.nemeses.some((family) => family !== 'none' && !reservedFamilies.includes(family));
 

@@ -13,10 +13,9 @@ import {
 import { unreachable } from '../external/reach.ts';
 
 /**
- * The fault families that the runtime supports for nodes of this kind and, if a system is given,
- * that can affect it. Empty for an unknown runtime. Faults of the clocks and disks of real servers
- * are left out, because some hosts and some servers do not allow them. `custom` are user-defined
- * nemeses, which need real nodes.
+ * The fault families that the runtime supports for nodes of this kind (`program` for dsp's own,
+ * `server` for third-party ones) and, if a system is given, that can affect it. Empty for an
+ * unknown runtime. `custom` are user-defined nemeses, which need real nodes.
  */
 export function familiesOf(
   runtime: string,
@@ -27,18 +26,24 @@ export function familiesOf(
 ): string[] {
   if (!Object.hasOwn(runtimeProfiles, runtime)) return [];
   const entry = runtimeProfiles[runtime as keyof typeof runtimeProfiles];
+  const isSupported = (nemesis: Nemesis): boolean =>
+    missingCapabilities(entry, system ?? kind, nemesis.needs).length === 0;
+  // Faults of the clocks and disks of real servers are left out, because some hosts and some
+  // servers do not allow them.
+  const suitsKind = (nemesis: Nemesis): boolean =>
+    (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
+    (kind === 'server' || nemesis.isForServers !== true);
+  const suitsSystem = (nemesis: Nemesis): boolean => {
+    if (system === undefined) return true;
+    if (nemesis.needsFailpoints === true && system.failpoints !== true) return false;
+    return (unreachable(nemesis, system) ?? whyInapplicable(nemesis, system)) === undefined;
+  };
   return [...Object.values<Nemesis>(nemeses), ...(entry.isVirtual ? [] : custom)]
-    .filter(
-      (nemesis) =>
-        nemesis.isOnlyByName !== true &&
-        missingCapabilities(entry, system ?? kind, nemesis.needs).length === 0 &&
-        (kind === 'program' || entry.isVirtual || !hasHostFaults(nemesis)) &&
-        (kind === 'server' || nemesis.isForServers !== true) &&
-        suitsWorkload(nemesis, workload) &&
-        (nemesis.needsFailpoints !== true || system === undefined || system.failpoints === true) &&
-        (system === undefined ||
-          (unreachable(nemesis, system) ?? whyInapplicable(nemesis, system)) === undefined),
-    )
+    .filter((nemesis) => nemesis.isOnlyByName !== true)
+    .filter(isSupported)
+    .filter(suitsKind)
+    .filter((nemesis) => suitsWorkload(nemesis, workload))
+    .filter(suitsSystem)
     .map(({ family }) => family);
 }
 
@@ -61,5 +66,6 @@ export function whyInapplicable(
     : `${family} needs ${missing.join(', ')}, which ${name} does not offer`;
 }
 
+/** Whether the role may have a leader that a fault can target. */
 const mayElect = ({ replicated, external, faults, count }: PlannedRole): boolean =>
   replicated === true && external !== true && faults && count !== 1;

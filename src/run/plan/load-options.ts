@@ -22,7 +22,10 @@ export const loadOptionsOf = (workload: Workload, calls: object = {}): Record<st
 export const loadOptionNames = (workload: Workload, system: System): readonly string[] =>
   Object.keys(loadOptionsOf(workload, bindCalls(workload, system)?.calls));
 
-/** Any other call, such as a scan, would return the padding. */
+/**
+ * Whether the workload only stores and reads single values, so that they can be padded. Any other
+ * call, such as a scan, would return the padding.
+ */
 const storesOnly = (calls: readonly string[]): boolean =>
   calls.includes('put') && calls.every((call) => ['get', 'put', 'compare-and-set'].includes(call));
 

@@ -48,6 +48,8 @@ export function makePlan(settings: Settings, definitions: Definitions): Plan {
     ...present({ roles: definition.plannedRoles }),
     ...(definition.firstNode?.(settings.options) === 0 && { firstNode: 0 }),
     ...(isSweep(settings.nemeses, definitions) && { sweep: { fixed: fixedSettings(settings) } }),
+    // The version of the run procedure, so that later versions of dsp can replay this plan
+    // unchanged.
     rules: currentRules,
   };
   const resolved = checkPlan(plan, definitions);
@@ -90,6 +92,7 @@ export function resolvePlan(plan: PlanNames, definitions: Definitions): Resolved
   const workload = lookUp('--workload', plan.workload, definitions.workloads);
   const runtime = runtimeOf(plan);
   if (isSweep(plan.nemeses, definitions)) {
+    // A sweep tries one fault at a time. It gets every nemesis of its catalogue that can work here.
     const nemeses = sweepFamilies
       .map((family): Nemesis => builtInNemeses[family])
       .filter(({ needs }) => missingCapabilities(runtime, system, needs).length === 0)
@@ -154,6 +157,7 @@ function lookUp<T>(
   );
 }
 
+/** Rejects a plan recorded by a newer version of dsp. */
 function validateRules(plan: Plan): void {
   if (!rulesOf(plan).isKnown)
     throw usageError(
@@ -286,6 +290,8 @@ function runtimeHint({ needs }: Nemesis, system: System, plan: Plan): string {
  */
 function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Definitions): void {
   const { system, workload } = resolved;
+  // `plan.given` names what came from a file or a variable. Older plans do not list those options,
+  // so all count.
   const { settings = [], options: configured = Object.keys(plan.options) } = plan.given ?? {};
   const otherRunOptions = [definitions.workloads, allNemesesOf(definitions)]
     .flatMap((registry) => Object.values<Workload | Nemesis>(registry))
@@ -300,6 +306,9 @@ function validateOptions(plan: Plan, resolved: ResolvedPlan, definitions: Defini
       nearestHint(unknownName, known),
     );
   }
+
+  // Validate the values. Checkers and generators are built only because they throw for invalid
+  // ones.
   const random = seededRandom(plan.seed);
   const { stability, options } = plan;
   system.checkOptions?.(options, plan.nodes);

@@ -25,6 +25,7 @@ export const runtimes = {
     description: 'every node is a process of this host, every link a Toxiproxy proxy on loopback',
     ...runtimeProfiles.process,
     options: {},
+    // A `stdio` system has nodes that exchange messages on stdin and stdout, as Maelstrom's do.
     refuses: (system, plan) => (system.stdio ? undefined : notAProcess(system, plan)),
     make: (plan, onDelivery) => withStdioNodes(processRuntime(plan), onDelivery),
   },
@@ -44,6 +45,7 @@ export const runtimes = {
     ...runtimeProfiles.sim,
     options: simOptions,
     refuses(system, { options, seed }) {
+      // Called only to throw for invalid `sim.*` options.
       conditionsOf(options, seed);
       if (system.clientProgram !== undefined)
         return `the client of ${system.name} is a program, which cannot use the simulator's network and time; use --runtime process or docker, or write connect in TypeScript`;

@@ -18,7 +18,9 @@ import type { Definitions } from './definitions.ts';
 
 /** Contains only the fixed settings of the load. */
 export interface SweepSettings extends Partial<Pick<Plan, DerivedSetting>> {
+  /** The ids of the steps to run; all by default. */
   readonly only?: readonly string[] | undefined;
+  /** Whether to continue after a violation. */
   readonly keepsGoing: boolean;
 }
 
@@ -40,7 +42,8 @@ export const isSweep = (nemeses: readonly string[], definitions: Definitions): b
   nemeses.includes(sweepName) && definitions.nemeses?.[sweepName] === undefined;
 
 /**
- * The settings that the user has set. `testCommand` names the same ones, so it repeats the plan.
+ * Of the settings that a sweep would derive, those that the user has set: in a file or a variable,
+ * or to a value other than the default. `testCommand` names the same ones, so it repeats the plan.
  */
 export function fixedSettings(settings: Settings): DerivedSetting[] {
   const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));

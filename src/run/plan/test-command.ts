@@ -30,14 +30,16 @@ export function testCommand(settings: Settings): string {
   return ['npx dsp test', ...file, ...size, ...flags, `--seed ${quoted(settings.seed)}`].join(' ');
 }
 
+/** One flag with its value, which may be quoted for a shell. */
+const flagWithValue = /--[\w-]+ (?:'[^']*'|\\'|[^\s'])+/;
+/** The flags that describe what is tested and where, except the options of a sweep. */
+const setUpFlag =
+  /^--(config|nodes|system|workload|runtime|network|toxiproxy|image|option) (?!'?sweep\.)/;
+
 /** The command that tests the same system and workload with the faults that `flags` select. */
 export function otherFaultCommand(settings: Settings, flags: string): string {
-  const allFlags = testCommand(settings).match(/--[\w-]+ (?:'[^']*'|\\'|[^\s'])+/g) ?? [];
-  const kept = allFlags.filter((flag) =>
-    /^--(config|nodes|system|workload|runtime|network|toxiproxy|image|option) (?!'?sweep\.)/.test(
-      flag,
-    ),
-  );
+  const allFlags = testCommand(settings).match(new RegExp(flagWithValue, 'g')) ?? [];
+  const kept = allFlags.filter((flag) => setUpFlag.test(flag));
   return ['npx dsp test', ...kept, flags].join(' ');
 }
 
@@ -49,6 +51,7 @@ function changedByBugs({
   nemeses,
   stability,
 }: Settings): readonly string[] {
+  // The settings that expose the bugs, which `--bug` uses as defaults.
   const trigger = triggerSettings(bugs, runtime);
   return [
     ...(trigger?.workload === workload ? [] : ['workload']),

@@ -26,8 +26,9 @@ export const readsLinks = (
   workload.openRun === undefined || runtime.isVirtual ? undefined : options[wireRead] !== 'false';
 
 /**
- * The share of statements to delay. It defaults to 0 where delays would count against
- * `responseMsMax`, or keep rows locked in a cluster that dsp did not start.
+ * The share of statements to delay. It defaults to 0 where delays would count against the system's
+ * declared `responseMsMax`, or keep rows locked in a cluster that dsp did not start. It also does
+ * for plans recorded before the rule `wireLayer`.
  */
 export function realHoldShare(plan: Plan, { system }: ResolvedPlan, calm: CalmBounds): number {
   const isHarmless = calm.responseMsMax === undefined && !hasExternalRoles(system);

@@ -1,7 +1,8 @@
 /**
  * Checks that a simulated run is deterministic: repeated from its plan, it must give the history
- * and traces in its folder, byte for byte. Otherwise the earliest difference shows where to look;
- * calls that bypass Env are the likely cause.
+ * and traces in its folder, byte for byte. Otherwise the earliest difference shows where to look.
+ * The likely cause is a call that bypasses Env, the interface through which dsp's own programs get
+ * time, randomness and I/O, so such calls are reported too.
  */
 import type { Plan } from '../../core/model/plan.ts';
 import { watchForEnvBypass, type EnvBypass } from '../../simulator/process/env-bypass.ts';

@@ -37,12 +37,18 @@ export interface DeliveryBuffer {
   readonly all: () => readonly Delivery[] | undefined;
 }
 
+/**
+ * Keeps a run's messages in memory. `isRepeatable` means that the run can be simulated again to get
+ * them.
+ */
 export function bufferDeliveries(isRepeatable: boolean): DeliveryBuffer {
   let buffered: Delivery[] | undefined = [];
   return {
     keep(delivery) {
-      if (buffered?.push(delivery) !== deliveriesMax) return;
-      // The buffer is full: give up if the run can be repeated, or else drop a part of the middle.
+      if (buffered === undefined) return;
+      buffered.push(delivery);
+      if (buffered.length !== deliveriesMax) return;
+      // The buffer is full: give up if the run can be repeated, or else drop its third quarter.
       buffered = isRepeatable
         ? undefined
         : buffered.toSpliced(deliveriesMax / 2, deliveriesMax / 4);
@@ -51,7 +57,10 @@ export function bufferDeliveries(isRepeatable: boolean): DeliveryBuffer {
   };
 }
 
-/** Writes `messages.jsonl` into the run's folder, or nothing if the findings refer to no moment. */
+/**
+ * Writes `messages.jsonl` into the run's folder, or nothing if the findings refer to no moment. If
+ * `buffered` is undefined, the run is simulated again.
+ */
 export async function recordMessages(
   folder: string,
   plan: Plan,
@@ -72,6 +81,7 @@ export async function recordMessages(
   const messages: Message[] = [];
   const { roles } = definitions.systems[plan.system]!;
   const topology = topologyOf(plan);
+  // Only the roles of databases have a `stepped` server. Their messages are treated as private.
   const isDatabase = (host: string): boolean =>
     roles[roleOf(topology, host as HostId)?.name ?? '']?.stepped !== undefined;
   const record = ({ sentMs, arrivedMs, ...rest }: Delivery): void => {
@@ -102,6 +112,7 @@ function evidenceTimes(
   const times = evidence
     .flatMap(({ details }) => (details as { events?: readonly Traced[] } | null)?.events ?? [])
     .map(({ timeNs }) => timeNs - header.originNs);
+  // The processes with a cited invocation whose completion is still to come.
   const awaited = new Set<ProcessId>();
   for (const { index, process, type, timeNs } of entries) {
     const isAwaited = awaited.delete(process);
@@ -112,7 +123,10 @@ function evidenceTimes(
   return times;
 }
 
-/** The controller's own requests and their responses are left out. */
+/**
+ * Whether the message was sent in one of the periods. The requests of the controller, which is dsp
+ * itself, and their responses are left out.
+ */
 function isRelevant({ from, to, sentMs }: Delivery, periods: readonly Period[]): boolean {
   if (from === 'controller' || to === 'controller') return false;
   const sentNs = sentMs * nsPerMs;

@@ -16,12 +16,16 @@ import { WireLogWriter } from '../../store/wire-writer.ts';
 export interface WireSettings {
   readonly runFolder: string;
   readonly originNs: number;
+  /** The share of statements to hold. */
   readonly holdShare: number;
   readonly operationTimeoutMs: number;
 }
 
 const pollMs = 50;
-/** The clients run in this process, and must not wait for a whole batch to be redacted. */
+/**
+ * The event loop gets a turn after this many exchanges. Writing one includes redacting it, and the
+ * clients, which run in this process, must not wait for a whole batch.
+ */
 const exchangesPerTurn = 50;
 /**
  * An action that took half of its timeout counts as slow until it is faster this often in a row.
@@ -34,6 +38,7 @@ export class WireRecording implements AsyncDisposable {
   readonly failed: AbortSignal = this.#failure.signal;
   readonly #links: Pick<Links, 'all' | 'wire'>;
   readonly #settings: WireSettings;
+  /** When each client invoked its open operation. */
   readonly #invokedNs = new Map<Entry['process'], number>();
   /** For each slow action, the number of fast completions that it still needs. */
   readonly #slow = new Map<string, number>();
@@ -49,7 +54,9 @@ export class WireRecording implements AsyncDisposable {
     this.#timeoutMs = settings.operationTimeoutMs;
   }
 
-  /** Called after migrations and `setUp`, which would fill the log. */
+  /**
+   * Starts the recording. Called after migrations and `setUp`, whose statements would fill the log.
+   */
   async begin(): Promise<void> {
     const writer = (this.#writer = new WireLogWriter(this.#settings.runFolder));
     const { all, wire } = this.#links;
@@ -80,11 +87,11 @@ export class WireRecording implements AsyncDisposable {
     // Timeouts are expected under faults.
     if (type === 'info') return;
     const isSlow = tookMs > this.#timeoutMs / 2;
-    const before = this.#slow.size;
-    const needed = isSlow ? quickRunsMin : (this.#slow.get(f) ?? 0) - 1;
-    if (needed > 0) this.#slow.set(f, needed);
+    const slowCountBefore = this.#slow.size;
+    const quickRunsNeeded = isSlow ? quickRunsMin : (this.#slow.get(f) ?? 0) - 1;
+    if (quickRunsNeeded > 0) this.#slow.set(f, quickRunsNeeded);
     else this.#slow.delete(f);
-    if (this.#slow.size !== before) this.#setHolds();
+    if (this.#slow.size !== slowCountBefore) this.#setHolds();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -93,6 +100,9 @@ export class WireRecording implements AsyncDisposable {
     this.#writer?.close();
   }
 
+  /**
+   * Turns holds on or off in the relay. One hold lasts at most a tenth of the operation timeout.
+   */
   #setHolds(): void {
     const { holdShare, operationTimeoutMs } = this.#settings;
     const share = this.#isLoading && this.#slow.size === 0 ? holdShare : 0;
@@ -101,12 +111,14 @@ export class WireRecording implements AsyncDisposable {
       .catch((error: unknown) => this.#failure.abort(error));
   }
 
+  /** Moves exchanges from the relay to the log. One last round follows disposal. */
   async #poll(wire: Wire, writer: WireLogWriter): Promise<void> {
     for (let isLast = false; !isLast;) {
       await setTimeout(pollMs);
       isLast = this.#isEnding;
       if (isLast || writer.isFull) await wire.record(false);
       const { exchanges, unread, offsetNs } = await wire.take();
+      // Convert the relay's times to times since the run's origin.
       const shiftNs = offsetNs - this.#settings.originNs;
       for (const link of unread) writer.addUnread(link);
       for (const [index, exchange] of exchanges.entries()) {

@@ -31,7 +31,10 @@ export interface FolderRedaction {
   readonly warn: (line: string) => void;
 }
 
-/** Calls `judge` once or twice. If it rejects, the logs are redacted anyway. */
+/**
+ * Judges the folder, redacts it, and returns the verdict. `judge` is called again after each
+ * redaction that could change the verdict. If its first call rejects, the logs are redacted anyway.
+ */
 export async function judgeAndRedact(
   { folder, plan, definitions, warn }: FolderRedaction,
   judge: (isFirst: boolean) => Promise<VerdictFile>,
@@ -46,6 +49,8 @@ export async function judgeAndRedact(
   let verdict = original;
   /** Commits the redacted files if they leave the verdict as it is, and restores them otherwise. */
   const keepIfSame = async (description: string, files: readonly Rewritten[]): Promise<void> => {
+    // The verdict cannot change if no file has, or if it depends on neither the user's values nor
+    // the logs.
     let isSame = files.length === 0 || !(areValuesJudged || quotesLogs(original));
     try {
       if (isSame) return;
@@ -62,12 +67,18 @@ export async function judgeAndRedact(
   return verdict;
 }
 
+/**
+ * Redacts the results of clients' operations in the history. Returns the rewritten file, to be
+ * committed or undone, or nothing if it is unchanged. Invocations keep their arguments, because a
+ * replay needs them; secret ones only get a warning.
+ */
 function redactResults(folder: string, warn: FolderRedaction['warn']): Rewritten[] {
   const path = join(folder, runFiles.history);
   if (!existsSync(path)) return [];
   const withSecretArguments = new Set<string>();
   const rewritten = rewriteLines(path, (line) => {
-    if (!line.startsWith('{"index"') || !line.endsWith('\n') || isNumeric(line)) return line;
+    const isWholeEntry = line.startsWith('{"index"') && line.endsWith('\n');
+    if (!isWholeEntry || isNumeric(line)) return line;
     const entry = JSON.parse(line) as Entry;
     const redacted = isClient(entry.process) ? encodeEntry(redactOperation(entry)) : line;
     if (redacted === line) return line;
@@ -82,6 +93,9 @@ function redactResults(folder: string, warn: FolderRedaction['warn']): Rewritten
   return rewritten === undefined ? [] : [rewritten];
 }
 
-/** Most entries have only numbers, and need not be parsed. */
+/**
+ * Whether the line has no nested object, and no string after `"value":` except a final `node`. Most
+ * entries are like that. They hold no secret, and need not be parsed.
+ */
 const isNumeric = (line: string): boolean =>
   /^[^{]*\{[^{]*"value":[^"]*(?:"node":"[^"]*"\})?\n$/.test(line);

@@ -19,7 +19,10 @@ import {
   isMaelstromPlan,
 } from '../plan/definitions.ts';
 
-/** False if the run executes only built-in code. */
+/**
+ * False if the run executes only built-in code. A Maelstrom plan is built in, but its nodes are the
+ * user's program.
+ */
 export const mayHaveSecrets = (plan: Plan): boolean => !isBuiltIn(plan) || isMaelstromPlan(plan);
 
 /** Registers the run's secrets, and the names that are not secret, until the result is disposed. */
@@ -39,6 +42,7 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
     ...topologyOf(plan).nodes,
   ]);
   const folders = Object.values(roles).flatMap(({ workingFolder }) => workingFolder ?? []);
+  // Secrets come from the shell and `.env` files, from options, and from the roles of databases.
   addEnvironment([process.cwd(), dirname(file), ...folders]);
   redactor().learn(options);
   for (const { stepped } of Object.values(roles))
@@ -46,7 +50,10 @@ export function beginRedaction(plan: Plan, definitions: Definitions): Disposable
   return scope;
 }
 
-/** The plan must be able to repeat its run, so secret options stay in it, with a warning. */
+/**
+ * A warning for each option that looks secret, which means that redaction would change its value.
+ * Such options stay in the plan, because it must be able to repeat its run.
+ */
 export const secretOptionWarnings = (options: Plan['options']): string[] =>
   Object.entries(options)
     .filter(([name, value]) => redactor().data(value, redactor().names.secrecyOf(name)) !== value)
@@ -55,7 +62,10 @@ export const secretOptionWarnings = (options: Plan['options']): string[] =>
         `the option ${name} looks secret, and plans and regression tests store options unredacted: pass it in an environment variable`,
     );
 
-/** dsp's own workloads only write and read values that dsp has generated. */
+/**
+ * Whether operations may contain the user's data. dsp's own workloads only write and read values
+ * that dsp has generated.
+ */
 const hasUserValues = (plan: Plan, { workloads }: Definitions): boolean =>
   !hasBuiltInClients(plan) && workloads[plan.workload] !== builtIn.workloads[plan.workload];
 
@@ -69,7 +79,7 @@ export function entryRedaction(plan: Plan, definitions: Definitions): (entry: En
   const withValue = hasUserValues(plan, definitions);
   const isJudged = judgesUserValues(plan, definitions);
   return (entry) => {
-    // Replaying and shrinking repeat the invocations.
+    // Invocations stay as they are, because replaying and shrinking repeat them.
     if (entry.type === 'invoke') return entry;
     // An exploration redacts its own marks, and a second pass could make different values equal.
     if (!isClient(entry.process))
@@ -78,6 +88,7 @@ export function entryRedaction(plan: Plan, definitions: Definitions): (entry: En
   };
 }
 
+/** Redacts a client's entry: its error, its requests and, with `withValue`, its value. */
 export function redactOperation(entry: Entry, withValue = true): Entry {
   const { value, error, requests } = entry;
   if (!withValue && error === undefined) return entry;
@@ -95,7 +106,10 @@ interface Judged {
   readonly checks: readonly CheckResult[];
 }
 
-/** A node's last lines may begin inside a value, which only the whole log shows to be secret. */
+/**
+ * The types of findings that quote a node's log. The quoted lines may begin inside a value, which
+ * only the whole log shows to be secret.
+ */
 const quotingFindings = new Set(['log-pattern', 'unexpected-exit']);
 
 export const quotesLogs = ({ checks }: Judged): boolean =>

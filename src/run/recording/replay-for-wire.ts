@@ -1,7 +1,8 @@
 /**
  * Explains the findings of a failed simulated run with the statements that each action sent, and
  * the source lines that sent them. Collecting those is slow, so the run is replayed with tracing
- * only after it has failed. The result is the run's wire log, and findings with a longer story.
+ * only after it has failed. The result is the run's wire log (the requests and responses on its
+ * links), and findings with a longer story (the text below their headline).
  */
 import { actionFindings } from '../../core/findings/sequence.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
@@ -38,7 +39,11 @@ export async function withWireLog(
   if (findingsAboutActions(verdict).length === 0) return verdict;
   const { traceCalls } = await import('../../simulator/nodejs/calls/trace-calls.ts');
   const input = await loadSource({ kind: 'run', folder }, budgetOf(plan).memoryBytesMax);
-  /** Replays the run and collects stack frames for the actions with these ids. */
+  /**
+   * Replays the run and collects stack frames for the actions with these ids. Writes the wire log,
+   * and returns the explained verdict and the ids that got frames; undefined if the replay
+   * diverges.
+   */
   const replay = async (ids: readonly number[]) => {
     const { result, exchanges, unread, withFrames } = await traceCalls(ids, (useClock) =>
       simulate(plan, definitions, { signal, useClock }),
@@ -55,20 +60,26 @@ export async function withWireLog(
     writeExcerpts(folder, logged, findingsAboutActions(explained).flatMap(shownIds));
     return { verdict: explained, withFrames };
   };
+
+  // Guess from the history which actions the report will show, and trace those.
   const performed = actionsIn(eachEntry(input.history));
   const suspects = findingsAboutActions(verdict).flatMap((finding) =>
     suspectsOf(finding, performed),
   );
   const first = await replay(suspects);
   if (first === undefined) return verdict;
-  // The log may point to actions that the history did not, and those have no frames yet.
+  // The log may point to actions that the history did not, and those have no frames yet. Replay
+  // once more if that is so for the first finding.
   const shown = findingsAboutActions(first.verdict).map(shownIds);
   if (shown[0]!.every((id) => first.withFrames.has(id))) return first.verdict;
   const second = await replay(shown.flat());
   return (second ?? first).verdict;
 }
 
-/** The body of a server error may have a stack trace, to which tracing adds frames. */
+/**
+ * Leaves out the marks of server errors before two runs are compared. Their body may have a stack
+ * trace, to which tracing adds frames.
+ */
 const comparable = (run: RunLines): RunLines =>
   run.map(([file, lines]) => [
     file,
@@ -89,6 +100,10 @@ function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): nu
   return [...ids, ...suspects.map(({ id }) => id)];
 }
 
+/**
+ * Rewrites the findings about actions, both in the verdict's list and in each check, and the
+ * summaries that quote them. Notes that the wire log adds to a check are also added to the list.
+ */
 function explainFindings(verdict: VerdictFile, input: StoryInput): VerdictFile {
   const explain = actionTeller(input);
   const explained = new Map(

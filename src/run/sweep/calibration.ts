@@ -1,6 +1,7 @@
 /**
- * Chooses the number of clients, the rate and the timeout of a sweep. They follow from the latency
- * that a single client has measured, so that neither a slow nor a fast service needs flags.
+ * Chooses the number of clients, the rate and the timeout of a sweep, which is a run that tries one
+ * fault at a time on a service. They follow from the latency that a single client has measured, so
+ * that neither a slow nor a fast service needs flags.
  */
 
 export interface LoadSettings {
@@ -9,6 +10,7 @@ export interface LoadSettings {
   readonly rateOpsPerSec: number;
   /** The timeout without a fault. A step adds the length of its fault. */
   readonly timeoutMs: number;
+  /** The mean latency of an action with a single client. */
   readonly latencyMs: number;
 }
 
@@ -19,20 +21,29 @@ export interface FixedSettings {
   readonly operationTimeoutMs?: number | undefined;
 }
 
-/** Applies until the latency is known. */
+/** The timeout of an action until the latency is known. */
 export const firstTimeoutMs = 30_000;
-/** A burst of requests must exceed the common pool size of 10 connections. */
+/**
+ * Client threads for each instance of the service. A burst, in which all send an action at once,
+ * must exceed the common pool size of 10 connections.
+ */
 const threadsPerInstance = 16;
 const timeoutMsMin = 3000;
+/** The timeout is this many times the slowest measured latency, and at least `timeoutMsMin`. */
 const timeoutFactor = 10;
 /** The rate is chosen so that this many requests are in flight on average. */
 const requestsInFlight = 1.5;
-/** Simulated requests cost CPU time, while simulated seconds are free. */
+/**
+ * The highest rate, in actions per second. It is lower in a simulation, where requests cost CPU
+ * time while seconds are free.
+ */
 const rateMax = { real: 100, virtual: 40 };
 
+/** The number of client threads of the run. The steady load may use fewer. */
 export const threadCount = ({ concurrency }: FixedSettings, instances: number): number =>
   concurrency ?? threadsPerInstance * instances;
 
+/** Derives the settings of the load from the measured latencies. */
 export function calibrate(
   latenciesMs: readonly number[],
   fixed: FixedSettings,
@@ -43,7 +54,8 @@ export function calibrate(
   const timeoutMs =
     fixed.operationTimeoutMs ??
     Math.ceil(Math.max(timeoutMsMin, timeoutFactor * Math.max(...latenciesMs)));
-  // Even a service that handles one request at a time then needs only half of the timeout.
+  // Limit the clients so that even a service that handles one request at a time serves them all
+  // within half of the timeout.
   const clientsMax = Math.max(2, instances, Math.floor(timeoutMs / 2 / latencyMs));
   const rate = Math.min(
     rateMax[isVirtual ? 'virtual' : 'real'],
@@ -58,8 +70,8 @@ export function calibrate(
 }
 
 /**
- * A lighter load, for a service that is fast for one client but collapses under many, as with
- * deadlocks.
+ * A lighter load, with an eighth of the clients and twice the timeout. It is for a service that is
+ * fast for one client but collapses under many, as with deadlocks.
  */
 export const eased = (
   { clients, timeoutMs, ...rest }: LoadSettings,

@@ -1,7 +1,10 @@
 /**
- * Builds the generators for the steps of a sweep: a steady load, short surges of concurrent
- * actions, and the start and stop of one fault. Unlike other generators they share state: all take
- * their actions from one sequence, so that ids stay unique and keys fresh from step to step.
+ * Builds the generators for the steps of a sweep, a run that tries one fault at a time: a steady
+ * load, short surges of concurrent actions, and the start and stop of one fault.
+ *
+ * A generator is normally an immutable value: `step` offers an operation together with the
+ * generator that follows it. These share state instead: all take their actions from one sequence,
+ * so that ids stay unique and keys fresh from step to step.
  */
 import { any } from '../../core/generator/any.ts';
 import { eachThread } from '../../core/generator/each-thread.ts';
@@ -23,12 +26,14 @@ import type { Fault } from './steps-faults.ts';
 const leadSeconds = 0.2;
 const surgeClientsMax = 12;
 
+/** Restricts the generator to the client threads 0 to `count` - 1. */
 export const onFirstClients = (count: number, generator: Generator): Generator =>
   onThreads((thread) => typeof thread === 'number' && thread < count, generator, 'client');
 
 export class SweepLoad {
   readonly #random: Random;
   readonly #maySurge: boolean;
+  /** The workload's actions that have not been invoked yet. */
   #remaining: Generator;
   /**
    * The last action that was offered. A paced generator peeks at an action before it is due, so
@@ -37,7 +42,9 @@ export class SweepLoad {
   #offered: Step | undefined;
   /** The number of starts and stops of faults that have completed. */
   #faultOperations = 0;
+  /** The number of steady loads built so far, which gives each its own random stream. */
   #pacedLoadCount = 0;
+  /** A view of `#remaining` that all loads share. It never advances by itself: `note` does that. */
   readonly #actions: Generator = {
     step: (context) => {
       const step = this.#remaining.step(context);
@@ -53,7 +60,10 @@ export class SweepLoad {
     this.#maySurge = maySurge;
   }
 
-  /** Must be called with every entry of the history. */
+  /**
+   * Counts fault operations, and consumes the offered action once it is invoked. Must be called
+   * with every entry of the history.
+   */
   note({ process, type, value }: Entry): void {
     if (isNemesis(process) && type !== 'invoke') this.#faultOperations += 1;
     if (!isClient(process) || type !== 'invoke' || this.#offered?.kind !== 'operation') return;
@@ -76,19 +86,23 @@ export class SweepLoad {
    * steady rate, a kill would often find no request in flight.
    */
   around({ family, value, seconds }: Fault, settings: LoadSettings): Generator {
-    const before = this.#faultOperations;
+    const completedBefore = this.#faultOperations;
+    const hasStarted = () => this.#faultOperations > completedBefore;
+    const hasHealed = () => this.#faultOperations > completedBefore + 1;
     const start = once({ f: 'start', value });
     const stop = once({ f: 'stop', value: null });
     const fault = any(
       onNemesis(family, phases(start, sleep(seconds), stop)),
-      until(() => this.#faultOperations > before, this.#surge(settings, 6)),
+      until(hasStarted, this.#surge(settings, 6)),
     );
+    // Beside the steady load: a pause, a short surge, then the fault while a second surge lasts.
     return any(
-      until(() => this.#faultOperations > before + 1, this.#paced(settings)),
+      until(hasHealed, this.#paced(settings)),
       sequence([sleep(leadSeconds), this.#surge(settings, 2), fault]),
     );
   }
 
+  /** The steady load: actions at the given rate, or without pauses if that is 0. */
   #paced({ clients, rateOpsPerSec }: LoadSettings): Generator {
     const random = this.#random.fork(String(this.#pacedLoadCount++));
     const actions = this.#actions;
@@ -96,12 +110,16 @@ export class SweepLoad {
     return onFirstClients(clients, paced);
   }
 
+  /**
+   * About `rounds` actions for each of several clients, without pauses. Empty if surges are off.
+   */
   #surge({ clients }: LoadSettings, rounds: number): Generator {
     const count = Math.min(clients, surgeClientsMax);
     return this.#maySurge ? onFirstClients(count, limit(rounds * count, this.#actions)) : nothing;
   }
 }
 
+/** Ends the generator as soon as `isOver` returns true. */
 export const until = (isOver: () => boolean, generator: Generator): Generator => ({
   step: (context) =>
     isOver() ? done : mapNext(generator.step(context), (next) => until(isOver, next)),

@@ -1,7 +1,10 @@
 /**
- * After each step of a sweep, waits until every action works again at every instance of the
- * service. One client for each instance repeats a trial (each action once), as in the recover
- * phase. A service that only refuses, because the load has used up its stock, counts as recovered.
+ * After each step of a sweep (a run that tries one fault at a time), waits until every action works
+ * again at every instance of the service. One client for each instance repeats a trial, which
+ * performs each action once.
+ *
+ * The load may have used up what the service offers, such as seats or stock. Such a service is sold
+ * out: it responds, but refuses. That counts as recovered.
  */
 import { isRefusal } from '../../../checkers/availability/answers.ts';
 import type { Baseline } from '../../../checkers/availability/baseline.ts';
@@ -16,7 +19,13 @@ import { untilRestarted } from '../phases/slow-starts.ts';
 import { recoveryTrials } from '../phases/trials.ts';
 import { onFirstClients, until } from './load.ts';
 
-/** Resolves to the seconds that recovery took since `healedNs`, or to undefined if it failed. */
+/** A client must begin more trials than this before its refusals can end the wait as sold out. */
+const trialsBeforeSoldOut = 3;
+
+/**
+ * Resolves to the seconds that recovery took since `healedNs`, or to undefined if it failed.
+ * `baseline` has what worked earlier, and so must work again.
+ */
 export async function awaitRecovery(
   run: ActiveRun,
   baseline: Baseline,
@@ -25,13 +34,17 @@ export async function awaitRecovery(
 ): Promise<number | undefined> {
   const { plan, cluster, interpreter, listeners, history, signal } = run;
   const { clock, nodes } = cluster;
+
+  // Wait until the nodes are back.
   await nodes.supervision?.restartCrashed();
   await untilRestarted(nodes, clock, signal);
 
+  // Prepare the trials. Thread t uses instance t.
   const { concurrency: threads, recoveryBoundSeconds: boundSeconds } = plan;
   const clients = Math.min(threads, clientNodes(cluster.topology).length);
   const clientThreads = Array.from({ length: clients }, (_, thread) => thread);
   const progress = new RecoveryProgress(baseline, threads);
+  // For each thread, the number of trials that it has begun.
   const trialCounts = clientThreads.map(() => 0);
   const hasSoldOut = (): boolean => {
     const failures = clientThreads.flatMap((thread) => progress.failuresOf(thread));
@@ -40,14 +53,17 @@ export async function awaitRecovery(
     );
   };
   let isStockUsedUp = false;
+  /** Returns the thread's next trial. Also updates `isStockUsedUp`, which ends all trials. */
   const trialOf = (thread: number) => {
     trialCounts[thread]! += 1;
     const haveAllTried = clientThreads.every(
-      (each) => progress.isRecovered(each) || trialCounts[each]! > 3,
+      (each) => progress.isRecovered(each) || trialCounts[each]! > trialsBeforeSoldOut,
     );
     isStockUsedUp ||= haveAllTried && hasSoldOut();
     return run.trials('recover');
   };
+
+  // Run the trials between two marks, from which the checkers judge the recovery.
   const listener = (entry: Entry): void => progress.note(entry);
   const mark = { boundSeconds, threads, clients, trials: true, refusalsMayLast: true };
   interpreter.note('sweep-recover', mark);
@@ -57,16 +73,18 @@ export async function awaitRecovery(
     until(() => isStockUsedUp || shouldGiveUp(), attempts),
     signal,
   );
-  const waiting = clientThreads.filter((thread) => !progress.isRecovered(thread));
-  const hasRecovered = waiting.length === 0 || isStockUsedUp || hasSoldOut();
+  const unrecovered = clientThreads.filter((thread) => !progress.isRecovered(thread));
+  const hasRecovered = unrecovered.length === 0 || isStockUsedUp || hasSoldOut();
+  // The service may only be busy with requests that clients have abandoned, so give it time for
+  // them.
   if (!hasRecovered && !shouldGiveUp()) await drainBacklog(run, progress, trialOf);
   listeners.delete(listener);
   // Without the closing mark, attempts that were cut short are not judged.
   if (signal.aborted || shouldGiveUp()) return undefined;
-  const failedAt = Object.fromEntries(
-    waiting.map((thread) => [thread, run.clients.lastNodes.get(thread)]),
+  const nodesOfFailedThreads = Object.fromEntries(
+    unrecovered.map((thread) => [thread, run.clients.lastNodes.get(thread)]),
   );
-  interpreter.note('sweep-recovered', { threads, failedAt });
+  interpreter.note('sweep-recovered', { threads, failedAt: nodesOfFailedThreads });
   const tookMs = Math.round((clock.now() - healedNs) / nsPerMs);
   return hasRecovered ? (tookMs * nsPerMs) / nsPerSecond : undefined;
 }

@@ -1,6 +1,7 @@
 /**
- * The catalogue of faults that a sweep tries, for roles and for links. Each names a nemesis, the
- * value of its `start` operation, and how long it lasts.
+ * The catalogue of faults that a sweep tries, one in each step. Some target a role (a group of
+ * equal nodes, such as `api` or `db`), others the link between two roles. Each names a nemesis (an
+ * injector of one family of faults), the value of its `start` operation, and how long it lasts.
  */
 import type { NemesisName } from '../../../nemeses/registry.ts';
 import { isReplicated } from '../../../nemeses/roles.ts';
@@ -15,12 +16,13 @@ export interface Fault {
   readonly seconds: number;
   /** The clients' timeout during this fault, if they are to give up early. */
   readonly giveUpMs?: number;
-  /** It is repeated until this much time has passed. */
+  /** If set, the fault is injected again and again until this much time has passed. */
   readonly repeatSeconds?: number;
   /** It hits only some requests, so its step needs more of them. */
   readonly isSampled?: true;
 }
 
+/** The nemeses that the faults below use. */
 export const sweepFamilies: readonly NemesisName[] = [
   'restart',
   'kill',
@@ -32,6 +34,7 @@ export const sweepFamilies: readonly NemesisName[] = [
   'duplicate-request',
 ];
 
+/** Targets one or all nodes of the role, or its leader if the role is replicated. */
 const targetOf = (role: RoleNodes, target: 'one' | 'all') => ({
   target: isReplicated(role) ? 'leader' : target,
   role: role.name,
@@ -39,30 +42,36 @@ const targetOf = (role: RoleNodes, target: 'one' | 'all') => ({
 });
 
 export const roleFaults = {
-  // A quick restart may find every worker between two polls.
+  // One quick restart may find every worker idle between two polls, so it is repeated.
   restart: ({ nodes }) => ({
     family: 'restart',
     value: { order: nodes },
     seconds: 0.2,
     repeatSeconds: 1.5,
   }),
-  // Each instance is another chance to interrupt a request between two writes.
+  // All instances are killed: each is another chance to interrupt a request between two writes.
   kill: (role) => ({ family: 'kill', value: targetOf(role, 'all'), seconds: 0.5 }),
-  // It outlasts the common timeout of 5 s, while other instances take over locks and jobs.
+  // One instance pauses for longer than the common timeout of 5 s, while the others take over its
+  // locks and jobs.
   pause: (role) => ({ family: 'pause', value: targetOf(role, 'one'), seconds: 6 }),
 } satisfies Record<string, (role: RoleNodes) => Fault>;
 
+/** The largest share of a link's requests that a fault hits. */
 const shareMax = 0.2;
+/** The same limit for durable requests: commits, and writes outside a transaction. */
 const durableShareMax = 0.6;
 
 /**
- * The share that hits one of `count` requests. With a fixed share, an action of 30 statements would
- * always fail before it got to its commit.
+ * The share of requests to hit so that about one of `count` is hit, up to `limit`. A fixed share
+ * would not do: an action of 30 statements would always fail before it got to its commit.
  */
 const shareForOneOf = (count: number, limit = shareMax): number =>
   Number(Math.min(limit, 1 / count).toPrecision(2));
 
+/** `requests`, `writes` and `durable` are what the link carries for one action, on average. */
 export const linkFaults = {
+  // If an action needs few requests, all have the same share. If it needs many, about one ordinary
+  // reply is lost in two actions, and durable requests get a share of their own.
   'lost-reply': ({ requests, durable = 0 }) => ({
     family: 'lost-reply',
     value: {
@@ -92,7 +101,10 @@ export const linkFaults = {
   }),
 } satisfies Record<string, (link: UsedLink) => Fault>;
 
-/** Clients hang up while the service awaits one of the first replies of a dependency. */
+/**
+ * Makes clients hang up while the service awaits one of the first replies of a dependency: the link
+ * is slowed, and the clients' timeout is cut to about one round trip.
+ */
 export const giveUp: Fault = {
   family: 'slow-link',
   value: { kind: 'delay', latencyMs: 100, jitterMs: 80 },
@@ -100,6 +112,7 @@ export const giveUp: Fault = {
   giveUpMs: 200,
 };
 
+/** Makes clients send idempotent actions twice: at once, to another instance, or afterwards. */
 export const duplicate: Fault = {
   family: 'duplicate-request',
   value: { modes: ['together', 'elsewhere', 'later'] },

@@ -1,8 +1,14 @@
 /**
- * The load phase of a sweep (ADR 31). The first step has no fault: it measures the service, and
- * shows which links are in use. Each further step injects one fault under load, heals it, waits for
- * recovery, looks for leaked connections and runs the user's invariants. The sweep stops at the
- * first problem.
+ * The load phase of a sweep, which is a run that tries one fault at a time (ADR 31).
+ *
+ * The first step, called calm, has no fault: it measures the service, and shows which links are in
+ * use. Each further step injects one fault under load, heals it, waits for recovery, looks for
+ * leftovers (such as leaked connections) and runs the inspections (the user's invariants). The
+ * sweep stops at the first problem. It only writes marks to the history; the verdict is made from
+ * them later.
+ *
+ * A sweep always has a workload of actions (the user's requests to a service), so `run.actions` is
+ * present.
  */
 import { Baseline } from '../../../checkers/availability/baseline.ts';
 import { present } from '../../core/data/present.ts';
@@ -31,7 +37,9 @@ import { type Problem, problemIn } from './violations.ts';
  */
 const calmLength = { seconds: 3, requests: 100, secondsMax: 30 };
 const faultLength = { requests: 20, secondsMax: 15 };
+/** For a fault that hits only a share of the requests, and so needs more of them. */
 const sampledFaultLength = { requests: 60, secondsMax: 30 };
+/** The limits of the latency measurement that precedes the calm step's load. */
 const measuring = { roundsMax: 5, secondsMax: 2 };
 /** With more timeouts than this in the calm step, the load is reduced. */
 const calmTimeoutShareMax = 0.05;
@@ -40,15 +48,23 @@ export class Sweep {
   /** Whether it ended at a problem, so that the final phases could only repeat its waits. */
   hasStopped = false;
   readonly #run: ActiveRun;
+  /** What the user has set explicitly. It overrides what the sweep derives. */
   readonly #userSettings: NonNullable<ActiveRun['resolved']['sweep']>;
   readonly #load: SweepLoad;
+  /** What has worked so far, with which recovery is compared. */
   readonly #baseline = new Baseline();
+  /** The kinds of problem seen so far. `undefined` stands for entries that show none. */
   readonly #problems = new Set<Problem | undefined>();
+  /** The end of the user's time limit, or Infinity. */
   readonly #deadlineNs: number;
+  /** The number of clients that send an action at once in `#burst`. */
   #burstSize: number;
+  /** The clients, rate and timeout of the load. `run` sets this and `#leakWatcher` first. */
   #settings!: LoadSettings;
   #leakWatcher!: LeftoverWatcher;
+  /** The time of the last entry of a nemesis. After a step, that is when its fault was healed. */
   #healedNs: number | undefined;
+  /** Whether the time limit has shortened a step. */
   #isCutOff = false;
 
   constructor(run: ActiveRun) {
@@ -60,7 +76,9 @@ export class Sweep {
     this.#deadlineNs = cluster.clock.now() + timeLimitSeconds * nsPerSecond;
     const actions = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
     const random = seededRandom(plan.seed).fork('pace');
-    this.#load = new SweepLoad(actions, random, rateOpsPerSec === undefined);
+    // Surges of extra actions would exceed a rate that the user has set.
+    const maySurge = rateOpsPerSec === undefined;
+    this.#load = new SweepLoad(actions, random, maySurge);
     const observe = (entry: Entry): void => {
       this.#load.note(entry);
       this.#baseline.note(entry);
@@ -77,6 +95,8 @@ export class Sweep {
     // The simulator's random resets would be a second fault.
     cluster.onLoad?.(false);
     cluster.allowResets?.(false);
+
+    // Run the calm step.
     this.#beginStep(calmStep);
     const boundSeconds = plan.recoveryBoundSeconds;
     const burst = () => this.#burst();
@@ -88,6 +108,8 @@ export class Sweep {
     this.#easeIfSaturated();
     await this.#finishStep(calmStep, boundSeconds);
     if (signal.aborted) return;
+
+    // Plan the other steps from the traffic per action that each link has carried.
     const links = await this.#leakWatcher.usedLinks(actions!.log.actions.length || 1);
     const { steps, notTried } = stepsOf(
       plan,
@@ -98,6 +120,8 @@ export class Sweep {
     );
     const planned = { steps: steps.map(({ step }) => step), notTried };
     this.#note('sweep-planned', { ...this.#settings, ...planned });
+
+    // Run them. Positions count from 1, and the calm step was the first.
     for (const [index, plannedStep] of steps.entries()) {
       if (this.hasStopped || this.#mustStop() || ending.aborted || this.#secondsLeft() <= 0) break;
       this.#beginStep(plannedStep.step, ` (${index + 2}/${steps.length + 1})`);
@@ -120,10 +144,12 @@ export class Sweep {
     const instances = clientNodes(cluster.topology).length;
     const performed = actions!.log.actions;
     const endNs = cluster.clock.now() + measuring.secondsMax * nsPerSecond;
+    // The index in `performed`, a log that grows with each trial, of the first action that counts.
     let firstMeasured = performed.length;
     for (let round = 0; round < measuring.roundsMax && cluster.clock.now() < endNs; round++) {
       if (round === 1) firstMeasured = performed.length;
       for (let thread = 0; thread < Math.min(instances, plan.concurrency); thread++) {
+        // A trial performs each action once. Thread t uses instance t.
         const trial = onThreads((id) => id === thread, trials('warm-up'), 'client');
         await interpreter.interpret(trial, signal);
       }
@@ -136,6 +162,7 @@ export class Sweep {
     return { ...settings, clients: Math.min(settings.clients, this.#burstSize) };
   }
 
+  /** Reduces the load of the following steps if too many actions have timed out without a fault. */
   #easeIfSaturated(): void {
     const { cluster, interpreter, actions } = this.#run;
     const performed = actions!.log.actions;
@@ -160,22 +187,29 @@ export class Sweep {
   }
 
   /**
-   * Resolves to whether the fault hit something and, if it hits only a sample, met enough actions.
+   * Injects the fault once, under load. Resolves to whether it hit something. A fault that hits
+   * only a share of the requests must also have met enough actions.
    */
   async #inject(planned: PlannedStep): Promise<boolean> {
     const { history, actions } = this.#run;
-    const from = history.length;
-    const before = actions!.log.actions.length;
-    const size = planned.isSampled ? sampledFaultLength : faultLength;
-    const seconds = this.#lengthOf({ ...size, seconds: planned.seconds });
+    const firstEntry = history.length;
+    const actionsBefore = actions!.log.actions.length;
+    const wantedLength = planned.isSampled ? sampledFaultLength : faultLength;
+    const seconds = this.#lengthOf({ ...wantedLength, seconds: planned.seconds });
     const load = this.#load.around({ ...planned, seconds }, this.#settings);
     await this.#runLoad(load, planned.giveUpMs ?? this.#timeoutPlus(seconds * 1000));
-    if (planned.isSampled && actions!.log.actions.length - before < size.requests) return false;
-    const faults = faultTimeline(history.slice(from).filter(({ process }) => !isClient(process)));
+    if (planned.isSampled && actions!.log.actions.length - actionsBefore < wantedLength.requests)
+      return false;
+    const faults = faultTimeline(
+      history.slice(firstEntry).filter(({ process }) => !isClient(process)),
+    );
     return faults.some(({ outcome, miss }) => outcome === 'installed' && miss === undefined);
   }
 
-  /** Statements are held, and invariants checked, only while this load lasts. */
+  /**
+   * Runs the load with this timeout for actions. Only while it lasts are invariants checked, and
+   * does `wire` delay some database statements to provoke races.
+   */
   async #runLoad(load: Generator, timeoutMs: number): Promise<void> {
     const { interpreter, actions, wire, signal } = this.#run;
     interpreter.setOperationTimeout(timeoutMs);
@@ -198,14 +232,19 @@ export class Sweep {
     interpreter.setOperationTimeout(this.#settings.timeoutMs);
   }
 
-  /** Waits for recovery, checks for leaks, runs the inspections and records the step's end. */
-  async #finishStep({ id }: SweepStep, bound: number): Promise<void> {
+  /**
+   * Waits for recovery, checks for leaks, runs the inspections and records the step's end. The
+   * inspections wait up to `effectSecondsMax` for missing effects.
+   */
+  async #finishStep({ id }: SweepStep, effectSecondsMax: number): Promise<void> {
     const { cluster, actions, isVirtual, signal } = this.#run;
     if (signal.aborted) return;
     const healedNs = this.#healedNs ?? cluster.clock.now();
     const hasCrashed = () => this.#problems.has('crash');
+    // Undefined if the service did not recover.
     const recoverySeconds = await awaitRecovery(this.#run, this.#baseline, healedNs, hasCrashed);
     if (recoverySeconds !== undefined && !this.#mustStop()) {
+      // The calm step shows what is normal, and later steps are compared with it.
       if (id === calmStep.id) await this.#leakWatcher.baseline();
       else for (const each of await this.#leakWatcher.check()) this.#note('sweep-leftover', each);
     }
@@ -218,14 +257,21 @@ export class Sweep {
     const { isInspected, hasFailed } = await actions!.inspector.afterStep(
       isDecided,
       isStill,
-      bound,
+      effectSecondsMax,
     );
     if (hasFailed) this.#problems.add('violation');
     this.hasStopped = recoverySeconds === undefined || !isInspected || this.#mustStop();
-    if (!signal.aborted && (!this.#isCutOff || recoverySeconds === undefined))
+    // A step without an end mark is reported as cut off. That is right for a step that the time
+    // limit shortened, unless the service failed to recover from it.
+    const isConclusive = !this.#isCutOff || recoverySeconds === undefined;
+    if (!signal.aborted && isConclusive)
       this.#note('sweep-step-ended', { id, ...present({ recoverySeconds }), isInspected });
   }
 
+  /**
+   * Whether no further fault may be injected. The user can ask to continue after a violation, but
+   * not after a crash or a `mistake`, which is an error in the workload's code.
+   */
   #mustStop(): boolean {
     const has = (problem: Problem) => this.#problems.has(problem);
     if (this.#run.signal.aborted || has('mistake') || has('crash')) return true;
@@ -235,17 +281,19 @@ export class Sweep {
   /** The length of a step in seconds. Sets `#isCutOff` if the time limit shortens it. */
   #lengthOf({ seconds, requests, secondsMax }: typeof calmLength): number {
     const { rateOpsPerSec, latencyMs } = this.#settings;
-    const needed = requests / (rateOpsPerSec || 1000 / latencyMs);
-    const wanted = Math.max(seconds, Math.min(needed, secondsMax));
-    const left = Math.max(0, this.#secondsLeft());
-    this.#isCutOff ||= left < wanted;
-    return Math.min(wanted, left);
+    // A rate of 0 is unlimited. The rate of a single client is assumed then.
+    const actionsPerSecond = rateOpsPerSec || 1000 / latencyMs;
+    const wantedSeconds = Math.max(seconds, Math.min(requests / actionsPerSecond, secondsMax));
+    const secondsLeft = Math.max(0, this.#secondsLeft());
+    this.#isCutOff ||= secondsLeft < wantedSeconds;
+    return Math.min(wantedSeconds, secondsLeft);
   }
 
   #secondsLeft(): number {
     return (this.#deadlineNs - this.#run.cluster.clock.now()) / nsPerSecond;
   }
 
+  /** The derived timeout plus `extraMs`. A timeout that the user has set is never extended. */
   #timeoutPlus(extraMs: number): number {
     return this.#userSettings.operationTimeoutMs ?? Math.ceil(this.#settings.timeoutMs + extraMs);
   }

@@ -1,4 +1,7 @@
-/** Selects the checks that judge a run, as data. */
+/**
+ * Selects the checks that judge a run. Each is a spec: plain data with a checker's name and
+ * options.
+ */
 import { dataError } from '../../core/errors.ts';
 import type { Budget, CheckerSpec } from '../../core/seams/checker.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -6,9 +9,10 @@ import { builtIn } from '../plan/definitions.ts';
 import { modeOf } from '../modes/registry.ts';
 
 /**
- * The workload's checks, then those of every run, then the invariants of the system's patterns. A
- * check of the workload replaces the general check by the same checker. The plan names them all, so
- * this works without the definitions of the system and the workload.
+ * The workload's checks, followed by the general checkers of the run's mode, which include the
+ * invariants of the system. A check of the workload replaces the general check by the same checker.
+ * The plan names them all, so this works without the user's definitions. Only a plan that lists no
+ * checks needs a built-in workload.
  */
 export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   const { workload, options } = plan;
@@ -21,7 +25,7 @@ export function checkerSpecsOf(plan: Plan): readonly CheckerSpec[] {
   return [...checks, ...general.map((checker) => ({ checker }))];
 }
 
-/** A damaged plan may contain any name, even `toString`. */
+/** Looks up an own property only, because a damaged plan may contain any name, even `toString`. */
 const ownEntry = <T>(entries: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(entries, name) ? entries[name] : undefined;
 

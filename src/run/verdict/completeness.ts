@@ -1,9 +1,11 @@
 /**
- * Decides from the phase marks whether a run is complete, and limits the verdict if not.
+ * Decides whether a run is complete, and limits the verdict if not. It reads the phase marks, the
+ * entries of the history that begin each phase; the last one of a complete run is `done`.
  *
- * The interruption may also have killed the nodes, and a system that had no time to recover has not
- * violated liveness. So an incomplete run is checked for safety only. It is never valid, because
- * the missing part of its history may contain a violation.
+ * A run may be interrupted, for example by Ctrl-C. That may also have killed the nodes, and a
+ * system that had no time to recover has not violated liveness. So an incomplete run is checked for
+ * safety only. It is never valid, because the missing part of its history may contain a violation:
+ * its verdict is at best unknown, with the reason `torn`.
  */
 import { fieldOf } from '../../../checkers/availability/marks.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -25,12 +27,16 @@ export function withCompleteness(
   const summary = checks.some(({ checker }) => checker === 'explore')
     ? problem
     : `${problem}: only safety is judged`;
-  // An exploration confirms each of its findings before it continues.
+  // The `explore` check (of `dsp explore`) stays as it is, because an exploration confirms each of
+  // its findings before it continues.
   const limited = checks.map((check) => (check.checker === 'explore' ? check : safetyOnly(check)));
   return [{ ...base, verdict: unknown('torn'), summary }, ...limited];
 }
 
-/** Also true for a history without an end mark, as after a kill of the controller. */
+/**
+ * Whether the run was interrupted. Also true for a history without an end mark, as after dsp itself
+ * was killed.
+ */
 export function isInterrupted(phases: readonly Entry[]): boolean {
   const end = endOf(phases);
   return end === undefined || fieldOf(end, 'interrupted') === true;
@@ -38,6 +44,7 @@ export function isInterrupted(phases: readonly Entry[]): boolean {
 
 const endOf = (phases: readonly Entry[]): Entry | undefined => phases.find(({ f }) => f === 'done');
 
+/** Describes why the run is incomplete; undefined if it is complete. */
 function earlyEnd(phases: readonly Entry[], error: string | undefined): string | undefined {
   if (error !== undefined) return `the run failed (${error})`;
   if (endOf(phases) === undefined)
@@ -45,6 +52,7 @@ function earlyEnd(phases: readonly Entry[], error: string | undefined): string |
   return isInterrupted(phases) ? 'the run was interrupted' : undefined;
 }
 
+/** Weakens a liveness violation to unknown, and its findings to notes. */
 const safetyOnly = (check: CheckResult): CheckResult => ({
   ...check,
   verdict:

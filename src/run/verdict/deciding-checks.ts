@@ -2,8 +2,9 @@
  * Selects the checks that decide a run's verdict. A check that found nothing to judge (it is
  * vacuous) makes the run unknown, because a run in which nothing relevant happened must not pass.
  *
- * There are two exceptions. A replayed schedule that took effect ignores vacuous checks. And once a
- * check of the workload has judged something, checks that do not apply to the run are ignored.
+ * There are two exceptions. A run of a schedule (a fixed list of operations and faults) ignores
+ * vacuous checks if the schedule took effect. And once a check of the workload has judged
+ * something, checks that do not apply to the run are ignored.
  */
 import type { Plan } from '../../core/model/plan.ts';
 import type { CheckResult } from '../../core/findings/verdict.ts';
@@ -27,11 +28,16 @@ export function decidingChecks(
   return isWorkloadJudged ? checks.filter(({ notApplicable }) => notApplicable !== true) : checks;
 }
 
+/**
+ * Checks of the run itself. Like the general checkers, they do not show that the workload was
+ * judged.
+ */
 const bookkeepingCheckers = ['completeness', 'stats', 'sweep', 'unhandled-errors'];
 
 /**
- * A schedule may have been reduced on purpose, so a load that would be too small for a run drawn
- * from a seed is enough here. It is vacuous only if none of it took effect.
+ * Whether an operation succeeded and, if there were faults, one of them had an effect. A schedule
+ * may have been reduced on purpose, so that is enough for it, although it would be too little for a
+ * run drawn from a seed.
  */
 function tookEffect(counts: RunCounts): boolean {
   const faults = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;

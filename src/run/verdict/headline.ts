@@ -24,16 +24,24 @@ export interface Judged {
   readonly keys: number;
 }
 
-/** `199 of 1,033 acknowledged elements are lost, for example …` */
+/**
+ * Describes the most severe violation, as in `199 of 1,033 acknowledged elements are lost, for
+ * example …`. Without one, describes what a valid run has tested, or why the verdict is unknown.
+ */
 export function headlineOf(judged: Judged): string {
   const { verdict, deciding, findings } = judged;
   const mostSevere = findings.find(({ kind }) => kind !== 'note');
   if (mostSevere !== undefined) {
     const check = deciding.find((each) => each.findings.includes(mostSevere));
+    // A safety violation is described by its check's summary, which covers all findings of the
+    // check.
     const { summary } = mostSevere.kind === 'safety' ? (check ?? mostSevere) : mostSevere;
-    return quotesLog.has(mostSevere.type) ? summary : headlineAndRest(summary)[0];
+    if (quotesLog.has(mostSevere.type)) return summary;
+    const [headline] = headlineAndRest(summary);
+    return headline;
   }
   if (verdict.verdict === 'valid') return describeCoverage(judged);
+  // Quote the checks that have the same verdict as the run.
   const reasons = deciding
     .filter((check) => describeVerdict(check.verdict) === describeVerdict(verdict))
     .map(({ summary }) => summary);
@@ -44,6 +52,10 @@ const reasonsMax = 2;
 /** These findings quote a log line, which identifies the failure, so their summary stays whole. */
 const quotesLog = new Set(['unexpected-exit', 'log-pattern']);
 
+/**
+ * The headline of a valid run. An exploration and a sweep (one fault per step) have a check whose
+ * summary says what was tested. Other runs list their operations, faults and caveats.
+ */
 function describeCoverage({ plan, deciding, findings, counts, keys }: Judged): string {
   const explored = deciding.find(({ checker }) => checker === 'explore');
   if (explored !== undefined) return explored.summary;
@@ -66,18 +78,22 @@ const caveats = {
   'wide-bounds': "the counter's bounds were too wide to show a duplicate",
 };
 
-/** `6 partitions`, `all took effect`. */
+/** The clauses that count the faults, such as `6 partitions` and `all took effect`. */
 function faultsOf(nemeses: readonly string[], counts: RunCounts): readonly string[] {
-  const all = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;
-  if (all === 0) return ['no faults'];
+  const faultCount = counts.faultsInstalled + counts.faultsSkipped + counts.faultsIndeterminate;
+  if (faultCount === 0) return ['no faults'];
   const [family = ''] = nemeses;
   const noun = nemeses.length === 1 && nouns.has(family) ? family : 'fault';
   const effective = effectiveFaults(counts);
-  if (effective < all) return [quantity(all, noun), `${grouped(effective)} of them took effect`];
-  return [quantity(all, noun), all === 1 ? 'which took effect' : 'all took effect'];
+  if (effective < faultCount)
+    return [quantity(faultCount, noun), `${grouped(effective)} of them took effect`];
+  return [quantity(faultCount, noun), faultCount === 1 ? 'which took effect' : 'all took effect'];
 }
 
-/** `none from partition or disk-full`. */
+/**
+ * The clause that names the nemeses whose faults had no effect, such as `none from partition or
+ * disk-full`.
+ */
 function idleNemeses(findings: readonly Finding[]): readonly string[] {
   const idle = findings
     .filter(({ type }) => type === 'no-effect')

@@ -24,10 +24,14 @@ import { modeOf } from '../modes/registry.ts';
 export type PlannedBudget = Pick<Plan, 'checkBudgetSeconds' | 'checkMemoryMegabytes'>;
 
 export interface JudgeRunOptions extends Partial<PlannedBudget> {
+  /** The path of the configuration file. */
   readonly config?: string | undefined;
   /** The known failure of the run; by default the one in its verdict, if it has one. */
   readonly error?: string | undefined;
-  /** A judge started in advance with the plan's budget; `judgeRun` disposes of it. */
+  /**
+   * A judge (the process that runs the checkers) started in advance with the plan's budget;
+   * `judgeRun` disposes of it.
+   */
   readonly prepared?: Judge;
 }
 
@@ -52,18 +56,27 @@ export async function judgeRun(
   });
   const results = checks.map(({ result }) => result);
   const checkSeconds = (performance.now() - started) / 1000;
+  // The outline is a summary of the history, which saves reading it again.
   const verdict = verdictFrom(plan, outline ?? history, results, checkSeconds, error);
-  const hasFlags = canRepeatByFlags(plan) && secretOptionWarnings(plan.options).length === 0;
+  const hasSecretOptions = () => secretOptionWarnings(plan.options).length > 0;
+  // Commands that spell out the run's flags must be able to repeat it, and must show no secret.
+  // Otherwise the verdict offers only a replay from the folder.
+  const mayShowFlags = canRepeatByFlags(plan) && !hasSecretOptions();
   const redacted = mayHaveSecrets(plan) ? redactStored(verdict) : verdict;
   return {
     ...redacted,
-    ...(hasFlags ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
-    ...withStepCommands(redacted, hasFlags),
-    ...(hasFlags && modeOf(plan).judging.withCaseCommands?.(plan, redacted)),
+    ...(mayShowFlags ? {} : { replay: replayFolderCommand(folder) + binFlagOf(plan) }),
+    // The commands that repeat one step of a sweep, or one case of an exploration.
+    ...withStepCommands(redacted, mayShowFlags),
+    ...(mayShowFlags && modeOf(plan).judging.withCaseCommands?.(plan, redacted)),
     recheck: recheckCommand(folder),
   };
 }
 
+/**
+ * The failure in the folder's existing verdict, if any. Throws if the run lost its files while it
+ * ran, because its history is then not evidence.
+ */
 function recordedError(folder: string): string | undefined {
   if (!hasVerdict(folder)) return undefined;
   const { error, storageLost } = readVerdict(folder);

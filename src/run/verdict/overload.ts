@@ -14,7 +14,10 @@ interface Span {
   readonly toNs: number;
 }
 
-/** Timers must have been late by at least this in total, and for this share of the time. */
+/**
+ * The host counts as overloaded if timers were late by at least this in total, and for at least
+ * `lateShareMin` of the time.
+ */
 const lateMsMin = 1000;
 const lateShareMin = 0.1;
 
@@ -27,18 +30,23 @@ const overloadedHost: Delay = ({ late, span, longest }) =>
   `the host was overloaded, so this may not be the fault of the system: timers were late by ${late} s ` +
   `in ${span} s, one by ${longest} s; use fewer clients (--concurrency), a lower --rate or more cores`;
 
-/** `marks` are the phase marks; `late` are the marks whose value is a `Lateness`. */
+/**
+ * Turns a check's liveness violation into unknown if the host was overloaded during every one of
+ * its liveness findings. `marks` are the entries that the run itself wrote to the history.
+ * `lateMarks` are those whose value is a `Lateness`: the total delay in one period.
+ */
 export function withOverload(
   checks: readonly CheckResult[],
   marks: readonly Entry[],
-  late: readonly Entry[],
+  lateMarks: readonly Entry[],
   describe: Delay = overloadedHost,
 ): readonly CheckResult[] {
-  if (late.length === 0) return checks;
-  const lateness = late.map(({ value }) => value as Lateness);
+  if (lateMarks.length === 0) return checks;
+  const lateness = lateMarks.map(({ value }) => value as Lateness);
   return checks.map((check) => {
     const { verdict, findings, summary } = check;
     if (verdict.verdict !== 'invalid' || verdict.kind !== 'liveness') return check;
+    // The `calm` checker judges tight bounds, such as a response time, so any lateness excuses it.
     const overloads = findings
       .filter(({ kind }) => kind === 'liveness')
       .map((finding) => overloadDuring(spanOf(finding, marks), lateness, check.checker === 'calm'));
@@ -56,7 +64,10 @@ export function withOverload(
 const asNote = (finding: Finding): Finding =>
   finding.kind === 'liveness' ? { ...finding, kind: 'note' } : finding;
 
-/** The phases in which the system had to meet the deadline that it missed. */
+/**
+ * For each type of finding, the phases between whose beginnings the system had to meet the deadline
+ * that it missed.
+ */
 const phasesOf: Readonly<Record<string, readonly [begin: string, end: string]>> = {
   'not-recovered': ['recover', 'settle'],
   'not-settled': ['recover', 'done'],
@@ -73,11 +84,15 @@ const typesWithSpan = new Set([
   'consumer-stopped',
 ]);
 
-/** Undefined for a violation that does not depend on time. */
+/**
+ * The period in which the system failed to make progress. Undefined for a violation that does not
+ * depend on time.
+ */
 function spanOf({ type, details, step }: Finding, marks: readonly Entry[]): Span | undefined {
   if (typesWithSpan.has(type)) return details as Span;
   const phases = phasesOf[type];
   if (phases === undefined) return undefined;
+  // A sweep tries one fault per step, and each step has its own deadlines.
   const inStep = stepSpans(marks).find(({ id }) => id === step);
   if (inStep !== undefined) return inStep;
   const timeOf = (name: string) => marks.find(({ f }) => f === name)?.timeNs;
@@ -85,7 +100,8 @@ function spanOf({ type, details, step }: Finding, marks: readonly Entry[]): Span
 }
 
 /**
- * The size of the overload in the span, if it is large enough to matter. With `isTight`, any is.
+ * The size of the overload in the span; undefined if it is too small to matter. With `isTight`, any
+ * lateness matters.
  */
 function overloadDuring(
   span: Span | undefined,
@@ -93,13 +109,16 @@ function overloadDuring(
   isTight: boolean,
 ): Parameters<Delay>[0] | undefined {
   if (span === undefined) return undefined;
-  const during = lateness.filter(({ fromNs, toNs }) => fromNs < span.toNs && toNs > span.fromNs);
-  const lateMs = during.reduce((sum, each) => sum + each.lateMs * shareWithin(each, span), 0);
-  const lastNs = Math.max(...during.map(({ toNs }) => toNs));
+  const overlapping = lateness.filter(
+    ({ fromNs, toNs }) => fromNs < span.toNs && toNs > span.fromNs,
+  );
+  const lateMs = overlapping.reduce((sum, each) => sum + each.lateMs * shareWithin(each, span), 0);
+  // The span may have no end, so it is measured only up to the last lateness.
+  const lastNs = Math.max(...overlapping.map(({ toNs }) => toNs));
   const spanNs = Math.min(span.toNs, lastNs) - span.fromNs;
   const isSlight = lateMs < lateMsMin || lateMs * nsPerMs < lateShareMin * spanNs;
-  if (isTight ? during.length === 0 : isSlight) return undefined;
-  const lateMsMax = Math.max(...during.map((each) => each.lateMsMax));
+  if (isTight ? overlapping.length === 0 : isSlight) return undefined;
+  const lateMsMax = Math.max(...overlapping.map((each) => each.lateMsMax));
   return {
     late: (lateMs / 1000).toFixed(1),
     span: (spanNs / nsPerSecond).toFixed(0),
@@ -107,5 +126,6 @@ function overloadDuring(
   };
 }
 
+/** The share of the first period that lies within `span`. */
 const shareWithin = ({ fromNs, toNs }: Span, span: Span): number =>
   (Math.min(toNs, span.toNs) - Math.max(fromNs, span.fromNs)) / (toNs - fromNs);

@@ -1,7 +1,11 @@
 /**
- * Judges a sweep, which injects one fault in each step. It passes if every step ran, its faults hit
- * something, and the service leaked no connection or transaction. This is not a checker of the
- * registry, because a step's outcome depends on the findings of all checkers.
+ * Judges a sweep: a run whose first step, called calm, has no fault, and whose other steps inject
+ * one fault each. It passes if every step ran, its faults hit something, and the service had no
+ * leftovers, such as a leaked connection or an open transaction. The evidence is in marks, the
+ * entries that the sweep wrote to the history.
+ *
+ * This is not a checker of the registry, because a step's outcome depends on the findings of all
+ * checkers.
  */
 import { counted, shownList } from '../../../checkers/claims/shown.ts';
 import { isCalm, outcomeText, type StepResult } from '../../core/findings/sweep-table.ts';
@@ -23,6 +27,9 @@ import type { Outline } from '../../judge/outline.ts';
 import { isInterrupted } from './completeness.ts';
 import { alreadyBroken, stepResults } from './sweep-steps.ts';
 
+/** Why a sweep is incomplete: the reason of its unknown verdict, and a description. */
+type Gap = [reason: UnknownReason, description: string];
+
 /**
  * Reports the leaks that the steps recorded. It runs before the allowances for an overloaded host
  * and an interrupted run, which may weaken it; `withSweep` completes it afterwards.
@@ -36,6 +43,7 @@ export function leftoversCheck(marks: readonly Entry[]): CheckResult[] {
   return [{ checker: sweepName, verdict, summary: certain?.summary ?? '', findings }];
 }
 
+/** The leftovers of one step. A certain one is a liveness violation, and any other a warning. */
 const leftoversOf = ({ id, marks, fromNs }: StepSpan): Finding[] =>
   sweepMarks(marks, 'sweep-leftover').map(({ type, from, to, summary, isCertain, ...mark }) =>
     Object.assign(
@@ -53,7 +61,11 @@ const leftoversOf = ({ id, marks, fromNs }: StepSpan): Finding[] =>
     ),
   );
 
-/** Completes the check, and names the step in the summary of every violation and warning. */
+/**
+ * Builds the table of steps, and adds warnings and the coverage to the check from `leftoversCheck`.
+ * Also names the step in the summary of every violation and warning of all checks. `outline` is a
+ * summary of the history.
+ */
 export function withSweep(
   plan: Plan,
   outline: Outline,
@@ -76,8 +88,12 @@ export function withSweep(
 /** These faults delay nothing, so the service knows of each failure at once. */
 const instantFaults = new Set(['lost-reply', 'error-reply', 'reset']);
 
-/** Warns of timeouts in such steps, unless even the calm step had some. */
+/**
+ * Warns of actions that timed out under one of the `instantFaults`: the service probably hangs.
+ * Timeouts prove nothing if even the calm step had some, or if the service did not recover.
+ */
 function hangWarnings({ marks, steps }: Outline): Finding[] {
+  // `steps` has the counts of each step, in the order of the spans. The first is the calm step.
   if (steps[0]!.timedOut > 0) return [];
   return stepSpans(marks).flatMap(({ id, fault, ended }, index) => {
     const { timedOut } = steps[index]!;
@@ -96,11 +112,15 @@ function hangWarnings({ marks, steps }: Outline): Finding[] {
   });
 }
 
+/**
+ * Begins the summaries of the check and its findings with their step. Plain notes stay as they are.
+ */
 function withStepNames(check: CheckResult): CheckResult {
   const withStepName = (finding: Finding, text: string): string => {
     const { step, kind, warning } = finding;
     if (step === undefined || (kind === 'note' && !warning)) return text;
     if (!isCalm({ id: step })) return `in step ${step}, ${text}`;
+    // Remove the checker's own words for the same fact, so that it is not stated twice.
     return `without any fault, ${text.replace(/^without any fault, | with no fault on their path/, '')}`;
   };
   const rename = (finding: Finding) => ({
@@ -112,10 +132,14 @@ function withStepNames(check: CheckResult): CheckResult {
   return { ...check, summary, findings: check.findings.map(rename) };
 }
 
+/**
+ * Adds how much the sweep has tested to its check. A gap makes a valid check unknown. Beside a
+ * violation, it becomes a note.
+ */
 function withCoverage(
   check: CheckResult,
   steps: readonly StepResult[],
-  gap: [UnknownReason, string] | undefined,
+  gap: Gap | undefined,
 ): CheckResult {
   const misses = steps.filter(({ outcome }) => outcome === 'hit-nothing').map(missWarning);
   const unfinished = gap && check.verdict.verdict === 'invalid' ? [unfinishedNote(...gap)] : [];
@@ -127,29 +151,34 @@ function withCoverage(
   };
 }
 
-/** Why the sweep is incomplete, and so cannot pass even if its violations are excused. */
+/**
+ * Why the sweep is incomplete, and so cannot pass even if its violations are excused; undefined if
+ * it is complete. `isPlanned` means that it got far enough to plan the steps after the calm one.
+ */
 function whyIncomplete(
   steps: readonly StepResult[],
   isPlanned: boolean,
   wasInterrupted: boolean,
-): [UnknownReason, string] | undefined {
-  const all = (outcome: StepResult['outcome']) => steps.filter((step) => step.outcome === outcome);
-  const share = ({ length }: readonly StepResult[]) =>
+): Gap | undefined {
+  const withOutcome = (outcome: StepResult['outcome']) =>
+    steps.filter((step) => step.outcome === outcome);
+  const countOfAll = ({ length }: readonly StepResult[]) =>
     `${length} of ${counted(steps.length, 'step')}`;
-  const cut = all('cut-off');
-  const notRun = all('not-run');
-  const missed = all('hit-nothing');
-  const undecided = all('undecided').find(({ why }) => why !== alreadyBroken);
+  const cut = withOutcome('cut-off');
+  const notRun = withOutcome('not-run');
+  const missed = withOutcome('hit-nothing');
+  const undecided = withOutcome('undecided').find(({ why }) => why !== alreadyBroken);
   if (undecided) return ['undecided', `after step ${undecided.id}, ${undecided.why}`];
   const advice = wasInterrupted ? '' : ': raise or remove --time-limit';
   if (cut.length > 0) return ['undecided', `the sweep was cut off at step ${cut[0]!.id}${advice}`];
-  if (notRun.length > 0) return ['undecided', `${share(notRun)} did not run`];
+  if (notRun.length > 0) return ['undecided', `${countOfAll(notRun)} did not run`];
   if (!isPlanned) return ['undecided', 'no step ran after the calm one'];
+  // The sweep is vacuous only if every step missed, except the calm one, which has no fault.
   if (missed.length === 0 || missed.length < steps.length - 1) return undefined;
   return ['vacuous', `no fault hit anything: ${shownList(missed.map(({ id }) => id))}`];
 }
 
-/** `13 of 14 steps passed (1 with a warning), 1 hit nothing` */
+/** Counts the steps by outcome: `13 of 14 steps passed (1 with a warning), 1 hit nothing`. */
 function tallyOf(steps: readonly StepResult[]): string {
   const { passed = [], warning = [], ...others } = Object.groupBy(steps, outcomeText);
   const warned = warning.length === 0 ? '' : ` (${warning.length} with a warning)`;

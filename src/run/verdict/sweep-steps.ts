@@ -1,7 +1,11 @@
 /**
- * Builds the table of a sweep's steps for the verdict. A step is a `violation` if a finding belongs
- * to it; otherwise it is `undecided` or `cut-off` if it could not be judged, `hit-nothing` if its
- * fault had no effect, and else it has passed, perhaps with a warning.
+ * Builds the table of a sweep's steps for the verdict. A sweep begins with a calm step, without a
+ * fault, and injects one fault in each further step. It records what happens as marks in the
+ * history.
+ *
+ * A step that ran is a `violation` if a finding belongs to it; otherwise it is `undecided` or
+ * `cut-off` if it could not be judged, `hit-nothing` if its fault had no effect, and else it has
+ * passed, perhaps with a warning.
  */
 import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
@@ -18,6 +22,10 @@ type Outcome = Pick<StepResult, 'outcome' | 'why'>;
 
 export const alreadyBroken = 'an earlier step had already broken an invariant';
 
+/**
+ * One row for each step: those that ran, those that were planned but not reached, and those that
+ * the sweep could not try.
+ */
 export function stepResults(
   plan: Plan,
   { marks, steps: counts }: Outline,
@@ -30,27 +38,37 @@ export function stepResults(
   const ran = stepSpans(marks).map((span, index): StepResult => {
     const { requests, failed } = counts[index]!;
     const ofStep = findings.filter(({ step }) => step === span.id);
+    // `span.from` and the mark's `index` are positions in the history.
     const lacksInvariant = span.from > (brokenUnderLoad?.index ?? Infinity);
     const passed: Outcome = { outcome: ofStep.some(isWarning) ? 'warning' : 'passed' };
-    const outcome: Outcome = ofStep.some(({ kind }) => kind !== 'note')
+    const hasViolation = ofStep.some(({ kind }) => kind !== 'note');
+    const calmCounts = counts[0]!;
+    // The first outcome that applies counts.
+    const outcome: Outcome = hasViolation
       ? { outcome: 'violation' }
       : (inconclusiveOutcome(span, ofStep, lacksInvariant) ??
-        missedOutcome(span, counts[index]!, counts[0]!) ??
+        missedOutcome(span, counts[index]!, calmCounts) ??
         passed);
     const seconds = span.ended?.recoverySeconds;
     const recovery = Number.isFinite(seconds) && present({ recoverySeconds: seconds });
     return Object.assign(stepIn(span), outcome, { requests, failed }, recovery);
   });
+
+  // A planned step was not reached because the sweep stopped at a problem (`not-run`), or else
+  // because it ran out of time or was interrupted (`cut-off`).
   const [planned] = sweepMarks(marks, 'sweep-planned');
   const hasStopped =
     findings.some(({ kind }) => kind !== 'note') ||
     ran.at(-1)?.outcome === 'undecided' ||
     actionMarks(marks, 'workload-error').length > 0;
   const outcome: StepResult['outcome'] = hasStopped ? 'not-run' : 'cut-off';
+  // The mark comes from a file, so `[x].flat()` and `stepIn` tolerate values of another shape.
   const skipped = [planned?.steps ?? []]
     .flat()
     .map((step) => Object.assign(stepIn(step), { outcome }))
     .filter(({ id }) => !ran.some((step) => step.id === id));
+
+  // Give each step the command that repeats it alone.
   const withCommand = (step: StepResult): StepResult => ({
     ...step,
     replay: testCommand({ ...plan, options: { ...plan.options, 'sweep.only': step.id } }),
@@ -59,21 +77,35 @@ export function stepResults(
   return [...ran.concat(skipped).map(withCommand), ...notTried];
 }
 
+/**
+ * The outcome of a step without a violation that cannot count as passed; undefined if it can.
+ * `lacksInvariant` means that an invariant broke in an earlier step, and was not checked in this
+ * one.
+ */
 function inconclusiveOutcome(
   { ended, marks }: StepSpan,
   findings: readonly Finding[],
   lacksInvariant: boolean,
 ): Outcome | undefined {
   if (ended === undefined) return { outcome: 'cut-off' };
-  const has = (...types: string[]) =>
+  // These findings are violations unless an interruption or an overloaded host has weakened them to
+  // plain notes. The step has no violation, so that is what happened to any that it has.
+  const hasWeakened = (...types: string[]) =>
     findings.some((finding) => types.includes(finding.type) && !isWarning(finding));
   const invariants = actionMarks(marks, 'invariant');
+  // `once` is the check that each action took effect exactly once. An `unfinished` result might
+  // have passed with more time.
   const results = [...invariants, ...actionMarks(marks, 'once')];
   const reasons = [
     ended.recoverySeconds === undefined && 'recovery was not confirmed',
     ended.isInspected !== true && 'once or an invariant gave no result',
-    has('pool-shrunk', 'consumer-stopped', 'idle-in-transaction', 'stall', 'unexpected-exit') &&
-      'the run was interrupted or the host overloaded',
+    hasWeakened(
+      'pool-shrunk',
+      'consumer-stopped',
+      'idle-in-transaction',
+      'stall',
+      'unexpected-exit',
+    ) && 'the run was interrupted or the host overloaded',
     (lacksInvariant || invariants.some(({ failure, unfinished }) => failure && !unfinished)) &&
       alreadyBroken,
     results.some(({ unfinished }) => unfinished) && 'effects were still pending',
@@ -82,20 +114,29 @@ function inconclusiveOutcome(
   return why === undefined ? undefined : { outcome: 'undecided', why };
 }
 
+/**
+ * The outcome of a step whose fault tested nothing, with the reason; undefined if it hit something.
+ */
 function missedOutcome(span: StepSpan, counts: StepCounts, calm: StepCounts): Outcome | undefined {
   if (isCalm(span)) return undefined;
   const outcome = 'hit-nothing';
   if (counts.writes === 0 && calm.writes > 0)
     return { outcome, why: 'no write succeeded; if the load used up its data, seed more' };
+  // This fault makes clients time out early, so only a timeout shows its effect.
   if (span.fault === 'give-up')
     return counts.timedOut > 0 ? undefined : { outcome, why: 'no client had to give up' };
   const faults = faultTimeline(span.marks);
   if (faults.some((fault) => fault.outcome === 'installed' && fault.miss === undefined))
     return undefined;
+  // Prefer why an installed fault missed, then why the nemesis could not install it.
   const last = faults.at(-1);
   return { outcome, why: last?.miss?.why ?? last?.evidence.why ?? 'no fault was confirmed' };
 }
 
+/**
+ * The row of a step that the sweep could not try. If it names `flags` that inject its fault in an
+ * ordinary run, the row gets that command.
+ */
 function notTriedResult(plan: Plan, step: unknown): StepResult {
   const { why, flags } = fields(step);
   const result = { ...stepIn(step), outcome: 'not-tried', why: String(why) } as const;

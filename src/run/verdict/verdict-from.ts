@@ -1,7 +1,8 @@
 /**
- * Builds a run's verdict from its checkers' results and the marks in its history. Liveness
- * violations are weakened if the host was overloaded or the run ended early; the worst remaining
- * result is the verdict.
+ * Builds a run's verdict from its checkers' results and the marks in its history. A mark is an
+ * entry that the run itself wrote, such as the beginning of a phase. Liveness violations are
+ * weakened if the host was overloaded or the run ended early; the worst remaining result is the
+ * verdict.
  */
 import { redactStored } from '../../core/redaction/records.ts';
 import { lineLengthMax, linesOf } from '../../core/text/sentences.ts';
@@ -47,6 +48,7 @@ export function verdictFrom(
   checkSeconds: number,
   error?: string,
 ): RunVerdict {
+  // Pick the marks from the outline, which is a summary of the history.
   const outline = 'entries' in history ? outlineOf(history.entries) : history;
   const { keys, lastNs } = outline;
   const counts = countsOf(outline);
@@ -55,11 +57,17 @@ export function verdictFrom(
   const hostLateness = marks.filter(({ f }) => f === hostLate);
   const notes = marks.filter(({ f }) => f === uncaughtError).map(uncaughtErrorNote);
   const clientWaits = marks.filter(({ f }) => f === clientsWaited);
+
+  // Collect all results. The run's mode (random, sweep or exploration) may add some from its marks.
   // A history with steps is that of a sweep, whether or not its plan says so.
   const { judging } = modeOfRun(plan, { sweep: outline.steps.length > 0 });
   const recorded = judging.recordedChecks?.(marks) ?? [];
-  const all = [...withInsideStory(results).map(withShortLines), ...recorded];
-  const withHostAllowance = withOverload(all, marks, hostLateness);
+  // A finding's story is the text below its headline. `withInsideStory` adds the invariant that
+  // broke first.
+  const allResults = [...withInsideStory(results).map(withShortLines), ...recorded];
+
+  // Weaken liveness violations that a late host, a slow client program or an early end may explain.
+  const withHostAllowance = withOverload(allResults, marks, hostLateness);
   const judged = withCompleteness(
     [
       ...unusedDatabasesCheck(marks),
@@ -69,7 +77,11 @@ export function verdictFrom(
     error,
   );
   const { checks, ...modeFields } = judging.conclude(plan, outline, judged);
+
+  // Combine the results. Operations of the warm-up, before the load, do not show that the load had
+  // an effect.
   const deciding = decidingChecks(plan, checks, { ...counts, ok: counts.ok - okInWarmUp(phases) });
+  // Goals are assertions in the nodes' code that must be reached at least once.
   const { goals } = totalsIn(marks);
   const verdict = combine(deciding.map((check) => check.verdict));
   const findings = causesFirst(
@@ -94,8 +106,9 @@ export function verdictFrom(
   };
 }
 
+/** Splits the long lines in the stories of the check's findings. */
 function withShortLines(check: CheckResult): CheckResult {
-  // A secret that is split from its name would no longer be recognised.
+  // Redact first: a secret that is split from its name would no longer be recognised.
   const split = (finding: Finding): Finding =>
     finding.story?.some(({ length }) => length > lineLengthMax) === true
       ? { ...finding, story: redactStored(finding.story).flatMap(linesOf) }
@@ -103,6 +116,7 @@ function withShortLines(check: CheckResult): CheckResult {
   return { ...check, findings: check.findings.map(split) };
 }
 
+/** The number of operations that succeeded before the load, as the mark of the load records it. */
 function okInWarmUp(phases: readonly Entry[]): number {
   const load = phases.find(({ f }) => f === 'load');
   return (load && wholeNumberIn(load, 'okInWarmUp')) ?? 0;
@@ -123,12 +137,15 @@ export const phaseNames = new Set([
   'done',
 ]);
 
+/** Counts operations and faults. One that never completed counts as `info`, or as indeterminate. */
 function countsOf({ clients, marks }: Outline): RunCounts {
   const faults = { invoke: 0, ok: 0, fail: 0, info: 0 };
   for (const { process, type, f } of marks)
     if (isNemesis(process) && f === 'start') faults[type] += 1;
   const missed = missedFaults(marks);
-  const idle = marks.filter(({ type, index }) => type === 'ok' && missed.has(index)).length;
+  const withoutEffect = marks.filter(
+    ({ type, index }) => type === 'ok' && missed.has(index),
+  ).length;
   return {
     operations: clients.invoke,
     ok: clients.ok,
@@ -137,7 +154,7 @@ function countsOf({ clients, marks }: Outline): RunCounts {
     faultsInstalled: faults.ok,
     faultsSkipped: faults.fail,
     faultsIndeterminate: faults.invoke - faults.ok - faults.fail,
-    ...(idle > 0 && { faultsWithoutEffect: idle }),
+    ...(withoutEffect > 0 && { faultsWithoutEffect: withoutEffect }),
   };
 }
 

@@ -23,11 +23,15 @@ export function withFailure<Judged extends RunVerdict>(
   const errorFields = { interrupted, error, errorCode, ...hint } as const;
   if (judged.verdict === 'invalid' && judged.kind === 'safety')
     return { ...judged, ...errorFields };
+  // `kind` and `reason` belong to the verdicts `invalid` and `unknown`, which `error` replaces.
   const { kind: _, reason: __, ...withoutOutcome } = judged;
   return { ...withoutOutcome, ...errorFields, verdict: 'error', summary: error } as Judged;
 }
 
-/** The verdict is always `error`: a node whose disk was removed is not to blame for lost data. */
+/**
+ * For a run whose folder or temporary files vanished while it ran. All results are dropped, and the
+ * verdict is always `error`: a node whose disk was removed is not to blame for lost data.
+ */
 export function withLostStorage<Judged extends RunVerdict>(
   judged: Judged,
   thrown: unknown,
