@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: stores that do not wait, or not for long enough.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: stores that do not wait, or not for long enough. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { clockBoundWait, type MakeClockBoundWait } from './clock-bound-wait.ts';
 import type { MakeUncertainClock } from './uncertain-clock.ts';

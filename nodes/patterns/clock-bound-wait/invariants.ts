@@ -1,10 +1,4 @@
-/**
- * The guarantees of clock-bound wait that can be checked on a single node.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
- */
+/** The guarantees of clock-bound wait that can be checked on a single node. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 
 /**

@@ -2,10 +2,6 @@
  * The guarantees of a consistent core: a few nodes that run consensus, and assign partitions to
  * data nodes. Each data node holds a lease in the core. Events are ordered by true time, not by the
  * nodes' clocks.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';

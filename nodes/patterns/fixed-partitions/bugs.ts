@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: partitions that change without their keys, or have two owners.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: partitions that change without their keys, or have two owners. */
 import { crc32 } from 'node:zlib';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { numberedPlace, type Drain, type PlaceOf, type TakesWork } from './fixed-partitions.ts';

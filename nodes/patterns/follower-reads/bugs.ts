@@ -1,9 +1,5 @@
 /**
  * Wrong on purpose: followers that return old or uncommitted state, or changes in the wrong order.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
  */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { followerReads, type MakeFollowerReads } from './follower-reads.ts';

@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: generation clocks with one classic bug each.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: generation clocks with one classic bug each. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { following } from '../leader-and-followers/following.ts';
 import { hasEntry } from '../leader-and-followers/log-matching.ts';

@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: gossip that misses nodes, spreads wrong entries, or sends too much.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: gossip that misses nodes, spreads wrong entries, or sends too much. */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { writeAheadLogBugs } from '../write-ahead-log/bugs.ts';

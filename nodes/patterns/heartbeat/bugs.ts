@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: monitors that suspect live nodes, each by one classic bug.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: monitors that suspect live nodes, each by one classic bug. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { MonotonicTimeMs } from '../../sdk/env.ts';
 import {

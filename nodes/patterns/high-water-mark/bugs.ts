@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: high-water marks and followers that lose or overwrite committed entries.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: high-water marks and followers that lose or overwrite committed entries. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { Generation } from '../generation-clock/generation.ts';
 import { following } from '../leader-and-followers/following.ts';

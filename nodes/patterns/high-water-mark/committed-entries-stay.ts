@@ -10,9 +10,6 @@
  *   C leads generation 5 and commits entry 66 on A, B, C and D;
  *   E has entry 66 too, but is in generation 4, and follows its leader, which has another entry 66.
  * E did not count for the commit, so nothing is lost.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';

@@ -1,9 +1,4 @@
-/**
- * Trace events of the high-water mark.
- *
- * Each `description` continues "the node …", and `shown` says where the report displays the event.
- * The module declaration adds the events to the types that `env.trace` accepts.
- */
+/** Trace events of the high-water mark. */
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const highWaterMarkEvents = {

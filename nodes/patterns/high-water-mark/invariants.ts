@@ -1,10 +1,6 @@
 /**
  * The guarantees of a high-water mark: committed entries stay, and a node never shows uncommitted
  * ones.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
  */
 import { crc32 } from 'node:zlib';
 import type { NodeId } from '../../../src/core/model/ids.ts';

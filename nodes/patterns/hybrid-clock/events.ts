@@ -1,9 +1,4 @@
-/**
- * Trace events of a hybrid clock, in addition to those of a Lamport clock.
- *
- * Each `description` continues "the node …", and `shown` says where the report displays the event.
- * The module declaration adds the events to the types that `env.trace` accepts.
- */
+/** Trace events of a hybrid clock, in addition to those of a Lamport clock. */
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const hybridClockEvents = {

@@ -1,9 +1,4 @@
-/**
- * The guarantees of a hybrid clock beyond those of a Lamport clock.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown.
- */
+/** The guarantees of a hybrid clock beyond those of a Lamport clock. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import { lengthOf } from './length.ts';
 

@@ -3,10 +3,6 @@
  *
  * A request arrives twice when a client retries it, or when a gateway sends it to the next leader
  * and the entry of the first one survives.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
  */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import {

@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: ranges that lose keys or have two owners once they were split.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: ranges that lose keys or have two owners once they were split. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { partitionAt } from '../fixed-partitions/partition-map.ts';
 import { rangeOf, type RangeOf, type ResumeSplits } from './key-range-partitions.ts';

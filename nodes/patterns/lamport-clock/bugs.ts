@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: Lamport clocks with one classic bug each.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: Lamport clocks with one classic bug each. */
 import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { lamportClock, openLamportClock, type OpenLamportClock } from './lamport-clock.ts';

@@ -1,10 +1,4 @@
-/**
- * Registry entry of the pattern Lamport Clock.
- *
- * `--pattern` runs the `system`, `workload` and `nemeses` (fault injectors) named here. `bugs` are
- * faulty variants for `--bug`, and `events` are what the pattern's code traces. `invariants` are
- * checked on the traces.
- */
+/** Registry entry of the pattern Lamport Clock. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { lamportClockBugs } from './bugs.ts';
 import { lamportClockEvents } from './events.ts';

@@ -1,12 +1,6 @@
 /**
  * Finds clues about elections and leaders. A clue is a sentence that explains a finding from the
  * nodes' traces.
- *
- * `find` gets the whole run's events of the types in `reads`, and the finding (a violation that a
- * checker reported). Its `evidence` is the events that broke an invariant. `only` filters events by
- * type. `lastAt(events, x)` is the last event at the node of `x`, up to the time of `x`.
- * `offsetText(a, b)` describes time `a` relative to `b`, as in "35 ms before". A clue's `[event,
- * text]` pairs are drawn in the report.
  */
 import { durationText, offsetText } from '../../../src/core/text/duration.ts';
 import { clue, clueFinder, lastAt, nodesOf, only } from '../../../src/core/seams/clue.ts';

@@ -1,10 +1,4 @@
-/**
- * Registry entry of the pattern Leader and Followers.
- *
- * `--pattern` runs the `system`, `workload` and `nemeses` (fault injectors) named here. `bugs` are
- * faulty variants for `--bug`, and `events` are what the pattern's code traces. `invariants` are
- * checked on the traces, and `clues` explain findings from them.
- */
+/** Registry entry of the pattern Leader and Followers. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { electionBugs, leadershipBugs, votingBugs } from './bugs.ts';
 import { leaderAndFollowersClues } from './clues.ts';

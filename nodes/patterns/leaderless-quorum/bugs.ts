@@ -1,10 +1,6 @@
 /**
  * Wrong on purpose: reads that do not write back the value they return, and quorums that do not
  * overlap.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
  */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { readAnd, type MakeQuorumRead } from './leaderless-quorum.ts';

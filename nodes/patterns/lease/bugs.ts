@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: leases that end too early, and a store that does not check tokens.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: leases that end too early, and a store that does not check tokens. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { fencing, type MakeFencing } from './fencing.ts';
 import { leaseTable } from './lease-table.ts';

@@ -1,9 +1,4 @@
-/**
- * The guarantees of a lease to its holder, checked in true time.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown.
- */
+/** The guarantees of a lease to its holder, checked in true time. */
 import {
   eventInvariant,
   held,

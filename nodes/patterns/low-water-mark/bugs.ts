@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: low-water marks that discard what is still needed.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: low-water marks that discard what is still needed. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { SavedChanges } from '../state-watch/change-history.ts';
 import { logIndex } from '../write-ahead-log/entry.ts';

@@ -1,10 +1,6 @@
 /**
  * The guarantees of a low-water mark: a snapshot covers every discarded entry, and the snapshot is
  * correct.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';

@@ -1,10 +1,4 @@
-/**
- * The guarantees of Paxos, checked on the values that members accepted and learned.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
- */
+/** The guarantees of Paxos, checked on the values that members accepted and learned. */
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Trace, Traced } from '../../../src/core/model/trace.ts';

@@ -1,10 +1,4 @@
-/**
- * Registry entry of the pattern Paxos.
- *
- * `--pattern` runs the `system`, `workload` and `nemeses` (fault injectors) named here. `bugs` are
- * faulty variants for `--bug`, and `events` are what the pattern's code traces. `invariants` are
- * checked on the traces, and `clues` explain findings from them.
- */
+/** Registry entry of the pattern Paxos. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { acceptorBugs, ballotBugs, proposerBugs } from './bugs.ts';
 import { paxosClues } from './clues.ts';

@@ -1,9 +1,4 @@
-/**
- * The guarantee of a quorum: a decision survives the loss of any minority.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown.
- */
+/** The guarantee of a quorum: a decision survives the loss of any minority. */
 import { majorityOf, type NodeId } from '../../../src/core/model/ids.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';

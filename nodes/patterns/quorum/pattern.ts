@@ -1,10 +1,4 @@
-/**
- * Registry entry of the pattern Quorum.
- *
- * `--pattern` runs the `system`, `workload` and `nemeses` (fault injectors) named here. `bugs` are
- * faulty variants for `--bug`, and `events` are what the pattern's code traces. `invariants` are
- * checked on the traces, and `clues` explain findings from them.
- */
+/** Registry entry of the pattern Quorum. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { amnesiaBugs, electionQuorumBugs, quorumBugs } from './bugs.ts';
 import { quorumClues } from './clues.ts';

@@ -4,10 +4,6 @@
  * Retrying a request is safe while it keeps its id, because the receiver recognises it. Code that
  * retries a whole batch often does so above the layer that assigns ids, so each request gets a new
  * one.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
  */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import type { RequestId } from '../idempotent-receiver/idempotent-receiver.ts';

@@ -1,10 +1,4 @@
-/**
- * The guarantee of a pipeline: a slow peer does not make the sender keep ever more requests.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
- */
+/** The guarantee of a pipeline: a slow peer does not make the sender keep ever more requests. */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 
 const events = ['started', 'requests-in-flight'] as const;

@@ -1,10 +1,4 @@
-/**
- * The guarantee of a request waiting list.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
- */
+/** The guarantee of a request waiting list. */
 import { durationText } from '../../../src/core/text/duration.ts';
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 import type { Traced } from '../../../src/core/model/trace.ts';

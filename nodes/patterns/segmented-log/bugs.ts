@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: segmented logs that lose entries at the boundary of two files.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: segmented logs that lose entries at the boundary of two files. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { logIndex } from '../write-ahead-log/entry.ts';
 import { correctRules } from './segment.ts';

@@ -1,9 +1,4 @@
-/**
- * Trace events for the files of a segmented log.
- *
- * Each `description` continues "the node …", and `shown` says where the report displays the event.
- * The module declaration adds the events to the types that `env.trace` accepts.
- */
+/** Trace events for the files of a segmented log. */
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const segmentedLogEvents = {

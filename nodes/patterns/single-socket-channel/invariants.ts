@@ -1,10 +1,4 @@
-/**
- * The guarantees of a channel: one connection to each peer, on which messages keep their order.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
- */
+/** The guarantees of a channel: one connection to each peer, on which messages keep their order. */
 import {
   eventInvariant,
   held,

@@ -1,10 +1,6 @@
 /**
  * The guarantees of a singular update queue: updates run one after the other, and their number is
  * bounded.
- *
- * An invariant gets the nodes' trace events in time order. It ends as `held`, as `violated`, or as
- * `vacuous` if there was nothing to judge, which makes the verdict unknown. With
- * `provedByItsEvents`, a violation stands even if other traces are missing.
  */
 import { eventInvariant, held, vacuous, violated } from '../../../src/core/seams/invariant.ts';
 

@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: each coordinator or participant breaks one guarantee.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: each coordinator or participant breaks one guarantee. */
 import { withMembers } from '../../../src/core/data/with-members.ts';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { participant, type MakeParticipant } from './participant.ts';

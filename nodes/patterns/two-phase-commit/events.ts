@@ -1,9 +1,4 @@
-/**
- * Trace events of two-phase commit.
- *
- * Each `description` continues "the node …", and `shown` says where the report displays the event.
- * The module declaration adds the events to the types that `env.trace` accepts.
- */
+/** Trace events of two-phase commit. */
 import type { EventLabels, EventsOf } from '../../../src/core/model/trace.ts';
 
 export const twoPhaseCommitEvents = {

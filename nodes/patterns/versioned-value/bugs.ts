@@ -1,10 +1,4 @@
-/**
- * Wrong on purpose: versions that are discarded while they are still needed.
- *
- * These are planted bugs, which `--bug` selects to show that dsp finds them. Each `part` replaces
- * the pattern's correct implementation in a node. `shows` names the faults that expose the bug
- * (`under`), and the findings or checkers that report it (`as`).
- */
+/** Wrong on purpose: versions that are discarded while they are still needed. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
 import { versioning, type Versioning } from './versioned-value.ts';
 

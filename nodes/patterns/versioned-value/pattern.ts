@@ -1,10 +1,4 @@
-/**
- * Registry entry of the pattern Versioned Value.
- *
- * `--pattern` runs the `system`, `workload` and `nemeses` (fault injectors) named here. `bugs` are
- * faulty variants for `--bug`, and `events` are what the pattern's code traces. `invariants` are
- * checked on the traces.
- */
+/** Registry entry of the pattern Versioned Value. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
 import { versionedValueBugs } from './bugs.ts';
 
