@@ -171,7 +171,7 @@ export class ClientProcess {
       this.#pending.length > 0
         ? [`before it responded to ${this.pendingRequest}`, 'a result']
         : [
-            `after it responded with ${quoted(this.#lastRequestLine)}`,
+            `after it responded to ${quoted(this.#lastRequestLine)}`,
             'it to run until stdin ends',
           ];
     const logSuffix = loggedError === undefined ? '' : `, after logging "${quoted(loggedError)}"`;
