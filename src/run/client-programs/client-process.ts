@@ -170,10 +170,7 @@ export class ClientProcess {
     const [when, expected] =
       this.#pending.length > 0
         ? [`before it responded to ${this.pendingRequest}`, 'a result']
-        : [
-            `after it responded to ${quoted(this.#lastRequestLine)}`,
-            'it to run until stdin ends',
-          ];
+        : [`after it responded to ${quoted(this.#lastRequestLine)}`, 'it to run until stdin ends'];
     const logSuffix = loggedError === undefined ? '' : `, after logging "${quoted(loggedError)}"`;
     this.#fail(
       `${exitDescription} ${when}${logSuffix}: expected ${expected}`,
