@@ -137,13 +137,29 @@ describe('locks', () => {
       await query(selectBalance(1));
     };
     const raced = await scenario([depositThenRead, lockThenWrite]).race('A UPDATE');
-    // A's COMMIT unblocks B, but B's reply is held until A has finished.
     expect(raced.order.join(', ')).toBe(
       'A BEGIN, A SELECT, B BEGIN, B SELECT, A UPDATE, A COMMIT, A SELECT, B UPDATE, B COMMIT',
     );
     expect(raced.statements.filter((each) => each.wasBlocked).map(labelOf)).toEqual(['B SELECT']);
     expect(msBetween(raced.statements, 3, 4)).toBeLessThan(250);
     expect(raced).toMatchObject({ balance: 20, hasFired: true });
+  });
+
+  test('a request that gets its lock waits for the reply until the other has finished', async () => {
+    const cluster = new MemoryCluster();
+    const finished: string[] = [];
+    const lockThenWork: Handler = async (query) => {
+      await lockThenWrite(query);
+      await cluster.sleep(20);
+      finished.push('A');
+    };
+    const deposit: Handler = async (query) => {
+      await query(addTen(1));
+      finished.push('B');
+    };
+    await scenario([lockThenWork, deposit], undefined, cluster).race('A COMMIT');
+    // The earlier entries come from the undisturbed executions.
+    expect(finished.slice(-2)).toEqual(['A', 'B']);
   });
 
   test('a slow statement is not taken for a blocked one', async () => {
