@@ -113,7 +113,7 @@ export function enforceLimits(limits: Limits): Disposable {
       if (interrupts < interruptsMax) return;
     }
     const culprit = node ?? 'the code of the clients';
-    if (bytes > limit * megabyte && !confirmsLeak(culprit, bytes)) return;
+    if (bytes > megabytesMax * megabyte && !confirmsLeak(culprit, bytes)) return;
     exitImmediately(
       bytes > megabytesMax * megabyte
         ? usageError(
