@@ -13,7 +13,7 @@ import {
   type Verdict,
 } from '../src/core/findings/verdict.ts';
 import { rolesIn } from './availability/roles.ts';
-import { finalAnswersIn, type LastAnswer } from './converged/last-answers.ts';
+import { finalResultsIn, type LastResult } from './converged/last-answers.ts';
 import type { NamedChecker } from './spec.ts';
 import { nodeExited } from './unexpected-exits.ts';
 
@@ -35,7 +35,7 @@ export const members: NamedChecker = {
         unknown('undecided'),
         'a node exited unexpectedly, so it is uncertain which nodes are members',
       );
-    const results = finalAnswersIn(entries).flatMap((each) => each.answers);
+    const results = finalResultsIn(entries).flatMap((each) => each.results);
     if (results.length === 0)
       return resultOf(unknown('vacuous'), 'no node was asked for its members at the end');
     const all = nodes.length > 0 ? nodes : results.map(({ node }) => node);
@@ -49,7 +49,7 @@ export const members: NamedChecker = {
   },
 };
 
-function findingsOf({ node, value, entry }: LastAnswer, nodes: readonly string[]): Finding[] {
+function findingsOf({ node, value, entry }: LastResult, nodes: readonly string[]): Finding[] {
   const missing = nodes.filter((each) => !(value as readonly string[]).includes(each));
   if (missing.length === 0) return [];
   const summary = `at the end ${node} did not list ${missing.join(', ')}`;

@@ -72,7 +72,7 @@ export const counter = {
       async 'add-to-counter'(key, amount, signal) {
         await readModifyWrite(session, key, signal, (value) => ({
           to: Number(value) + amount,
-          answer: amount,
+          result: amount,
         }));
       },
       'read-counter': async (key, signal) => Number(await session.get(key, signal)),

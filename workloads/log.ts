@@ -56,7 +56,7 @@ export const log = {
       'append-to-log': async (key, record, signal) =>
         (await readModifyWrite(session, key, signal, (value) => ({
           to: appended(value, record),
-          answer: listIn(value).length,
+          result: listIn(value).length,
         })))!,
       async 'read-log'(key, fromOffset, signal) {
         const records = listIn(await session.get(key, signal));

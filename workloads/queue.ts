@@ -45,13 +45,13 @@ export const queue = {
       async enqueue(key, element, signal) {
         await readModifyWrite(session, key, signal, (value) => ({
           to: appended(value, element),
-          answer: element,
+          result: element,
         }));
       },
       dequeue: async (key, signal) =>
         (await readModifyWrite(session, key, signal, (value) => {
           const [first, ...rest] = listIn(value);
-          return first === undefined ? undefined : { to: rest.join(' '), answer: first };
+          return first === undefined ? undefined : { to: rest.join(' '), result: first };
         })) ?? null,
     }),
   },

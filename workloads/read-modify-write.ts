@@ -12,7 +12,7 @@ import type { SwapCalls } from './register-calls.ts';
 /** The new value, and the result to return once it is written. */
 export interface Change<Result> {
   readonly to: Value;
-  readonly answer: Result;
+  readonly result: Result;
 }
 
 /** `change` returns undefined if there is nothing to change; then so does this function. */
@@ -26,7 +26,7 @@ export async function readModifyWrite<Result>(
     const from = await session.get(key, signal);
     const changed = change(from);
     if (changed === undefined) return undefined;
-    if (await session['compare-and-set'](key, from, changed.to, signal)) return changed.answer;
+    if (await session['compare-and-set'](key, from, changed.to, signal)) return changed.result;
     if (signal.aborted) break;
   }
   throw fail('other value');

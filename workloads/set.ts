@@ -51,7 +51,7 @@ export const set = {
       async 'add-to-set'(key, element, signal) {
         await readModifyWrite(session, key, signal, (value) => ({
           to: appended(value, element),
-          answer: element,
+          result: element,
         }));
       },
       'read-set': async (key, signal) => listIn(await session.get(key, signal)),

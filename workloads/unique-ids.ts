@@ -39,7 +39,7 @@ export const uniqueIds = {
       'next-id': async (signal) =>
         (await readModifyWrite(session, sequence, signal, (last) => {
           const id = Number(last) + 1;
-          return { to: id, answer: id };
+          return { to: id, result: id };
         }))!,
     }),
   },

@@ -25,7 +25,8 @@ export const isRefusal = ({ type, error }: Outcome): boolean =>
     : type === 'info' && error?.endsWith(refusedHalfway) === true;
 
 /** Whether the system responded, with a success or a refusal. */
-export const isAnswer = (outcome: Outcome): boolean => outcome.type === 'ok' || isRefusal(outcome);
+export const isResponse = (outcome: Outcome): boolean =>
+  outcome.type === 'ok' || isRefusal(outcome);
 
 /**
  * A result that one of dsp's workloads records as `fail` although the system works, such as a

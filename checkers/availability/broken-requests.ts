@@ -11,7 +11,7 @@ import { type RecordedShutdown, shutdownsIn } from '../../src/core/faults/restar
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
-import { isAnswer } from './answers.ts';
+import { isResponse } from './answers.ts';
 import { disturbancesIn } from './disturbances.ts';
 
 /**
@@ -76,7 +76,7 @@ function brokenBy(shutdowns: readonly RecordedShutdown[], history: History) {
  */
 function gotNoResponse(completion: Entry): boolean {
   const { type, error = '' } = completion;
-  if (isAnswer(completion) || errorWithResponse.test(error) || /\bECONNREFUSED\b/.test(error))
+  if (isResponse(completion) || errorWithResponse.test(error) || /\bECONNREFUSED\b/.test(error))
     return false;
   return type === 'info' || /^read-unanswered|\b(?:ECONNRESET|EPIPE|ETIMEDOUT)\b/.test(error);
 }

@@ -17,7 +17,7 @@ import {
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { isAnswer } from './answers.ts';
+import { isResponse } from './answers.ts';
 import { numberIn } from './marks.ts';
 
 /**
@@ -51,7 +51,7 @@ export function keptConnection(
     .filter(
       (each) => isClient(each.process) && each.timeNs > timeNs + recoveryBoundSeconds * nsPerSecond,
     )
-    .find((each) => each.type !== 'invoke' && !isAnswer(each));
+    .find((each) => each.type !== 'invoke' && !isResponse(each));
   const title = 'a connection stayed in use after a failover had made it read-only';
   const summary = `${String(from)} kept a read-only connection to ${String(to)} for ${Math.round(seconds)} s after a failover, and ${grouped(Number(refusals))} writes failed on it`;
   const finding = { type: 'kept-connection', summary, details: { from, to, seconds, refusals } };

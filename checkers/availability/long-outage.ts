@@ -6,7 +6,7 @@ import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { isAnswer } from './answers.ts';
+import { isResponse } from './answers.ts';
 import { isRead, kindOf } from './kinds.ts';
 import { fieldOf } from './marks.ts';
 
@@ -66,7 +66,7 @@ function longestOutage(results: Iterable<Entry>, startNs: number): Outage {
   for (const result of results) {
     current.toNs = result.timeNs;
     if (current.toNs - current.fromNs > longest.toNs - longest.fromNs) longest = current;
-    if (isAnswer(result)) current = { fromNs: result.timeNs, toNs: result.timeNs, failures: 0 };
+    if (isResponse(result)) current = { fromNs: result.timeNs, toNs: result.timeNs, failures: 0 };
     else current.failures += 1;
   }
   return longest;

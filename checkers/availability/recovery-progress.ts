@@ -7,13 +7,13 @@
  * be too strict: a replica refuses writes, and a failover changes which clients talk to a replica.
  */
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
-import { isAnswer } from './answers.ts';
+import { isResponse } from './answers.ts';
 import type { Baseline } from './baseline.ts';
 import { kindOf } from './kinds.ts';
 
 interface ThreadProgress {
   /** Whether the system has responded to any of the thread's operations. */
-  isAnswered: boolean;
+  gotResponse: boolean;
   /** By kind: a success if there was one, otherwise the latest failure. */
   readonly results: Map<string, Entry>;
 }
@@ -35,12 +35,12 @@ export class RecoveryProgress {
     // A client continues under a new process id after an unknown outcome. With n threads, thread t
     // runs as process t, then t + n, t + 2n and so on.
     const thread = entry.process % this.#threadCount;
-    const progress = this.#threads.get(thread) ?? { isAnswered: false, results: new Map() };
+    const progress = this.#threads.get(thread) ?? { gotResponse: false, results: new Map() };
     this.#threads.set(thread, progress);
     const kind = kindOf(entry);
     if (entry.type === 'ok') this.#succeeded.add(kind);
     if (progress.results.get(kind)?.type !== 'ok') progress.results.set(kind, entry);
-    progress.isAnswered ||= isAnswer(entry);
+    progress.gotResponse ||= isResponse(entry);
   }
 
   /** Whether the kind has succeeded for any client. */
@@ -49,11 +49,11 @@ export class RecoveryProgress {
   }
 
   isAnswered(thread: number): boolean {
-    return this.#threads.get(thread)?.isAnswered === true;
+    return this.#threads.get(thread)?.gotResponse === true;
   }
 
-  get isAnyAnswered(): boolean {
-    return this.#threads.values().some(({ isAnswered }) => isAnswered);
+  get anyGotResponse(): boolean {
+    return this.#threads.values().some(({ gotResponse: isAnswered }) => isAnswered);
   }
 
   /** Returns the thread's latest failure of each kind that has not recovered for it yet. */

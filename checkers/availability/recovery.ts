@@ -12,7 +12,7 @@
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isAnswer, isRefusal } from './answers.ts';
+import { isResponse, isRefusal } from './answers.ts';
 import { countErrors, mostOften } from './counts.ts';
 import { lastFailures } from './last-failures.ts';
 import { fieldOf, numberIn, wholeNumberIn } from './marks.ts';
@@ -125,9 +125,9 @@ function occurredBeforeFaults(
 function notRecovered(attempts: RecoveryPhase, servedThreads: number): Recovery {
   const { threads, within, tried, failedAt } = attempts;
   const completions = lastPerThread(attempts, ({ type }) => type !== 'invoke');
-  const failures = new Map([...completions].filter(([, entry]) => !isAnswer(entry)));
+  const failures = new Map([...completions].filter(([, entry]) => !isResponse(entry)));
   const lastTries = [...lastPerThread(attempts, ({ type }) => type === 'invoke')]
-    .filter(([thread]) => !isAnswer(completions.get(thread) ?? { type: 'info' }))
+    .filter(([thread]) => !isResponse(completions.get(thread) ?? { type: 'info' }))
     .map(([, { index }]) => index);
   const errors = countErrors(tried.filter(({ type }) => type === 'fail' || type === 'info'));
   const missing = `${threads - servedThreads} of ${threads} clients`;

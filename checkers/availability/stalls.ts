@@ -14,7 +14,7 @@ import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-col
 import { pairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isAnswer } from './answers.ts';
+import { isResponse } from './answers.ts';
 import { type Disturbance, disturbancesIn } from './disturbances.ts';
 import { numberIn } from './marks.ts';
 import { type RecordedRole, rolesIn } from './roles.ts';
@@ -83,7 +83,7 @@ function silencesIn(
   };
   for (const entry of entries) {
     lastNs = entry.timeNs;
-    if (isClient(entry.process) && isAnswer(entry)) endSilenceAt(entry.timeNs);
+    if (isClient(entry.process) && isResponse(entry)) endSilenceAt(entry.timeNs);
   }
   endSilenceAt(endedNs ?? lastNs);
   return silences;

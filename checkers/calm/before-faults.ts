@@ -7,7 +7,7 @@ import { pairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { isAnswer } from '../availability/answers.ts';
+import { isResponse } from '../availability/answers.ts';
 import { mostOften } from '../availability/counts.ts';
 
 /** For each bound that the system states, returns a summary if it held, or else a finding. */
@@ -57,7 +57,7 @@ function tally(entries: Iterable<Entry>, endNs: number): LoadStats {
     stats.completed += 1;
     // A refusal is not a failure. Nor is a watch whose events were already discarded, because that
     // depends on how many events the system is set to keep.
-    if (isAnswer(completion) || completion.error === 'revision-compacted') continue;
+    if (isResponse(completion) || completion.error === 'revision-compacted') continue;
     stats.failed += 1;
     if (stats.failed <= listedMax) stats.firstFailed.push(invoke.index);
     const { error = completion.type } = completion;

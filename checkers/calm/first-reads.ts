@@ -11,7 +11,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { shown } from '../claims/shown.ts';
 import { differenceOf } from '../converged/difference.ts';
 import { compare } from '../converged/compare.ts';
-import { lastAnswers } from '../converged/last-answers.ts';
+import { lastResults } from '../converged/last-answers.ts';
 
 /**
  * Returns a summary if the nodes agreed, a finding if not, and nothing if the run made no such
@@ -25,16 +25,16 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   const { afterSeconds, anyOrder }: Partial<FirstReads> = fields(to.value);
   const entries = [...eachEntry(history, from.index + 1, to.index)];
   const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
-  // `lastAnswers` keeps each node's last result for each object. Reversing the operations makes it
+  // `lastResults` keeps each node's last result for each object. Reversing the operations makes it
   // keep the first.
-  const objects = lastAnswers(pair(entries).operations.toReversed(), (index) => nodeOf.get(index));
+  const objects = lastResults(pair(entries).operations.toReversed(), (index) => nodeOf.get(index));
   const differs = (results: Parameters<typeof compare>[0]): boolean =>
     !['alike', 'reordered'].includes(compare(results, anyOrder));
-  const differing = objects.findLast(({ answers }) => differs(answers));
+  const differing = objects.findLast(({ results: answers }) => differs(answers));
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
   // Show the first node's result and one that differs from it.
-  const [one] = differing.answers as [(typeof differing.answers)[number]];
-  const other = differing.answers.find((result) => differs([one, result]))!;
+  const [one] = differing.results as [(typeof differing.results)[number]];
+  const other = differing.results.find((result) => differs([one, result]))!;
   const difference =
     differenceOf([one, other]) ??
     [one, other].map(({ node, value }) => `${node} has ${shown(value)}`).join(', ');

@@ -6,13 +6,13 @@ import { dataError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { shown } from './shown.ts';
 
-export function listAnswered(operation: Operation): readonly unknown[] {
+export function listOutput(operation: Operation): readonly unknown[] {
   if (Array.isArray(operation.output)) return operation.output;
   throw unreadable(operation, operation.output, 'a list', operation.completeIndex);
 }
 
 /** Returns the output as a safe integer, because sums of other numbers are not exact. */
-export function numberAnswered(operation: Operation): number {
+export function integerOutput(operation: Operation): number {
   if (Number.isSafeInteger(operation.output)) return operation.output as number;
   throw unreadable(operation, operation.output, 'a whole number', operation.completeIndex);
 }

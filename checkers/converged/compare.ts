@@ -1,5 +1,5 @@
 /** Compares the last results that several nodes returned for the same read. */
-import { type LastAnswer, textOf } from './last-answers.ts';
+import { type LastResult, textOf } from './last-answers.ts';
 
 /**
  * `contradicting`: two nodes had different results at the same moment. `changing`: the results
@@ -9,7 +9,7 @@ import { type LastAnswer, textOf } from './last-answers.ts';
 export type Comparison = 'alike' | 'reordered' | 'changing' | 'contradicting';
 
 /** `anyOrder` is undefined if it is unknown whether the order of a list matters. */
-export function compare(results: readonly LastAnswer[], anyOrder?: boolean): Comparison {
+export function compare(results: readonly LastResult[], anyOrder?: boolean): Comparison {
   const allEqualBy = (serialize: (value: unknown) => string) =>
     new Set(results.map(({ value }) => serialize(value))).size <= 1;
   if (allEqualBy(textOf)) return 'alike';

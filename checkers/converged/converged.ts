@@ -19,7 +19,7 @@ import {
   valid,
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
-import { isAnswer } from '../availability/answers.ts';
+import { isResponse } from '../availability/answers.ts';
 import { numberIn } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
 import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
@@ -27,7 +27,7 @@ import { counted, shown } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compare, type Comparison } from './compare.ts';
 import { differenceOf } from './difference.ts';
-import { finalAnswersIn, finalReadsIn, type LastAnswer, type ReadObject } from './last-answers.ts';
+import { finalResultsIn, finalReadsIn, type LastResult, type ReadObject } from './last-answers.ts';
 
 const checker = 'converged';
 
@@ -39,12 +39,14 @@ export function convergedFrom(options: GivenOptions): NamedChecker {
     description: 'at the end, all nodes return the same results',
     spec: { checker, ...(Object.keys(options).length === 0 ? {} : { options }) },
     check({ history: { entries }, nodes }) {
-      const objects = finalAnswersIn(entries);
+      const objects = finalResultsIn(entries);
       const compared = objects.map((object) => ({
         object,
-        agreement: compare(object.answers, anyOrder),
+        agreement: compare(object.results, anyOrder),
       }));
-      const responders = new Set(objects.flatMap(({ answers }) => answers.map(({ node }) => node)));
+      const responders = new Set(
+        objects.flatMap(({ results: answers }) => answers.map(({ node }) => node)),
+      );
       const found: FinalReadSummary = {
         objects,
         silent: silentNodes(objects, nodes.length > 0 ? servingAmong(nodes, entries) : responders),
@@ -64,7 +66,7 @@ export function convergedFrom(options: GivenOptions): NamedChecker {
  * Whether the node responded to a read, if only to refuse it or to say that it is not the leader.
  */
 const gotResponse = ({ outcome: type, error }: Operation): boolean =>
-  isAnswer({ type, ...(error === undefined ? {} : { error }) }) || error === 'not-leader';
+  isResponse({ type, ...(error === undefined ? {} : { error }) }) || error === 'not-leader';
 
 interface FinalReadSummary {
   readonly objects: readonly ReadObject[];
@@ -143,7 +145,7 @@ const finalMark = (entries: readonly Entry[]): Entry | undefined =>
 
 const silentNodes = (objects: readonly ReadObject[], nodes: Iterable<NodeId>): NodeId[] =>
   [...nodes].filter(
-    (node) => !objects.every(({ answers }) => answers.some((each) => each.node === node)),
+    (node) => !objects.every(({ results: answers }) => answers.some((each) => each.node === node)),
   );
 
 /** Whether a run ended before its nodes had the full time to agree. */
@@ -158,18 +160,18 @@ const toFinding = (object: ReadObject): Finding => ({
   type: 'not-converged',
   kind: 'liveness',
   summary: describeDifference(object),
-  entries: object.answers.map(({ entry }) => entry),
+  entries: object.results.map(({ entry }) => entry),
 });
 
 /** `key 3: n1 returns 45, n2 and n3 return 47` */
-function describeDifference({ key, answers }: ReadObject): string {
+function describeDifference({ key, results: answers }: ReadObject): string {
   const groups = Map.groupBy(answers, ({ value }) => shown(value));
   const descriptions = Array.from(groups, ([value, group]) => `${describeNodes(group)} ${value}`);
   const prefix = key === undefined ? '' : `key ${key}: `;
   return `${prefix}at the end ${differenceOf(answers) ?? descriptions.join(', ')}`;
 }
 
-const describeNodes = (results: readonly LastAnswer[]): string =>
+const describeNodes = (results: readonly LastResult[]): string =>
   `${results.map(({ node }) => node).join(' and ')} ${results.length === 1 ? 'returns' : 'return'}`;
 
 const findingsMax = 20;

@@ -1,8 +1,8 @@
 /** Describes how long lists differ. Showing them truncated would hide the difference. */
 import { shown, shownList } from '../claims/shown.ts';
-import type { LastAnswer } from './last-answers.ts';
+import type { LastResult } from './last-answers.ts';
 
-type NodeValue = Pick<LastAnswer, 'node' | 'value'>;
+type NodeValue = Pick<LastResult, 'node' | 'value'>;
 
 /**
  * Returns, for example, `n1 and n5 lack 119`. Returns undefined unless all results are lists and

@@ -4,7 +4,7 @@ import { type Operation, pair } from '../../src/core/history/operation.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 
 /** The value that a node returned in its last reads of an object, all of which returned it. */
-export interface LastAnswer {
+export interface LastResult {
   readonly node: NodeId;
   readonly value: unknown;
   /**
@@ -20,7 +20,7 @@ export interface LastAnswer {
 /** One object that was read, with each node's result for the same read. */
 export interface ReadObject {
   readonly key: Key | undefined;
-  readonly answers: readonly LastAnswer[];
+  readonly results: readonly LastResult[];
 }
 
 /**
@@ -37,27 +37,27 @@ export function finalReadsIn(entries: readonly Entry[]): readonly Operation[] {
   return operations.filter(({ invokeIndex }) => invokeIndex > sinceIndex);
 }
 
-export function finalAnswersIn(entries: readonly Entry[]): readonly ReadObject[] {
+export function finalResultsIn(entries: readonly Entry[]): readonly ReadObject[] {
   const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
-  return lastAnswers(finalReadsIn(entries), (entry) => nodeOf.get(entry));
+  return lastResults(finalReadsIn(entries), (entry) => nodeOf.get(entry));
 }
 
 /**
  * Groups the operations by object and keeps each node's last result. `nodeOf` returns the node that
  * served an entry.
  */
-export function lastAnswers(
+export function lastResults(
   operations: readonly Operation[],
   nodeOf: (entry: number) => NodeId | undefined,
 ): readonly ReadObject[] {
-  const objects = new Map<string, { key: Key | undefined; answers: Map<NodeId, LastAnswer> }>();
+  const objects = new Map<string, { key: Key | undefined; answers: Map<NodeId, LastResult> }>();
   for (const operation of operations) {
     const { f, key, input, output, outcome, invokeIndex, completeIndex, callNs, returnNs } =
       operation;
     const node = completeIndex === undefined ? undefined : nodeOf(completeIndex);
     if (outcome !== 'ok' || completeIndex === undefined || node === undefined) continue;
     const request = JSON.stringify([f, key, input]);
-    const object = objects.get(request) ?? { key, answers: new Map<NodeId, LastAnswer>() };
+    const object = objects.get(request) ?? { key, answers: new Map<NodeId, LastResult>() };
     objects.set(request, object);
     const before = object.answers.get(node);
     const isSame = before !== undefined && textOf(before.value) === textOf(output);

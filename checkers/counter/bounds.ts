@@ -5,7 +5,7 @@
  * before it began, and may include any add that began before it ended.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { numberAnswered, unreadable } from '../claims/values.ts';
+import { integerOutput, unreadable } from '../claims/values.ts';
 
 export interface BoundedRead {
   readonly operation: Operation;
@@ -82,7 +82,7 @@ export function boundsOf(
       // A read returns: only now are all adds known that it may include.
       const sumsAtCall = atCall.get(operation)!;
       atCall.delete(operation);
-      const value = numberAnswered(operation);
+      const value = integerOutput(operation);
       const current = boundsRequiring(sumsAtCall.all);
       const showsAdds = sumsAtCall.all.adds > 0 || value !== 0;
       const isCurrent = showsAdds && value >= current.lower && value <= current.upper;

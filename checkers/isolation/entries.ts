@@ -103,7 +103,7 @@ export function listAt(entries: EntryColumns, position: number): number {
  * The completion's list of micro-operations; `noValue` for a transaction that failed, and for one
  * with an unknown outcome and no list. Throws a `data` error if it belongs to another transaction.
  */
-export function answersTo(
+export function completedMops(
   entries: EntryColumns,
   request: number,
   invoked: number,

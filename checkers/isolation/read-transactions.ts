@@ -19,7 +19,7 @@ import {
 import { columnsOf } from '../../src/core/history/paired-entries.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
 import {
-  answersTo,
+  completedMops,
   isRepeated,
   listAt,
   pairTransactions,
@@ -127,7 +127,7 @@ function readMops(reader: Reader, t: number, firstMop: number): void {
   const invoked = paired.invoke[t]!;
   const completed = paired.complete[t]!;
   const request = entries.value[invoked]!;
-  const results = answersTo(entries, request, invoked, completed);
+  const results = completedMops(entries, request, invoked, completed);
   const isOk = completed >= 0 && entries.type[completed] === typeNumbers.ok;
   const size = sizeOfList(lists, request);
   for (let i = 0; i < size; i++) {

@@ -17,7 +17,7 @@ import type { LogOfKey, Poll } from './records.ts';
  */
 export function passedOver(
   key: string,
-  { sends, polls, firstLostAnswer }: LogOfKey,
+  { sends, polls, firstLostResponse: firstLostAnswer }: LogOfKey,
   meter: Meter,
 ): ReadonlyMap<number, Finding> {
   // By offset: the first poll that returned it, and the send that was acknowledged with it.

@@ -35,7 +35,7 @@ export interface LogOfKey {
   readonly sends: Send[];
   readonly polls: Poll[];
   /** The index of the first poll that may have consumed unknown records, or infinity. */
-  firstLostAnswer: number;
+  firstLostResponse: number;
 }
 
 /** Groups sends and polls by key. Throws a `data` error for a malformed operation. */
@@ -45,7 +45,7 @@ export function logsIn(
 ): ReadonlyMap<string, LogOfKey> {
   const byKey = new Map<string, LogOfKey>();
   const logOf = (key: string): LogOfKey => {
-    const log = byKey.get(key) ?? { sends: [], polls: [], firstLostAnswer: Infinity };
+    const log = byKey.get(key) ?? { sends: [], polls: [], firstLostResponse: Infinity };
     byKey.set(key, log);
     return log;
   };
@@ -65,14 +65,15 @@ export function logsIn(
       // because Kafka does not rewind a consumer whose transaction aborts.
       else if (outcome === 'info' || isCalls(operation.input)) {
         isResponseLost = true;
-        logOf(key).firstLostAnswer = Math.min(logOf(key).firstLostAnswer, invokeIndex);
+        logOf(key).firstLostResponse = Math.min(logOf(key).firstLostResponse, invokeIndex);
       }
     }
     consumers.advance(operation, isResponseLost);
   }
   // A poll without a key is filed under '', and may have consumed records of any key.
-  const ofAnyKey = byKey.get('')?.firstLostAnswer ?? Infinity;
-  for (const log of byKey.values()) log.firstLostAnswer = Math.min(log.firstLostAnswer, ofAnyKey);
+  const ofAnyKey = byKey.get('')?.firstLostResponse ?? Infinity;
+  for (const log of byKey.values())
+    log.firstLostResponse = Math.min(log.firstLostResponse, ofAnyKey);
   return byKey;
 }
 

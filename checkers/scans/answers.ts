@@ -7,14 +7,14 @@ import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import { counted } from '../claims/shown.ts';
 import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';
-import { listAnswered, unreadable } from '../claims/values.ts';
+import { listOutput, unreadable } from '../claims/values.ts';
 
 export type Row = readonly [name: string, value: unknown];
 
 /** A range of row names that includes `from` and excludes `to`. */
 export type Range = readonly [from: string, to: string];
 
-export const answers: Claim = {
+export const scanResults: Claim = {
   name: 'scans',
   description: 'the result of a scan is sorted and within its bounds',
   reads: ['write', 'scan'],
@@ -71,7 +71,7 @@ export function rowWritten(write: Operation): Row {
 
 /** The rows that a scan found; throws a `data` error for any other result. */
 export function rowsOf(scan: Operation): readonly Row[] {
-  const rows = listAnswered(scan);
+  const rows = listOutput(scan);
   if (rows.every(isRow)) return rows;
   throw unreadable(scan, scan.output, 'a list of [row, value]', scan.completeIndex);
 }

@@ -18,7 +18,7 @@ import { claimChecker } from '../claims/claim.ts';
 import { levelFrom, levelOf } from '../isolation/options.ts';
 import { rwRegisterFrom } from '../isolation/rw-register/checker.ts';
 import type { NamedChecker } from '../spec.ts';
-import { answers } from './answers.ts';
+import { scanResults } from './answers.ts';
 import { asTransactions } from './as-transactions.ts';
 import { staleRows } from './stale-rows.ts';
 
@@ -34,7 +34,7 @@ export function scansFrom(options: Readonly<Record<string, unknown>>): NamedChec
     spec: { checker: name, options: { consistency } },
     async check(input, budget, found) {
       // Step 1: check each result by itself. `found` receives results before the check has ended.
-      const shape = await claimChecker(answers).check(input, budget, found);
+      const shape = await claimChecker(scanResults).check(input, budget, found);
       if (shape.verdict.verdict === 'unknown') return shape;
       const combined = (result: CheckResult): CheckResult => {
         if (shape.verdict.verdict === 'invalid')

@@ -1,7 +1,7 @@
 /** Parses the adds and reads of a grow-only set, and finds elements that a read should not have. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Ending } from '../claims/ending.ts';
-import { listAnswered } from '../claims/values.ts';
+import { listOutput } from '../claims/values.ts';
 import { beganAfter, violation } from '../claims/findings.ts';
 import { counted, shownList } from '../claims/shown.ts';
 import { atom, type Atom, describeAtom } from '../linearizability/models/values.ts';
@@ -50,7 +50,7 @@ const completedBefore = (a: Operation, b: Operation): boolean =>
 export interface SetRead {
   readonly operation: Operation;
   /** The history index of the read's completion. */
-  readonly answeredAt: number;
+  readonly completedAt: number;
   readonly elements: ReadonlySet<Atom>;
   /** The elements that it returned more than once. */
   readonly twice: readonly Atom[];
@@ -63,13 +63,13 @@ export interface SetRead {
 export const readsOf = (operations: readonly Operation[], { hasPhases }: Ending): SetRead[] =>
   operations
     .filter(({ f, outcome }) => f === 'read' && outcome === 'ok')
-    .map((read) => toRead(read, read.output === null && !hasPhases ? [] : listAnswered(read)));
+    .map((read) => toRead(read, read.output === null && !hasPhases ? [] : listOutput(read)));
 
 function toRead(operation: Operation, list: readonly unknown[]): SetRead {
   const elements = new Set<Atom>();
   const twice = new Set<Atom>();
   for (const each of list.map(atom)) (elements.has(each) ? twice : elements).add(each);
-  return { operation, answeredAt: operation.completeIndex!, elements, twice: [...twice] };
+  return { operation, completedAt: operation.completeIndex!, elements, twice: [...twice] };
 }
 
 /** Reports elements that were read although they had not been added by then, and duplicates. */
@@ -87,7 +87,7 @@ export function strangersIn(reads: readonly SetRead[], elements: Elements): Find
   });
 }
 
-const wasAdded = (element: Element | undefined, { answeredAt }: SetRead): boolean =>
+const wasAdded = (element: Element | undefined, { completedAt: answeredAt }: SetRead): boolean =>
   element?.added !== undefined && element.added.invokeIndex < answeredAt;
 
 function unexpected(name: Atom, element: Element | undefined, read: SetRead): Finding {

@@ -122,10 +122,10 @@ function lastLate(
 type ReadByElement = ReadonlyMap<Atom, Operation>;
 
 const firstReadOfEach = (reads: readonly SetRead[]): ReadByElement =>
-  readByElement(reads.toSorted((a, b) => b.answeredAt - a.answeredAt));
+  readByElement(reads.toSorted((a, b) => b.completedAt - a.completedAt));
 
 const lastReadOfEach = (reads: readonly SetRead[]): ReadByElement =>
-  readByElement(reads.toSorted((a, b) => a.answeredAt - b.answeredAt));
+  readByElement(reads.toSorted((a, b) => a.completedAt - b.completedAt));
 
 /** Maps each element to the last read in the list that has it. */
 function readByElement(reads: readonly SetRead[]): ReadByElement {

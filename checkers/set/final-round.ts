@@ -47,7 +47,8 @@ function inferredRound(operations: readonly Operation[], reads: readonly SetRead
   const lastInvoked = reads.at(-1)?.operation.invokeIndex ?? Infinity;
   const lastByClient = new Map(operations.map((each) => [each.process, each]));
   const last = reads.filter(
-    ({ operation, answeredAt }) => operation.invokeIndex > addsEnd && answeredAt > lastInvoked,
+    ({ operation, completedAt: answeredAt }) =>
+      operation.invokeIndex > addsEnd && answeredAt > lastInvoked,
   );
   return {
     reads: last.length > 1 ? last : [],

@@ -3,7 +3,7 @@ import { isClient, type Key } from '../../src/core/history/entry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { compare } from '../converged/compare.ts';
-import { finalReadsIn, lastAnswers } from '../converged/last-answers.ts';
+import { finalReadsIn, lastResults } from '../converged/last-answers.ts';
 
 /** For each key on which all nodes agree, the history index of the invocation of one last read. */
 export type AgreedReads = ReadonlyMap<Key | undefined, number>;
@@ -16,14 +16,14 @@ export function agreedReads({ history: { entries }, nodes }: CheckInput): Agreed
     isClient(process) && node !== undefined ? [node] : [],
   );
   const all = nodes.length > 0 ? nodes : [...new Set(named)];
-  const reads = lastAnswers(
+  const reads = lastResults(
     finalReadsIn(entries),
     (entry) => nodeOf.get(entry) ?? (all.length === 0 ? service : undefined),
   );
   // Every node must have responded, with the same values in any order.
   const agreed = reads.filter(
-    ({ answers }) =>
+    ({ results: answers }) =>
       answers.length >= Math.max(1, all.length) && compare(answers, true) === 'alike',
   );
-  return new Map(agreed.map(({ key, answers }) => [key, answers[0]!.entry]));
+  return new Map(agreed.map(({ key, results: answers }) => [key, answers[0]!.entry]));
 }

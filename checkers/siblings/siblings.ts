@@ -57,7 +57,7 @@ export const siblings: NamedChecker = {
 
 function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Meter): Judgement {
   const history = historyOfKey(operations);
-  const { writes, answers, ambiguous } = history;
+  const { writes, responses: answers, ambiguous } = history;
   const acknowledged = writes.filter(({ operation }) => operation.outcome === 'ok');
   const figures = {
     valuesAcknowledged: acknowledged.filter(({ value }) => value !== undefined).length,
@@ -119,7 +119,7 @@ const replacedFinding = (read: Operation, write: Write, by: Write): Finding =>
  * nodes.
  */
 function checkFinalValues(
-  { writes, answers }: KeyHistory,
+  { writes, responses: answers }: KeyHistory,
   acknowledged: readonly Write[],
   last: SiblingsResponse,
   meter: Meter,

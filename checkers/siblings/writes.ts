@@ -4,7 +4,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Meter } from '../meter.ts';
-import { listAnswered } from '../claims/values.ts';
+import { listOutput } from '../claims/values.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 
 /** A write or a deletion that may have happened. */
@@ -26,7 +26,7 @@ export interface SiblingsResponse {
 export interface KeyHistory {
   /** In the order of their invocations. */
   readonly writes: readonly Write[];
-  readonly answers: readonly SiblingsResponse[];
+  readonly responses: readonly SiblingsResponse[];
   /** A value that was written twice, if any: a read of it does not identify the write. */
   readonly ambiguous: Atom | undefined;
 }
@@ -60,13 +60,13 @@ export function historyOfKey(operations: readonly Operation[]): KeyHistory {
     write.replaces = lastResponses.get(operation.process)?.writes ?? [];
   }
   const ambiguous = values.find((write) => byValue.get(write.value) !== write)?.value;
-  return { writes, answers: [...responses.values()], ambiguous };
+  return { writes, responses: [...responses.values()], ambiguous };
 }
 
 const mayHaveWritten = ({ f, outcome }: Operation): boolean => f !== 'read' && outcome !== 'fail';
 
 function responseOf(operation: Operation, byValue: ReadonlyMap<unknown, Write>): SiblingsResponse {
-  const values = [...new Set(listAnswered(operation).map(atom))];
+  const values = [...new Set(listOutput(operation).map(atom))];
   const writes = values.flatMap((value) => {
     const write = byValue.get(value);
     const isEarlier = (write?.operation.invokeIndex ?? Infinity) < operation.completeIndex!;

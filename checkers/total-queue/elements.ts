@@ -1,6 +1,6 @@
 /** Groups a queue's operations by element: its enqueues, and the dequeues that returned it. */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { listAnswered, unreadable } from '../claims/values.ts';
+import { listOutput, unreadable } from '../claims/values.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 
 export interface QueueElement {
@@ -50,7 +50,7 @@ const fresh = (element: Atom): QueueElement => ({
 /** A dequeue that returns nothing has found the queue empty. */
 function takenBy(operation: Operation): readonly unknown[] {
   if (operation.f !== 'drain') return isNothing(operation.output) ? [] : [operation.output];
-  const all = listAnswered(operation);
+  const all = listOutput(operation);
   if (all.some(isNothing))
     throw unreadable(operation, all, 'a list of elements', operation.completeIndex);
   return all;

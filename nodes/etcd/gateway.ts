@@ -8,7 +8,7 @@
  * for them would gain little.
  */
 import { SessionError, type SessionErrorCode } from '../../src/core/model/error-registry.ts';
-import type { HttpAnswer, HttpConnection } from '../sdk/host/http-connection.ts';
+import type { HttpTextResponse, HttpConnection } from '../sdk/host/http-connection.ts';
 
 /**
  * A JSON object of the gateway. 64-bit numbers are strings, and fields that are zero, false or
@@ -43,7 +43,7 @@ const errorCodes: readonly (readonly [description: string, code: SessionErrorCod
 ];
 
 /** etcd 3.4 and 3.5 send `error` and `message`, later versions only `message`. */
-function errorOf(response: HttpAnswer, fields: Fields | undefined): SessionError {
+function errorOf(response: HttpTextResponse, fields: Fields | undefined): SessionError {
   const description = fields?.['message'] ?? fields?.['error'];
   if (typeof description !== 'string')
     return new SessionError('node-failed', `status ${response.status}: ${excerpt(response)}`);
@@ -51,7 +51,7 @@ function errorOf(response: HttpAnswer, fields: Fields | undefined): SessionError
   return new SessionError(known?.[1] ?? 'node-failed', description);
 }
 
-function fieldsOf({ text }: HttpAnswer): Fields | undefined {
+function fieldsOf({ text }: HttpTextResponse): Fields | undefined {
   try {
     const value: unknown = JSON.parse(text);
     return isFields(value) ? value : undefined;
@@ -60,7 +60,7 @@ function fieldsOf({ text }: HttpAnswer): Fields | undefined {
   }
 }
 
-const badResponse = (response: HttpAnswer): SessionError =>
+const badResponse = (response: HttpTextResponse): SessionError =>
   new SessionError('bad-answer', `the node responded with ${excerpt(response)}`);
 
-const excerpt = ({ text }: HttpAnswer): string => JSON.stringify(text.slice(0, 200));
+const excerpt = ({ text }: HttpTextResponse): string => JSON.stringify(text.slice(0, 200));

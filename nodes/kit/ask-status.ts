@@ -1,7 +1,7 @@
 /** Asks a node for its status, such as its role, over a new connection that is then closed. */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { NodeStatus } from '../../src/core/seams/system.ts';
-import { statusFrame, type StatusAnswer } from '../sdk/wire.ts';
+import { statusFrame, type StatusReply } from '../sdk/wire.ts';
 import type { ClientEnv } from './node-connection.ts';
 
 /** Rejects if the node has not responded after `timeoutMs`. `nodeName` is used in the error. */
@@ -25,7 +25,7 @@ export function askStatus(
       opened: () => void connection.send(statusFrame),
       frame(frame) {
         if (frame.kind !== 'status-answer') return;
-        end(() => resolve((frame as StatusAnswer).status));
+        end(() => resolve((frame as StatusReply).status));
       },
       closed: failed,
     });

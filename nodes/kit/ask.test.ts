@@ -12,8 +12,8 @@ function waitingList(sizeMax = 10) {
 test('resolves with the reply to its own request', async () => {
   const { waiting } = waitingList();
   const answers = [1, 2].map((id) => ask(waiting, id, () => true));
-  waiting.answer(2, 'second');
-  waiting.answer(1, 'first');
+  waiting.complete(2, 'second');
+  waiting.complete(1, 'first');
   expect(await Promise.all(answers)).toEqual(['first', 'second']);
 });
 
@@ -21,7 +21,7 @@ test('resolves with undefined when no reply comes in time', async () => {
   const { waiting, simulation } = waitingList();
   const answer = ask(waiting, 1, () => true);
   await simulation.run(1001);
-  waiting.answer(1, 'late');
+  waiting.complete(1, 'late');
   expect(await answer).toBeUndefined();
 });
 
@@ -37,7 +37,7 @@ test('sends nothing if the list is full', async () => {
   const send = (id: number) => () => sent.push(id) > 0;
   const first = ask(waiting, 1, send(1));
   expect(await ask(waiting, 2, send(2))).toBeUndefined();
-  waiting.answer(1, 'yes');
+  waiting.complete(1, 'yes');
   expect(await first).toBe('yes');
   expect(sent).toEqual([1]);
 });

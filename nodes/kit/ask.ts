@@ -11,7 +11,7 @@ export const ask = <Id, Response>(
   send: () => boolean,
 ): Promise<Response | undefined> =>
   new Promise((resolve) => {
-    if (waiting.add(id, { answer: resolve, expire: () => resolve(undefined) }) && send()) return;
+    if (waiting.add(id, { complete: resolve, expire: () => resolve(undefined) }) && send()) return;
     waiting.drop(id);
     resolve(undefined);
   });

@@ -35,7 +35,7 @@ function followerAndLeader() {
     request: (call: string) =>
       running.serve(
         { client: 'c', number: 1, call },
-        { answer: (reply) => replies.push([call, reply]), refuse: () => {} },
+        { respond: (reply) => replies.push([call, reply]), refuse: () => {} },
       ),
     restart: () => void (running = start(2)),
   };
@@ -47,7 +47,7 @@ describe('a request that a follower passed on', () => {
   test("gets the leader's reply", () => {
     const { request, asked, replies } = followerAndLeader();
     request('put');
-    asked[0]!.answer(reply('to put'));
+    asked[0]!.respond(reply('to put'));
     expect(replies).toEqual([['put', reply('to put')]]);
   });
 
@@ -56,9 +56,9 @@ describe('a request that a follower passed on', () => {
     request('put');
     restart();
     request('get');
-    asked[0]!.answer(reply('to put'));
+    asked[0]!.respond(reply('to put'));
     expect(replies).toEqual([]);
-    asked[1]!.answer(reply('to get'));
+    asked[1]!.respond(reply('to get'));
     expect(replies).toEqual([['get', reply('to get')]]);
   });
 });

@@ -102,7 +102,7 @@ export function forwarder<C extends Call>(
       }),
   });
   return {
-    serve: (request, { answer: respond, refuse }) =>
+    serve: (request, { respond, refuse }) =>
       batches.add(request, (result) =>
         result.kind === 'answered' ? respond(result.reply) : refuse(result.code),
       ),
@@ -134,7 +134,7 @@ export function serveForwarded<C extends Call>(
       if (unfinishedCount === 0) sendBack({ kind: 'forwarded', incarnation, batch, results });
     };
     service.serve(request, {
-      answer: (reply) => done({ kind: 'answered', reply }),
+      respond: (reply) => done({ kind: 'answered', reply }),
       refuse: (code) => done({ kind: 'refused', code }),
     });
   });

@@ -64,10 +64,10 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
     entry.uncertain.add(number);
     const server = leader === env.node ? service : options.forwarder(leader);
     server.serve(request, {
-      answer(reply) {
+      respond(reply) {
         if (leader !== env.node && pending.has(id))
           env.trace('answer-relayed', { request: id, leader });
-        waiting.answer(id, reply);
+        waiting.complete(id, reply);
       },
       refuse: (code) => refused(id, number, code),
     });
@@ -81,7 +81,7 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
   };
   /** Fails the request, unless one of its attempts may have taken effect. */
   const refuseIfCertain = (id: string, entry: Pending<C>, code: SessionErrorCode): void => {
-    if (entry.uncertain.size === 0) waiting.answer(id, { ok: false, code });
+    if (entry.uncertain.size === 0) waiting.complete(id, { ok: false, code });
   };
 
   return {
@@ -92,7 +92,7 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
         respond(reply);
       };
       const expire = (): void => end({ ok: false, code: 'timeout' });
-      if (!waiting.add(id, { answer: end, expire }))
+      if (!waiting.add(id, { complete: end, expire }))
         return respond({ ok: false, code: 'too-many-waiting' });
       // A client may retry a request that is still waiting here: its earlier attempts still count.
       const entry = pending.get(id) ?? { request, attempts: 0, uncertain: new Set<number>() };
@@ -100,7 +100,7 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
       attempt(id, entry);
     },
     receiveReply(request, reply) {
-      if (pending.size > 0) waiting.answer(correlationId(request), reply);
+      if (pending.size > 0) waiting.complete(correlationId(request), reply);
     },
     leaderReached() {
       if (options.leader() === undefined) return;

@@ -16,7 +16,7 @@ import type { Env } from '../sdk/env.ts';
 import type { Call, Reply, Request } from './requests.ts';
 
 export interface Caller {
-  readonly answer: (reply: Reply) => void;
+  readonly respond: (reply: Reply) => void;
   /** The request was not executed, and never will be. */
   readonly refuse: (code: SessionErrorCode) => void;
 }
@@ -53,7 +53,7 @@ export const leaderService = <Read extends Call, Change extends Call>({
   read,
   repliedTo,
 }: LeaderServiceOptions<Read, Change>): LeaderService<Read | Change> => ({
-  serve(request, { answer: respond, refuse }) {
+  serve(request, { respond, refuse }) {
     if (isRead(request))
       return replica.read({
         confirmed: () => respond(read(request)),
@@ -69,7 +69,7 @@ export const leaderService = <Read extends Call, Change extends Call>({
     replica.propose(request, {
       appended: (index) =>
         void proposals.add(correlation({ index, request }), {
-          answer: replyAt(index),
+          complete: replyAt(index),
           // The client's timeout comes from the gateway, which has its own waiting list.
           expire: () => {},
         }),

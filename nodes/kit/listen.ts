@@ -7,10 +7,10 @@ import type { NodeStatus } from '../../src/core/seams/system.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Connection, ConnectionEvents, Frame } from '../sdk/network.ts';
 import {
-  probeAnswerFrame,
-  type ClockAnswer,
+  probeReplyFrame,
+  type ClockReply,
   type ClockQuestion,
-  type StatusAnswer,
+  type StatusReply,
   type Welcome,
 } from '../sdk/wire.ts';
 
@@ -53,13 +53,13 @@ function handleConnection(
   let handler: ConnectionEvents | undefined;
   return {
     frame(frame) {
-      if (frame.kind === 'probe') connection.send(probeAnswerFrame);
+      if (frame.kind === 'probe') connection.send(probeReplyFrame);
       else if (frame.kind === 'status') {
-        const response: StatusAnswer = { kind: 'status-answer', status: handlers.status() };
+        const response: StatusReply = { kind: 'status-answer', status: handlers.status() };
         connection.send(response);
       } else if (frame.kind === 'clock') {
         const { askedMs } = frame as ClockQuestion;
-        const response: ClockAnswer = { kind: 'clock-answer', askedMs, wallMs: env.wallNow() };
+        const response: ClockReply = { kind: 'clock-answer', askedMs, wallMs: env.wallNow() };
         connection.send(response);
       } else if (handler === undefined) {
         handler = handlers.accept(connection, frame);

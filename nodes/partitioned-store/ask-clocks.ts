@@ -5,7 +5,7 @@
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Connection } from '../sdk/network.ts';
-import type { ClockAnswer, ClockQuestion } from '../sdk/wire.ts';
+import type { ClockReply, ClockQuestion } from '../sdk/wire.ts';
 
 /** A connection is replaced after this many requests without a reply: a cut link looks open. */
 const unansweredMax = 10;
@@ -18,7 +18,7 @@ interface ClockConnection {
 /** Returns a function that asks a node for its clock. `receive` gets the replies. */
 export function askClocks(
   env: Env,
-  receive: (from: NodeId, reply: ClockAnswer) => void,
+  receive: (from: NodeId, reply: ClockReply) => void,
 ): (to: NodeId, askedMs: number) => void {
   const connections = new Map<NodeId, ClockConnection>();
   const dial = (to: NodeId): ClockConnection => {
@@ -28,7 +28,7 @@ export function askClocks(
         frame(frame) {
           if (frame.kind !== 'clock-answer') return;
           peer.unanswered = 0;
-          receive(to, frame as ClockAnswer);
+          receive(to, frame as ClockReply);
         },
         closed: () => connections.delete(to),
       }),

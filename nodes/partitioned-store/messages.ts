@@ -42,7 +42,7 @@ export interface ScanQuestion {
   readonly at?: number;
 }
 
-export interface ScanAnswer {
+export interface ScanReply {
   readonly kind: 'scanned';
   /** The id of the request. */
   readonly question: string;
@@ -95,7 +95,7 @@ export type TransactionMessage =
   | Question
   | ReadReply;
 
-export type PeerMessage = TransactionMessage | ScanQuestion | ScanAnswer | HandOver | HandedOver;
+export type PeerMessage = TransactionMessage | ScanQuestion | ScanReply | HandOver | HandedOver;
 
 export type StoreCall =
   /** Returns the time of the transaction, and the state before each step. */

@@ -153,7 +153,7 @@ export function moving(env: Env, context: MovingOptions): Moving {
   return {
     receive(from, message) {
       const { kind, question: requestId } = message;
-      if (kind === 'handed-over') waiting.answer(requestId, message.isTaken);
+      if (kind === 'handed-over') waiting.complete(requestId, message.isTaken);
       else
         receivePart(message.part, (isTaken) =>
           send(from, { kind: 'handed-over', question: requestId, isTaken }),

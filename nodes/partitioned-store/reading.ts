@@ -22,7 +22,7 @@ export interface Owner {
 }
 
 /** On the owner: replies to a read once no transaction holds its keys. */
-export function answerQuestion(
+export function serveRead(
   { locks, values, keptFrom }: Owner,
   { question: requestId, keys, at = Infinity }: Question,
   respond: (reply: ReadReply) => void,
@@ -62,5 +62,5 @@ export const reading = ({ nextId, waiting, send }: ReadingOptions): Reading => (
     if (seen === 'not mine') throw new SessionError('partition-moving');
     return seen;
   },
-  receive: ({ question: requestId, seen }) => waiting.answer(requestId, seen),
+  receive: ({ question: requestId, seen }) => waiting.complete(requestId, seen),
 });

@@ -16,7 +16,7 @@ import { isWithin } from '../patterns/key-range-partitions/scan-pieces.ts';
 import { requestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';
 import type { Env } from '../sdk/env.ts';
-import type { Refusal, Row, ScanAnswer, Scanned, ScanQuestion } from './messages.ts';
+import type { Refusal, Row, ScanReply, Scanned, ScanQuestion } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Partitions } from './partitions.ts';
 import type { Parts } from './parts.ts';
@@ -25,7 +25,7 @@ import type { Storage } from './storage.ts';
 export interface Scanning {
   /** Rejects with a SessionError if a part of the range was not read. */
   readonly scan: (from: string, to: string) => Promise<Scanned>;
-  receive(from: NodeId, message: ScanQuestion | ScanAnswer): void;
+  receive(from: NodeId, message: ScanQuestion | ScanReply): void;
 }
 
 export interface ScanningOptions {
@@ -37,7 +37,7 @@ export interface ScanningOptions {
   readonly partitions: Partitions;
   readonly locks: Locks;
   /** False if nothing was sent. */
-  readonly send: (to: NodeId, message: ScanQuestion | ScanAnswer) => boolean;
+  readonly send: (to: NodeId, message: ScanQuestion | ScanReply) => boolean;
 }
 
 /** The most rows that a scan may return. Even at maximum length they fit into one frame. */
@@ -46,7 +46,7 @@ const rowsMax = 500;
 export function scanning(env: Env, context: ScanningOptions): Scanning {
   const { incarnation, options, parts, clock, storage, partitions, locks, send } = context;
   const { holdings, values } = storage;
-  const waiting = requestWaitingList<string, ScanAnswer['answer']>(env, {
+  const waiting = requestWaitingList<string, ScanReply['answer']>(env, {
     expiryMs: options['prepare-timeout-ms'],
     sizeMax: options['transactions-max'],
     // Required by the waiting list as its empty reply; scans always have a real one.
@@ -92,7 +92,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
   /** The owner's side of both rounds. */
   const serveScan = (
     { question: requestId, keys, pieces, at }: ScanQuestion,
-    reply: (result: ScanAnswer['answer']) => void,
+    reply: (result: ScanReply['answer']) => void,
   ): void => {
     if (!partitions.takesWorkIn(pieces)) return reply('partition-moving');
     const spansToRead = pieces.map((piece) => parts.spanToRead(holdings.map, piece));
@@ -116,7 +116,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
     scan,
     receive(from, message) {
       const { question: requestId } = message;
-      if (message.kind === 'scanned') waiting.answer(requestId, message.answer);
+      if (message.kind === 'scanned') waiting.complete(requestId, message.answer);
       else
         serveScan(
           message,

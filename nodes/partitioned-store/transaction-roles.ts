@@ -11,7 +11,7 @@ import type { ReadReply, Seen, TransactionMessage } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
 import type { Partitions } from './partitions.ts';
-import { answerQuestion, reading as makeReading, type Reading } from './reading.ts';
+import { serveRead, reading as makeReading, type Reading } from './reading.ts';
 import type { Step } from './steps.ts';
 import type { Storage } from './storage.ts';
 import type { StoreClock } from './store-clock.ts';
@@ -82,7 +82,7 @@ export function transactionRoles(
         return;
       if (!takesWork(message)) refuse(from, message);
       else if (kind === 'read')
-        answerQuestion({ locks, values, keptFrom }, message, (reply) => void send(from, reply));
+        serveRead({ locks, values, keptFrom }, message, (reply) => void send(from, reply));
       else if (kind === 'read-answer') reading.receive(message);
       else if (kind === 'prepared' || kind === 'committed' || kind === 'refused')
         coordinator.receive(from, message);

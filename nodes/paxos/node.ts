@@ -160,8 +160,8 @@ function stateOf(env: Env, options: Options) {
     apply({ slot: index, command: request }: SlotValue<Command>): void {
       if (request.call === 'no-op') return;
       const reply = replies.receive(index, request, () => values.execute(request));
-      proposals.answer(correlation({ index, request }), reply);
-      waiting.answer(correlationId(request), reply);
+      proposals.complete(correlation({ index, request }), reply);
+      waiting.complete(correlationId(request), reply);
     },
   };
 }

@@ -72,7 +72,7 @@ export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions
       if (request === undefined) return;
       request.replies.set(from, reply);
       if (request.replies.size === request.repliesNeeded)
-        waiting.answer(reply.to, [...request.replies.values()]);
+        waiting.complete(reply.to, [...request.replies.values()]);
     },
     connected(to) {
       for (const { message, replies } of openRequests.values())

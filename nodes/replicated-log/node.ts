@@ -36,7 +36,7 @@ import { performLeaseCalls, requestOf } from './lease-calls.ts';
 import type { AllValues, Change, Command, Read } from './messages.ts';
 import { readOptions, type Options } from './options.ts';
 import { nodeParts, type Parts } from './parts.ts';
-import { answerForSelf, watchPeers } from './peer-watch.ts';
+import { serveSuspectedNodes, watchPeers } from './peer-watch.ts';
 import { appendPipelines, connectPeers, receivePeers } from './peers.ts';
 import { stateMachine, type StateMachine } from './state-machine.ts';
 import { openStorage } from './storage.ts';
@@ -67,7 +67,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
       const reply = state.store.apply(entry);
       if (reply === undefined || entry.command.call === 'no-op') return;
       const { index, command: request } = entry;
-      state.proposals.answer(parts.correlation({ index, request }), reply);
+      state.proposals.complete(parts.correlation({ index, request }), reply);
       clients.receiveReply(request, reply);
     },
     reached: (mark) => state.followerReads.applied(mark),
@@ -108,7 +108,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   });
   const monitor = watchPeers(env, parts, options, peers);
   const reads = localReads(env, options, { ...state, ...machine, otherwise: clients.receive });
-  const serve = answerForSelf(monitor, reads);
+  const serve = serveSuspectedNodes(monitor, reads);
   const receiver = receivePeers(env, (from, message) => {
     if (message.kind === 'alive') monitor.receive(from);
     else if (message.kind === 'forward')

@@ -51,7 +51,7 @@ export const peerTimeoutMsMin = (options: Options): number =>
 const regularGaps = (intervalMs: number) => ({ meanMs: intervalMs, deviationMs: intervalMs / 2 });
 
 /** Serves `suspected-nodes` on this node; `others` handles all other requests. */
-export const answerForSelf =
+export const serveSuspectedNodes =
   (monitor: PeerMonitor, others: Serve<StoreCall>): Serve<StoreCall | SuspectedNodes> =>
   (request, reply) =>
     request.call === 'suspected-nodes'

@@ -18,7 +18,7 @@ export interface Welcome {
   readonly connection: number;
 }
 
-export interface StatusAnswer {
+export interface StatusReply {
   readonly kind: 'status-answer';
   readonly status: NodeStatus;
 }
@@ -30,14 +30,14 @@ export interface ClockQuestion {
   readonly askedMs: number;
 }
 
-export interface ClockAnswer {
+export interface ClockReply {
   readonly kind: 'clock-answer';
   readonly askedMs: number;
   readonly wallMs: number;
 }
 
 export const probeFrame = { kind: 'probe' } as const;
-export const probeAnswerFrame = { kind: 'probe-answer' } as const;
+export const probeReplyFrame = { kind: 'probe-answer' } as const;
 export const statusFrame = { kind: 'status' } as const;
 
 /** How to probe a link to one of our nodes. */

@@ -10,7 +10,7 @@ import {
   phaseProcess,
 } from '../core/history/entry.ts';
 import { mayHaveWritten } from '../../checkers/actions/suspects.ts';
-import { isAnswer, isTimeout } from '../../checkers/availability/answers.ts';
+import { isResponse, isTimeout } from '../../checkers/availability/answers.ts';
 
 export interface Outline {
   /** The entries of nemeses and phases, except the trials of an exploration. */
@@ -62,7 +62,7 @@ function countCompletion(step: StepCounts, entry: Entry): void {
   const { type: outcome, requests = [] } = entry;
   if (outcome === 'invoke') return;
   step.requests += 1;
-  if (!isAnswer(entry)) step.failed += 1;
+  if (!isResponse(entry)) step.failed += 1;
   if (isTimeout(entry)) step.timedOut += 1;
   if (outcome === 'ok' && mayHaveWritten({ outcome, requests })) step.writes += 1;
 }

@@ -2,26 +2,30 @@ import { expect, test } from 'vitest';
 import { replicatedLog } from '../../nodes/replicated-log/system.ts';
 import { namedPeers } from '../../test/support/named-peers.ts';
 import { nodeId } from '../core/model/ids.ts';
-import { diedAtStart, didNotAnswer } from './failed-start.ts';
+import { diedAtStart, didNotRespond } from './failed-start.ts';
 
 const server = { node: nodeId(1), system: namedPeers, folder: 'n1' };
 const ourProgram = { ...server, system: replicatedLog };
 
 test('the hint for an unreachable server says where to listen', () => {
   const refused = new Error('connect ECONNREFUSED 127.128.0.1:80');
-  expect(didNotAnswer(server, 5, new TypeError('fetch failed', { cause: refused }))).toMatchObject({
-    message:
-      'node n1 did not respond within 5 ms of its start: connect ECONNREFUSED 127.128.0.1:80',
-    hint: expect.stringMatching(/^it must listen on the address .*listenHost/),
-  });
+  expect(didNotRespond(server, 5, new TypeError('fetch failed', { cause: refused }))).toMatchObject(
+    {
+      message:
+        'node n1 did not respond within 5 ms of its start: connect ECONNREFUSED 127.128.0.1:80',
+      hint: expect.stringMatching(/^it must listen on the address .*listenHost/),
+    },
+  );
 });
 
 test('the hint for an unexpected response points to the status settings', () => {
-  expect(didNotAnswer(server, 5, new Error('status 404')).hint).toMatch(/^check `ready`, `status`/);
+  expect(didNotRespond(server, 5, new Error('status 404')).hint).toMatch(
+    /^check `ready`, `status`/,
+  );
 });
 
 test('a port that accepts the probe and does not reply may use TLS; a closed port does not', () => {
-  const hintFor = (cause: string) => didNotAnswer(server, 5, new Error(cause)).hint;
+  const hintFor = (cause: string) => didNotRespond(server, 5, new Error(cause)).hint;
   expect(hintFor('n1:443 did not respond to the probe')).toContain("probe: 'tls'");
   expect(hintFor('n1:443 closed the connection and did not respond to the probe')).toMatch(
     /probe: 'tls'.*listenHost/,
@@ -30,7 +34,7 @@ test('a port that accepts the probe and does not reply may use TLS; a closed por
 });
 
 test('our own programs get no hint, nor does a server that failed for another reason', () => {
-  expect(didNotAnswer(ourProgram, 5, new Error('refused')).hint).toBe('see n1/stderr.log');
+  expect(didNotRespond(ourProgram, 5, new Error('refused')).hint).toBe('see n1/stderr.log');
   expect(diedAtStart(ourProgram, 'SIGKILL', 'EADDRINUSE').hint).toBe('see n1/stderr.log');
   expect(diedAtStart(server, 'exit code 3', 'no disk today')).toMatchObject({
     message: 'node n1 exited during startup: exit code 3, after logging "no disk today"',
@@ -48,5 +52,5 @@ test('a missing package is not taken for an unknown host', () => {
 test('the hint for a role that refuses connections points to its port', () => {
   const role = { ...server, system: { ...namedPeers, plannedRoles: [] } };
   const refused = new Error('the connection to api:5000 was refused');
-  expect(didNotAnswer(role, 5, refused).hint).toMatch(/`ports` of its role or Compose service/);
+  expect(didNotRespond(role, 5, refused).hint).toMatch(/`ports` of its role or Compose service/);
 });

@@ -76,7 +76,7 @@ function namesHint({ system }: FailedStart): string {
 }
 
 /** `reason` is the error of the last status request. */
-export function didNotAnswer(start: FailedStart, timeoutMs: number, reason: unknown): DspError {
+export function didNotRespond(start: FailedStart, timeoutMs: number, reason: unknown): DspError {
   const cause = rootCauseOf(reason);
   const origin = originOfMistake(reason);
   if (origin !== undefined)

@@ -9,7 +9,7 @@ import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { errorLineIn } from './error-line.ts';
 import { type Clock, nsPerMs, sleep } from '../core/time.ts';
 import {
-  didNotAnswer,
+  didNotRespond,
   diedAtStart,
   type FailedStart,
   jobFailed,
@@ -90,7 +90,7 @@ export async function untilReady(
     if (exitStatus !== undefined)
       throw diedAtStart(startup, exitStatus, errorLineIn(startup.output()));
     if ((await started.state()) === 'paused') return false;
-    if (deadline.hasPassed()) throw didNotAnswer(startup, deadline.limitMs, startup.lastError());
+    if (deadline.hasPassed()) throw didNotRespond(startup, deadline.limitMs, startup.lastError());
     await deadline.pause();
   }
   return true;

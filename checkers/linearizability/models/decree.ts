@@ -12,7 +12,7 @@ export interface DecreeCall {
   /** Null for a read. */
   readonly proposed: Atom;
   /** The chosen value that the operation returned; undefined if it got no response. */
-  readonly answer: Atom | undefined;
+  readonly returned: Atom | undefined;
 }
 
 const functions: readonly string[] = ['propose', 'read'];
@@ -28,16 +28,16 @@ export const decree = ({ staleReads = false }: ModelOptions = {}): Model<Atom, D
     if (outcome === 'ok' && output === undefined) throw dataError(`a ${f} is ok but has no value`);
     return {
       proposed: f === 'propose' ? atom(input) : null,
-      answer: outcome === 'ok' ? atom(output) : undefined,
+      returned: outcome === 'ok' ? atom(output) : undefined,
     };
   },
-  step(chosen, { proposed, answer }) {
+  step(chosen, { proposed, returned: answer }) {
     if (staleReads && proposed === null && answer === null) return chosen;
     const after = chosen ?? proposed;
     return answer === undefined || answer === after ? after : illegal;
   },
   readOnly: ({ proposed }) => proposed === null,
-  describeCall({ proposed, answer }) {
+  describeCall({ proposed, returned: answer }) {
     const request = proposed === null ? 'read' : `propose ${describeAtom(proposed)}`;
     return `${request} → ${answer === undefined ? '?' : describeAtom(answer)}`;
   },

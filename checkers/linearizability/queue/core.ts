@@ -20,7 +20,7 @@ import { orderOf } from './order.ts';
 export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | undefined {
   const history = queueHistoryOf(problem);
   if (history === undefined) return undefined;
-  const { unanswered } = history;
+  const { unknownDequeues: unanswered } = history;
   const received = history.groups.filter(({ dequeues }) => dequeues.length > 0);
   // Received groups go first, so that they are adjacent and can be removed in large chunks: the
   // proof of a lost element needs few of them.
@@ -32,7 +32,7 @@ export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | und
   // Keeps the smaller list if it still has no legal order.
   const tryReduceTo = (fewer: readonly Group[]): void => {
     workLeft -= fewer.length;
-    if (orderOf({ groups: fewer, unanswered }) === undefined) groups = fewer;
+    if (orderOf({ groups: fewer, unknownDequeues: unanswered }) === undefined) groups = fewer;
   };
   // First try without any unreceived element. A proof that uses them is long: it takes more of them
   // than there are unknown dequeues, each of which could have removed one.

@@ -28,7 +28,7 @@ export interface Group {
 export interface QueueHistory {
   readonly groups: readonly Group[];
   /** Dequeues of unknown outcome, in the order of their calls. */
-  readonly unanswered: readonly Span[];
+  readonly unknownDequeues: readonly Span[];
 }
 
 /**
@@ -59,7 +59,7 @@ export function queueHistoryOf(problem: Problem): QueueHistory | undefined {
     else if (group.enqueue === undefined) group.enqueue = span;
     else return undefined;
   }
-  return { groups: groups.filter(isCertain), unanswered };
+  return { groups: groups.filter(isCertain), unknownDequeues: unanswered };
 }
 
 /**

@@ -61,7 +61,7 @@ interface Placed {
 const never: Span = { number: -1, call: 2 ** 31, end: Infinity };
 
 /** Undefined if rule 1 is broken. */
-function elementsOf({ groups, unanswered }: QueueHistory): Element[] | undefined {
+function elementsOf({ groups, unknownDequeues: unanswered }: QueueHistory): Element[] | undefined {
   const elements: Element[] = [];
   const unreceived: Span[] = [];
   for (const { isEmpty, enqueue, dequeues } of groups) {

@@ -14,7 +14,7 @@
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
-import type { ClockAnswer } from '../../sdk/wire.ts';
+import type { ClockReply } from '../../sdk/wire.ts';
 
 /** Contains the true time, in milliseconds since 1970. */
 export interface TimeInterval {
@@ -26,7 +26,7 @@ export interface UncertainClock {
   /** Undefined until a majority of the clocks has been compared. */
   interval(): TimeInterval | undefined;
   /** The reading of the other node's clock, and when this node asked for it. */
-  receive(from: NodeId, reply: Pick<ClockAnswer, 'askedMs' | 'wallMs'>): void;
+  receive(from: NodeId, reply: Pick<ClockReply, 'askedMs' | 'wallMs'>): void;
 }
 
 export interface UncertainClockOptions {

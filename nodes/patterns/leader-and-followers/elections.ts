@@ -54,7 +54,7 @@ export function electionsFrom<Command>(
       env.trace('leader-missed', { generation: generations.current });
       return stages[firstStage]();
     },
-    async receiveVoteAnswer({ stage, votes }, from, { kind, granted }) {
+    async receiveVoteReply({ stage, votes }, from, { kind, granted }) {
       if (!granted || kind !== `${stage}-answer`) return;
       votes.add(from);
       if (!quorum.isMet(votes)) return;

@@ -17,7 +17,7 @@ import type { Update, UpdateQueue } from '../singular-update-queue/singular-upda
 import type { LogIndex } from '../write-ahead-log/entry.ts';
 import type { Member } from './member.ts';
 import type { Heartbeat, LogMessage } from './messages.ts';
-import type { AppendAnswer } from './replication.ts';
+import type { AppendReply } from './replication.ts';
 import { LeaderTerm, type Read } from './leader-term.ts';
 import type { Candidacy, Elections, Following } from './role-interfaces.ts';
 import { sendDatagram } from './send.ts';
@@ -60,7 +60,7 @@ export class Replica<Command> {
   readonly #elections: Elections;
   #role: Role<Command> = { kind: 'follower', leader: undefined };
   /** Replies that wait until the entries of their appends are on disk. */
-  #unsent: { readonly to: NodeId; readonly reply: AppendAnswer }[] = [];
+  #unsent: { readonly to: NodeId; readonly reply: AppendReply }[] = [];
 
   constructor(member: Member<Command>, events: ReplicaEvents) {
     const { env, timing, limits } = member;
@@ -155,14 +155,14 @@ export class Replica<Command> {
         this.#receiveHeartbeat(from, message);
         return true;
       case 'heartbeat-answer':
-        if (role.kind === 'leader') role.receiveHeartbeatAnswer(from, message.round);
+        if (role.kind === 'leader') role.receiveHeartbeatReply(from, message.round);
         return true;
       case 'appended':
       case 'mismatched':
-        if (role.kind === 'leader') role.receiveAppendAnswer(from, message);
+        if (role.kind === 'leader') role.receiveAppendReply(from, message);
         return true;
       case 'snapshot-received':
-        if (role.kind === 'leader') role.receiveSnapshotAnswer(from, message);
+        if (role.kind === 'leader') role.receiveSnapshotReply(from, message);
         return true;
       case 'pre-vote-request':
         this.#elections.receivePreVoteRequest(from, message);
@@ -200,7 +200,7 @@ export class Replica<Command> {
       case 'vote-answer':
       case 'pre-vote-answer':
         if (this.#role.kind === 'candidate')
-          await this.#elections.receiveVoteAnswer(this.#role, from, message);
+          await this.#elections.receiveVoteReply(this.#role, from, message);
         return;
       case 'heartbeat-answer':
       case 'appended':

@@ -16,7 +16,7 @@ import { snapshotSender, type SnapshotSender } from '../low-water-mark/sending.t
 import type { LogIndex } from '../write-ahead-log/entry.ts';
 import type { Leadership } from './leadership.ts';
 import type { Member } from './member.ts';
-import { replication, type AppendAnswer, type Replication } from './replication.ts';
+import { replication, type AppendReply, type Replication } from './replication.ts';
 
 export interface Read {
   /** The state may be read now. */
@@ -106,13 +106,13 @@ export class LeaderTerm<Command> {
   }
 
   /** Receives a follower's reply to an append, or to the snapshot that replaced one. */
-  receiveAppendAnswer(follower: NodeId, reply: AppendAnswer): void {
-    this.#snapshots.receiveAppendAnswer(follower, reply.number);
+  receiveAppendReply(follower: NodeId, reply: AppendReply): void {
+    this.#snapshots.receiveAppendReply(follower, reply.number);
     this.#replication.receive(follower, reply);
     this.advance();
   }
 
-  receiveSnapshotAnswer(follower: NodeId, message: SnapshotReceived): void {
+  receiveSnapshotReply(follower: NodeId, message: SnapshotReceived): void {
     this.#snapshots.receive(follower, message);
   }
 
@@ -121,7 +121,7 @@ export class LeaderTerm<Command> {
     this.#replication.lost(follower);
   }
 
-  receiveHeartbeatAnswer(follower: NodeId, round: number): void {
+  receiveHeartbeatReply(follower: NodeId, round: number): void {
     this.#leadership.receive(follower, round);
   }
 

@@ -13,7 +13,7 @@ import type { MakeUpdateQueue } from '../singular-update-queue/singular-update-q
 import type { SliceLimits, WriteAheadLog } from '../write-ahead-log/write-ahead-log.ts';
 import type { MakeLeadership } from './leadership.ts';
 import type { LogMessage } from './messages.ts';
-import type { AppendAnswer } from './replication.ts';
+import type { AppendReply } from './replication.ts';
 import type { ElectionCallbacks, Elections, Following } from './role-interfaces.ts';
 import type { Voting } from './voting.ts';
 
@@ -50,7 +50,7 @@ export interface Member<Command> {
   readonly timing: ReplicaTiming;
   readonly limits: ReplicaLimits;
   /** For the appends of a new leader to this follower. */
-  pipelineTo(follower: NodeId): RequestPipeline<AppendAnswer>;
+  pipelineTo(follower: NodeId): RequestPipeline<AppendReply>;
   /**
    * A stream delivers everything in order; a datagram arrives immediately or is lost. False if not
    * sent.

@@ -51,7 +51,7 @@ export interface Heartbeat {
   readonly isRegular: boolean;
 }
 
-export interface HeartbeatAnswer {
+export interface HeartbeatReply {
   readonly kind: 'heartbeat-answer';
   readonly generation: Generation;
   readonly round: number;
@@ -67,7 +67,7 @@ export interface VoteRequest {
   readonly last: LogPosition;
 }
 
-export interface VoteAnswer {
+export interface VoteReply {
   readonly kind: 'vote-answer' | 'pre-vote-answer';
   readonly generation: Generation;
   readonly granted: boolean;
@@ -90,7 +90,7 @@ export type LogMessage<Command> =
   | InGeneration<SnapshotChunk>
   | InGeneration<SnapshotReceived>
   | Heartbeat
-  | HeartbeatAnswer
+  | HeartbeatReply
   | VoteRequest
-  | VoteAnswer
+  | VoteReply
   | Outdated;

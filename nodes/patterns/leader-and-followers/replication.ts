@@ -26,12 +26,12 @@ import type { SliceLimits, WriteAheadLog } from '../write-ahead-log/write-ahead-
 import { nextAfterMismatch } from './log-matching.ts';
 import type { Appended, Mismatched } from './messages.ts';
 
-export type AppendAnswer = Appended | Mismatched;
+export type AppendReply = Appended | Mismatched;
 
 export interface ReplicationOptions<Command> {
   readonly log: WriteAheadLog<Command>;
   readonly followers: readonly NodeId[];
-  readonly pipelineTo: (follower: NodeId) => RequestPipeline<AppendAnswer>;
+  readonly pipelineTo: (follower: NodeId) => RequestPipeline<AppendReply>;
   /**
    * Sends entries that follow `before`, or a snapshot if the log does not go back that far; false
    * if the follower's channel is full.
@@ -49,7 +49,7 @@ export interface Replication {
   /** Sends new entries to every follower that can take another append. */
   replicate(): void;
   /** Receives a follower's reply to an append. */
-  receive(follower: NodeId, reply: AppendAnswer): void;
+  receive(follower: NodeId, reply: AppendReply): void;
   /** Called when appends to this follower may have been lost. */
   lost(follower: NodeId): void;
   /** The last entry that each follower is known to have on disk. */
@@ -59,7 +59,7 @@ export interface Replication {
 }
 
 interface Progress {
-  readonly pipeline: RequestPipeline<AppendAnswer>;
+  readonly pipeline: RequestPipeline<AppendReply>;
   /** The follower has the leader's log on disk up to here. */
   matched: LogIndex;
   /** The first entry of the next append. */
@@ -117,7 +117,7 @@ export function replication<Command>(options: ReplicationOptions<Command>): Repl
     });
   };
   /** Handles the reply to an append whose last entry was `last`. */
-  const update = (progress: Progress, reply: AppendAnswer, last: number): void => {
+  const update = (progress: Progress, reply: AppendReply, last: number): void => {
     if (reply.kind === 'mismatched') {
       goBackTo(progress, nextAfterMismatch(log, reply.hint));
       // Lower than an earlier acknowledgement only if its disk has lost entries: they no longer

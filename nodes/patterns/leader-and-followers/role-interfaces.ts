@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { SnapshotChunk, SnapshotReceived } from '../low-water-mark/messages.ts';
 import type {
-  VoteAnswer,
+  VoteReply,
   VoteRequest,
   Append,
   Appended,
@@ -33,7 +33,7 @@ export interface Elections {
   /** Tries to become leader, because no leader's messages arrive. */
   stand(): Promise<void>;
   /** Counts a reply, unless it belongs to an earlier stage. */
-  receiveVoteAnswer(candidacy: Candidacy, from: NodeId, reply: VoteAnswer): Promise<void>;
+  receiveVoteReply(candidacy: Candidacy, from: NodeId, reply: VoteReply): Promise<void>;
   /** Votes for the candidate or refuses, and replies when the vote is on disk. */
   receiveVoteRequest(candidate: NodeId, request: VoteRequest): Promise<void>;
   /** Replies whether it would vote for the candidate; changes nothing. */

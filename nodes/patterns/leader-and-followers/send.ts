@@ -1,13 +1,13 @@
 /** Sends a message that may get lost, and adds the sender's generation. */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Member } from './member.ts';
-import type { HeartbeatAnswer, Outdated, VoteAnswer, VoteRequest } from './messages.ts';
+import type { HeartbeatReply, Outdated, VoteReply, VoteRequest } from './messages.ts';
 
 /** The message without its generation. */
 export type Datagram =
   | Omit<VoteRequest, 'generation'>
-  | Omit<VoteAnswer, 'generation'>
-  | Omit<HeartbeatAnswer, 'generation'>
+  | Omit<VoteReply, 'generation'>
+  | Omit<HeartbeatReply, 'generation'>
   | Omit<Outdated, 'generation'>;
 
 export function sendDatagram<Command>(

@@ -22,7 +22,7 @@ export interface SnapshotSender {
   send(to: NodeId, number: number): boolean;
   receive(from: NodeId, message: SnapshotReceived): void;
   /** The follower has replied to the append of this number. */
-  receiveAppendAnswer(from: NodeId, number: number): void;
+  receiveAppendReply(from: NodeId, number: number): void;
 }
 
 export interface SnapshotSenderOptions {
@@ -78,7 +78,7 @@ export function snapshotSender(
       transfer.from = received;
       sendChunk(from, transfer);
     },
-    receiveAppendAnswer(from, number) {
+    receiveAppendReply(from, number) {
       if (transfers.get(from)?.number === number) transfers.delete(from);
     },
   };

@@ -23,7 +23,7 @@ export interface CatchingUp<Command> {
   /** Receives a part of the state. Runs in the update queue. */
   receiveSnapshotChunk(from: NodeId, chunk: SnapshotChunk): Promise<void>;
   /** Receives the other member's reply: how much of the state it has received. */
-  receiveSnapshotAnswer(from: NodeId, message: SnapshotReceived): void;
+  receiveSnapshotReply(from: NodeId, message: SnapshotReceived): void;
 }
 
 export interface CatchingUpOptions<Command> {
@@ -77,7 +77,7 @@ export function catchingUp<Command>(
   return {
     ask: (peer) => ask(peer, false),
     receiveLearn(to, { after, hasSnapshot }) {
-      if (hasSnapshot) sender.receiveAppendAnswer(to, transferNumber);
+      if (hasSnapshot) sender.receiveAppendReply(to, transferNumber);
       if (after < acceptor.forgotten) return void sender.send(to, transferNumber);
       const known = acceptor.valuesAfter(after).filter(({ slot }) => slot <= chosen.mark);
       const values = known.slice(0, valuesMax);
@@ -94,6 +94,6 @@ export function catchingUp<Command>(
       if (progress === 'installed') ask(from, true);
       else send(from, { kind: 'snapshot-received', at: chunk.at, ...progress });
     },
-    receiveSnapshotAnswer: (from, message) => sender.receive(from, message),
+    receiveSnapshotReply: (from, message) => sender.receive(from, message),
   };
 }

@@ -92,7 +92,7 @@ export class Leading<Command> {
     return this.#leadership.isFollowed(this.#member.election.timeoutMsMax);
   }
 
-  receiveHeartbeatAnswer(from: NodeId, round: number): void {
+  receiveHeartbeatReply(from: NodeId, round: number): void {
     this.#leadership.receive(from, round);
   }
 

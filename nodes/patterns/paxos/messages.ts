@@ -67,7 +67,7 @@ export interface LeaderHeartbeat {
 }
 
 /** The sender had not promised a higher ballot when it sent this. */
-export interface LeaderHeartbeatAnswer {
+export interface LeaderHeartbeatReply {
   readonly kind: 'heartbeat-answer';
   readonly ballot: Ballot;
   readonly round: number;
@@ -94,7 +94,7 @@ export type PaxosMessage<Command> =
   | Propose<Command>
   | AcceptedSlots
   | LeaderHeartbeat
-  | LeaderHeartbeatAnswer
+  | LeaderHeartbeatReply
   | Learn
   | Learned<Command>
   | SnapshotChunk

@@ -158,7 +158,7 @@ export class PaxosLog<Command> {
         return true;
       case 'heartbeat-answer':
         if (role.kind === 'leader' && role.ballot === message.ballot)
-          role.receiveHeartbeatAnswer(from, message.round);
+          role.receiveHeartbeatReply(from, message.round);
         return true;
       case 'accepted':
         if (role.kind === 'leader' && role.ballot === message.ballot)
@@ -168,7 +168,7 @@ export class PaxosLog<Command> {
         this.#member.catchingUp.receiveLearn(from, message);
         return true;
       case 'snapshot-received':
-        this.#member.catchingUp.receiveSnapshotAnswer(from, message);
+        this.#member.catchingUp.receiveSnapshotReply(from, message);
         return true;
       case 'propose':
       case 'trial':

@@ -23,8 +23,8 @@ export const requestWaitingListBugs = {
       return {
         ...list,
         add(id, request) {
-          request.answer(options.done);
-          return list.add(id, { answer: () => {}, expire: () => {} });
+          request.complete(options.done);
+          return list.add(id, { complete: () => {}, expire: () => {} });
         },
       };
     },
@@ -71,11 +71,11 @@ function keptAfterReply<Id, Reply>(
       requests.set(id, request);
       const expire = (): void => {
         requests.delete(id);
-        request.answer(options.done);
+        request.complete(options.done);
       };
       return list.add(id, { ...request, expire });
     },
-    answer: (id, reply) => requests.get(id)?.answer(reply),
+    complete: (id, reply) => requests.get(id)?.complete(reply),
     drop(id) {
       requests.delete(id);
       list.drop(id);

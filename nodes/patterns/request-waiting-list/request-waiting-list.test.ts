@@ -12,7 +12,7 @@ function listWith(make: MakeWaitingList = requestWaitingList, sizeMax = 100) {
   const seen: string[] = [];
   const add = (id: string): boolean =>
     list.add(id, {
-      answer: (reply) => seen.push(`${id}: ${reply}`),
+      complete: (reply) => seen.push(`${id}: ${reply}`),
       expire: () => seen.push(`${id} expired`),
     });
   return { list, add, seen, simulation: node.simulation };
@@ -24,15 +24,15 @@ describe('request waiting list', () => {
     add('a');
     await simulation.run(999);
     expect(seen).toEqual([]);
-    list.answer('a', 'yes');
+    list.complete('a', 'yes');
     expect(seen).toEqual(['a: yes']);
   });
 
   test('it gets one reply, however often the condition is met', async () => {
     const { list, add, seen, simulation } = listWith();
     add('a');
-    list.answer('a', 'yes');
-    list.answer('a', 'yes');
+    list.complete('a', 'yes');
+    list.complete('a', 'yes');
     await simulation.run(5000);
     expect(seen).toEqual(['a: yes']);
   });
@@ -44,15 +44,15 @@ describe('request waiting list', () => {
     add('b');
     await simulation.run(401);
     expect(seen).toEqual(['a expired']);
-    list.answer('a', 'late');
-    list.answer('b', 'yes');
+    list.complete('a', 'late');
+    list.complete('b', 'yes');
     await simulation.run(5000);
     expect(seen).toEqual(['a expired', 'b: yes']);
   });
 
   test('a condition that no request waits for is ignored', () => {
     const { list, seen } = listWith();
-    list.answer('stranger', 'yes');
+    list.complete('stranger', 'yes');
     expect(seen).toEqual([]);
   });
 
@@ -81,7 +81,7 @@ describe('request waiting list', () => {
       const asked = new Map<string, number>();
       for (const { what, id } of steps) {
         if (what === 'add' && add(id)) asked.set(id, (asked.get(id) ?? 0) + 1);
-        if (what === 'answer') list.answer(id, 'yes');
+        if (what === 'answer') list.complete(id, 'yes');
         if (what === 'wait') await simulation.run(300);
       }
       await simulation.run(1001);
@@ -98,7 +98,7 @@ describe('reply-before-quorum', () => {
     const { list, add, seen, simulation } = listWith(part);
     add('a');
     expect(seen).toEqual(['a: done']);
-    list.answer('a', 'yes');
+    list.complete('a', 'yes');
     await simulation.run(5000);
     expect([seen, list.size()]).toEqual([['a: done'], 0]);
   });
@@ -108,7 +108,7 @@ describe('double-reply', () => {
   test('replies to a request when its condition is met, and again when it expires', async () => {
     const { list, add, seen, simulation } = listWith(requestWaitingListBugs['double-reply'].part);
     add('a');
-    list.answer('a', 'yes');
+    list.complete('a', 'yes');
     await simulation.run(5000);
     expect([seen, list.size()]).toEqual([['a: yes', 'a: done'], 0]);
   });

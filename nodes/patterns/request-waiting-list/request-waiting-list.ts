@@ -12,7 +12,7 @@ import type { Cancel } from '../../../src/core/time.ts';
 
 export interface WaitingRequest<Reply> {
   /** Called once, when the condition is met. */
-  readonly answer: (reply: Reply) => void;
+  readonly complete: (reply: Reply) => void;
   /** Called once instead, if the condition was not met in time. */
   readonly expire: () => void;
 }
@@ -21,7 +21,7 @@ export interface RequestWaitingList<Id, Reply> {
   /** False if the list is full. A request with the same id is replaced and gets no response. */
   add(id: Id, request: WaitingRequest<Reply>): boolean;
   /** Completes the request if it is still waiting. Called when its condition is met. */
-  answer(id: Id, reply: Reply): void;
+  complete(id: Id, reply: Reply): void;
   /** Removes the request without a reply, because its caller already has one or is gone. */
   drop(id: Id): void;
   size(): number;
@@ -74,15 +74,15 @@ export function requestWaitingList<Id, Reply>(
   };
 
   return {
-    add(id, { answer: complete, expire }) {
+    add(id, { complete, expire }) {
       if (held.size >= options.sizeMax && !held.has(id)) return false;
       held.delete(id);
       const expiresAt = (env.monotonicNow() + options.expiryMs) as MonotonicTimeMs;
-      held.set(id, { answer: complete, expire, expiresAt });
+      held.set(id, { complete, expire, expiresAt });
       setTimer();
       return true;
     },
-    answer: (id, reply) => remove(id)?.answer(reply),
+    complete: (id, reply) => remove(id)?.complete(reply),
     drop: (id) => void held.delete(id),
     size: () => held.size,
   };

@@ -21,7 +21,7 @@ export interface HttpRequest {
   readonly body?: unknown;
 }
 
-export interface HttpAnswer {
+export interface HttpTextResponse {
   readonly status: number;
   readonly text: string;
 }
@@ -65,7 +65,7 @@ export class HttpConnection {
    * Resolves with the response, whatever its status. Must not be called again before that. Aborting
    * closes the connection.
    */
-  async ask(httpRequest: HttpRequest, signal: AbortSignal): Promise<HttpAnswer> {
+  async ask(httpRequest: HttpRequest, signal: AbortSignal): Promise<HttpTextResponse> {
     if (signal.aborted || !this.isOpen) throw new SessionError('not-sent');
     try {
       const response = await this.#send(httpRequest, signal);

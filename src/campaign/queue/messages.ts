@@ -64,7 +64,7 @@ const jobResultSchema = object({
  * Parses a job's result into its runs by number. Throws a data error if it is invalid, or has a row
  * that does not belong to the batch.
  */
-export function parseAnswer(
+export function parseJobResult(
   json: string,
   batch: Batch,
   campaign: Campaign,

@@ -12,7 +12,7 @@ import { shortened } from '../../core/text/visible-text.ts';
 import { unpackFolder } from './archive.ts';
 import type { Backlog } from './backlog.ts';
 import type { BatchResult } from './batch-queue.ts';
-import { parseAnswer, type Batch, type MadeRun } from './messages.ts';
+import { parseJobResult, type Batch, type MadeRun } from './messages.ts';
 
 export type Receiver = (batch: Batch, result: BatchResult) => Promise<void>;
 
@@ -55,9 +55,9 @@ export function openReceiver(
   };
   return async (batch, result) => {
     if ('failure' in result) return fail(batch, result.failure);
-    let parsed: ReturnType<typeof parseAnswer>;
+    let parsed: ReturnType<typeof parseJobResult>;
     try {
-      parsed = parseAnswer(result.returnValue, batch, campaign);
+      parsed = parseJobResult(result.returnValue, batch, campaign);
     } catch (thrown) {
       return fail(batch, messageOf(thrown));
     }

@@ -44,7 +44,7 @@ export function withCircumstances(
     const index = entries[isLoss || blamesSecond.has(type) ? 1 : 0];
     const invoke = index === undefined ? undefined : eachEntry(history, index).next().value;
     if (!invoke || !isClient(invoke.process)) return [];
-    const completion = answerTo(invoke, history);
+    const completion = completionOfInvocation(invoke, history);
     const node = completion?.node ?? invoke.node;
     const activeFaults = faults
       .filter(
@@ -71,7 +71,7 @@ const isViolation = ({ kind, type }: Finding): boolean =>
   kind === 'safety' && !actionFindings.has(type);
 
 /** The completion of an invocation, which is the next entry of the same process. */
-export function answerTo(invoke: Entry, history: HistoryEntries): Entry | undefined {
+export function completionOfInvocation(invoke: Entry, history: HistoryEntries): Entry | undefined {
   for (const entry of eachEntry(history, invoke.index + 1))
     if (entry.process === invoke.process) return entry;
   return undefined;

@@ -100,9 +100,9 @@ function subjectOf(
     calls: calls.map((call) => ({
       client: Number(call.invoke.process),
       f: call.invoke.f,
-      node: relayedFrom(call, events, originNs) ?? call.answer.node,
+      node: relayedFrom(call, events, originNs) ?? call.completion.node,
       fromNs: originNs + call.invoke.timeNs,
-      toNs: originNs + call.answer.timeNs,
+      toNs: originNs + call.completion.timeNs,
     })),
     fromNs: originNs + fromNs,
     toNs: originNs + toNs,

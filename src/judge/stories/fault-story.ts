@@ -62,10 +62,10 @@ export function faultStory(
   // by its function, such as `the write`, or `the first` if both have the same one.
   const first = missed ?? observer;
   const referenceName = missed?.invoke.f === observer.invoke.f ? 'first' : first.invoke.f;
-  const endVerb = first.answer.type === 'ok' ? 'returned' : 'ended';
+  const endVerb = first.completion.type === 'ok' ? 'returned' : 'ended';
   const named = mostVaried(active).map(
     (fault) =>
-      `${name(fault)}, started ${offsetText(fault.fromNs, first.answer.timeNs)} the ${referenceName} ${endVerb}`,
+      `${name(fault)}, started ${offsetText(fault.fromNs, first.completion.timeNs)} the ${referenceName} ${endVerb}`,
   );
   const more = active.length - named.length;
   return [
@@ -96,7 +96,7 @@ function mostVaried(faults: readonly Disturbance[]): Disturbance[] {
 
 const familyOf = ({ what }: Disturbance): string => what.split(' ', 1)[0]!;
 
-const callName = ({ invoke, answer }: Call): string =>
+const callName = ({ invoke, completion: answer }: Call): string =>
   `client ${invoke.process}'s ${invoke.f}${answer.node === undefined ? '' : ` at ${answer.node}`}`;
 
 /**

@@ -25,8 +25,12 @@ interface Leadership {
 }
 
 /** `Client 7 asked n3, served by n5, which no longer led; n2 had been elected 0.28 s before.` */
-export function whoAnswered(call: Call, events: readonly Traced[], originNs: number): string[] {
-  const { invoke, answer } = call;
+export function servingNodeStory(
+  call: Call,
+  events: readonly Traced[],
+  originNs: number,
+): string[] {
+  const { invoke, completion: answer } = call;
   // Up to three nodes take part: the client began at `firstTarget`, got its response from
   // `reached`, and that may have forwarded the response of the leader, `servedBy`.
   const reached = answer.node ?? invoke.node;
@@ -62,7 +66,7 @@ export function whoAnswered(call: Call, events: readonly Traced[], originNs: num
  * those of the traces.
  */
 export function relayedFrom(
-  { invoke, answer }: Call,
+  { invoke, completion: answer }: Call,
   events: readonly Traced[],
   originNs: number,
 ): string | undefined {

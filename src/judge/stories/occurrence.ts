@@ -3,12 +3,12 @@ import { eachEntry } from '../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient } from '../../core/history/entry.ts';
 import type { Traced } from '../../core/model/trace.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
-import { answerTo } from './circumstances.ts';
+import { completionOfInvocation } from './circumstances.ts';
 
 /** A client's operation: the entries of its invocation and of its completion. */
 export interface Call {
   readonly invoke: Entry;
-  readonly answer: Entry;
+  readonly completion: Entry;
 }
 
 /** Times count from the run's origin. */
@@ -50,7 +50,7 @@ export function occurrenceOf(finding: Finding, history: History): Occurrence | u
     (index) => eachEntry(history, index).next().value ?? [],
   );
   const completed = entries.flatMap((entry) => callOf(entry, history) ?? []);
-  const calls = completed.filter(({ answer }) => answer.type === 'ok');
+  const calls = completed.filter(({ completion: answer }) => answer.type === 'ok');
   // If the evidence begins with a successful operation, a client has observed the violation.
   if (calls.length > 0 && calls[0]!.invoke === entries[0])
     return ofCalls(finding, calls, completed);
@@ -99,7 +99,7 @@ function ofCalls(
   // Puts the observer first. Where the evidence may be in either order, it is the later of the two.
   const calls = earlierFirst.has(type)
     ? [
-        ...successful.slice(0, 2).toSorted((a, b) => b.answer.index - a.answer.index),
+        ...successful.slice(0, 2).toSorted((a, b) => b.completion.index - a.completion.index),
         ...successful.slice(2),
       ]
     : successful;
@@ -108,27 +108,27 @@ function ofCalls(
   // second call of the evidence is a candidate.
   const earlier = calls
     .slice(1, type === 'lost-element' || earlierFirst.has(type) ? 2 : undefined)
-    .filter(({ answer }) => answer.index < observer.invoke.index)
-    .toSorted((a, b) => b.answer.index - a.answer.index);
+    .filter(({ completion: answer }) => answer.index < observer.invoke.index)
+    .toSorted((a, b) => b.completion.index - a.completion.index);
   // For a repeated effect, `missed` is the other operation, even an unsuccessful one: it was often
   // retried after it got no response. Otherwise it is the latest earlier write, or else read.
   const missed =
     duplicates.has(type) || type === 'counter-too-high'
       ? (calls[1] ?? completed[1])
       : (earlier.find(({ invoke }) => !invoke.f.includes('read')) ?? earlier[0]);
-  const nodes = calls.flatMap(({ answer }) => answer.node ?? []);
+  const nodes = calls.flatMap(({ completion: answer }) => answer.node ?? []);
   return {
     calls,
     missed,
     evidence: [],
     nodes,
     fromNs: Math.min(observer.invoke.timeNs, (missed ?? observer).invoke.timeNs),
-    toNs: observer.answer.timeNs,
+    toNs: observer.completion.timeNs,
   };
 }
 
 function callOf(invoke: Entry, history: History): Call | undefined {
   if (invoke.type !== 'invoke' || !isClient(invoke.process)) return undefined;
-  const answer = answerTo(invoke, history);
-  return answer && { invoke, answer };
+  const answer = completionOfInvocation(invoke, history);
+  return answer && { invoke, completion: answer };
 }

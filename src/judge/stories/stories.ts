@@ -11,7 +11,7 @@ import { cluesOf, storyEvents } from './clues.ts';
 import { faultStory } from './fault-story.ts';
 import { withInjected } from './injected-story.ts';
 import { lastLines } from './last-lines.ts';
-import { whoAnswered } from './leadership.ts';
+import { servingNodeStory } from './leadership.ts';
 import { occurrenceOf } from './occurrence.ts';
 import type { StoryInput } from './story-input.ts';
 import { inStep } from '../finding-steps.ts';
@@ -49,7 +49,9 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
       ...lastLines(finding, input),
       ...clues.map(({ sentence }) => sentence),
       ...(finding.story ?? []),
-      ...(observer === undefined ? [] : whoAnswered(observer, events, history.header.originNs)),
+      ...(observer === undefined
+        ? []
+        : servingNodeStory(observer, events, history.header.originNs)),
       ...withInjected(
         faultStory(
           { ...occurrence, nodes: [...occurrence.nodes, ...clueNodes] },

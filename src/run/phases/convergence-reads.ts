@@ -5,7 +5,7 @@
  * effect between two reads.
  */
 import { compare } from '../../../checkers/converged/compare.ts';
-import { lastAnswers, type ReadObject } from '../../../checkers/converged/last-answers.ts';
+import { lastResults, type ReadObject } from '../../../checkers/converged/last-answers.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { pair } from '../../core/history/operation.ts';
 import type { Generator } from '../../core/seams/generator.ts';
@@ -89,9 +89,11 @@ export async function readAtEveryNode(
  */
 function divergentObjects(entries: readonly Entry[], anyOrder?: boolean): readonly ReadObject[] {
   const nodeOf = new Map(entries.map(({ index, node }) => [index, node]));
-  const objects = lastAnswers(pair(entries).operations, (entry) => nodeOf.get(entry));
-  const responding = new Set(objects.flatMap(({ answers }) => answers.map(({ node }) => node)));
-  return objects.filter(({ answers }) => {
+  const objects = lastResults(pair(entries).operations, (entry) => nodeOf.get(entry));
+  const responding = new Set(
+    objects.flatMap(({ results: answers }) => answers.map(({ node }) => node)),
+  );
+  return objects.filter(({ results: answers }) => {
     const comparison = compare(answers, anyOrder);
     const isDifferent = comparison === 'contradicting' || comparison === 'changing';
     return isDifferent || answers.length < responding.size;

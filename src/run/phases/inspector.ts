@@ -18,7 +18,7 @@
  * Each `#rules.x` is a switch that is off for plans recorded by older versions, so that they replay
  * unchanged.
  */
-import { isAnswer } from '../../../checkers/availability/answers.ts';
+import { isResponse } from '../../../checkers/availability/answers.ts';
 import type { Ending } from '../../core/model/action-marks.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import type { Inspection } from '../../core/seams/inspection.ts';
@@ -319,7 +319,9 @@ export class Inspector {
     if (!this.#rules.alwaysInspects) return false;
     const lastActionByNode = new Map(this.#options.log.actions.map((each) => [each.node, each]));
     lastActionByNode.delete(undefined);
-    return lastActionByNode.values().some(({ outcome: type, error }) => !isAnswer({ type, error }));
+    return lastActionByNode
+      .values()
+      .some(({ outcome: type, error }) => !isResponse({ type, error }));
   }
 
   /** Whether effects are missing that may still arrive. A `broken` result can have some too. */

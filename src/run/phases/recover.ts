@@ -28,5 +28,5 @@ export async function recover(run: ActiveRun): Promise<boolean> {
   // A third-party server, unlike dsp's own programs (`usesEnv`), may still be working on requests
   // that clients have abandoned, so it gets time for them. Older plans have this rule off.
   if (rules.gentleRecovery && !usesEnv(resolved.system)) await drainBacklog(run, progress, trialOf);
-  return progress.isAnyAnswered;
+  return progress.anyGotResponse;
 }

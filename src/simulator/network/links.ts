@@ -1,7 +1,7 @@
 /** Implements link faults and probes (the runtime's `Links` interface) on the simulated network. */
 import type { Link } from '../../core/model/ids.ts';
 import type { LinkProbe, Links, ProbeResult } from '../../core/seams/runtime.ts';
-import { probeAnswerFrame, probeFrame } from '../../../nodes/sdk/wire.ts';
+import { probeReplyFrame, probeFrame } from '../../../nodes/sdk/wire.ts';
 import { hostPairsOf } from '../../core/model/topology.ts';
 import type { Simulation } from '../simulation.ts';
 
@@ -50,7 +50,7 @@ function probe(
     const connection = prober.dial({
       opened: () => {},
       frame({ kind }) {
-        if (kind === probeAnswerFrame.kind) return finish('open', true);
+        if (kind === probeReplyFrame.kind) return finish('open', true);
         if (isWelcomed) return;
         isWelcomed = true;
         probeSentMs = simulation.time.nowMs;

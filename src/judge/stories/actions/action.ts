@@ -7,7 +7,7 @@ import { eachEntry } from '../../../core/history/entry-columns.ts';
 import { type Entry, type History, isClient, type Key } from '../../../core/history/entry.ts';
 import { actionFindings } from '../../../core/findings/sequence.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
-import { answerTo } from '../circumstances.ts';
+import { completionOfInvocation } from '../circumstances.ts';
 
 export interface Action {
   readonly invoke: Entry;
@@ -79,7 +79,7 @@ export const overlapNs = (a: Action, b: Action): number =>
 function actionAt(invoke: Entry | void, history: History): Action | undefined {
   if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   if (typeof invoke.value !== 'number') return undefined;
-  const completion = answerTo(invoke, history);
+  const completion = completionOfInvocation(invoke, history);
   const requests = completion?.requests ?? [];
   return {
     invoke,

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError } from '../../../core/errors.ts';
-import { answerRequests } from './fuse/connection.ts';
+import { serveFuseRequests } from './fuse/connection.ts';
 import type { Served } from './fuse/handler.ts';
 
 export interface Mount {
@@ -34,7 +34,7 @@ export const unmountedStatus = 69;
 export async function mount(folder: string, served: Served, onLost?: () => void): Promise<Mount> {
   const device = openSync('/dev/fuse', 'r+');
   // The request loop starts first, because mounting may request the folder's attributes.
-  const unmounted = answerRequests(device, served).finally(() => closeSync(device));
+  const unmounted = serveFuseRequests(device, served).finally(() => closeSync(device));
   const mountArguments = ['-t', 'fuse', '-o', mountOptions, 'dsp', folder];
   await run(device, 'mount', '--internal-only', ...mountArguments);
   let isEnding = false;

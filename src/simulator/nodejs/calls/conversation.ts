@@ -77,7 +77,7 @@ export class Conversation {
    * Stream offsets. The first two count request bytes written and read, the last two reply bytes
    * written and read.
    */
-  readonly #bytes = { sent: 0, arrived: 0, answered: 0, received: 0 };
+  readonly #bytes = { sent: 0, arrived: 0, replied: 0, received: 0 };
   /** The sender's writes that the receiver has not read completely. */
   readonly #writes: { readonly endOffset: number; readonly action: number | undefined }[] = [];
   /** Calls that the receiver has not read yet. */
@@ -166,11 +166,11 @@ export class Conversation {
       this.#end(oldest.exchange);
     }
     const calls = this.#ended.splice(0);
-    this.#bytes.answered += bytes.length;
+    this.#bytes.replied += bytes.length;
     // A reply counts as lost until the sender has read it (`received`).
     for (const { exchange } of calls) exchange.isReplyLost = true;
     if (calls.length > 0)
-      this.#replies.push({ calls, endOffset: this.#bytes.answered, settled: [] });
+      this.#replies.push({ calls, endOffset: this.#bytes.replied, settled: [] });
     return calls;
   }
 

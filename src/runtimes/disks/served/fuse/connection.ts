@@ -20,7 +20,7 @@ const bufferBytes = writeBytesMax + 4096;
 const mountPollMs = 1;
 
 /** Resolves when the file system has been unmounted. */
-export async function answerRequests(device: number, served: Served): Promise<void> {
+export async function serveFuseRequests(device: number, served: Served): Promise<void> {
   const buffer = Buffer.allocUnsafeSlow(bufferBytes);
   const cached = new CachedPages(device, served.volume);
   for (;;) {
