@@ -19,7 +19,7 @@ import { addProcessEdges, addRealtimeEdges } from './cycles/order-edges.ts';
 import { type Cycle, findCycles } from './cycles/search.ts';
 import { withShortcuts } from './cycles/shortcuts.ts';
 import { type SimpleAnomalies, simpleAnomalyList, type Words, wordsOf } from './findings.ts';
-import { asksForOrder, excludedBy, variantOf } from './levels/levels.ts';
+import { dependsOnVersionOrder, excludedBy, variantOf } from './levels/levels.ts';
 import { searchedLevel } from './levels/searched-level.ts';
 import { BudgetEnded, type Meter, meterOf } from '../meter.ts';
 import { type Kind, readTransactions } from './read-transactions.ts';
@@ -179,7 +179,7 @@ function judgeTransactions(
     };
     const isDecided = cycles.length === 0 && inspection.isDecidedIfAcyclic === true;
     const isViolated = (): boolean => excludedBy(anomalyNames).has(level);
-    if (!isDecided && asksForOrder(level) && !isViolated())
+    if (!isDecided && dependsOnVersionOrder(level) && !isViolated())
       undecidedKeys = openKeys(
         graph,
         txns,

@@ -43,7 +43,7 @@ function judgedFile(row: CheckRow, options: CheckFileOptions): JudgedFile {
     history: readHistoryFile(row.file, options.format, options),
     check: checkOf(row, options.checker),
     notes: row.findings.filter(({ type }) => type === malformedHistory),
-    asked: flags,
+    options: flags,
     recheck: recheckFileCommand(row.file, flags),
     versions: versions(),
   };
@@ -53,7 +53,7 @@ function judgedFile(row: CheckRow, options: CheckFileOptions): JudgedFile {
 const malformedHistory = 'malformed-history';
 
 /** The options keyed by their flag names, without those that have no value. */
-function optionsAsFlags(options: CheckFileOptions): JudgedFile['asked'] {
+function optionsAsFlags(options: CheckFileOptions): JudgedFile['options'] {
   const { checker, model, engine, consistency, keys, format, independent, strict } = options;
   const optionPairs = Object.entries(options.options ?? {}).map(
     ([name, value]) => `${name}=${JSON.stringify(value)}`,

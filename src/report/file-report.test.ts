@@ -33,7 +33,7 @@ const reportOf = (of: History) =>
     history: of,
     check,
     notes: [note],
-    asked: { checker: 'list-append' },
+    options: { checker: 'list-append' },
     recheck: 'npx dsp check history.edn',
     versions: { dsp: '0.1.0' },
   });

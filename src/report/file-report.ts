@@ -31,13 +31,13 @@ export interface JudgedFile {
   readonly notes: readonly Finding[];
   /** The options of the check, by name. */
   /** The command that checks the file again. */
-  readonly asked: Readonly<Record<string, string | boolean | readonly string[]>>;
+  readonly options: Readonly<Record<string, string | boolean | readonly string[]>>;
   readonly recheck: string;
   readonly versions: Readonly<Record<string, string>>;
 }
 
 export function makeFileReport(file: JudgedFile): Report {
-  const { path, check, notes, asked, recheck, versions } = file;
+  const { path, check, notes, options: asked, recheck, versions } = file;
   const { history } = file;
   const { clock, range, clients } = outlineOf(history);
   const judged = { checks: [check], findings: [...check.findings, ...notes] };

@@ -25,7 +25,7 @@ async function readSkew(): Promise<JudgedFile> {
     history,
     check: await judged('list-append', history),
     notes: [],
-    asked: { checker: 'list-append' },
+    options: { checker: 'list-append' },
     recheck: 'npx dsp check read-skew.jsonl --checker list-append',
     versions: { dsp: '0.1.0' },
   };
@@ -52,7 +52,7 @@ async function heldByTwo(): Promise<JudgedFile> {
     ...(await readSkew()),
     history,
     check: await checkHistory(makeChecker({ checker: 'lock', options }), history),
-    asked: { checker: 'lock' },
+    options: { checker: 'lock' },
   };
 }
 

@@ -164,7 +164,7 @@ export function excludedBy(anomalies: Iterable<string>): ReadonlySet<string> {
  * Whether a level depends on the order of versions beyond its existence. Levels that forbid no
  * anti-dependencies hold in any order without a dependency cycle.
  */
-export const asksForOrder = (name: string): boolean =>
+export const dependsOnVersionOrder = (name: string): boolean =>
   [name, ...weakerThan(name)].some((each) => levels[each]!.forbids.some(hasAntiDependency));
 
 /** The cycles with an anti-dependency are G2 and those named `G-…`, such as G-single. */

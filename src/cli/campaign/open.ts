@@ -242,7 +242,7 @@ const workersMax = 1000;
 
 /** The value of `--workers`, or else the runtime's default. */
 export function workersFrom(flags: ParsedFlags, { cells }: Pick<Campaign, 'cells'>): number {
-  const workers = workersAsked(flags) ?? workersFor(cells[0]!.plan);
+  const workers = requestedWorkers(flags) ?? workersFor(cells[0]!.plan);
   const cellWithExternalNodes = cells.find(({ plan }) =>
     plan.roles?.some(({ external }) => external),
   );
@@ -256,7 +256,7 @@ export function workersFrom(flags: ParsedFlags, { cells }: Pick<Campaign, 'cells
   return workers;
 }
 
-export function workersAsked(flags: ParsedFlags): number | undefined {
+export function requestedWorkers(flags: ParsedFlags): number | undefined {
   const value = stringFlag(flags, 'workers');
   return value === undefined ? undefined : wholeNumber('--workers', value, 1, workersMax);
 }

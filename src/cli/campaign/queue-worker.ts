@@ -11,7 +11,7 @@ import { say } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 import { typedSettings } from '../setting-flags.ts';
 import { trustedPlan } from '../trusted-plan.ts';
-import { workersAsked } from './open.ts';
+import { requestedWorkers } from './open.ts';
 import { takeQueueSettings } from './queue-settings.ts';
 
 /** Resolves to the exit status, which says nothing about verdicts. */
@@ -20,7 +20,7 @@ export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
   if (settings === undefined)
     throw usageError('--queue is missing', '--queue redis://HOST:6379, or DSP_QUEUE');
   const { address, idleSeconds } = settings;
-  const workers = workersAsked(flags);
+  const workers = requestedWorkers(flags);
   const { out } = await resolveConfig({
     flags: typedSettings(flags),
     environment: process.env,
