@@ -95,7 +95,7 @@ function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => 
   const candidatesFor = candidatesByRevision(calls, failed);
   // The failed requests that may make the next revision. Those numbered below `begun` have been
   // called, so `size` stands for none.
-  const failedWrites = ({ store, begun }: Position): Move[] => {
+  const failedWrites = ({ store, failedCalledEnd: begun }: Position): Move[] => {
     const next = store.revision + 1;
     if (sightings.isTaken(next)) return [];
     const moves: Move[] = [];
@@ -109,7 +109,7 @@ function movesOf(problem: Problem, walk: RevisionWalk): (position: Position) => 
     return moves;
   };
   return (position) => {
-    const { store, open, begun, leftAtRevision } = position;
+    const { store, open, failedCalledEnd: begun, leftAtRevision } = position;
     // The revision may advance only after all responses at the current one are placed.
     const moves = leftAtRevision === 0 ? failedWrites(position) : [];
     // A failed grant may have created a lease that does not exist yet.

@@ -18,7 +18,7 @@ export interface Position {
   /** The unplaced requests that were called before `event` and have a response. */
   readonly open: readonly number[];
   /** The failed requests with numbers below this have been called. */
-  readonly begun: number;
+  readonly failedCalledEnd: number;
   /** The number of unplaced requests with a response: in all, and at the store's revision. */
   readonly left: number;
   readonly leftAtRevision: number;
@@ -61,12 +61,12 @@ export function revisionWalk(problem: Problem): RevisionWalk {
   };
   // Advances to the first return of an unplaced request, and registers the calls on the way.
   const enterCalls = (position: Position): Position => {
-    let { event, begun } = position;
+    let { event, failedCalledEnd: begun } = position;
     const open = [...position.open];
     for (; event < events.length && (events[event]! >= 0 || placed[~events[event]!] === 1); event++)
       if (events[event]! >= required) begun++;
       else if (events[event]! >= 0) open.push(events[event]!);
-    return { ...position, event, begun, open };
+    return { ...position, event, failedCalledEnd: begun, open };
   };
   // Places every open request that fits the current revision and changes no key.
   const placeForced = (from: Position): Position => {
@@ -103,7 +103,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
       return placeForced(append(from, number, store));
     },
     isPlaced: (number) => placed[number] === 1,
-    nameOf: ({ store, event, open, begun }) =>
+    nameOf: ({ store, event, open, failedCalledEnd: begun }) =>
       JSON.stringify([store, event, open]) + placed.toString('latin1', required, begun),
   };
 }
