@@ -27,7 +27,7 @@ export interface CausalOrder {
 }
 
 /** Each step is caused by the next one, and the last one by the first. */
-export interface Circle {
+export interface CausalCycle {
   readonly kind: 'cycle';
   readonly steps: readonly Step[];
 }
@@ -40,7 +40,7 @@ export function causalOrderOf(
   steps: readonly Step[],
   meter: Meter,
   extraCauses: (step: Step) => readonly Step[] = () => [],
-): CausalOrder | Circle {
+): CausalOrder | CausalCycle {
   const { positions, sessions } = positionsOf(steps);
   const writers = new Map<string, Step>();
   for (const step of steps)
@@ -92,7 +92,7 @@ function mergeClock(clock: Int32Array, other: Int32Array): void {
   for (let i = 0; i < clock.length; i++) if (other[i]! > clock[i]!) clock[i] = other[i]!;
 }
 
-type Sorted = { readonly kind: 'sorted'; readonly steps: readonly Step[] } | Circle;
+type Sorted = { readonly kind: 'sorted'; readonly steps: readonly Step[] } | CausalCycle;
 
 /** Sorts topologically. It does not recurse, because a chain can be as long as the history. */
 function causesFirst(steps: readonly Step[], causesOf: (step: Step) => readonly Step[]): Sorted {

@@ -22,7 +22,7 @@ import type { Atom } from '../linearizability/models/values.ts';
 import { noWriteToRead } from '../claims/vacuity.ts';
 import { observesWrites, registerFunctions, registersOf } from '../registers/registers.ts';
 import { causalOrderOf } from './causal-order.ts';
-import { circleFinding, staleFindings } from './violations.ts';
+import { causalCycleFinding, staleFindings } from './violations.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
 export function causalFrom(options: GivenOptions): Claim {
@@ -60,7 +60,7 @@ export function judgeCausally(
   const all = asFarAsBudget(findings, () => {
     const order = causalOrderOf(steps, meter);
     return order.kind === 'cycle'
-      ? [circleFinding(order.steps)]
+      ? [causalCycleFinding(order.steps)]
       : staleFindings(steps, order, meter);
   });
   return { findings: all, figures };

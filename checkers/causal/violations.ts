@@ -40,7 +40,7 @@ function staleFinding(step: Step, source: Step | undefined, newest: Step): Findi
   );
 }
 
-export const circleFinding = (steps: readonly Step[]): Finding =>
+export const causalCycleFinding = (steps: readonly Step[]): Finding =>
   violation(
     'causal-cycle',
     `${steps.length} operations cause each other in a circle: ${steps.map(({ operation }) => `of client ${operation.process}`).join(', ')}`,

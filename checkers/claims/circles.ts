@@ -9,7 +9,7 @@ export interface Precedence {
 }
 
 /** Returns a short cycle (not always the shortest), or undefined if there is none. */
-export function circleIn<P extends Precedence>(
+export function findPrecedenceCycle<P extends Precedence>(
   precedences: readonly P[],
   meter: Meter,
 ): readonly P[] | undefined {

@@ -8,7 +8,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { circleIn } from '../claims/circles.ts';
+import { findPrecedenceCycle } from '../claims/circles.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
@@ -40,7 +40,7 @@ function judge(operations: readonly Operation[], meter: Meter): Judgement {
   const figures = { readsOk: reads.length, readsBetweenWrites: betweenWrites.length };
   if (betweenWrites.length === 0)
     return { findings, figures, vacuous: 'no read saw one write and not another' };
-  const cycle = circleIn(ordersIn(betweenWrites, meter), meter);
+  const cycle = findPrecedenceCycle(ordersIn(betweenWrites, meter), meter);
   return {
     findings: cycle === undefined ? findings : [...findings, forkFinding(cycle)],
     figures,

@@ -13,7 +13,7 @@
  * Here x's 1 comes before x's 2, so all reads of it come before x's 2; and process 2 contradicts
  * that. Source: Zennou, Bouajjani, Enea, Erradi, CAV 2019, "Gradual Consistency Checking".
  */
-import { type CausalOrder, causalOrderOf, type Circle } from '../causal/causal-order.ts';
+import { type CausalOrder, causalOrderOf, type CausalCycle } from '../causal/causal-order.ts';
 import { newestBefore, type Writes, writesByKey } from '../causal/writes.ts';
 import { addTo } from '../claims/groups.ts';
 import type { Meter } from '../meter.ts';
@@ -23,7 +23,7 @@ import type { ObjectKey, Step } from '../registers/registers.ts';
  * Applies the rules until they yield nothing new, and returns the resulting order of the steps (the
  * reads and writes). A cycle proves that there is no sequential order.
  */
-export function saturatedOrderOf(steps: readonly Step[], meter: Meter): CausalOrder | Circle {
+export function saturatedOrderOf(steps: readonly Step[], meter: Meter): CausalOrder | CausalCycle {
   // For each step, the steps that were derived to precede it.
   const derived = new Map<Step, Step[]>();
   for (;;) {

@@ -6,7 +6,7 @@ import { asSentence } from '../../src/core/text/sentences.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
-import { circleIn } from '../claims/circles.ts';
+import { findPrecedenceCycle } from '../claims/circles.ts';
 import type { Guarantee } from './guarantees.ts';
 import type { Precedence } from './precedences.ts';
 
@@ -21,7 +21,7 @@ export function findingsOf(
   meter: Meter,
 ): Finding[] {
   const cycleUnder = (kept: readonly Guarantee[]) =>
-    circleIn(
+    findPrecedenceCycle(
       precedences.filter(({ by }) => by === undefined || kept.includes(by)),
       meter,
     );

@@ -25,7 +25,7 @@ import { vacuous } from '../verdicts.ts';
 import { findInternal } from '../rw-register/internal.ts';
 import { knownOf } from '../rw-register/known.ts';
 import { registers } from '../rw-register/registers.ts';
-import { type Circle, circlesOf } from './commits.ts';
+import { type CommitCycle, commitCyclesOf } from './commits.ts';
 import { type WeakLevel, weakLevels } from './levels.ts';
 import { weakResult } from './results.ts';
 import { sessionsOf } from './sessions.ts';
@@ -84,7 +84,7 @@ function withoutSessions(level: WeakLevel, result: CheckResult): CheckResult {
 function judge(level: WeakLevel, history: History, budget: Budget): CheckResult {
   const meter = meterOf(budget);
   const anomalies = simpleAnomalyList();
-  const cyclesByLevel = new Map<WeakLevel, readonly Circle[]>();
+  const cyclesByLevel = new Map<WeakLevel, readonly CommitCycle[]>();
   try {
     const txns = readTransactions(history, registers, meter);
     if (!somethingWasRead(txns)) return vacuous(checker, txns.count);
@@ -101,7 +101,7 @@ function judge(level: WeakLevel, history: History, budget: Budget): CheckResult 
       const sessions = sessionsOf(txns, known, meter);
       for (const each of weakLevels) {
         meter.stage(`looking for the order of commits that ${each} demands`);
-        const cycles = circlesOf(each, sessions, txns.keyNames.length, meter);
+        const cycles = commitCyclesOf(each, sessions, txns.keyNames.length, meter);
         if (cycles.length === 0) continue;
         cyclesByLevel.set(each, cycles);
         break;

@@ -18,7 +18,7 @@ import { inferReadCommitted } from './read-committed.ts';
 import type { Infer, Sessions } from './sessions.ts';
 
 /** A cycle of commits, with the reasons for its inferred edges. */
-export interface Circle extends Walk {
+export interface CommitCycle extends Walk {
   readonly because: readonly (Inference | undefined)[];
 }
 
@@ -32,12 +32,12 @@ export interface Inference {
 }
 
 /** Returns a few short cycles, or none if the level holds. */
-export function circlesOf(
+export function commitCyclesOf(
   level: WeakLevel,
   all: Sessions,
   keys: number,
   meter: Meter,
-): readonly Circle[] {
+): readonly CommitCycle[] {
   const edges = edgeList(meter, 4 * all.count);
   addKnown(all, edges);
   inferBy(level, all, keys, (from, to) => edges.add(from, to, inferred), meter);

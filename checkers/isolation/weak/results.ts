@@ -2,7 +2,7 @@
  * Builds the result of the `weak-isolation` checker: findings, and the levels that they exclude.
  *
  * `weakLevels` is sorted from weakest to strongest, and `excludes` maps an anomaly to the weakest
- * level that it rules out. A `Circle` is a cycle in the required order of commits. Its node
+ * level that it rules out. A `CommitCycle` is a cycle in the required order of commits. Its node
  * `txns.count` is a virtual transaction that wrote the initial values. A mop (micro-operation) is
  * one read or write.
  */
@@ -22,7 +22,7 @@ import type { SimpleAnomalies, Words } from '../findings.ts';
 import { simpleMeanings } from '../levels/anomalies.ts';
 import type { BudgetEnded } from '../../meter.ts';
 import { invocationOf, lastItem, mopKinds, type Transactions } from '../transactions.ts';
-import type { Circle } from './commits.ts';
+import type { CommitCycle } from './commits.ts';
 import { cycleOf, excludes, type WeakAnomaly, type WeakLevel, weakLevels } from './levels.ts';
 
 export interface WeakFound {
@@ -32,13 +32,13 @@ export interface WeakFound {
   readonly words: Words;
   readonly anomalies: SimpleAnomalies;
   /** The cycles of the weakest level that has any. */
-  readonly circles: ReadonlyMap<WeakLevel, readonly Circle[]>;
+  readonly cycles: ReadonlyMap<WeakLevel, readonly CommitCycle[]>;
   /** Set if the budget ended the search. */
   readonly spent: BudgetEnded | undefined;
 }
 
 export function weakResult(found: WeakFound): CheckResult {
-  const { checker, level, txns, anomalies, circles, spent } = found;
+  const { checker, level, txns, anomalies, cycles: circles, spent } = found;
   const present = new Set<string>([
     ...anomalies.counts.keys(),
     ...Array.from(circles.keys(), cycleOf),
@@ -71,7 +71,7 @@ export function weakResult(found: WeakFound): CheckResult {
   };
 }
 
-function findingsOf({ level, txns, words, anomalies, circles }: WeakFound): Finding[] {
+function findingsOf({ level, txns, words, anomalies, cycles: circles }: WeakFound): Finding[] {
   const kindOf = (name: WeakAnomaly) =>
     weakLevels.indexOf(excludes[name]) <= weakLevels.indexOf(level) ? 'safety' : 'note';
   const ofSimple = anomalies.kept.map(({ name, transactions, description, meaning }): Finding => ({
@@ -105,7 +105,7 @@ function findingsOf({ level, txns, words, anomalies, circles }: WeakFound): Find
   return [...ofSimple, ...ofCycles].toSorted((a, b) => isNote(a) - isNote(b));
 }
 
-function describeCommitCycle(cycle: Circle, txns: Transactions, words: Words): IsolationCycle {
+function describeCommitCycle(cycle: CommitCycle, txns: Transactions, words: Words): IsolationCycle {
   const { nodes } = cycle;
   // The virtual initial transaction, whose values are read as nothing, cannot be drawn.
   const positions = [...nodes.keys()].filter((position) => nodes[position]! < txns.count);
@@ -146,7 +146,7 @@ export function inference(
   { name, key, value }: Words,
   from: number,
   to: number,
-  because: NonNullable<Circle['because'][number]>,
+  because: NonNullable<CommitCycle['because'][number]>,
 ): Evidence {
   const { reader } = because;
   const keyName = key(because.key);
