@@ -18,7 +18,7 @@ import { blockedCallNotes } from './blocked-calls.ts';
 import { brokenRequestNotes } from './broken-requests.ts';
 import { countOutcomes, type Counts, mostOften, type OutcomeCounts } from './counts.ts';
 import { failoverNotes } from './failover.ts';
-import { faultsInForce, type FaultsInForce } from './faults-in-force.ts';
+import { faultCoverage, type FaultCoverage } from './faults-in-force.ts';
 import { idleNotes } from './idle-nemeses.ts';
 import { keptConnection } from './kept-connection.ts';
 import { livenessOf } from './liveness.ts';
@@ -39,7 +39,7 @@ export const availability: NamedChecker = {
   check({ history, nodes }): CheckResult {
     const marks = marksIn(history);
     const counts = countOutcomes(eachOperation(history));
-    const faults = faultsInForce(marks, eachOperation(history));
+    const faults = faultCoverage(marks, eachOperation(history));
     // A sweep injects one fault in each step. The checker `sweep` judges whether these had an
     // effect, so the rules about faults are skipped here.
     const isSweep = stepSpans(marks).length > 0;
@@ -104,7 +104,7 @@ export const availability: NamedChecker = {
 const describeOutcomes = ({ ok, fail, info }: OutcomeCounts): string =>
   `${share(ok, ok + fail + info, 'operation')} succeeded, ${grouped(fail)} failed, ${grouped(info)} are unknown`;
 
-function figuresOf(counts: Counts, faults: FaultsInForce): Record<string, number> {
+function figuresOf(counts: Counts, faults: FaultCoverage): Record<string, number> {
   const figures: Record<string, number> = {
     operationsOk: counts.all.ok,
     operationsFail: counts.all.fail,

@@ -13,7 +13,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { present } from '../../src/core/data/present.ts';
 import { type IdleNemesis, idleNemeses } from './idle-nemeses.ts';
 
-export interface FaultsInForce {
+export interface FaultCoverage {
   /** The fault families that the run was configured with. */
   readonly nemeses: readonly string[];
   /** The number of starts that were requested from a nemesis. */
@@ -38,10 +38,10 @@ export interface LeaderMissed {
 }
 
 /** `marks` are the entries of nemeses and phases. */
-export function faultsInForce(
+export function faultCoverage(
   marks: readonly Entry[],
   operations: Iterable<Operation>,
-): FaultsInForce {
+): FaultCoverage {
   const starts = marks.filter(({ process, f }) => isNemesis(process) && f === 'start');
   const faults = faultTimeline(marks);
   const heals = marks.filter(({ process, f }) => process === phaseProcess && f === 'heal');

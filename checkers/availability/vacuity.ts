@@ -5,11 +5,11 @@ import { eachOperation } from '../../src/core/history/operation.ts';
 import { counted } from '../claims/shown.ts';
 import { isRefusal } from './answers.ts';
 import type { Counts } from './counts.ts';
-import type { FaultsInForce, LeaderMissed } from './faults-in-force.ts';
+import type { FaultCoverage, LeaderMissed } from './faults-in-force.ts';
 import { describeIdle } from './idle-nemeses.ts';
 
 /** Returns the reason, or undefined if enough succeeded and faults had an effect. */
-export function vacuityOf(counts: Counts, faults: FaultsInForce | undefined): string | undefined {
+export function vacuityOf(counts: Counts, faults: FaultCoverage | undefined): string | undefined {
   const [neverSucceeded] = groupsWithoutSuccess(counts);
   if (neverSucceeded !== undefined) return `no ${neverSucceeded.join(' or ')} succeeded`;
   if (faults === undefined) return undefined;
