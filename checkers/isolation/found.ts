@@ -20,7 +20,7 @@ export interface ReadItems {
   positions: Int32Array;
 }
 
-export const nothingFound = (table: Items): ReadItems => ({
+export const emptyReadItems = (table: Items): ReadItems => ({
   table,
   items: new Int32Array(1024),
   count: 0,

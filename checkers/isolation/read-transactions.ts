@@ -29,7 +29,7 @@ import {
   refuseMalformed,
   wrong,
 } from './entries.ts';
-import { addList, addValue, type ReadItems, nothingFound } from './found.ts';
+import { addList, addValue, type ReadItems, emptyReadItems } from './found.ts';
 import { atomOf, itemOf, type Items, keyOf, noItems } from './items.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, type Transactions } from './transactions.ts';
@@ -63,7 +63,7 @@ export function readTransactions(
     mopLength: new Int32Array(size),
   };
   const table = noItems(entries, size, meter);
-  const found = nothingFound(table);
+  const found = emptyReadItems(table);
   readAllMops({ kind, entries, paired, mops, table, found }, first, meter);
   return {
     count,

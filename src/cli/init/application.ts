@@ -4,7 +4,7 @@
  */
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { found, type Findings } from './findings.ts';
+import { detected, type Findings } from './findings.ts';
 import { dependenciesIn, packageFindings, scriptsIn } from './package-json.ts';
 import { readProjectFile } from './project-files.ts';
 import { type SpringProfiles, springProfilesIn } from './spring.ts';
@@ -133,8 +133,8 @@ export function applicationIn(root: string, folder: string): Application | undef
       framework[name] === undefined ? [] : [{ name, command: framework[name].split(' ') }],
     );
     const findings = {
-      ...found('command', start, manifest),
-      ...found('ports', port === undefined ? [] : [port], manifest),
+      ...detected('command', start, manifest),
+      ...detected('ports', port === undefined ? [] : [port], manifest),
     };
     const profiles = mentions === spring.mentions ? springProfilesIn(cwd) : undefined;
     return { folder, manifest, findings, image, jobs, spring: profiles };

@@ -1,14 +1,14 @@
 /** Extracts a server's image, exposed ports and data folder from its Dockerfile. */
 import { parseDockerfile } from '../../compose/project/dockerfile.ts';
-import { found, type Findings } from './findings.ts';
+import { detected, type Findings } from './findings.ts';
 
 /** `name` is what the image will be called once it is built. */
 export function dockerfileFindings(text: string, name: string): Findings {
   const { ports, volumes } = parseDockerfile(text);
   return {
-    ...found('image', name, `the Dockerfile: docker build -t ${name} .`),
-    ...found('ports', ports, 'Dockerfile (EXPOSE)'),
-    ...found('dataFolder', volumes[0], 'Dockerfile (VOLUME)'),
+    ...detected('image', name, `the Dockerfile: docker build -t ${name} .`),
+    ...detected('ports', ports, 'Dockerfile (EXPOSE)'),
+    ...detected('dataFolder', volumes[0], 'Dockerfile (VOLUME)'),
   };
 }
 

@@ -26,7 +26,7 @@ export const firstOf = (all: readonly Findings[]): Findings =>
   Object.assign({}, ...all.toReversed()) as Findings;
 
 /** Creates findings with one field, or with none if the value is undefined or empty. */
-export const found = <Field extends keyof Findings>(
+export const detected = <Field extends keyof Findings>(
   field: Field,
   value: NonNullable<Findings[Field]>['value'] | undefined,
   from: string,

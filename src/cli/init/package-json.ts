@@ -1,7 +1,7 @@
 /** Reads a package.json: the server's name and start command, its scripts and its dependencies. */
 import { messageOf } from '../../core/errors.ts';
 import { strictJson } from '../../core/text/json-comments.ts';
-import { found, portOf, type Findings } from './findings.ts';
+import { detected, portOf, type Findings } from './findings.ts';
 import { lowerCaseFields } from './project-files.ts';
 
 /** Whether `.ts` files in the package are ES modules. If not, a configuration needs `.mts`. */
@@ -25,10 +25,10 @@ export function packageFindings(text: string, exists: (file: string) => boolean)
   // The first existing JavaScript or TypeScript file that the script names.
   const program = script?.match(/[\w./-]+\.[cm]?[jt]s\b/g)?.find(exists) ?? entryFile;
   return {
-    ...found('name', textOf(name), 'package.json'),
-    ...found('command', command, script === undefined ? source : 'package.json (start)'),
-    ...found('program', program, 'package.json'),
-    ...found('ports', port === undefined ? [] : [port], 'package.json (start)'),
+    ...detected('name', textOf(name), 'package.json'),
+    ...detected('command', command, script === undefined ? source : 'package.json (start)'),
+    ...detected('program', program, 'package.json'),
+    ...detected('ports', port === undefined ? [] : [port], 'package.json (start)'),
   };
 }
 

@@ -1,10 +1,10 @@
 /** Detects the port of a Node.js server from the source code of its entry file. */
-import { found, portOf, type Findings } from './findings.ts';
+import { detected, portOf, type Findings } from './findings.ts';
 
 export function sourceFindings(text: string, file: string): Findings {
   const code = withoutComments(text);
   const port = portPatterns.map((pattern) => portOf(pattern.exec(code)?.[1] ?? '')).find(Boolean);
-  return found('ports', port === undefined ? [] : [port], file);
+  return detected('ports', port === undefined ? [] : [port], file);
 }
 
 /** Whether the server listens on a hard-coded port that no environment variable overrides. */
