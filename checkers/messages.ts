@@ -13,7 +13,7 @@ import { mostOften } from './availability/counts.ts';
 import { numberIn } from './availability/marks.ts';
 import { type Ending, endingOf } from './claims/ending.ts';
 import { note } from './claims/findings.ts';
-import { aNumber, type GivenOptions, readOptions, yesOrNo } from './claims/options.ts';
+import { aNumber, type RawCheckerOptions, readOptions, yesOrNo } from './claims/options.ts';
 import { share } from './claims/shown.ts';
 import { BudgetEnded, type Meter, meterOf } from './meter.ts';
 import { elementsOf, readsOf } from './set/elements.ts';
@@ -27,7 +27,7 @@ import { kindWithoutSuccess, nodesWithoutSuccess, unreadTransactions } from './u
  * `everyKind`: each kind of operation must succeed once. `everyNode`: each node must serve a final
  * read, or any operation if the run has no final reads.
  */
-export function messagesFrom(options: GivenOptions): NamedChecker {
+export function messagesFrom(options: RawCheckerOptions): NamedChecker {
   const {
     okShareMin = 0,
     stable = false,

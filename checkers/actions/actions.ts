@@ -13,7 +13,7 @@ import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
-import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { plainMessage } from './headline.ts';
@@ -27,7 +27,7 @@ import { present } from '../../src/core/data/present.ts';
  * run `unknown`. `onlyErrors` skips the rules about how many actions succeeded. It is for an
  * exploration, whose history has only the operations of the warm-up.
  */
-export function actionsFrom(options: GivenOptions): NamedChecker {
+export function actionsFrom(options: RawCheckerOptions): NamedChecker {
   const { checksNothing = false, onlyErrors = false } = readOptions('actions', options, {
     checksNothing: yesOrNo,
     onlyErrors: yesOrNo,

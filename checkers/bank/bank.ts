@@ -12,7 +12,7 @@ import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import {
   aNumber,
-  type GivenOptions,
+  type RawCheckerOptions,
   type OptionReader,
   readOptions,
   yesOrNo,
@@ -29,7 +29,7 @@ import { suspectsOf } from './suspect.ts';
  * whether an account may be overdrawn. `consistency`: the claimed isolation level; one that does
  * not guarantee a constant total is refused.
  */
-export function bankFrom(options: GivenOptions): Claim {
+export function bankFrom(options: RawCheckerOptions): Claim {
   const { total, negativeBalances = false } = readOptions('bank', options, {
     total: aNumber,
     negativeBalances: yesOrNo,

@@ -17,7 +17,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
-import { readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
+import { readOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 import { judgeCausally } from './causal.ts';
@@ -26,7 +26,7 @@ import { judgeCausally } from './causal.ts';
  * The option `timesAlone` checks only timestamps, for stores whose reads may miss the causes of
  * values that they have already returned.
  */
-export function causalTimesFrom(options: GivenOptions): Claim {
+export function causalTimesFrom(options: RawCheckerOptions): Claim {
   const { timesAlone = false } = readOptions('causal-times', options, { timesAlone: yesOrNo });
   return {
     name: 'causal-times',

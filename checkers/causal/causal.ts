@@ -15,7 +15,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
-import { anAtom, type GivenOptions, readOptions } from '../claims/options.ts';
+import { anAtom, type RawCheckerOptions, readOptions } from '../claims/options.ts';
 import { asFarAsBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
@@ -25,7 +25,7 @@ import { causalOrderOf } from './causal-order.ts';
 import { causalCycleFinding, staleFindings } from './violations.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
-export function causalFrom(options: GivenOptions): Claim {
+export function causalFrom(options: RawCheckerOptions): Claim {
   const { initial = null } = readOptions('causal', options, { initial: anAtom });
   return {
     name: 'causal',

@@ -6,7 +6,7 @@ import { usageError } from '../../src/core/errors.ts';
 import { nearestHint } from '../../src/core/text/nearest.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 
-export type GivenOptions = Readonly<Record<string, unknown>>;
+export type RawCheckerOptions = Readonly<Record<string, unknown>>;
 
 /** Reads one option; throws a `usage` error for an invalid value. */
 export type OptionReader<T> = (checker: string, name: string, value: unknown) => T;
@@ -18,7 +18,7 @@ type ParsedOptions<Readers extends Readonly<Record<string, OptionReader<unknown>
 /** Parses each option with the reader of the same name. */
 export function readOptions<Readers extends Readonly<Record<string, OptionReader<unknown>>>>(
   checker: string,
-  options: GivenOptions,
+  options: RawCheckerOptions,
   readers: Readers,
 ): ParsedOptions<Readers> {
   const names = Object.keys(readers);

@@ -22,7 +22,7 @@ import {
 import { isResponse } from '../availability/answers.ts';
 import { numberIn } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
-import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import { counted, shown } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compare, type Comparison } from './compare.ts';
@@ -32,7 +32,7 @@ import { finalResultsIn, finalReadsIn, type LastResult, type ReadObject } from '
 const checker = 'converged';
 
 /** `anyOrder`: whether lists with the same elements are equal in any order. */
-export function convergedFrom(options: GivenOptions): NamedChecker {
+export function convergedFrom(options: RawCheckerOptions): NamedChecker {
   const { anyOrder } = readOptions(checker, options, { anyOrder: yesOrNo });
   return {
     name: checker,

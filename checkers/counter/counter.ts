@@ -13,7 +13,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { note, violation, withStory } from '../claims/findings.ts';
-import { aNumber, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
+import { aNumber, readOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';
 import { type BoundedRead, type Bounds, boundsOf } from './bounds.ts';
 import { digitsOf, wrongDigit } from './digits.ts';
@@ -24,7 +24,7 @@ import { hiddenDuplicates } from './hidden-duplicates.ts';
  * `staleMsMax`: for how long reads may miss earlier increments [0]. `eventual`: they may miss them
  * for any time, and only the final reads need all.
  */
-export function counterFrom(options: GivenOptions): Claim {
+export function counterFrom(options: RawCheckerOptions): Claim {
   const { staleMsMax = 0, eventual = false } = readOptions('counter', options, {
     staleMsMax: aNumber,
     eventual: yesOrNo,

@@ -8,7 +8,7 @@ import {
   describeConditions,
   quietConditions,
 } from '../../src/simulator/conditions.ts';
-import type { GivenOptions } from '../claims/options.ts';
+import type { RawCheckerOptions } from '../claims/options.ts';
 import { inputOf } from '../input.fixture.ts';
 import { detectionFrom } from './detection.ts';
 
@@ -51,7 +51,7 @@ const answer = (atSeconds: number, suspected: readonly string[], node = 'n1'): T
 
 const check = (...timed: readonly Timed[]) => checkWith({}, ...timed);
 
-async function checkWith(options: GivenOptions, ...timed: readonly Timed[]) {
+async function checkWith(options: RawCheckerOptions, ...timed: readonly Timed[]) {
   const entries = timed
     .toSorted((a, b) => a.atSeconds - b.atSeconds)
     .map(({ atSeconds, ...entry }) => Object.assign(entry, { timeNs: atSeconds * 1e9 }));

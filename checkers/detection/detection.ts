@@ -19,7 +19,7 @@ import {
   valid,
 } from '../../src/core/findings/verdict.ts';
 import { rolesIn } from '../availability/roles.ts';
-import { aNumber, type GivenOptions, readOptions } from '../claims/options.ts';
+import { aNumber, type RawCheckerOptions, readOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { silenceMsMax } from './network.ts';
@@ -32,7 +32,7 @@ const findingsMax = 20;
  * `withinMs`: the maximum time until a dead node is suspected, and a live one trusted again.
  * `heartbeatMs` and `timeoutMs`: the detector's interval and its shortest timeout, if known.
  */
-export function detectionFrom(options: GivenOptions): NamedChecker {
+export function detectionFrom(options: RawCheckerOptions): NamedChecker {
   const {
     withinMs = withinMsDefault,
     heartbeatMs = 0,

@@ -20,7 +20,7 @@ import { unknown, type CheckResult, type Finding } from '../../src/core/findings
 import { claimChecker } from '../claims/claim.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
-import { aNumber, oneOf, readOptions, type GivenOptions } from '../claims/options.ts';
+import { aNumber, oneOf, readOptions, type RawCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { wrongStates } from './states.ts';
@@ -45,7 +45,7 @@ const claimOf = (follow: 'real-time' | 'causes'): Claim => ({
  * Without `clockErrorMs`, the store must keep the guarantee under any clock skew. `follow` says
  * what timestamps follow: `causes` if they need not follow real time.
  */
-export function externalTimesFrom(options: GivenOptions): NamedChecker {
+export function externalTimesFrom(options: RawCheckerOptions): NamedChecker {
   const { clockErrorMs, follow = 'real-time' } = readOptions(name, options, {
     clockErrorMs: aNumber,
     follow: oneOf(['real-time', 'causes']),

@@ -3,7 +3,7 @@ import { usageError } from '../../src/core/errors.ts';
 import { nearestHint } from '../../src/core/text/nearest.ts';
 import {
   anAtom,
-  type GivenOptions,
+  type RawCheckerOptions,
   type OptionReader,
   readOptions,
   yesOrNo,
@@ -14,7 +14,7 @@ import { engineNames } from './engines.ts';
 import { modelNames } from './models/registry.ts';
 
 /** Throws a `usage` error without a model, and for an unknown option or an invalid value. */
-export function linearizableFrom(rawOptions: GivenOptions): NamedChecker {
+export function linearizableFrom(rawOptions: RawCheckerOptions): NamedChecker {
   const { model, ...options } = readOptions('linearizable', rawOptions, {
     model: oneKnown(modelNames),
     initial: anAtom,

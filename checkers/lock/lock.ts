@@ -24,7 +24,7 @@ import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
-import { aNumber, oneOf, readOptions, yesOrNo, type GivenOptions } from '../claims/options.ts';
+import { aNumber, oneOf, readOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 import { offsetText } from '../../src/core/text/duration.ts';
@@ -36,7 +36,7 @@ import { offsetText } from '../../src/core/text/duration.ts';
  * also ends with the session of its holder. `mayOverlap`: two clients may hold the lock at the same
  * time, because the store refuses outdated tokens.
  */
-export function lockFrom(options: GivenOptions): Claim {
+export function lockFrom(options: RawCheckerOptions): Claim {
   const {
     leaseMs = Number.POSITIVE_INFINITY,
     reliesUntilRelease = false,

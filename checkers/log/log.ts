@@ -10,7 +10,7 @@
 import { grouped } from '../../src/core/text/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
-import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';
 import { controlFunctions } from './consumers.ts';
@@ -25,7 +25,7 @@ import { resumedTooFar } from './resumed.ts';
  * `consumersAlone`: every process reads each key by itself from the start, and continues from its
  * position or restarts; there is no consumer group that reassigns keys.
  */
-export function logFrom(options: GivenOptions): Claim {
+export function logFrom(options: RawCheckerOptions): Claim {
   const { consumersAlone = false } = readOptions('log', options, { consumersAlone: yesOrNo });
   return {
     name: 'log',

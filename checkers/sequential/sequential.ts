@@ -14,7 +14,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { judgeCausally } from '../causal/causal.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
-import { anAtom, type GivenOptions, readOptions } from '../claims/options.ts';
+import { anAtom, type RawCheckerOptions, readOptions } from '../claims/options.ts';
 import { BudgetEnded, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
@@ -25,7 +25,7 @@ import { searchOrder } from './search.ts';
 import { isWitness } from './witness.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
-export function sequentialFrom(options: GivenOptions): Claim {
+export function sequentialFrom(options: RawCheckerOptions): Claim {
   const { initial = null } = readOptions('sequential', options, { initial: anAtom });
   return {
     name: 'sequential',

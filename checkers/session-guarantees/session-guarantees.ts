@@ -10,7 +10,7 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
-import { anAtom, type GivenOptions, readOptions, someOf } from '../claims/options.ts';
+import { anAtom, type RawCheckerOptions, readOptions, someOf } from '../claims/options.ts';
 import { asFarAsBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
@@ -24,7 +24,7 @@ import { type Guarantee, guarantees } from './guarantees.ts';
  * `guarantees`: the claimed ones; all four if absent. `initial`: the initial value of every
  * register; null if absent.
  */
-export function sessionGuaranteesFrom(options: GivenOptions): Claim {
+export function sessionGuaranteesFrom(options: RawCheckerOptions): Claim {
   const { guarantees: promised = guarantees, initial = null } = readOptions(
     'session-guarantees',
     options,

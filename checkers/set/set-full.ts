@@ -14,7 +14,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import type { Ending } from '../claims/ending.ts';
 import { violation, withStory } from '../claims/findings.ts';
-import { aNumber, type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { aNumber, type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
@@ -27,7 +27,7 @@ import { finalRoundOf } from './final-round.ts';
  * `staleMsMax` only if it is late by at least that. `eventual`: only the final reads need all
  * elements, so without them no element is reported as lost.
  */
-export function setFullFrom(options: GivenOptions): Claim {
+export function setFullFrom(options: RawCheckerOptions): Claim {
   const {
     staleIsViolation = false,
     staleMsMax = 0,

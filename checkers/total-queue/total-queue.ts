@@ -11,14 +11,14 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { beganAfter, note, violation } from '../claims/findings.ts';
-import { type GivenOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
 import { counted, share, shownList } from '../claims/shown.ts';
 import { atom, describeAtom } from '../linearizability/models/values.ts';
 import { elementsIn, type QueueElement, sightingsOfEmpty } from './elements.ts';
 import { type Missing, missingFrom } from './losses.ts';
 
 /** `duplicatesAreViolations`: an element may be dequeued only as often as it was enqueued. */
-export function totalQueueFrom(options: GivenOptions): Claim {
+export function totalQueueFrom(options: RawCheckerOptions): Claim {
   const { duplicatesAreViolations = false } = readOptions('total-queue', options, {
     duplicatesAreViolations: yesOrNo,
   });

@@ -4,7 +4,7 @@
  */
 import type { CompleteConfig } from '../config/schema.ts';
 import { seedOfRun, settingsOf } from '../config/settings.ts';
-import type { Given, Plan } from '../core/model/plan.ts';
+import type { SettingSources, Plan } from '../core/model/plan.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { makePlan } from '../run/plan/plan.ts';
 
@@ -19,7 +19,7 @@ export const runCount = ({
 export function plansOf(
   config: CompleteConfig,
   definitions: Definitions,
-  given?: Given,
+  given?: SettingSources,
 ): Iterator<Plan> & Iterable<Plan> {
   const first = makePlan(settingsOf(config, given), definitions);
   return withSeeds(first, runCount(config));

@@ -4,7 +4,7 @@
  * noticed when the overriding flag is left out.
  */
 import { usageError } from '../core/errors.ts';
-import { defaultReadyTimeoutMs, type Given } from '../core/model/plan.ts';
+import { defaultReadyTimeoutMs, type SettingSources } from '../core/model/plan.ts';
 import { derivedSettings, sweepName } from '../core/model/sweep.ts';
 import { explain } from './explain.ts';
 import { fields, flagName, fromText, variableName } from './fields.ts';
@@ -34,7 +34,7 @@ export interface ResolvedConfig {
   /**
    * The settings that the command line does not show. A command that repeats the run needs them.
    */
-  readonly given: Given;
+  readonly given: SettingSources;
 }
 
 /**

@@ -4,7 +4,7 @@
  * does not exist; `makePlan` in `src/run/plan/plan.ts` checks that.
  */
 import { randomInt } from 'node:crypto';
-import type { Given, Plan } from '../core/model/plan.ts';
+import type { SettingSources, Plan } from '../core/model/plan.ts';
 import type { CompleteConfig } from './schema.ts';
 
 /** Everything that one run depends on: a plan that is not validated yet. */
@@ -14,7 +14,7 @@ export type Settings = Omit<
 >;
 
 /** `none` in a list with other nemeses is ignored. */
-export function settingsOf(config: CompleteConfig, given?: Given): Settings {
+export function settingsOf(config: CompleteConfig, given?: SettingSources): Settings {
   return {
     system: config.system,
     workload: config.workload,
@@ -45,7 +45,7 @@ export function settingsOf(config: CompleteConfig, given?: Given): Settings {
 /** The default time limit of a checker: the duration of the load, but at least a minute. */
 export const checkSecondsOf = (loadSeconds: number): number => Math.max(60, loadSeconds);
 
-const isEmpty = ({ config, settings }: Given): boolean =>
+const isEmpty = ({ config, settings }: SettingSources): boolean =>
   config === undefined && settings.length === 0;
 
 /**

@@ -19,7 +19,7 @@ import type { IsFree } from '../../campaign/variation.ts';
 import { flagName } from '../../config/fields.ts';
 import { resolveConfig, resolveWithFile, type ConfigSources } from '../../config/resolve.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Given, Plan } from '../../core/model/plan.ts';
+import type { SettingSources, Plan } from '../../core/model/plan.ts';
 import { usesEnv } from '../../core/model/roles.ts';
 import { writtenGoals } from '../../runtimes/coverage/written-goals.ts';
 import { pastKnownFailures } from '../../run/plan/sweep-settings.ts';
@@ -230,7 +230,7 @@ function sourcesOf(flags: ParsedFlags): ConfigSources {
  */
 export const variableSettings = (
   flags: ParsedFlags,
-  { settings }: Given,
+  { settings }: SettingSources,
 ): { readonly isFree?: IsFree } =>
   flags['vary'] === false
     ? {}

@@ -7,9 +7,9 @@ import { askForClients } from './ask.ts';
 import { fullHost } from './folder.fixture.ts';
 import { candidatesIn, init } from './init.ts';
 import type { Host } from './runtime.ts';
-import { type Given, survey } from './survey.ts';
+import { type InitOptions, survey } from './survey.ts';
 
-function initialized(services: string, others: Files = {}, given: Given = {}) {
+function initialized(services: string, others: Files = {}, given: InitOptions = {}) {
   const folder = projectFolder({ 'compose.yml': `services:\n${services}`, ...others });
   const { written, rows } = init(folder, undefined, [], new URL('../../../', import.meta.url), {
     host: fullHost,

@@ -9,7 +9,7 @@ import { configFileNames } from '../../config/load.ts';
 import { type Candidate, composeSystemOf } from './compose-system.ts';
 import { brokenRows, composeRows, exampleRows, foundRows, ownServerRows } from './next-steps.ts';
 import type { Row } from './row.ts';
-import { type Given, survey } from './survey.ts';
+import { type InitOptions, survey } from './survey.ts';
 import { writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
 import type { CiService } from './workflow-text.ts';
@@ -31,7 +31,7 @@ export function init(
   server: string | undefined,
   reservedNames: readonly string[],
   dspPackage: URL,
-  options: Given = {},
+  options: InitOptions = {},
 ): Initialized {
   const examples = new URL('examples/', dspPackage);
   const surveyed = survey(folder, reservedNames, options);
@@ -67,7 +67,7 @@ const hasConfig = (folder: string): boolean =>
 export const candidatesIn = (
   folder: string,
   reservedNames: readonly string[],
-  options: Given,
+  options: InitOptions,
 ): readonly Candidate[] =>
   hasConfig(folder)
     ? []

@@ -23,7 +23,7 @@ import { hasFixedPort, sourceFindings } from './source-file.ts';
 import { serversOfDrivers, type StockServer } from './stock-servers.ts';
 
 /** What the user specified, by flags or at the prompt. */
-export interface Given {
+export interface InitOptions {
   /** The path of the service's OpenAPI file. */
   readonly openapi?: string | undefined;
   /** The role that the user chose for clients. */
@@ -31,7 +31,7 @@ export interface Given {
   readonly host?: Host;
 }
 
-export interface Survey extends Pick<Given, 'clients'> {
+export interface Survey extends Pick<InitOptions, 'clients'> {
   readonly host: Host;
   /** The name of the system, as a configuration may use it. */
   readonly name: string;
@@ -59,7 +59,7 @@ export interface Survey extends Pick<Given, 'clients'> {
 export function survey(
   folder: string,
   reservedNames: readonly string[],
-  options: Given = {},
+  options: InitOptions = {},
 ): Survey {
   const { openapi, clients, host = thisHost() } = options;
   const root = resolve(folder);

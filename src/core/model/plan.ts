@@ -14,7 +14,7 @@ import type { PlannedRole } from './topology.ts';
  * The settings that came from the configuration file or `DSP_*` variables, and so may be missing
  * from the original command line.
  */
-export interface Given {
+export interface SettingSources {
   /** The value of `--config`. */
   readonly config?: string;
   /** The names of settings from a file or a variable, whether or not a flag overrode them. */
@@ -120,7 +120,7 @@ export interface Plan {
   /**
    * Absent where every setting came from flags. A command that repeats the run must name all of it.
    */
-  readonly given?: Given;
+  readonly given?: SettingSources;
 }
 
 export const defaultReadyTimeoutMs = 15_000;
