@@ -49,7 +49,7 @@ export const checkCall =
     const { common, prepared, surroundings } = state;
     const { headers = {} } = state.definition;
     const session = state.session(internalClient, node) ?? new WebSession();
-    const call = new StrictCall(context.onMistake);
+    const call = new StrictCall(context.onUserBug);
     const onRequest = (): void => (call.onRequest(), context.onRequest());
     const connections = new HttpConnections(nodes[node], surroundings);
     try {

@@ -78,7 +78,7 @@ function namesHint({ system }: FailedStart): string {
 /** `reason` is the error of the last status request. */
 export function didNotRespond(start: FailedStart, timeoutMs: number, reason: unknown): DspError {
   const cause = rootCauseOf(reason);
-  const origin = originOfMistake(reason);
+  const origin = originInUserCode(reason);
   if (origin !== undefined)
     return environmentError(
       `${cause}: ready or status threw this for node ${start.node} until ${timeoutMs} ms after its start`,
@@ -132,7 +132,7 @@ function failed(
  * The file and line in the user's code that threw the error. Undefined for connection errors, which
  * the node may have caused, and for errors from elsewhere.
  */
-export function originOfMistake(reason: unknown): string | undefined {
+export function originInUserCode(reason: unknown): string | undefined {
   const root = rootErrorOf(reason);
   const isConnectionError =
     root instanceof DOMException ||

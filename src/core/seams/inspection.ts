@@ -21,7 +21,7 @@ export interface InspectionContext {
   /** Reports a request to `node`. The inspection is then repeated for the other instances. */
   readonly onRequest: () => void;
   /** Reports a bug in the user's code, also after the inspection has ended. */
-  readonly onMistake: (problem: string) => void;
+  readonly onUserBug: (problem: string) => void;
   readonly warn: (type: string, problem: string) => void;
 }
 

@@ -120,7 +120,7 @@ export class InspectionCalls {
       operations: log.actions,
       rules: rulesOf(plan),
       onRequest: () => void (this.#sendsRequests = true),
-      onMistake: (problem) => this.noteMistake(problem),
+      onUserBug: (problem) => this.noteMistake(problem),
       warn: (type, problem) => this.warn(type, problem),
       signal: abandoned.signal,
     };

@@ -5,7 +5,7 @@
  */
 import { environmentError, rootCauseOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { originOfMistake } from '../../runtimes/failed-start.ts';
+import { originInUserCode } from '../../runtimes/failed-start.ts';
 import { tryFirstOperation, type FirstOperation } from './first-operation.ts';
 import type { Unsettled } from './settle.ts';
 
@@ -29,7 +29,7 @@ export async function throwIfMisconfigured(
   const nodes = Object.keys(leaders);
   for (const node of silent) {
     const reason = statusErrors.get(node);
-    const origin = originOfMistake(reason);
+    const origin = originInUserCode(reason);
     if (origin !== undefined)
       throw environmentError(
         `${rootCauseOf(reason)}: ready or status of ${name} threw this for node ${node}`,

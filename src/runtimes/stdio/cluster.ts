@@ -19,7 +19,7 @@ export interface Attached {
   readonly onLine: (line: string) => void;
   readonly onEnd: () => void;
   /** Ends the run. */
-  readonly onMistake: (error: DspError) => void;
+  readonly onProtocolError: (error: DspError) => void;
 }
 
 export interface StdioCluster extends Disposable {
@@ -82,7 +82,7 @@ export function stdioCluster(
       };
       greet().catch(() => {});
       return {
-        onMistake: fail,
+        onProtocolError: fail,
         onLine(line) {
           try {
             if (!start.hasEnded) network.sendLine(node, line);

@@ -111,11 +111,7 @@ function launch(
     if (stdin.writable) stdin.write(unwritten);
     unwritten = '';
   };
-  const {
-    onLine,
-    onEnd,
-    onMistake: onProtocolError,
-  } = cluster.attach(node, (line) => {
+  const { onLine, onEnd, onProtocolError } = cluster.attach(node, (line) => {
     if (!stdin.writable || stdin.writableLength > unreadBytesMax) return false;
     // Writes are most of dsp's cost and each wakes the node, so they are batched per loop turn.
     if (unwritten === '') setImmediate(flush);
