@@ -9,7 +9,7 @@ import { dataError, messageOf, usageError } from '../core/errors.ts';
 import type { Campaign } from './campaign.ts';
 import { campaignFiles, readCampaign } from './campaign-folder.ts';
 import { adoptRun, dataFilesIn, withoutFolder } from './foreign-run.ts';
-import { withOwnReplay, type Row } from './row.ts';
+import { withTrustedReplay, type Row } from './row.ts';
 import { storedRows } from './row-file.ts';
 import type { RowSource, Work } from './run-campaign.ts';
 import { openRunSet } from './run-set.ts';
@@ -46,7 +46,7 @@ export function openMerge(paths: readonly string[]): Merge {
         // A shard that ran twice may have passed once, which must not hide its violation.
         if (invalidRuns.has(run) && row.verdict !== 'invalid') continue;
         if (!taken.add(run)) continue;
-        work.record(await withCopiedFolder(withOwnReplay(row, campaign, run), folder, work));
+        work.record(await withCopiedFolder(withTrustedReplay(row, campaign, run), folder, work));
       }
   };
   return { campaign, folders, source };

@@ -86,7 +86,7 @@ export function rowOf({ cell, plan }: PlannedRun, outcome: TaskOutcome): Row | u
 /**
  * Regenerates `replay`. Users paste it into a shell, so it is never trusted from a file or queue.
  */
-export function withOwnReplay(row: Row, campaign: Campaign, run: number): Row {
+export function withTrustedReplay(row: Row, campaign: Campaign, run: number): Row {
   const planned = plannedRun(campaign, run);
   return { ...row, replay: replayCommand(((row.isEased && easedRun(planned)) || planned).plan) };
 }

@@ -13,7 +13,7 @@ import { campaignFiles } from './campaign-folder.ts';
 import { campaignJunit } from './junit.ts';
 import { campaignMarkdown } from './markdown.ts';
 import { runFails, type Policy } from './policy.ts';
-import { withOwnReplay, type Row } from './row.ts';
+import { withTrustedReplay, type Row } from './row.ts';
 import { appendRow, dropIncompleteRow, storedRows, type StoredRow } from './row-file.ts';
 import { openRunSet } from './run-set.ts';
 import { sortRows } from './sort-rows.ts';
@@ -117,7 +117,9 @@ export async function runCampaign(
 function* rowsToShow(folder: string, campaign: Campaign): Generator<StoredRow, void> {
   for (const stored of storedRows(folder, campaign)) {
     const { row, run } = stored;
-    yield row.verdict === 'valid' ? stored : { ...stored, row: withOwnReplay(row, campaign, run) };
+    yield row.verdict === 'valid'
+      ? stored
+      : { ...stored, row: withTrustedReplay(row, campaign, run) };
   }
 }
 

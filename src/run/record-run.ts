@@ -5,7 +5,7 @@ import { phaseProcess } from '../core/history/entry.ts';
 import type { StorageWatch } from '../core/host/storage-watch.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { Delivery } from '../runtimes/delivery.ts';
-import { ownFolder } from '../runtimes/leftovers/own-folder.ts';
+import { privateFolder } from '../runtimes/leftovers/own-folder.ts';
 import { openHistoryWriter } from '../store/history-writer.ts';
 import { runFiles } from '../store/run-folder.ts';
 import { writeInjected } from '../store/simulated-record.ts';
@@ -58,7 +58,7 @@ export async function recordRun(run: RunInFolder, hooks: RecordingHooks): Promis
   // Creating the temporary folder may fail, and the verdict of that failure needs the history.
   using _temporary = runtime.isVirtual
     ? undefined
-    : storage.watch(ownFolder(), 'the temporary folder');
+    : storage.watch(privateFolder(), 'the temporary folder');
   await using loadWatch =
     runtime.isVirtual || controlsCluster
       ? undefined

@@ -3,7 +3,7 @@ import { globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { installedPaths } from '../../src/core/host/installed.ts';
-import { ownFolder } from '../../src/runtimes/leftovers/own-folder.ts';
+import { privateFolder } from '../../src/runtimes/leftovers/own-folder.ts';
 import { isAvailable, type Need } from '../support/needs.ts';
 import { hasNetworks } from '../support/networks.ts';
 import { ownProject, type OwnProject } from '../support/own-project.ts';
@@ -123,7 +123,7 @@ async function runTwice(...settings: Parameters<typeof writeCompose>) {
   const out = join(project.elsewhere, `results-${++commands}`);
   const dsp = project.dsp('test', '--repeat', '2', '--out', out);
   const { exitCode, stdout, stderr } = await dsp;
-  expect(globSync(`${dsp.pid}:*`, { cwd: ownFolder() })).toEqual([]);
+  expect(globSync(`${dsp.pid}:*`, { cwd: privateFolder() })).toEqual([]);
   const logs = globSync(`${out}/*/2*/nodes/migrate/stdout.log`).map((path) =>
     readFileSync(path, 'utf8'),
   );
@@ -144,7 +144,7 @@ describe.runIf(hasNetworks && has('postgresql', 'postgres'))('PostgreSQL', () =>
   test('leaves no snapshot when dsp is killed', async () => {
     writeCompose({ db: postgres });
     const dsp = project.dsp('test', '--repeat', '20', '--out', join(project.elsewhere, 'killed'));
-    const found = (below: string) => globSync(`${dsp.pid}:*${below}`, { cwd: ownFolder() });
+    const found = (below: string) => globSync(`${dsp.pid}:*${below}`, { cwd: privateFolder() });
     await expect.poll(() => found('/*/db/PG_VERSION'), { timeout: 60_000 }).not.toEqual([]);
     dsp.kill('SIGKILL');
     await dsp;

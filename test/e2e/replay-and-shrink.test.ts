@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ownFolder } from '../../src/runtimes/leftovers/own-folder.ts';
+import { privateFolder } from '../../src/runtimes/leftovers/own-folder.ts';
 import { readPlan } from '../../src/store/read-run.ts';
 import { dsp, freshFolder, nothingLeft, runningWith } from '../support/dsp.ts';
 import { ownProject } from '../support/own-project.ts';
@@ -43,7 +43,7 @@ describe('a run of real processes', () => {
 
   test('is shrunk until Ctrl-C, which leaves nothing running and no folder of a trial', async () => {
     const running = dsp(['shrink', run, '--trials', '1', '--out', out]);
-    const record = await runningWith(ownFolder(), 6);
+    const record = await runningWith(privateFolder(), 6);
     running.kill('SIGINT');
     const { exitCode, stderr } = await running;
     expect(exitCode, stderr).toBe(130);
@@ -53,7 +53,7 @@ describe('a run of real processes', () => {
 
   test('twice Ctrl-C stops at once, and leaves nothing running either', async () => {
     const running = dsp(['shrink', run, '--trials', '1', '--out', out]);
-    const record = await runningWith(ownFolder(), 6);
+    const record = await runningWith(privateFolder(), 6);
     running.kill('SIGINT');
     running.kill('SIGINT');
     expect((await running).exitCode).toBe(130);

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { runNumberOf, runsInMatrix, type Campaign } from '../campaign.ts';
 import { campaignSchema } from '../campaign-schema.ts';
-import { withOwnReplay, type Row } from '../row.ts';
+import { withTrustedReplay, type Row } from '../row.ts';
 import { checkedRow } from '../row-file.ts';
 import { dataError } from '../../core/errors.ts';
 import { checked, count, object, parseJson, text, textsByName } from '../../store/read-json.ts';
@@ -76,7 +76,7 @@ export function parseJobResult(
     const run = runNumberOf(campaign, row);
     if (run === undefined || !batch.includes(run) || made.has(run))
       throw dataError(`worker ${worker} sent a row that is not of its batch`);
-    made.set(run, { ...each, row: withOwnReplay(row, campaign, run) });
+    made.set(run, { ...each, row: withTrustedReplay(row, campaign, run) });
   }
   return { worker, made };
 }

@@ -18,7 +18,7 @@ interface CustomCheckerReference {
 export const isOwnChecker = (check: CheckerSpec | OwnChecker): check is OwnChecker =>
   'check' in check;
 
-export const specOfOwn = (reference: CustomCheckerReference): CheckerSpec => ({
+export const customCheckerSpec = (reference: CustomCheckerReference): CheckerSpec => ({
   checker: ownChecker,
   options: { ...reference },
 });

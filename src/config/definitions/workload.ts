@@ -14,7 +14,7 @@ import type { Workload } from '../../core/seams/workload.ts';
 import { fromFunction } from '../../core/generator/operations.ts';
 import { nothing } from '../../core/generator/step.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
-import { isOwnChecker, specOfOwn } from './own-spec.ts';
+import { isOwnChecker, customCheckerSpec } from './own-spec.ts';
 import { trialFrom, unkeyedOffset } from './trial.ts';
 
 /**
@@ -104,7 +104,7 @@ export const checksOf = (
 ): { checks: () => readonly CheckerSpec[]; ownCheckers: ReadonlyMap<number, OwnChecker> } => ({
   checks: () =>
     checks.map((check, index) =>
-      isOwnChecker(check) ? specOfOwn({ workload, check: index, name: check.name }) : check,
+      isOwnChecker(check) ? customCheckerSpec({ workload, check: index, name: check.name }) : check,
     ),
   ownCheckers: new Map(
     checks.flatMap((check, index) => (isOwnChecker(check) ? [[index, check] as const] : [])),

@@ -10,7 +10,7 @@ import { controllerState, thisController } from './controller.ts';
 import { isOnLocalDisk, thisKernel } from './kernel.ts';
 import { removeLeftoverLocks } from './leftovers.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { ownEntries, ownFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './own-folder.ts';
 import { recordRun, removeRecord } from './run-record.ts';
 
 let folder: string;
@@ -51,12 +51,12 @@ test('a controller runs while it holds its lock, whatever its pid means here', a
   expect(stateOf(controller)).toBe('ended');
   expect(stateOf(thisController())).toBe('running');
   removeLeftoverLocks();
-  expect(ownEntries().filter((path) => path.includes(controller))).toEqual([]);
+  expect(privateEntries().filter((path) => path.includes(controller))).toEqual([]);
 });
 
 test('a copy of a lock proves nothing', () => {
   const controller = inOtherNamespace(endedController());
-  execFileSync('mkfifo', [join(ownFolder(), `lock+${controller}+0+1-1`)]);
+  execFileSync('mkfifo', [join(privateFolder(), `lock+${controller}+0+1-1`)]);
   expect(stateOf(controller)).toBe('unknown');
 });
 
@@ -70,9 +70,9 @@ test('without a lock, only a missing pid in this namespace proves an end', () =>
 test('a lock is kept as long as a record needs it', () => {
   const record = recordRun('process', 'test', folder);
   releaseUnusedLocks();
-  expect(readdirSync(ownFolder())).toHaveLength(2);
+  expect(readdirSync(privateFolder())).toHaveLength(2);
   removeRecord(record);
-  expect(readdirSync(ownFolder())).toEqual([]);
+  expect(readdirSync(privateFolder())).toEqual([]);
 });
 
 describe.runIf(isOnLocalDisk(tmpdir()))('on a local disk', () => {

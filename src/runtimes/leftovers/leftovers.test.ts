@@ -18,7 +18,7 @@ import { endedController } from './controller.fixture.ts';
 import { thisController } from './controller.ts';
 import { abandonedDisks, diskBytes, markDisks, removeDisks } from './disks.ts';
 import { removeLeftovers } from './leftovers.ts';
-import { ownFolder, ownFolders } from './own-folder.ts';
+import { privateFolder, privateFolders } from './own-folder.ts';
 import { abandonedRuns, recordRun, writeRecord } from './run-record.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 import { unfinishedRecords } from './undo-record.ts';
@@ -82,7 +82,7 @@ describe('the next run', () => {
     'ignores the damaged record %#',
     async (text) => {
       for (const name of ['a.run.json', 'a.undo.json'])
-        writeFileSync(join(ownFolder(), name), text);
+        writeFileSync(join(privateFolder(), name), text);
       await removeLeftovers(() => {});
       expect([abandonedRuns(), unfinishedRecords()]).toEqual([[], []]);
     },
@@ -99,24 +99,24 @@ describe('the next run', () => {
 
 describe('the folder of run records', () => {
   test('is made once, for this user alone', () => {
-    expect(ownFolder()).toBe(ownFolder());
-    expect(ownFolders()).toEqual([ownFolder()]);
+    expect(privateFolder()).toBe(privateFolder());
+    expect(privateFolders()).toEqual([privateFolder()]);
   });
 
   test('is never one that others may enter, or a link to elsewhere', () => {
-    const open = ownFolder();
+    const open = privateFolder();
     chmodSync(open, 0o755);
-    const closed = ownFolder();
+    const closed = privateFolder();
     expect(closed).not.toBe(open);
     renameSync(closed, join(folder, 'elsewhere'));
     symlinkSync(join(folder, 'elsewhere'), closed);
-    expect(ownFolders()).toEqual([]);
+    expect(privateFolders()).toEqual([]);
   });
 
   test.runIf(process.getuid?.() === 0)('is never one that another user has made', () => {
-    const theirs = ownFolder();
+    const theirs = privateFolder();
     chownSync(theirs, 12_345, 12_345);
-    expect(ownFolder()).not.toBe(theirs);
+    expect(privateFolder()).not.toBe(theirs);
   });
 });
 

@@ -11,7 +11,7 @@ import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import * as fs from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { ownEntries, ownFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './own-folder.ts';
 
 export type LockState = 'held' | 'free' | 'unknown';
 
@@ -26,7 +26,7 @@ const foldersWithoutFifos = new Set<string>();
  * created, which is safe because a missing lock is never taken as proof of an end.
  */
 export function holdLock(controller: string): void {
-  const folder = ownFolder();
+  const folder = privateFolder();
   const isHeld = [...held.keys()].some((path) => dirname(path) === folder && fs.existsSync(path));
   if (isHeld || foldersWithoutFifos.has(folder)) return;
   const draft = join(folder, `lock+${controller}+${randomBytes(3).toString('hex')}`);
@@ -77,7 +77,8 @@ function stateOf(path: string): LockState {
   }
 }
 
-const allLocks = (): string[] => ownEntries().filter((path) => basename(path).startsWith('lock+'));
+const allLocks = (): string[] =>
+  privateEntries().filter((path) => basename(path).startsWith('lock+'));
 
 const ownerOf = (lock: string): string => basename(lock).split('+')[1]!;
 
@@ -92,7 +93,7 @@ function deviceAndInode(path: string): string {
  */
 function removeIfUnused(lock: string): boolean {
   const owner = ownerOf(lock);
-  if (ownEntries(dirname(dirname(lock))).some((path) => belongsTo(path, owner))) return false;
+  if (privateEntries(dirname(dirname(lock))).some((path) => belongsTo(path, owner))) return false;
   try {
     fs.rmSync(lock, { force: true });
     return true;

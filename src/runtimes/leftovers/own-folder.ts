@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { environmentError, messageOf } from '../../core/errors.ts';
 
 /** There may be several: two first runs at the same time create one each. */
-export function ownFolders(parent: string = tmpdir()): string[] {
+export function privateFolders(parent: string = tmpdir()): string[] {
   try {
     return readdirSync(parent)
       .filter((name) => name.startsWith(prefix))
@@ -23,8 +23,8 @@ export function ownFolders(parent: string = tmpdir()): string[] {
 }
 
 /** The paths in all private folders. Folders that are unreadable or have vanished are skipped. */
-export const ownEntries = (parent?: string): string[] =>
-  ownFolders(parent).flatMap((folder) => {
+export const privateEntries = (parent?: string): string[] =>
+  privateFolders(parent).flatMap((folder) => {
     try {
       return readdirSync(folder).map((name) => join(folder, name));
     } catch {
@@ -33,8 +33,8 @@ export const ownEntries = (parent?: string): string[] =>
   });
 
 /** One of the existing folders, or a new one. */
-export function ownFolder(): string {
-  const [found] = ownFolders();
+export function privateFolder(): string {
+  const [found] = privateFolders();
   if (found !== undefined) return found;
   try {
     return mkdtempSync(join(tmpdir(), prefix));

@@ -9,7 +9,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { startOf } from '../supervisor/group.ts';
 import { isGone, isOutsideThisContainer, sharesPids, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { ownEntries, ownFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './own-folder.ts';
 
 export interface RecordedGroup {
   readonly pid: number;
@@ -32,7 +32,7 @@ const suffix = '.run.json';
 
 /** Records a run that this process controls. */
 export function recordRun(runtime: RunRecord['runtime'], runId: string, folder: string): RunRecord {
-  const path = join(ownFolder(), runId + suffix);
+  const path = join(privateFolder(), runId + suffix);
   const controller = thisController();
   const record = { path, runId, runtime, controller, folder: resolve(folder), groups: [] };
   writeRecord(record);
@@ -58,7 +58,7 @@ export function removeRecord({ path }: Pick<RunRecord, 'path'>): void {
 }
 
 export const readRecords = (): RunRecord[] =>
-  ownEntries()
+  privateEntries()
     .filter((path) => path.endsWith(suffix))
     .flatMap(readRecord);
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isGone, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { ownEntries, ownFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './own-folder.ts';
 
 const separator = '.folder-';
 
@@ -16,7 +16,7 @@ let release: NodeJS.Timeout | undefined;
 
 /** Creates a folder that is removed when it is disposed of, or by a later dsp. */
 export function temporaryFolder(): Disposable & { readonly path: string } {
-  const path = mkdtempSync(join(ownFolder(), thisController() + separator));
+  const path = mkdtempSync(join(privateFolder(), thisController() + separator));
   return {
     path,
     [Symbol.dispose]() {
@@ -29,7 +29,7 @@ export function temporaryFolder(): Disposable & { readonly path: string } {
 
 /** The folders whose process has ended. */
 export const abandonedFolders = (): string[] =>
-  ownEntries().filter(
+  privateEntries().filter(
     (path) => basename(path).includes(separator) && isGone(ownerOfFolder(path), path),
   );
 

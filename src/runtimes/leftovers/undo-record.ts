@@ -10,7 +10,7 @@ import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
 import { isGone, isThisController, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
-import { ownEntries, ownFolder } from './own-folder.ts';
+import { privateEntries, privateFolder } from './own-folder.ts';
 
 export interface UndoRecord {
   readonly path: string;
@@ -33,7 +33,7 @@ const suffix = '.undo.json';
 
 /** Throws an environment error if the nodes are not free. */
 export function claimNodes(folder: string, addresses: readonly string[]): Claim {
-  const path = join(ownFolder(), randomUUID() + suffix);
+  const path = join(privateFolder(), randomUUID() + suffix);
   const identity = { path, controller: thisController(), folder: resolve(folder), addresses };
   let record: UndoRecord = { ...identity, faults: [], hasEnded: false };
   // Written first, so that of two runs that start together at least one sees the other.
@@ -98,7 +98,7 @@ function write(record: UndoRecord): void {
 }
 
 const readAll = (): UndoRecord[] =>
-  ownEntries()
+  privateEntries()
     .filter((path) => path.endsWith(suffix))
     .flatMap((path) => {
       try {

@@ -18,7 +18,7 @@ import { nsPerMs } from '../../core/time.ts';
 import { holdPolicy } from '../../network/wire/holds.ts';
 import { legacyHolds } from '../network/legacy-wire.ts';
 import { steppingTools, wayOut } from '../stepping/build.ts';
-import { Conductor, ownFolder } from '../stepping/conductor.ts';
+import { Conductor, serverFolderPath } from '../stepping/conductor.ts';
 import { refuseUnsteppable } from '../stepping/steppable.ts';
 import { launchSpec } from '../../runtimes/launch-spec.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
@@ -112,8 +112,8 @@ function launchOf(spec: ClusterSpec, node: NodeId) {
     listenHost: '0.0.0.0',
     clientAddress: addressAt(node, roleAt(spec, node).ports),
     ipAddressOf: (each) => ipAddressAt(spec.topology.nodes.indexOf(each)),
-    dataFolder: join(ownFolder, 'data'),
-    temporaryFolder: join(ownFolder, 'tmp'),
+    dataFolder: join(serverFolderPath, 'data'),
+    temporaryFolder: join(serverFolderPath, 'tmp'),
   });
   const words = withProgramPath(command);
   refuseUnsteppable(words[0]!);

@@ -78,7 +78,7 @@ export interface ConductorSpec {
 }
 
 /** The path under which a server finds its `folder`. It is the same in every run. */
-export const ownFolder = '/proc/self/fd/3';
+export const serverFolderPath = '/proc/self/fd/3';
 
 // The sizes of the fixed headers. Any payload follows its header.
 const requestBytes = 48;

@@ -1,7 +1,7 @@
 /** Detects the format of a history file from its beginning. */
 import { dataError } from '../../core/errors.ts';
 import { isJepsenLogLine, isJepsenMessage } from './jepsen-log.ts';
-import { isOwn } from './own-history.ts';
+import { isDspHistoryHead } from './own-history.ts';
 import { isProse } from './prose.ts';
 import { type FormatName, formatNames } from './registry.ts';
 
@@ -14,7 +14,7 @@ export function detectFormat(head: string, source: string): FormatName {
   if (start === '') throw dataError(`${source}: is empty`);
   const lines = start.split('\n');
   // The order matters: the more specific formats are tried first.
-  if (isOwn(start)) return 'jsonl';
+  if (isDspHistoryHead(start)) return 'jsonl';
   if (lines.some(isJepsenLogLine)) return 'jepsen-log';
   // A log may show only set-up messages so far, but such messages may also precede EDN or JSON.
   if (lines.some(isJepsenMessage) && !lines.some((line) => invocation.test(line)))

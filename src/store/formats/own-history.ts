@@ -18,11 +18,12 @@ import { quickReader } from './quick/quick-reader.ts';
 
 export function readJsonLines(pieces: Pieces, builder: HistoryBuilder): void {
   const { head, all } = peek(pieces, 64);
-  if (isOwn(head)) readOwnHistory(all, builder);
+  if (isDspHistoryHead(head)) readOwnHistory(all, builder);
   else readJsonHistory(all, builder);
 }
 
-export const isOwn = (head: string): boolean => head.startsWith('{"format":"dsp-history"');
+export const isDspHistoryHead = (head: string): boolean =>
+  head.startsWith('{"format":"dsp-history"');
 
 /** Throws for an invalid header; other invalid lines are noted as problems. */
 export function readOwnHistory(pieces: Pieces, builder: HistoryBuilder): void {
