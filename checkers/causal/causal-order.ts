@@ -9,7 +9,7 @@ import type { Meter } from '../meter.ts';
 import { nameOf, type Step } from '../registers/registers.ts';
 
 /** The position of a step in its session, which is the sequence of one process's steps. */
-export interface Place {
+export interface SessionPosition {
   readonly session: number;
   /** Counted from 0. */
   readonly nth: number;
@@ -17,7 +17,7 @@ export interface Place {
 
 export interface CausalOrder {
   readonly kind: 'order';
-  placeOf(step: Step): Place;
+  positionOf(step: Step): SessionPosition;
   /** Whether the first precedes the second, or is the same step. */
   isBefore(first: Step, second: Step): boolean;
   /** How many steps of a session precede it, including itself. */
@@ -67,7 +67,7 @@ export function causalOrderOf(
   const seenBy = (step: Step, session: number) => clocks.get(step)![session]!;
   return {
     kind: 'order',
-    placeOf: (step) => positions.get(step)!,
+    positionOf: (step) => positions.get(step)!,
     isBefore: (first, second) => {
       const { session, nth } = positions.get(first)!;
       return seenBy(second, session) > nth;
@@ -79,7 +79,7 @@ export function causalOrderOf(
 
 function positionsOf(steps: readonly Step[]) {
   const counts: number[] = [];
-  const positions = new Map<Step, Place>();
+  const positions = new Map<Step, SessionPosition>();
   for (const step of steps) {
     const nth = counts[step.session] ?? 0;
     counts[step.session] = nth + 1;

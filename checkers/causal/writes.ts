@@ -19,7 +19,7 @@ export function writesByKey(steps: readonly Step[], order: CausalOrder): Writes 
     if (step.written === undefined) continue;
     const ofKey = writes.get(step.key) ?? new Map<number, Step[]>();
     writes.set(step.key, ofKey);
-    const { session } = order.placeOf(step);
+    const { session } = order.positionOf(step);
     const ofSession = ofKey.get(session) ?? [];
     ofKey.set(session, ofSession);
     ofSession.push(step);
@@ -35,7 +35,11 @@ export function newestBefore(
   order: CausalOrder,
 ): Step | undefined {
   const precedingCount = order.seenBy(step, session);
-  const end = firstWhere(0, writes.length, (i) => order.placeOf(writes[i]!).nth >= precedingCount);
+  const end = firstWhere(
+    0,
+    writes.length,
+    (i) => order.positionOf(writes[i]!).nth >= precedingCount,
+  );
   // A compare-and-set is itself among the writes, so skip it.
   return writes[end - 1] === step ? writes[end - 2] : writes[end - 1];
 }

@@ -56,7 +56,7 @@ export function decide(
     parts: parts.list,
     violations: searched.violations.map((each): Violation => ({
       ...each,
-      place: toSearch[each.place]!,
+      partIndex: toSearch[each.partIndex]!,
     })),
     undecided: searched.undecided.map(({ place, outcome }) => ({
       place: toSearch[place]!,

@@ -59,7 +59,7 @@ export function explainer(
   sharers = findingsMax,
 ): (violation: Violation) => Finding {
   // The general case: shrinks the problem by repeated searches.
-  const bySearch = ({ place, problem, furthestEvent: reached }: Violation): Finding => {
+  const bySearch = ({ partIndex: place, problem, furthestEvent: reached }: Violation): Finding => {
     const stepsMax = shrinkStepsMax + shrinkStepsPerOperation * problem.size;
     const shrinking = { ...limits, stepsMax };
     const stepsInAll = stepsForAllFindings / sharers;
@@ -87,7 +87,7 @@ export function explainer(
   };
   // For a queue with unique values: first reduces the problem to its core, the few elements that
   // the violation needs. Undefined for other problems.
-  const byQueueCore = ({ place, problem: whole }: Violation): Finding | undefined => {
+  const byQueueCore = ({ partIndex: place, problem: whole }: Violation): Finding | undefined => {
     const problem = engine === 'dsp' ? queueCoreOf(whole, limits.deadlineMs) : undefined;
     if (problem === undefined) return undefined;
     const { key } = parts[place]!;
@@ -96,7 +96,7 @@ export function explainer(
     if (outcome.kind === 'exhausted') return findingOfAll(key, problem);
     if (outcome.kind === 'linearizable')
       return disagreement(engine, key, problem.operations[0]!.invokeIndex);
-    return bySearch({ place, problem, furthestEvent: outcome.furthestEvent });
+    return bySearch({ partIndex: place, problem, furthestEvent: outcome.furthestEvent });
   };
   // For etcd. Undefined for other models.
   const byRevisions = ({ problem }: Violation): Finding | undefined =>
@@ -105,7 +105,7 @@ export function explainer(
     withCause(
       byQueueCore(violation) ?? byRevisions(violation) ?? bySearch(violation),
       violation.problem.model,
-      parts[violation.place]!.recorded(),
+      parts[violation.partIndex]!.recorded(),
     );
 }
 

@@ -52,14 +52,14 @@ export function findingsOfOtherTitles(
   };
   let stepsLeft = stepsInAll;
   const objects = [...violations, ...undecided.map((each) => ({ ...each, problem: undefined }))];
-  for (const { place, problem = parts[place]!.problem() } of objects) {
+  for (const { partIndex: place, problem = parts[place]!.problem() } of objects) {
     if (performance.now() > limits.deadlineMs) break;
     // Step 1: the first anomaly of each new title.
     const anomalies = anomaliesIn(problem);
     for (const [title, [first]] of Map.groupBy(anomalies, (anomaly) => anomaly.title)) {
       if (titles.has(title)) continue;
       const proof = relax(problem, proofOf(problem, first!)).problem;
-      attempt(title, { place, problem: proof, furthestEvent: proof.events.length - 1 });
+      attempt(title, { partIndex: place, problem: proof, furthestEvent: proof.events.length - 1 });
     }
     // Step 2: search without those results. Each violation found is ignored in the next round.
     stepsLeft += stepsPerOperation * problem.size;
@@ -70,7 +70,11 @@ export function findingsOfOtherTitles(
       stepsLeft -= outcome.steps;
       if (outcome.kind !== 'not-linearizable') break;
       const { furthestEvent } = outcome;
-      const [blocked] = attempt(unclassified, { place, problem: weakened, furthestEvent })!.entries;
+      const [blocked] = attempt(unclassified, {
+        partIndex: place,
+        problem: weakened,
+        furthestEvent,
+      })!.entries;
       ignored.add(problem.operations.findIndex(({ invokeIndex }) => invokeIndex === blocked));
     }
   }

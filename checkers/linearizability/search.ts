@@ -24,7 +24,7 @@ export interface SearchResult {
 
 /** The index of a problem that is not linearizable, and the event that no order gets past. */
 export interface Violation {
-  readonly place: number;
+  readonly partIndex: number;
   readonly problem: Problem;
   readonly furthestEvent: number;
 }
@@ -70,7 +70,7 @@ export function searchAll(
       const outcome = engine(problem, limits);
       steps += outcome.steps;
       if (outcome.kind === 'not-linearizable')
-        violations.push({ place, problem, furthestEvent: outcome.furthestEvent });
+        violations.push({ partIndex: place, problem, furthestEvent: outcome.furthestEvent });
       else if (outcome.kind === 'linearizable') {
         // The engine's order is verified independently.
         if (!isWitness(problem, outcome.order)) refuted.push(place);

@@ -17,7 +17,7 @@ import { controlFunctions } from './consumers.ts';
 import { passedOver } from './passed-over.ts';
 import { disorderOf } from './order.ts';
 import { lostTail } from './lost-tail.ts';
-import { placesOf } from './places.ts';
+import { offsetConflicts } from './places.ts';
 import { logsIn } from './records.ts';
 import { resumedTooFar } from './resumed.ts';
 
@@ -65,7 +65,7 @@ function judge(
   const findings = [...byKey].flatMap(([key, log]) => {
     // Four checks for each key: one record per offset, increasing offsets, records lost from the
     // end of the log, and records that consumers skipped.
-    const misplaced = placesOf(key, log);
+    const misplaced = offsetConflicts(key, log);
     const unordered = disorderOf(key, log);
     const truncated =
       finalReadsIndex === undefined ? [] : lostTail(key, log, finalReadsIndex, meter);

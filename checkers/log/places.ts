@@ -10,7 +10,7 @@ import type { LogOfKey, Poll, PolledRecord, Send } from './records.ts';
  * Returns the violations of one key. Only a value that was sent more than once may have more than
  * one offset.
  */
-export function placesOf(key: string, { sends, polls }: LogOfKey): Finding[] {
+export function offsetConflicts(key: string, { sends, polls }: LogOfKey): Finding[] {
   const sent = new Map<string, Send[]>();
   for (const send of sends) {
     addTo(sent, JSON.stringify(send.value), send);

@@ -18,7 +18,7 @@ import {
 } from '../patterns/fixed-partitions/partition-map.ts';
 import type { ReplicatedState } from '../patterns/low-water-mark/replicated-state.ts';
 import type { Arriving } from './messages.ts';
-import type { PlaceIn } from './places.ts';
+import type { PositionIn } from './places.ts';
 import type { Values } from './values.ts';
 
 export type HoldingRecord =
@@ -56,7 +56,7 @@ export interface Holdings extends ReplicatedState<Saved> {
 export function holdings(
   self: NodeId,
   values: Pick<Values, 'replace' | 'discard'>,
-  placeIn: PlaceIn,
+  placeIn: PositionIn,
 ): Holdings {
   let map: PartitionMap<Assigned> = [];
   /** By partition: the last part that arrived, with the versions of all parts so far. */

@@ -16,7 +16,7 @@ import type { CoreLease } from './core-lease.ts';
 import type { Holdings } from './holdings.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
-import { placesBy } from './places.ts';
+import { positionsBy } from './places.ts';
 
 /** Throws `partition-moving` while the owner is unknown. */
 export type OwnerOf = (key: string) => NodeId;
@@ -31,7 +31,7 @@ export interface Partitions {
   /** Whether the node accepts work on all keys whose positions in the map are in these spans. */
   takesWorkIn(spans: readonly Span[]): boolean;
   /** The key's position in the map: its hash, or the key itself if partitions are ranges. */
-  placeOf(key: string): string;
+  positionOf(key: string): string;
   /**
    * Partitions that the node is sending to another, by their starts: it accepts no work on them.
    */
@@ -51,7 +51,7 @@ export function partitionsOf(
   env: Pick<Env, 'node' | 'trace'>,
   { options, holdings, lease, parts, used }: PartitionsOptions,
 ): Partitions {
-  const positionIn = placesBy(options, parts);
+  const positionIn = positionsBy(options, parts);
   /** The map when the node started. Only a planted bug in `rangeOf` uses it. */
   const mapAtStart = holdings.map;
   const sending = new Set<string>();
@@ -100,6 +100,6 @@ export function partitionsOf(
       spans
         .flatMap((span) => cutScan(holdings.map, span))
         .every(({ partition }) => partition.owner === env.node && takesWorkNow(stateOf(partition))),
-    placeOf: (key) => positionIn(holdings.map, key),
+    positionOf: (key) => positionIn(holdings.map, key),
   };
 }

@@ -9,7 +9,7 @@ import { clockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wait.ts
 import { uncertainClock } from '../patterns/clock-bound-wait/uncertain-clock.ts';
 import { permissionBugs, reconnectionBugs } from '../patterns/consistent-core/bugs.ts';
 import { permissions, reconnection } from '../patterns/consistent-core/consistent-core.ts';
-import { drainBugs, ownerBugs, placeBugs } from '../patterns/fixed-partitions/bugs.ts';
+import { drainBugs, ownerBugs, positionBugs } from '../patterns/fixed-partitions/bugs.ts';
 import { drain, placeOf, takesWork } from '../patterns/fixed-partitions/fixed-partitions.ts';
 import { clientTimeBugs, hybridClockBugs } from '../patterns/hybrid-clock/bugs.ts';
 import { openHybridClock, receiveClientTime } from '../patterns/hybrid-clock/hybrid-clock.ts';
@@ -37,7 +37,7 @@ export const nodeParts = replaceableParts({
   versioning: replaceable('versioned-value', versioning, versionedValueBugs),
   permissions: replaceable('consistent-core', permissions, permissionBugs),
   reconnection: replaceable('consistent-core', reconnection, reconnectionBugs),
-  placeOf: replaceable('fixed-partitions', placeOf, placeBugs),
+  placeOf: replaceable('fixed-partitions', placeOf, positionBugs),
   takesWork: replaceable('fixed-partitions', takesWork, ownerBugs),
   drain: replaceable('fixed-partitions', drain, drainBugs),
   rangeOf: replaceable('key-range-partitions', rangeOf, rangeBugs),

@@ -97,7 +97,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
     if (!partitions.takesWorkIn(pieces)) return reply('partition-moving');
     const spansToRead = pieces.map((piece) => parts.spanToRead(holdings.map, piece));
     const isInScan = (key: string): boolean =>
-      isWithin(keys, key) && spansToRead.some((span) => isWithin(span, partitions.placeOf(key)));
+      isWithin(keys, key) && spansToRead.some((span) => isWithin(span, partitions.positionOf(key)));
     // The locks are taken only to wait for the transactions that hold or await keys of the range.
     locks.acquire(requestId, [...locks.wanted()].filter(isInScan), () => {
       locks.release(requestId);

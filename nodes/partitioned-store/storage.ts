@@ -12,7 +12,7 @@ import type { TransactionRecord } from '../patterns/two-phase-commit/transaction
 import type { Env } from '../sdk/env.ts';
 import type { Seen } from './messages.ts';
 import type { Options } from './options.ts';
-import { placesBy } from './places.ts';
+import { positionsBy } from './places.ts';
 import { holdings as makeHoldings, type HoldingRecord, type Holdings } from './holdings.ts';
 import type { Parts } from './parts.ts';
 import { versionedStore, type Change, type Values } from './values.ts';
@@ -40,7 +40,7 @@ export async function openStorage(
 ): Promise<Storage> {
   const values = versionedStore(parts.versioning, options['history-ms'] * timesPerMs);
   const table: Table = transactionTable((change, at) => values.install(change, at));
-  const holdings = makeHoldings(env.node, values, placesBy(options, parts));
+  const holdings = makeHoldings(env.node, values, positionsBy(options, parts));
   const log = await openOwnLog<TransactionRecord<readonly Seen[], Change> | HoldingRecord>(env, {
     bounds: options,
     state: {

@@ -119,7 +119,7 @@ describe('how a setting is written as text', () => {
   });
 
   test.each([1.5, Number.NaN, 2 ** 53, '', true])('rejects the seed %s', async (seed) => {
-    const { message } = await refusal({ overrides: [{ place: String, values: { seed } }] });
+    const { message } = await refusal({ overrides: [{ nameAtSource: String, values: { seed } }] });
     expect(message).toMatch(/^seed is .+; it must be (a whole number, or a string|at most)/);
   });
 

@@ -41,7 +41,7 @@ export interface ResolvedConfig {
  * Settings from one source. `place` returns a setting's name there for messages, such as `--nodes`.
  */
 export interface Layer {
-  readonly place: (key: string) => string;
+  readonly nameAtSource: (key: string) => string;
   readonly values: Readonly<Record<string, unknown>>;
 }
 
@@ -54,11 +54,14 @@ export async function resolveWithFile(sources: ConfigSources): Promise<ResolvedC
   refuseUnknownVariables(sources.environment);
   const file = await loadConfig(sources.path, sources.folder);
   const fileAndVariables: readonly Layer[] = [
-    { place: (key) => [file?.name, key].filter(Boolean).join(': '), values: file?.values ?? {} },
+    {
+      nameAtSource: (key) => [file?.name, key].filter(Boolean).join(': '),
+      values: file?.values ?? {},
+    },
     layerOfVariables(sources.environment),
   ];
   const layers = [...fileAndVariables, layerOfFlags(sources.flags), ...(sources.overrides ?? [])];
-  for (const { place: nameAtSource, values } of layers) {
+  for (const { nameAtSource, values } of layers) {
     const issue = configSchema.safeParse(values, { reportInput: true }).error?.issues[0];
     if (issue !== undefined) throw explain(issue, nameAtSource);
   }
@@ -110,7 +113,7 @@ function layerOfVariables(environment: ConfigSources['environment']): Layer {
     return fromText(key, values, variableName(key));
   };
   return {
-    place: variableName,
+    nameAtSource: variableName,
     values: Object.fromEntries(setKeys.map((key) => [key, valueOf(key)])),
   };
 }
@@ -124,7 +127,7 @@ function layerOfFlags(flags: TypedFlags): Layer {
       throw usageError(`${flagOf(key)} is given ${value.length} times`, 'give it once');
     return [[key, fromText(key, value, flagOf(key))] as const];
   });
-  return { place: flagOf, values: Object.fromEntries(entries) };
+  return { nameAtSource: flagOf, values: Object.fromEntries(entries) };
 }
 
 const repeatable: ReadonlySet<string> = new Set(['list', 'pairs']);

@@ -4,7 +4,7 @@
  * stops it.
  */
 import { isMainThread, Worker } from 'node:worker_threads';
-import { userPlaceIn } from './user-place.ts';
+import { userCallSiteIn } from './user-place.ts';
 
 export interface LoopWatch extends Disposable {
   /** The line that was running when it was stopped; undefined if nothing was stopped. */
@@ -28,7 +28,7 @@ export function stopLoopAfter(msMax: number): LoopWatch {
   // If the thread fails, loops are not limited, but everything else works.
   watcher?.on('error', () => undefined);
   return {
-    stoppedAt: () => userPlaceIn(holder[stackKey]),
+    stoppedAt: () => userCallSiteIn(holder[stackKey]),
     [Symbol.dispose]: () => void watcher?.terminate(),
   };
 }

@@ -4,7 +4,7 @@
  */
 import { writeSync } from 'node:fs';
 import { exitStatus } from '../core/errors.ts';
-import { userPlaceIn } from './user-place.ts';
+import { userCallSiteIn } from './user-place.ts';
 
 /**
  * Until it is disposed of, a call of `process.exit()` in a user's code is reported on stderr and
@@ -42,5 +42,5 @@ function callerOfExit(): string | undefined {
   const frames = (new Error('exit').stack ?? '').split('\n');
   Error.stackTraceLimit = previousLimit;
   const exit = frames.findIndex((frame) => frame.includes('at process.exit'));
-  return exit < 0 ? undefined : userPlaceIn(frames.slice(exit + 1).join('\n'));
+  return exit < 0 ? undefined : userCallSiteIn(frames.slice(exit + 1).join('\n'));
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { userPlaceIn } from './user-place.ts';
+import { userCallSiteIn } from './user-place.ts';
 
 const at = (file: string, line: number): string =>
   `    at check (${pathToFileURL(join(process.cwd(), file)).href}:${line}:5)`;
@@ -17,14 +17,14 @@ test('the first frame that is neither Node’s, nor dsp’s, nor of a package', 
     at('my tests/dsp.config.ts', 12),
     at('other.ts', 1),
   ];
-  expect(userPlaceIn(stack.join('\n'))).toBe('my tests/dsp.config.ts:12');
-  expect(userPlaceIn(stack.slice(0, 6).join('\n'))).toBeUndefined();
+  expect(userCallSiteIn(stack.join('\n'))).toBe('my tests/dsp.config.ts:12');
+  expect(userCallSiteIn(stack.slice(0, 6).join('\n'))).toBeUndefined();
 });
 
 test('frames without a name, and those of CommonJS', () => {
-  expect(userPlaceIn('    at async file:///elsewhere/x.mjs:5:1')).toBe('/elsewhere/x.mjs:5');
-  expect(userPlaceIn('    at file:///elsewhere/x.mjs:3:1')).toBe('/elsewhere/x.mjs:3');
-  expect(userPlaceIn('    at Object.<anonymous> (/elsewhere/x.cjs:4:1)')).toBe(
+  expect(userCallSiteIn('    at async file:///elsewhere/x.mjs:5:1')).toBe('/elsewhere/x.mjs:5');
+  expect(userCallSiteIn('    at file:///elsewhere/x.mjs:3:1')).toBe('/elsewhere/x.mjs:3');
+  expect(userCallSiteIn('    at Object.<anonymous> (/elsewhere/x.cjs:4:1)')).toBe(
     '/elsewhere/x.cjs:4',
   );
 });

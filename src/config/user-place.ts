@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 /**
  * `dsp.config.ts:12`, relative to the working folder; undefined if no frame is in a user's code.
  */
-export function userPlaceIn(stack: string | undefined): string | undefined {
+export function userCallSiteIn(stack: string | undefined): string | undefined {
   for (const line of stack?.split('\n') ?? []) {
     const [, file, lineNumber] = frame.exec(line) ?? [];
     if (file === undefined || file.includes('/node_modules/')) continue;

@@ -2,7 +2,7 @@
  * Runs checkers over one input, one after the other in this process, and adds explanations to their
  * findings.
  */
-import { userPlaceIn } from '../config/user-place.ts';
+import { userCallSiteIn } from '../config/user-place.ts';
 import { dataError, messageOf } from '../core/errors.ts';
 import type { Budget, CheckInput, Checker, PartialResultListener } from '../core/seams/checker.ts';
 import { unfinishedNote } from '../core/findings/unfinished-check.ts';
@@ -123,7 +123,7 @@ export function outOfBudget(
  * The result of a check that threw an error. If a user's code threw it, the message names the line.
  */
 export function failedCheck(checker: string, thrown: unknown, soFar?: CheckResult): CheckResult {
-  const callSite = thrown instanceof Error ? userPlaceIn(thrown.stack) : undefined;
+  const callSite = thrown instanceof Error ? userCallSiteIn(thrown.stack) : undefined;
   const location = callSite === undefined ? '' : ` at ${callSite}`;
   const [firstLine = ''] = messageOf(thrown).trim().split('\n', 1);
   const explanation = `the check ${checker} failed${location}: ${firstLine}`;

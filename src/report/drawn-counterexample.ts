@@ -73,7 +73,7 @@ function drawnOperation(
     description,
     supporting,
   }: CounterexampleOperation,
-  { shown, placeOf }: ShownOperations,
+  { shown, indexOfEntry: placeOf }: ShownOperations,
 ): DrawnOperation {
   const operation = placeOf(invokeIndex) ?? -1;
   const inReport = shown[operation];

@@ -30,7 +30,7 @@ export function drawnPeriods(
  */
 function drawnPeriod(
   { invokeIndex, process, description, fromNs, untilNs }: Period,
-  { shown, placeOf }: ShownOperations,
+  { shown, indexOfEntry: placeOf }: ShownOperations,
 ): DrawnPeriod {
   // The operation's index in `shown`, the report's operations; -1 if it is not among them.
   const operation = placeOf(invokeIndex) ?? -1;

@@ -65,7 +65,7 @@ const drawnTransaction = (
   { invokeIndex, process, outcome, description }: IsolationTransaction,
   shown: ShownOperations,
 ): DrawnTransaction => ({
-  operation: shown.placeOf(invokeIndex) ?? -1,
+  operation: shown.indexOfEntry(invokeIndex) ?? -1,
   name: `T${invokeIndex}`,
   process: textOfLine(String(process), 40),
   outcome,

@@ -94,7 +94,7 @@ function toReportFinding(
   const entries = entriesOf(finding);
   const operationIndexes = new Set(
     entries
-      .map((entry) => context.operations.placeOf(entry))
+      .map((entry) => context.operations.indexOfEntry(entry))
       .filter((index) => index !== undefined),
   );
   // A finding of `dsp explore` has a trial: the order of statements that failed. That is shown

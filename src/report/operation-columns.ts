@@ -13,7 +13,7 @@ export function operationColumns(
   concurrency: number,
 ): { columns: OperationColumns; lanes: readonly ReportLane[] } {
   // `intern` adds a string to `texts` if it is new, and returns its index.
-  const { place: intern, texts } = textTable();
+  const { intern, texts } = textTable();
   const { lanes, laneOf } = assignLanes(clientSpansOf(operations), concurrency);
   const column = (valueOf: (operation: ShownOperation) => number) =>
     packColumn(operations.map(valueOf));

@@ -28,7 +28,7 @@ describe('the operations shown', () => {
 
   test.each([31, 100, 1000])('beyond it keep what is named and rare, of %d', (operations) => {
     const named = new Set([2 * 23 + 1]);
-    const { count, shown, placeOf } = sampleOf(reads(operations), named, 30);
+    const { count, shown, indexOfEntry: placeOf } = sampleOf(reads(operations), named, 30);
     expect(count).toBe(operations);
     expect(shown).toHaveLength(30);
     const failed = shown.filter((each) => each.outcome === 'fail').length;
@@ -47,7 +47,7 @@ describe('the operations shown', () => {
   });
 
   test('are found by the entry of their invocation and by that of their completion', () => {
-    const { placeOf } = sampleOf(reads(5), new Set());
+    const { indexOfEntry: placeOf } = sampleOf(reads(5), new Set());
     expect([placeOf(6), placeOf(7), placeOf(99)]).toEqual([3, 3, undefined]);
   });
 

@@ -30,7 +30,7 @@ export interface ShownOperations {
   /** The number of operations in the history, shown or not. */
   readonly count: number;
   /** The index in `shown` of the operation that a history entry belongs to. */
-  readonly placeOf: (entry: number) => number | undefined;
+  readonly indexOfEntry: (entry: number) => number | undefined;
 }
 
 export const toShown = ([invoke, completion]: InvokedAndCompleted): ShownOperation => ({
@@ -80,7 +80,7 @@ export class OperationSample {
       indexByEntry.set(invokeIndex, index);
       if (completeIndex !== undefined) indexByEntry.set(completeIndex, index);
     }
-    return { shown, count: this.#count, placeOf: (entry) => indexByEntry.get(entry) };
+    return { shown, count: this.#count, indexOfEntry: (entry) => indexByEntry.get(entry) };
   }
 }
 

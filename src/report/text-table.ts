@@ -16,7 +16,7 @@ const omittedMarker = '… (in history.jsonl)';
 
 export interface TextTable {
   /** Adds a string if it is new, and returns its index. The empty string has index 0. */
-  readonly place: (text: string) => number;
+  readonly intern: (text: string) => number;
   readonly texts: readonly string[];
 }
 
@@ -33,7 +33,7 @@ export function textTable(): TextTable {
     indexes.set(text, texts.length);
     return texts.push(text) - 1;
   };
-  return { place: intern, texts };
+  return { intern, texts };
 }
 
 /**

@@ -38,7 +38,7 @@ import { refusalError } from './nodejs/refusal-error.ts';
 import { fileDelayOf, limitsOf, splitShareOf } from './options.ts';
 import {
   simulatedHost,
-  type SimulatedPlace,
+  type SimulatedClusterContext,
   ipAddressAt,
   networkOf,
 } from './nodejs/simulated-host.ts';
@@ -63,7 +63,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
   const splitShare = splitShareOf(spec.options);
   // Assigned by `join`, which is called before any node starts.
   let simulation: Simulation;
-  const cluster = (): SimulatedPlace => ({
+  const cluster = (): SimulatedClusterContext => ({
     network: simulation.network,
     members: nodes,
     nodeNamed,
@@ -118,7 +118,7 @@ export async function servers(spec: ClusterSpec, clients: ClientsHost): Promise<
 /** Probes links by speaking the servers' own protocols over simulated sockets. */
 const linksOf = (
   spec: ClusterSpec,
-  cluster: () => SimulatedPlace,
+  cluster: () => SimulatedClusterContext,
 ): NonNullable<SimulatedNodes['links']> => ({
   probe: (link, timeoutMs, bytesMin) =>
     probeLink(
@@ -184,7 +184,7 @@ async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId,
  * The sockets and clock with which link probes run on the host `from`. They use the oldest rules,
  * under which each write arrives as one read.
  */
-function surroundingsAt(cluster: SimulatedPlace, from: SimulatedHostId): Surroundings {
+function surroundingsAt(cluster: SimulatedClusterContext, from: SimulatedHostId): Surroundings {
   const { time } = cluster.network;
   const process = { host: from, isProbe: true, run: (callback: () => void) => callback() };
   const host = simulatedHost(

@@ -18,7 +18,7 @@ import { ProgramCode } from './nodejs/loader/program-code.ts';
 import { enforceLimits } from './nodejs/limits.ts';
 import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
-import { simulatedHost, type SimulatedPlace } from './nodejs/simulated-host.ts';
+import { simulatedHost, type SimulatedClusterContext } from './nodejs/simulated-host.ts';
 import { fileDelayOf, limitsOf } from './options.ts';
 import type { SimulatedNodes } from './runtime.ts';
 import type { Simulation } from './simulation.ts';
@@ -45,7 +45,7 @@ export async function stdioNodes(
   const refused = new AbortController();
   // Assigned by `join`, which is called before any node starts.
   let simulation: Simulation;
-  const simulatedCluster = (): SimulatedPlace => ({
+  const simulatedCluster = (): SimulatedClusterContext => ({
     network: simulation.network,
     members: spec.topology.nodes,
     nodeNamed: () => undefined,

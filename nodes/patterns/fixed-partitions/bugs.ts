@@ -1,16 +1,21 @@
 /** Wrong on purpose: partitions that change without their keys, or have two owners. */
 import { crc32 } from 'node:zlib';
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
-import { numberedPlace, type Drain, type PlaceOf, type TakesWork } from './fixed-partitions.ts';
+import {
+  positionOfPartition,
+  type Drain,
+  type PositionOf,
+  type TakesWork,
+} from './fixed-partitions.ts';
 import { holders } from './planning.ts';
 
-export const placeBugs = {
+export const positionBugs = {
   'hash-mod-nodes': {
     mistake: 'takes the hash of a key modulo the number of nodes that have partitions',
     shows: { under: ['membership'], as: ['keys-keep-their-partition'] },
-    part: (key, _, map) => numberedPlace(crc32(key) % Math.max(1, holders(map).length)),
+    part: (key, _, map) => positionOfPartition(crc32(key) % Math.max(1, holders(map).length)),
   },
-} satisfies PlantedBugs<PlaceOf>;
+} satisfies PlantedBugs<PositionOf>;
 
 /** Owners that keep serving a partition that has moved. */
 export const ownerBugs = {

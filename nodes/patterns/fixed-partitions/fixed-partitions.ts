@@ -26,12 +26,14 @@ import type { PartitionMap } from './partition-map.ts';
  * Computes a key's position: the string by which the partition map is searched. `partitions` is the
  * number of partitions in a complete map. Only a planted bug uses `map`.
  */
-export type PlaceOf = (key: string, partitions: number, map: PartitionMap<Assigned>) => string;
+export type PositionOf = (key: string, partitions: number, map: PartitionMap<Assigned>) => string;
 
-export const placeOf: PlaceOf = (key, partitions) => numberedPlace(crc32(key) % partitions);
+export const placeOf: PositionOf = (key, partitions) =>
+  positionOfPartition(crc32(key) % partitions);
 
 /** The position of a partition's keys. It is padded, so that positions sort like the numbers. */
-export const numberedPlace = (partition: number): string => String(partition).padStart(9, '0');
+export const positionOfPartition = (partition: number): string =>
+  String(partition).padStart(9, '0');
 
 /** For display: the partition's number, or the first key of a range. */
 export const partitionName = (start: string): string =>

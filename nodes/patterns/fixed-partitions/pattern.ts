@@ -1,6 +1,6 @@
 /** Registry entry of the pattern Fixed Partitions. */
 import type { Pattern } from '../../../src/core/seams/pattern.ts';
-import { drainBugs, ownerBugs, placeBugs } from './bugs.ts';
+import { drainBugs, ownerBugs, positionBugs } from './bugs.ts';
 import { fixedPartitionsClues } from './clues.ts';
 import { fixedPartitionsEvents } from './events.ts';
 import { joinsMoveTheirShare, keysKeepTheirPartition, onePartitionOwner } from './invariants.ts';
@@ -12,7 +12,7 @@ export const fixedPartitionsPattern = {
   workload: 'append',
   nemeses: ['membership', 'partition', 'kill'],
   options: { 'move-every-ms': '200' },
-  bugs: { ...placeBugs, ...ownerBugs, ...drainBugs },
+  bugs: { ...positionBugs, ...ownerBugs, ...drainBugs },
   events: fixedPartitionsEvents,
   invariants: [onePartitionOwner, keysKeepTheirPartition, joinsMoveTheirShare],
   clues: fixedPartitionsClues,

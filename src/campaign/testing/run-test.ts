@@ -41,7 +41,7 @@ export async function runTest(options: RunTestOptions = {}): Promise<TestRun> {
     ]);
   const { config, file, given } = await resolveWithFile({
     flags: {},
-    overrides: [{ place: (key) => `runTest: ${key}`, values: overrides }],
+    overrides: [{ nameAtSource: (key) => `runTest: ${key}`, values: overrides }],
     environment: process.env,
     path,
     folder: process.cwd(),

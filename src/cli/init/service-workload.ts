@@ -66,7 +66,7 @@ const templateLines = [
 /** The workload's fields from an OpenAPI file: credentials, login, `prepare`, keys and actions. */
 function apiLines({ file, actions, credentials, login, prepared }: Api): string[] {
   const headers = credentials.filter(
-    (each) => each.place === 'header' && each !== login?.credential,
+    (each) => each.location === 'header' && each !== login?.credential,
   );
   const schemes = commentText(credentials.map(({ scheme }) => scheme).join(', ') || 'login', 50);
   return [

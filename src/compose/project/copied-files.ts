@@ -8,7 +8,7 @@ import { isFolder, isWithin, realPath } from '../../core/host/paths.ts';
 import type { Copy, Stage } from './dockerfile.ts';
 
 /** A file or folder of this host, and its path in the image. */
-export interface Placed {
+export interface PathMapping {
   readonly source: string;
   readonly target: string;
 }
@@ -16,7 +16,7 @@ export interface Placed {
 /**
  * The host path for `path` of the image, as a list that is empty if the mapping does not cover it.
  */
-export const sourceIn = ({ source, target }: Placed, path: string): string[] =>
+export const sourceIn = ({ source, target }: PathMapping, path: string): string[] =>
   isWithin(path, target) ? [join(source, relative(target, path))] : [];
 
 /**
@@ -29,9 +29,9 @@ const mappingsMax = 1000;
  * Lists the files that end up in the stage `last`, in the order of the instructions. `context` is
  * the build context; a source that it lacks is skipped.
  */
-export function copiedFiles(last: Stage, context: string): readonly Placed[] {
-  const cache = new Map<Stage, readonly Placed[]>();
-  const filesOf = (stage: Stage): readonly Placed[] => {
+export function copiedFiles(last: Stage, context: string): readonly PathMapping[] {
+  const cache = new Map<Stage, readonly PathMapping[]>();
+  const filesOf = (stage: Stage): readonly PathMapping[] => {
     if (!cache.has(stage))
       cache.set(stage, (stage.copies ?? []).flatMap(mappingsOfCopy).slice(-mappingsMax));
     return cache.get(stage)!;
@@ -39,12 +39,12 @@ export function copiedFiles(last: Stage, context: string): readonly Placed[] {
   // Returns what a `COPY --from` can find in a stage: its copied files, and its `WORKDIR`. dsp does
   // not execute `RUN`, so it assumes that the user has built the same files in the matching host
   // folder.
-  const withOutput = (stage: Stage): readonly Placed[] => {
+  const withOutput = (stage: Stage): readonly PathMapping[] => {
     const [source = context] = foldersFor(stage.workingFolder, filesOf(stage));
     return [{ source, target: stage.workingFolder }, ...filesOf(stage)];
   };
   // Returns the mappings that one `COPY` adds.
-  const mappingsOfCopy = ({ from, pattern, target, intoFolder }: Copy): Placed[] => {
+  const mappingsOfCopy = ({ from, pattern, target, intoFolder }: Copy): PathMapping[] => {
     const available = from ? withOutput(from) : [{ source: context, target: '/' }];
     return available.flatMap((each) => {
       // A mapping that lies inside the copied folder moves along with that folder.
@@ -66,7 +66,7 @@ export function copiedFiles(last: Stage, context: string): readonly Placed[] {
 /**
  * The existing host paths in `mapping` that match `pattern`, an image path that may have wildcards.
  */
-function matches(mapping: Placed, pattern: string): readonly string[] {
+function matches(mapping: PathMapping, pattern: string): readonly string[] {
   const [path] = sourceIn(mapping, pattern);
   if (path === undefined) return [];
   if (existsSync(path)) return [path];
@@ -84,7 +84,7 @@ function matches(mapping: Placed, pattern: string): readonly string[] {
  * are copied whole, then those whose parts are copied, as `api` matches `/app` after `COPY api/src
  * /app/src`.
  */
-export function foldersFor(folder: string, mappings: readonly Placed[]): readonly string[] {
+export function foldersFor(folder: string, mappings: readonly PathMapping[]): readonly string[] {
   const whole = mappings.flatMap((each) => sourceIn(each, folder)).filter(isFolder);
   const byParts = mappings.flatMap(({ source, target }) => {
     const tail = `/${relative(folder, target)}`;

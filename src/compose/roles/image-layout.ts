@@ -6,7 +6,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { copiedFiles, foldersFor, type Placed, sourceIn } from '../project/copied-files.ts';
+import { copiedFiles, foldersFor, type PathMapping, sourceIn } from '../project/copied-files.ts';
 import type { Stage } from '../project/dockerfile.ts';
 import type { Service } from '../project/service.ts';
 import { unique } from '../project/values.ts';
@@ -16,9 +16,9 @@ import { looksLikeData, reachesHost } from './storage.ts';
 
 export interface ImageLayout {
   /** The working folder: `source` is its path on this host, and `target` its path in the image. */
-  readonly home: Placed;
+  readonly home: PathMapping;
   /** The copied files that `home` does not already have at the right path. */
-  readonly moved: readonly Placed[];
+  readonly moved: readonly PathMapping[];
   /** Descriptions of the `COPY` instructions that are not followed. */
   readonly ignored: readonly string[];
   /** The path on this host, which need not exist, for a path of the image. */
@@ -85,7 +85,7 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
  * Chooses the host folder for the `WORKDIR`. In order of preference: a bind mount there, a copied
  * folder with a file that the command names, any copied folder, and the build context.
  */
-function homeOf(service: Service, stage: Stage, copied: readonly Placed[]): Placed {
+function homeOf(service: Service, stage: Stage, copied: readonly PathMapping[]): PathMapping {
   const { context } = service.build!;
   const { workingFolder: cwd = stage.workingFolder } = service;
   // The service's `working_dir` replaces the `WORKDIR`, unless it is relative or lies below it.
@@ -116,12 +116,12 @@ function homeOf(service: Service, stage: Stage, copied: readonly Placed[]): Plac
  * Replays the copies on top of `home`, and returns those that differ from it. As in Docker, a
  * folder is merged into an existing one, and a later file replaces an earlier one.
  */
-function movedFrom(home: Placed, copied: readonly Placed[]): readonly Placed[] {
-  let moved: readonly Placed[] = [];
-  const add = (next: Placed): void => {
+function movedFrom(home: PathMapping, copied: readonly PathMapping[]): readonly PathMapping[] {
+  let moved: readonly PathMapping[] = [];
+  const add = (next: PathMapping): void => {
     const { source, target } = next;
     // Forget the moved files that this copy overwrites.
-    const isReplaced = (each: Placed): boolean =>
+    const isReplaced = (each: PathMapping): boolean =>
       !isFolder(each.source) && sourceIn(next, each.target).some((path) => existsSync(path));
     moved = moved.filter((each) => !isReplaced(each));
     // `current` is the host path that the target shows so far. If that is the source, nothing
@@ -143,7 +143,7 @@ function movedFrom(home: Placed, copied: readonly Placed[]): readonly Placed[] {
 }
 
 /** The host path for `path`, by the mapping with the longest matching target. */
-const lookUp = (mappings: readonly Placed[], path: string): string | undefined =>
+const lookUp = (mappings: readonly PathMapping[], path: string): string | undefined =>
   mappings
     .toSorted((a, b) => a.target.length - b.target.length)
     .flatMap((each) => sourceIn(each, path))

@@ -59,7 +59,7 @@ export const workloadsIn = (
 
 export interface DefinedNemesis {
   /** Identifies the definition in messages: `dsp.config.ts: nemeses.isolate`. */
-  readonly place: string;
+  readonly configPath: string;
   readonly name: string;
   /** The name of the only system that it runs on. */
   readonly system: string | undefined;

@@ -1,17 +1,17 @@
 /**
  * Creates checkers from their specs in a plan. A spec is a checker's name and options as plain
  * data. It stands for a built-in checker, or for a custom one that the configuration file defines.
- * For a custom one, `placeOfOwn` returns its workload and its index in that workload's `checks`.
+ * For a custom one, `customCheckerReferenceOf` returns its workload and its index in that workload's `checks`.
  */
 import { makeChecker } from '../../../checkers/registry.ts';
 import type { Checker, CheckerSpec } from '../../core/seams/checker.ts';
 import type { Workload } from '../../core/seams/workload.ts';
 import { type CheckResult, unknown } from '../../core/findings/verdict.ts';
-import { placeOfOwn } from './own-spec.ts';
+import { customCheckerReferenceOf } from './own-spec.ts';
 
 /** Whether one of the checks needs the configuration file. */
 export const needsConfig = (checks: readonly CheckerSpec[]): boolean =>
-  checks.some((check) => placeOfOwn(check) !== undefined);
+  checks.some((check) => customCheckerReferenceOf(check) !== undefined);
 
 type Workloads = Readonly<Record<string, Workload>>;
 
@@ -23,7 +23,7 @@ export function checkerOf(
   spec: CheckerSpec,
   workloads: Workloads | (() => Promise<Workloads>),
 ): Checker {
-  const reference = placeOfOwn(spec);
+  const reference = customCheckerReferenceOf(spec);
   if (reference === undefined) return makeChecker(spec);
   const { workload, check: index, name } = reference;
   return {

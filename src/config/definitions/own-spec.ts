@@ -24,7 +24,11 @@ export const customCheckerSpec = (reference: CustomCheckerReference): CheckerSpe
 });
 
 /** Where a user-defined checker is defined; undefined for a built-in one. */
-export const placeOfOwn = ({ checker, options }: CheckerSpec): CustomCheckerReference | undefined =>
+export const customCheckerReferenceOf = ({
+  checker,
+  options,
+}: CheckerSpec): CustomCheckerReference | undefined =>
   checker === ownChecker ? (options as unknown as CustomCheckerReference) : undefined;
 
-export const nameOf = (spec: CheckerSpec): string => placeOfOwn(spec)?.name ?? spec.checker;
+export const nameOf = (spec: CheckerSpec): string =>
+  customCheckerReferenceOf(spec)?.name ?? spec.checker;

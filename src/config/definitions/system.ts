@@ -53,7 +53,7 @@ export function systemFrom(
     ...(definition.stallSecondsMax === undefined
       ? {}
       : { stallSecondsMax: () => definition.stallSecondsMax! }),
-    ...(program && { clientProgram: { ...program, place: configPath, folder } }),
+    ...(program && { clientProgram: { ...program, configPath, folder } }),
     async connect(address, context) {
       const session: unknown = definition.connect
         ? await definition.connect(address, context)

@@ -7,7 +7,7 @@ export interface ClientProgram {
   /** The argument of `clientProgram`, not yet validated. */
   readonly command: unknown;
   /** The definition, for messages: `dsp.config.ts: systems.my-kv`. */
-  readonly place: string;
+  readonly configPath: string;
   /** The folder of the configuration file. */
   readonly folder: string;
 }

@@ -4,14 +4,14 @@
  */
 import { writeSync } from 'node:fs';
 import { refuseExit } from '../../config/sudden-exit.ts';
-import { userPlaceIn } from '../../config/user-place.ts';
+import { userCallSiteIn } from '../../config/user-place.ts';
 import { exitStatus, messageOf } from '../../core/errors.ts';
 
 /** Stays active until this process ends. */
 export function leaveLastWords(): void {
   refuseExit((callSite) => `${callSite} called process.exit()`);
   process.on('uncaughtException', (thrown: unknown) => {
-    const callSite = thrown instanceof Error ? userPlaceIn(thrown.stack) : undefined;
+    const callSite = thrown instanceof Error ? userCallSiteIn(thrown.stack) : undefined;
     const location = callSite === undefined ? '' : `${callSite}: `;
     const [message = ''] = messageOf(thrown).split('\n', 1);
     writeSync(2, `${location}uncaught error: ${message}\n`);

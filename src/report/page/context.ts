@@ -42,11 +42,10 @@ export function describe({ operations }: Context, index: number): string[] {
  * in the table of strings.
  */
 export function passes({ operations }: Context, filter: Filter, index: number): boolean {
-  const { outcome, functionPlace, keyPlace } = operations;
+  const { outcome, functionId: functionPlace, keyId: keyPlace } = operations;
   if (!filter.outcomes[outcome[index] as 0 | 1 | 2]) return false;
-  if (filter.functionPlace !== undefined && functionPlace[index] !== filter.functionPlace)
-    return false;
-  if (filter.keyPlace !== undefined && keyPlace[index] !== filter.keyPlace) return false;
+  if (filter.functionId !== undefined && functionPlace[index] !== filter.functionId) return false;
+  if (filter.keyId !== undefined && keyPlace[index] !== filter.keyId) return false;
   const text = () => `${nameOf(operations, index)}: ${textOf(operations, index)}`;
   return filter.text === '' || text().toLowerCase().includes(filter.text);
 }

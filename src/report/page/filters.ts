@@ -16,10 +16,10 @@ export function filters(context: Context): HTMLElement {
       submit: (event: Event) => event.preventDefault(),
     },
     ...outcomeNames.map((name, i) => outcomeBox(context, name, i)),
-    dropdown(context, 'function', operations.functionPlace, (functionPlace) =>
-      change({ functionPlace }),
+    dropdown(context, 'function', operations.functionId, (functionPlace) =>
+      change({ functionId: functionPlace }),
     ),
-    dropdown(context, 'key', operations.keyPlace, (keyPlace) => change({ keyPlace })),
+    dropdown(context, 'key', operations.keyId, (keyPlace) => change({ keyId: keyPlace })),
     el('input', {
       type: 'search',
       placeholder: 'value, error or number',

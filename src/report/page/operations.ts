@@ -21,8 +21,8 @@ export interface Operations {
   /** 0 ok, 1 fail, 2 info. */
   readonly outcome: Float64Array;
   /** The function and the key of each operation, as indexes in `texts`, for cheap comparison. */
-  readonly functionPlace: Float64Array;
-  readonly keyPlace: Float64Array;
+  readonly functionId: Float64Array;
+  readonly keyId: Float64Array;
   readonly text: (index: number, column: TextColumn) => string;
   /** The table of distinct strings that the text columns refer to. */
   readonly texts: readonly string[];
@@ -71,8 +71,8 @@ export function unpack(
     process: column(columns.processes),
     lane,
     outcome: column(columns.outcomes),
-    functionPlace: stringIds.functions,
-    keyPlace: stringIds.keys,
+    functionId: stringIds.functions,
+    keyId: stringIds.keys,
     text: (index, name) => texts[stringIds[name][index]!] ?? '',
     texts,
     byLane,

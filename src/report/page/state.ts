@@ -22,16 +22,16 @@ export interface Filter {
   /** By outcome: ok, fail, info. */
   readonly outcomes: readonly [boolean, boolean, boolean];
   /** The function and key to show, as indexes in the string table; undefined shows all. */
-  readonly functionPlace: number | undefined;
-  readonly keyPlace: number | undefined;
+  readonly functionId: number | undefined;
+  readonly keyId: number | undefined;
   /** In lower case; matches anywhere in the operation's description. */
   readonly text: string;
 }
 
 export const noFilter: Filter = {
   outcomes: [true, true, true],
-  functionPlace: undefined,
-  keyPlace: undefined,
+  functionId: undefined,
+  keyId: undefined,
   text: '',
 };
 

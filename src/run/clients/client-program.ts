@@ -108,7 +108,7 @@ async function loadDrivers(
 /** The program and its arguments. Throws if they are invalid, or if the program does not exist. */
 function commandOf(program: ClientProgram, { options }: Plan): readonly string[] {
   const { command: configured, folder } = program;
-  const configPath = `${program.place}.connect`;
+  const configPath = `${program.configPath}.connect`;
   let command: unknown;
   try {
     command =

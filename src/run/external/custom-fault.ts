@@ -19,7 +19,7 @@ export interface FaultTarget extends Omit<FaultContext, 'random'> {
 
 /** The command that a step runs; undefined if the step is a function. */
 export function commandOfStep(
-  { place, definition }: DefinedNemesis,
+  { configPath: place, definition }: DefinedNemesis,
   stepName: 'start' | 'stop',
   faultTarget: FaultTarget,
 ): Command | undefined {
@@ -43,7 +43,7 @@ export function customFault(
   faultTarget: FaultTarget,
   ledger: FaultLedger,
 ): ExternalFault {
-  const { place, name, definition } = defined;
+  const { configPath: place, name, definition } = defined;
   const timeoutMs = Math.ceil((definition.timeoutSeconds ?? timeoutSecondsDefault) * 1000);
   const labelOf = (stepName: string) => `${stepName} of ${name} at ${faultTarget.node.id}`;
   /** Calls a step that is a function, and gives it `run` for commands of its own. */

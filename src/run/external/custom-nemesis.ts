@@ -26,7 +26,7 @@ import { commandOfStep, customFault, type FaultTarget } from './custom-fault.ts'
 type DrawnFault = TargetedFault & { readonly seed: string };
 
 export function customNemesis(defined: DefinedNemesis): Nemesis {
-  const { place, name: family, system, definition } = defined;
+  const { configPath: place, name: family, system, definition } = defined;
   const { description = `a nemesis of ${place.split(':')[0]}`, role, target } = definition;
   return {
     family,

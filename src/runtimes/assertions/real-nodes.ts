@@ -5,7 +5,7 @@
  */
 import { join, resolve } from 'node:path';
 import { failpointsVariable, outputVariable } from '../../assert/protocol.ts';
-import { placeRecorder, recorderName } from '../coverage/place-recorder.ts';
+import { installRecorder, recorderName } from '../coverage/place-recorder.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { rulesOf } from '../../core/model/rules.ts';
 import type { ActiveFailpoints, Assertions } from '../../core/seams/assertions.ts';
@@ -75,7 +75,7 @@ export class AssertionFiles implements Assertions, Disposable {
   /** Must be called before each start of the node, while it is down. */
   beforeStart(node: NodeId): void {
     const folder = this.#folders.beforeStart(node);
-    if (this.#spec.coverage) placeRecorder(folder);
+    if (this.#spec.coverage) installRecorder(folder);
   }
 
   /** Reads all new lines. Returns the first node that wrote an unreadable line, if any. */

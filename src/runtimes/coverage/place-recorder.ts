@@ -8,7 +8,7 @@ import { join } from 'node:path';
 export const recorderName = 'recorder.cjs';
 export const recorderSource = new URL(`./${recorderName}`, import.meta.url);
 
-export function placeRecorder(folder: string): void {
+export function installRecorder(folder: string): void {
   const path = join(folder, recorderName);
   rmSync(path, { force: true });
   copyFileSync(recorderSource, path, constants.COPYFILE_EXCL);

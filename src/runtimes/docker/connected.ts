@@ -14,12 +14,16 @@ import { isPodman } from './daemon.ts';
 import { nameOf, type NetworkedRun } from './docker-run.ts';
 import { startProxyContainer } from './proxy-container.ts';
 import { closeBridge, type Keepers, startKeepers } from './keepers.ts';
-import { type ContainerPlaces, type NodeContainers, placesBehind } from './node-containers.ts';
+import {
+  type ContainerAddressing,
+  type NodeContainers,
+  addressingBehindProxy,
+} from './node-containers.ts';
 
 export interface Connected extends AsyncDisposable {
   readonly links: OpenLinks;
   /** The addresses and network settings that each node's container gets. */
-  readonly addressing: ContainerPlaces;
+  readonly addressing: ContainerAddressing;
   /** A description of the Toxiproxy server, with its version. */
   readonly toxiproxy: string;
   /** The helper container that changes the clocks and disks of dsp's own demo nodes. */
@@ -48,7 +52,7 @@ export async function connectByProxyContainer(
   let keepers: Keepers | undefined;
   const hostOf = (node: NodeId) => keepers?.ipAddresses.get(node) ?? nameOf(runId, node);
   const proxy = starting.use(await startProxyContainer(run, hostOf, signal));
-  const addressing = placesBehind(proxy, run);
+  const addressing = addressingBehindProxy(proxy, run);
   // Keepers are needed to hold the firewall rules of a closed network. Podman needs their fixed
   // addresses too, because it resolves the names of containers only with an optional plugin.
   if (isClosed || (await isPodman(docker)))

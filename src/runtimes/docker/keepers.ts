@@ -14,7 +14,7 @@ import { type ContainerSpec, type RunningContainer, startContainer } from './con
 import { daemonSaid, isPodman } from './daemon.ts';
 import { type DockerRun, nameOf, type NetworkedRun, sidecarSpec } from './docker-run.ts';
 import { execProgram } from './exec.ts';
-import type { ContainerPlaces } from './node-containers.ts';
+import type { ContainerAddressing } from './node-containers.ts';
 
 export const keeperName = ({ runId }: DockerRun, node: NodeId): string =>
   nameOf(runId, `${node}-network`);
@@ -44,14 +44,14 @@ export interface Keepers {
   readonly ipAddresses: ReadonlyMap<NodeId, string>;
   readonly gateway: string;
   /** The nodes' addressing, changed so that each node's container joins its keeper. */
-  readonly addressing: ContainerPlaces;
+  readonly addressing: ContainerAddressing;
 }
 
 /** Returns a function that gives the settings with which a node's container joins its keeper. */
 export async function joiningKeepers(
   { docker }: DockerRun,
   keepers: ReadonlyMap<NodeId, RunningContainer>,
-): Promise<ContainerPlaces['in']> {
+): Promise<ContainerAddressing['in']> {
   // Under Docker, a container that joins a network gets its host name too, and may not set another.
   // Podman does neither, so the name must be set.
   const needsHostname = await isPodman(docker);
@@ -64,7 +64,7 @@ export async function joiningKeepers(
 /** Starts a keeper for each node, with the network settings that the node would have had. */
 export async function startKeepers(
   run: NetworkedRun,
-  addressing: ContainerPlaces,
+  addressing: ContainerAddressing,
   capabilities: readonly string[],
 ): Promise<Keepers> {
   const starts = run.spec.topology.nodes.map(async (node) => {

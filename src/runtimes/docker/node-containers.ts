@@ -59,7 +59,7 @@ export interface NodeContainers {
 }
 
 /** How a node's container is connected with its peers, its clients and the controller. */
-export interface ContainerPlaces {
+export interface ContainerAddressing {
   /** The network settings of the node's container. */
   in(node: NodeId): Pick<ContainerSpec, 'network' | 'hostname' | 'hosts' | 'ports'>;
   /** The address at which a link's sender reaches its receiver, which may be itself. */
@@ -71,7 +71,10 @@ export interface ContainerPlaces {
 }
 
 /** The addressing in a Docker network whose Toxiproxy container has an address for each link. */
-export function placesBehind(proxy: ProxyContainer, run: NetworkedRun): ContainerPlaces {
+export function addressingBehindProxy(
+  proxy: ProxyContainer,
+  run: NetworkedRun,
+): ContainerAddressing {
   const { spec, network } = run;
   const ipAddress = (link: Link) => (link.from === link.to ? '127.0.0.1' : proxy.linkHost(link));
   return {
@@ -109,7 +112,7 @@ export interface Equipment {
 /** The run's nodes. Each container is created at the first launch of its node and reused later. */
 export function nodeContainers(
   run: DockerRun,
-  addressing: ContainerPlaces,
+  addressing: ContainerAddressing,
   support: Equipment,
 ): NodeContainers {
   const { docker, spec } = run;
@@ -209,7 +212,7 @@ type NodeContainer = ContainerSpec &
 /** Describes the node's container: the common settings, and those of a demo node or a server. */
 function containerOf(
   run: DockerRun,
-  addressing: ContainerPlaces,
+  addressing: ContainerAddressing,
   support: Equipment,
   node: NodeId,
   version: Version,
@@ -270,7 +273,7 @@ function demoContainer(
 
 function serverContainer(
   run: DockerRun,
-  addressing: ContainerPlaces,
+  addressing: ContainerAddressing,
   node: NodeId,
   version: Version,
 ): Partial<NodeContainer> {

@@ -8,9 +8,9 @@ import type { NodeId } from '../../core/model/ids.ts';
 import { clientPortsOf, type Deployment, roleAt, startsNoNode } from '../../core/model/roles.ts';
 import type { Address, NodeAddress } from '../../core/seams/system.ts';
 import { freeAddresses } from '../network/loopback.ts';
-import { loopbackPerNode, type Places } from '../network/places.ts';
+import { loopbackPerNode, type AddressPlan } from '../network/places.ts';
 
-export const placesWithExternal = (deployment: Deployment): Promise<Places> =>
+export const addressPlanWithExternal = (deployment: Deployment): Promise<AddressPlan> =>
   startsNoNode(deployment.system) ? atFreePorts(deployment) : besideStarted(deployment);
 
 /** The real address behind this port of the node's role. Undefined for a node that dsp starts. */
@@ -24,7 +24,7 @@ function upstreamOf(deployment: Deployment, id: NodeId, port: number): Address |
  * For runs with only external nodes. The links get free ports, because a node on this host may
  * listen on its port at every address.
  */
-async function atFreePorts(deployment: Deployment): Promise<Places> {
+async function atFreePorts(deployment: Deployment): Promise<AddressPlan> {
   const portsOf = (node: NodeId) => roleAt(deployment, node).ports!;
   const { nodes } = deployment.topology;
   const names = nodes.flatMap((id) => clientPortsOf(portsOf(id)).map((port) => `${id} ${port}`));
@@ -58,7 +58,7 @@ async function atFreePorts(deployment: Deployment): Promise<Places> {
 }
 
 /** For mixed runs. Nodes that dsp starts reach an external node by name, at its role's ports. */
-async function besideStarted(deployment: Deployment): Promise<Places> {
+async function besideStarted(deployment: Deployment): Promise<AddressPlan> {
   const addressPlan = await loopbackPerNode(deployment).catch((error: unknown) => {
     if (!(error instanceof DspError) || !error.message.startsWith('port ')) throw error;
     throw environmentError(

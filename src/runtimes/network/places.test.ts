@@ -5,12 +5,12 @@ import { clientsHost, linkName, nodeIds, type NodeId } from '../../core/model/id
 import type { ServerPorts } from '../../core/seams/role.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { topologyOf, type Topology } from '../../core/model/topology.ts';
-import { loopbackPerNode, portsOfOneHost, type Places } from './places.ts';
+import { loopbackPerNode, portsOfOneHost, type AddressPlan } from './places.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2] = nodes as [NodeId, NodeId];
 const links = topologyOf({ nodes: nodes.length }).links;
-const everywhere = (places: Places) => [
+const everywhere = (places: AddressPlan) => [
   places.toxiproxy,
   ...nodes.map((node) => places.node(node)),
   ...links.map((link) => places.link(link)),

@@ -14,14 +14,14 @@ import type { Topology } from '../../core/model/topology.ts';
 import type { ProxyAddresses } from '../../network/links/links.ts';
 import { freeAddresses, freeHosts } from './loopback.ts';
 
-export interface Places {
+export interface AddressPlan {
   readonly toxiproxy: Address;
   /** A command prefix that enters Toxiproxy's network. Empty in the host's network. */
   readonly toxiproxyIn: readonly string[];
   /** The address at which the node listens for clients and for the controller. */
   node(node: NodeId): NodeAddress;
   /** The network settings with which the node is launched. */
-  nodeIn(node: NodeId): NodePlace;
+  nodeIn(node: NodeId): NodeNetworkSettings;
   /** The address of the clients' link to the node. */
   client(node: NodeId): NodeAddress;
   /** The address at which the link's sender reaches its receiver. */
@@ -29,7 +29,7 @@ export interface Places {
   proxyAddresses(link: Link): readonly ProxyAddresses[];
 }
 
-export interface NodePlace {
+export interface NodeNetworkSettings {
   /** The address that the node itself listens at. */
   readonly listenHost: string;
   /** A command prefix that enters the node's network. Empty in the host's network. */
@@ -41,7 +41,7 @@ export interface NodePlace {
 }
 
 /** Addresses for nodes whose ports are configurable. */
-export async function portsOfOneHost({ nodes, links }: Topology): Promise<Places> {
+export async function portsOfOneHost({ nodes, links }: Topology): Promise<AddressPlan> {
   const names = ['toxiproxy', ...nodes, ...links.map(linkName)];
   const addresses = await freeAddresses(names.length);
   const addressOf = tableOf(names, addresses);
@@ -63,7 +63,7 @@ export const toxiproxyPort = 8474;
 const proxyName = 'the proxy';
 
 /** Addresses for servers that keep their own ports. */
-export async function loopbackPerNode(deployment: Deployment): Promise<Places> {
+export async function loopbackPerNode(deployment: Deployment): Promise<AddressPlan> {
   const { nodes, links } = deployment.topology;
   const names = [proxyName, ...nodes, ...links.map(linkName)];
   const allPorts = [...links.flatMap((link) => portsOfLink(deployment, link)), toxiproxyPort];

@@ -11,13 +11,13 @@ import { startToxiproxy } from '../../network/links/serve.ts';
 import { withCuts } from './namespaces/cuts.ts';
 import type { Network } from './namespaces/network.ts';
 import { proberIn } from './namespaces/prober.ts';
-import type { Places } from './places.ts';
+import type { AddressPlan } from './places.ts';
 import { relayFor, startRelay } from './start-relay.ts';
 
 interface LinkSettings {
   /** Which server to use: `auto`, `embedded`, or the path of a Toxiproxy. */
   readonly toxiproxy: string;
-  readonly addressPlan: Places;
+  readonly addressPlan: AddressPlan;
   /** The nodes' separate networks; undefined if they share the host's. */
   readonly network: Network | undefined;
   readonly onSpawn: (pid: number, what: string) => void;

@@ -10,7 +10,7 @@ import { directlyConnected, type HostedNode } from '../direct-connections.ts';
 import { listenersAt, tcpTablesOf } from '../tcp-table.ts';
 import { connectedHosts, listeningPorts } from './connections.ts';
 import type { NodeProcess } from './node-process.ts';
-import type { Places } from '../network/places.ts';
+import type { AddressPlan } from '../network/places.ts';
 import { undeclaredPorts } from './undeclared-ports.ts';
 
 /**
@@ -19,7 +19,7 @@ import { undeclaredPorts } from './undeclared-ports.ts';
  */
 export function besideLinks(
   { system, topology }: ClusterSpec,
-  addressPlan: Places,
+  addressPlan: AddressPlan,
   processes: ReadonlyMap<NodeId, NodeProcess>,
 ): Pick<Cluster, 'directlyConnected' | 'undeclaredPorts' | 'listeningPorts'> {
   if (usesEnv(system)) return {};

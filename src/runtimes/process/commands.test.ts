@@ -12,7 +12,7 @@ import type { NodeConfig } from '../../core/seams/system.ts';
 import { nodeFolder } from '../nodes.ts';
 import { commandOf, dataFolderOf, withoutNames } from './commands.ts';
 import { noHostsFile } from './hosts-file.ts';
-import type { Places } from '../network/places.ts';
+import type { AddressPlan } from '../network/places.ts';
 
 const nodes = nodeIds(3);
 const [n1, n2] = nodes as [NodeId, NodeId];
@@ -25,7 +25,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Node nI is at 127.128.0.I, the link from nI to nJ at 127.128.I.J. */
-const places: Places = {
+const places: AddressPlan = {
   toxiproxy: { host: '127.128.0.0', port: 8474 },
   toxiproxyIn: [],
   node: (node) => ({ host: `127.128.0.${node.slice(1)}`, port: 2379, others: {} }),

@@ -18,7 +18,7 @@ import { refuseMissingProgram } from './find-program.ts';
 import { hasHostsFiles, underHostsFile, withGuardAsResolver } from './hosts-file.ts';
 import { commandWithAddresses, environmentWithAddresses } from './names-as-addresses.ts';
 import type { NodeCommand } from './node-process.ts';
-import type { Places } from '../network/places.ts';
+import type { AddressPlan } from '../network/places.ts';
 
 /** The folder that serves as the node's disk. */
 export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node: NodeId): string =>
@@ -30,7 +30,7 @@ export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node
  */
 export function commandOf(
   spec: ClusterSpec,
-  addressPlan: Places,
+  addressPlan: AddressPlan,
   node: NodeId,
   temporaryFolder: string,
   version?: Version,
@@ -62,7 +62,7 @@ type Command = Omit<NodeCommand, keyof Common>;
 function demoCommand(
   module: URL,
   spec: ClusterSpec,
-  addressPlan: Places,
+  addressPlan: AddressPlan,
   { node, folder, dataFolder, address }: Common,
 ): Command {
   const peers = receiversOf(spec.topology, node).map((to) => [
@@ -88,7 +88,7 @@ function demoCommand(
  */
 function serverCommand(
   spec: ClusterSpec,
-  addressPlan: Places,
+  addressPlan: AddressPlan,
   { node, folder, dataFolder }: Common,
   temporaryFolder: string,
   version: Version | undefined,

@@ -26,7 +26,7 @@ import { clientsBy } from '../addresses.ts';
 import { type Backend, neverLost, startCluster } from '../cluster.ts';
 import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { externalLauncher } from '../external/node.ts';
-import { placesWithExternal } from '../external/places.ts';
+import { addressPlanWithExternal } from '../external/places.ts';
 import { type PrivateFiles, privateFilesOf } from '../files/private-files.ts';
 import { refuseStrays } from '../user-databases/refuse-strays.ts';
 import { atTheirAddresses } from '../health.ts';
@@ -43,12 +43,12 @@ import { foreignPathIn } from './foreign-files.ts';
 import { type NodeCommand, type NodeProcess, startNode } from './node-process.ts';
 import { hasHostsFiles, noHostsFile } from './hosts-file.ts';
 import { addOutsideHosts } from './outside-hosts.ts';
-import { forbidsNetworks, placesForServices } from './service-ports.ts';
+import { forbidsNetworks, addressPlanForServices } from './service-ports.ts';
 import { withSnapshots } from './snapshots.ts';
 import { clusterRoleOf, namesWarning, refuseHostServers } from './without-namespaces.ts';
 import { type ChosenNetwork, inBestNetwork, inOwnNetwork } from '../network/namespaces/choice.ts';
 import { openNetwork } from '../network/namespaces/network.ts';
-import { loopbackPerNode, type Places, portsOfOneHost } from '../network/places.ts';
+import { loopbackPerNode, type AddressPlan, portsOfOneHost } from '../network/places.ts';
 import { startLinks } from '../network/start-links.ts';
 import { type Supervisor, superviseRun } from '../supervisor/supervisor.ts';
 
@@ -190,7 +190,7 @@ async function openBackend(
 async function openStorage(
   spec: ClusterSpec,
   supervisor: Supervisor,
-  { toxiproxyIn }: Places,
+  { toxiproxyIn }: AddressPlan,
   resources: AsyncDisposableStack,
   signal: AbortSignal,
 ): Promise<{ readonly files: PrivateFiles; readonly disks: DisksOfServers | undefined }> {
@@ -231,8 +231,10 @@ function addressPlanOnHost(
   spec: ClusterSpec,
   resources: AsyncDisposableStack,
   signal: AbortSignal,
-): Promise<Places> {
-  if (hasExternalRoles(spec.system)) return placesWithExternal(spec);
+): Promise<AddressPlan> {
+  if (hasExternalRoles(spec.system)) return addressPlanWithExternal(spec);
   if (usesEnv(spec.system)) return portsOfOneHost(spec.topology);
-  return forbidsNetworks() ? placesForServices(spec, resources, signal) : loopbackPerNode(spec);
+  return forbidsNetworks()
+    ? addressPlanForServices(spec, resources, signal)
+    : loopbackPerNode(spec);
 }

@@ -18,7 +18,7 @@ import { roleOf } from '../../core/model/topology.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
 import type { Address } from '../../core/seams/system.ts';
 import { launchSpec, trialPlacement } from '../launch-spec.ts';
-import { loopbackPerNode, type Places } from '../network/places.ts';
+import { loopbackPerNode, type AddressPlan } from '../network/places.ts';
 import { listenersAt, tcpTablesOf } from '../tcp-table.ts';
 import { hasHostsFiles } from './hosts-file.ts';
 
@@ -32,11 +32,11 @@ export function forbidsNetworks(): boolean {
 }
 
 /** The ports stay reserved until `resources` is disposed of. */
-export async function placesForServices(
+export async function addressPlanForServices(
   spec: ClusterSpec,
   resources: AsyncDisposableStack,
   signal: AbortSignal,
-): Promise<Places> {
+): Promise<AddressPlan> {
   const services = spec.topology.roles.filter(
     ({ name, listens, replicated, job }) =>
       listens && !replicated && !job && !isDatabase(spec.system.roles[name]!),

@@ -6,7 +6,7 @@ const event = (atMs: number, sequence: number): ScheduledEvent => ({
   atMs,
   sequence,
   run: () => {},
-  place: nowhere,
+  heapIndex: nowhere,
 });
 
 function takeAll(heap: EventHeap): ScheduledEvent[] {

@@ -11,7 +11,7 @@ export interface ScheduledEvent {
   readonly sequence: number;
   readonly run: () => void;
   /** Its index in the heap, or `nowhere`. */
-  place: number;
+  heapIndex: number;
 }
 
 export const nowhere = -1;
@@ -25,9 +25,9 @@ export class EventHeap {
 
   /** Cancels an event; does nothing if it has run or was already cancelled. */
   cancel(event: ScheduledEvent): void {
-    const { place: index } = event;
+    const { heapIndex: index } = event;
     if (index === nowhere) return;
-    event.place = nowhere;
+    event.heapIndex = nowhere;
     const last = this.#heap.pop()!;
     // Removing the event leaves a gap. The gap sinks to a leaf, where the heap's last event fills
     // it and then rises to its correct position.
@@ -69,7 +69,7 @@ export class EventHeap {
 
   #put(event: ScheduledEvent, index: number): void {
     this.#heap[index] = event;
-    event.place = index;
+    event.heapIndex = index;
   }
 }
 

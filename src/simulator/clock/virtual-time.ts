@@ -58,7 +58,7 @@ export class VirtualTime {
 
   #eventAfter(delayMs: number, run: () => void): QueuedEvent {
     const atMs = toWholeNs(this.#nowMs + Math.max(0, delayMs));
-    return { atMs, sequence: this.#scheduled++, run, place: nowhere, next: undefined };
+    return { atMs, sequence: this.#scheduled++, run, heapIndex: nowhere, next: undefined };
   }
 
   cancel(event: ScheduledEvent): void {

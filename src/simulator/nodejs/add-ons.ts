@@ -9,7 +9,7 @@ import { clientsHost } from '../../core/model/ids.ts';
 import { type Binding, type NativeCall, seededArgon2, seededBcrypt } from './add-on-salts.ts';
 import type { NodeJsHost } from './host.ts';
 import { wayAround } from './refusal-error.ts';
-import { userPlace } from './stack-traces.ts';
+import { userCallSite } from './stack-traces.ts';
 
 /**
  * The functions to replace, by package. `bcrypt` and `argon2` need none, because they get their
@@ -57,7 +57,7 @@ export function loadAddOn(host: NodeJsHost, file: string): unknown {
   const isEnabled = loadsAddOns(host);
   if (replacements === undefined || !isEnabled) {
     // Reduces ` in PACKAGE, called at FILE:LINE` to ` at FILE:LINE`.
-    const location = userPlace().replace(/^ in [^,]+(, called)?/, '');
+    const location = userCallSite().replace(/^ in [^,]+(, called)?/, '');
     const description = `${describeAddOn(file)}${location && `, loaded${location},`}`;
     refusedByProgram.set(host.network, new Set([...refusedAddOns(host), description]));
     // The message includes the workaround, because a framework may log nothing else and exit.

@@ -19,7 +19,7 @@ import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
 import { guardBuiltIns } from './realm/built-ins.ts';
 import { refusalError } from './refusal-error.ts';
-import type { SimulatedPlace } from './simulated-host.ts';
+import type { SimulatedClusterContext } from './simulated-host.ts';
 import { SimulatedSocket } from './socket.ts';
 import { timersOf } from './timers.ts';
 
@@ -31,7 +31,7 @@ export interface ClientsHost {
   /** Tracks what programs change in built-in objects. Disposing of the result undoes that. */
   guard(): Disposable;
   /** Connects the clients to the cluster's network. */
-  join(cluster: SimulatedPlace): void;
+  join(cluster: SimulatedClusterContext): void;
 }
 
 /**
@@ -44,7 +44,7 @@ const directSuffix = '.direct';
 
 /** Creates the clients' host. It exists before the cluster does, which `join` supplies later. */
 export function clientsHostIn(time: VirtualTime): ClientsHost {
-  let cluster: SimulatedPlace | undefined;
+  let cluster: SimulatedClusterContext | undefined;
   let hasTimers = false;
   const plainHost = createHost(time, () => cluster);
   const hostWithCpuTime = withCpuTime(plainHost);
@@ -111,7 +111,7 @@ async function failIfAwaitingTimer(
 
 function createHost(
   time: VirtualTime,
-  currentCluster: () => SimulatedPlace | undefined,
+  currentCluster: () => SimulatedClusterContext | undefined,
 ): NodeJsHost {
   const processOn = (host: SimulatedHostId): NetworkProcess => ({ host, run: inThisContext() });
   const refuse = (feature: string): never => {

@@ -10,7 +10,7 @@ import { getHeapStatistics } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { usageError } from '../../core/errors.ts';
 import { exitImmediately } from '../../core/host/fatal.ts';
-import { userPlace } from './stack-traces.ts';
+import { userCallSite } from './stack-traces.ts';
 import { currentProcess } from '../process/node-process.ts';
 
 export interface Limits {
@@ -102,7 +102,7 @@ export function enforceLimits(limits: Limits): Disposable {
   /** The hook. It runs on top of the interrupted code, so the stack shows that code's location. */
   const interrupted = (busySeconds: number, bytes: number): void => {
     const node = currentProcess()?.host;
-    const location = userPlace();
+    const location = userCallSite();
     const isOver = busySeconds >= limits.busySeconds || bytes > megabytesMax * megabyte;
     // Neither a node nor the user's code is running, so dsp itself is at work.
     if (node === undefined && location === '') return;

@@ -1,6 +1,6 @@
 /** The error for a feature that is not simulated, with its call site and a workaround. */
 import { type DspError, usageError } from '../../core/errors.ts';
-import { userPlace } from './stack-traces.ts';
+import { userCallSite } from './stack-traces.ts';
 
 const insteadHint = '--runtime process runs the same programs with everything that Node.js has';
 
@@ -38,5 +38,5 @@ export const wayAround = (feature: string): string | undefined =>
 export function refusalError(feature: string, prefix = ''): DspError {
   const workaround = wayAround(feature);
   const hint = workaround === undefined ? insteadHint : `${workaround}; or ${insteadHint}`;
-  return usageError(`${prefix}${feature} is not simulated${userPlace()}`, hint);
+  return usageError(`${prefix}${feature} is not simulated${userCallSite()}`, hint);
 }

@@ -8,7 +8,7 @@ import type { SimulatedNetwork } from '../network/network.ts';
 import type { HostNetwork, NodeJsHost } from './host.ts';
 
 /** What a program shares with the rest of its simulation. */
-export interface SimulatedPlace extends Pick<NodeJsHost, 'rules' | 'fileDelayMs'> {
+export interface SimulatedClusterContext extends Pick<NodeJsHost, 'rules' | 'fileDelayMs'> {
   readonly network: SimulatedNetwork;
   readonly members: readonly NodeId[];
   /** Finds a node by a host name other than its id, such as the name of its role or an alias. */
@@ -26,7 +26,15 @@ type HostResources = Pick<
 
 export function simulatedHost(
   process: NetworkProcess,
-  { network, members, nodeNamed, rules, fileDelayMs, splitShare = 0, refuse }: SimulatedPlace,
+  {
+    network,
+    members,
+    nodeNamed,
+    rules,
+    fileDelayMs,
+    splitShare = 0,
+    refuse,
+  }: SimulatedClusterContext,
   resources: HostResources,
 ): NodeJsHost {
   return {
@@ -47,7 +55,7 @@ export function networkOf(
   process: NetworkProcess,
   network: SimulatedNetwork,
   members: readonly NodeId[],
-  nodeNamed?: SimulatedPlace['nodeNamed'],
+  nodeNamed?: SimulatedClusterContext['nodeNamed'],
 ): HostNetwork {
   const { host } = process;
   const { datagrams } = network;

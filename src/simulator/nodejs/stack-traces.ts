@@ -90,7 +90,7 @@ export const callingFile = (): string | undefined =>
  * Where simulated code is running: ` at server.js:4`, ` in pg, called at server.js:4`, or nothing.
  * It does not depend on how a program has set up its stack traces.
  */
-export function userPlace(): string {
+export function userCallSite(): string {
   const frames = getCallSites(framesMax, { sourceMap: false })
     .map((site) => originOf(site.scriptName, site.lineNumber, site.columnNumber))
     // Line 0 is the loader's wrapper.

@@ -29,7 +29,7 @@ export interface Admission {
   /** Notes a completion without an invocation. */
   noteUninvoked(operation: Admitted, line: number): void;
   /** Must be called after an operation has become the entry in `row`. */
-  placed(row: number): void;
+  added(row: number): void;
 }
 
 /** There is no invocation. */
@@ -43,7 +43,7 @@ export interface Admitted extends Pick<Entry, 'process' | 'type' | 'f'> {
 }
 
 /** Access to the entries that have been added so far. */
-export interface Placed {
+export interface AddedEntries {
   readonly lineOf: (row: number) => number;
   /** The key that the operation was invoked with. */
   readonly keyOf: (invocation: number) => Key | undefined;
@@ -56,7 +56,7 @@ export function admissionOf(
   source: string,
   log: ProblemLog,
   columns: GrowingColumns,
-  entries: Placed,
+  entries: AddedEntries,
 ): Admission {
   /** Indexed by a process's number: the row of its open invocation plus one, or 0. */
   let openRowPlusOne = new Int32Array(64);
@@ -111,7 +111,7 @@ export function admissionOf(
       if (pending === none || columns.f[pending] !== f) return leftOut;
       return key === absent || key === columns.key[pending] ? pending : leftOut;
     },
-    placed(row) {
+    added(row) {
       const process = columns.process[row]!;
       if (process >= openRowPlusOne.length) openRowPlusOne = larger(openRowPlusOne, process + 1);
       const isOpen = columns.type[row] === typeNumbers.invoke;

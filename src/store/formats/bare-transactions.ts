@@ -13,7 +13,7 @@ export const isBareTransaction = ({ fields: { f, value } }: Held): boolean =>
   isTransaction(value) && (value.length > 0 || f === 'txn');
 
 /** Adds invocations for all transactions first, and then all completions. */
-export function placeBareTransactions(held: readonly Held[], { place: add }: InProgress): void {
+export function addBareTransactions(held: readonly Held[], { add }: InProgress): void {
   for (const [process, { fields, line }] of held.entries()) {
     const value = withoutResults(fields.value as MicroOperation[]);
     add({ process, type: 'invoke', f: fields.f, value }, line);

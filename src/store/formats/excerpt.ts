@@ -18,9 +18,9 @@ import type { Held } from './uninvoked.ts';
  * Adds the completions to the history, each with an invented invocation. `independent` says whether
  * values are `[key value]` pairs, or that this must be guessed (`auto`).
  */
-export function placeExcerpt(
+export function addExcerpt(
   completions: readonly Held[],
-  { place: add }: InProgress,
+  { add }: InProgress,
   {
     source,
     log,

@@ -25,9 +25,9 @@ import {
   type EntryColumns,
 } from '../../core/history/entry.ts';
 import { leftOut, none } from './admission.ts';
-import { isBareTransaction, placeBareTransactions } from './bare-transactions.ts';
+import { isBareTransaction, addBareTransactions } from './bare-transactions.ts';
 import { weakenPollsWithoutRecords } from './empty-polls.ts';
-import { placeExcerpt } from './excerpt.ts';
+import { addExcerpt } from './excerpt.ts';
 import { at, type Fields, finalFlag, type RawOperation, toFields } from './foreign.ts';
 import { type InProgress, inProgress, type Room } from './in-progress.ts';
 import { type Independent, splitIfKeyed, splitPair } from './independent.ts';
@@ -78,7 +78,7 @@ export function historyBuilder(source: string, options: BuilderOptions): History
   const { strict, independent, rename = {} } = options;
   const log = problemLog(strict);
   const entries = inProgress(source, log, independent, options);
-  const { columns, admission, lines, place: add } = entries;
+  const { columns, admission, lines, add } = entries;
   let header: HistoryHeader = foreignHeader;
   let isDspHistory = false;
   let torn = false;
@@ -159,8 +159,8 @@ function finishForeign(
   if (bare.length > 0) {
     for (const each of uninvoked)
       if (!isBareTransaction(each)) admission.noteUninvoked(each.fields, each.line);
-    placeBareTransactions(bare, entries);
-  } else if (uninvoked.length > 0) placeExcerpt(uninvoked, entries, builder, independent);
+    addBareTransactions(bare, entries);
+  } else if (uninvoked.length > 0) addExcerpt(uninvoked, entries, builder, independent);
   renameFunctions(columns, rename, log);
   weakenPollsWithoutRecords(entries, source, log);
   settleTimes(columns);

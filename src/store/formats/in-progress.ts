@@ -25,11 +25,7 @@ export interface InProgress {
   /** The last `index` in the file; entries of other tools need not have one. */
   lastIndex: number;
   /** Adds an admitted entry. */
-  readonly place: (
-    fields: EntryFields & Pick<Entry, 'value'>,
-    line: number,
-    timeNs?: number,
-  ) => void;
+  readonly add: (fields: EntryFields & Pick<Entry, 'value'>, line: number, timeNs?: number) => void;
   /** Ends an operation without a usable completion as `info`, so that its process can continue. */
   readonly abandon: (invocation: number, line: number) => void;
 }
@@ -52,10 +48,10 @@ export function inProgress(
   const columns = growingColumns(room, listRoom, memoryBytesMax);
   addTimeColumn(columns);
   const lines = lineNumbers();
-  const add: InProgress['place'] = (fields, line, timeNs = noTime) => {
+  const add: InProgress['add'] = (fields, line, timeNs = noTime) => {
     const row = pushEntry(columns, fields, numberOfValue(columns, fields.value), timeNs);
     lines.add(row, line);
-    admission.placed(row);
+    admission.added(row);
   };
   const abandon: InProgress['abandon'] = (invocation, line) => {
     const process = columns.processes[columns.process[invocation]!]!;
@@ -71,5 +67,5 @@ export function inProgress(
       (independent === 'auto' ? keyInPair(columns, invocation) : undefined),
     abandon,
   });
-  return { columns, admission, lines, lastIndex: Number.NEGATIVE_INFINITY, place: add, abandon };
+  return { columns, admission, lines, lastIndex: Number.NEGATIVE_INFINITY, add, abandon };
 }

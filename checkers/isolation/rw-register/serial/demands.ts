@@ -45,7 +45,7 @@ export interface Demands {
    * index in `members`.
    */
   readonly readers: Lists;
-  readonly placeOfRead: Int32Array;
+  readonly readerSlot: Int32Array;
   /** By transaction, the entry after which it committed. */
   readonly earliest: Int32Array;
   /** By version, the greatest `earliest` of its readers; -1 if real time is ignored. */
@@ -58,7 +58,7 @@ export interface Demands {
    * version's index in `members`.
    */
   readonly writers: Lists;
-  readonly placeOf: Int32Array;
+  readonly writerSlot: Int32Array;
 }
 
 /**
@@ -181,7 +181,7 @@ function readersOf(
     members[slot] = reads.transaction[read]!;
     placeOfRead[reads.mop[read]!] = slot;
   }
-  return { readers: { offsets, members }, placeOfRead };
+  return { readers: { offsets, members }, readerSlot: placeOfRead };
 }
 
 /** Groups the writers of versions by key with a counting sort, which keeps the order of `line`. */
@@ -204,5 +204,5 @@ function writersOf(
       placeOf[item] = next[itemKeys[item]!]!++;
       members[placeOf[item]] = t;
     }
-  return { writers: { offsets, members }, placeOf };
+  return { writers: { offsets, members }, writerSlot: placeOf };
 }

@@ -20,7 +20,7 @@ export interface Placement {
   size(): number;
   isPlaced(t: number): boolean;
   /** The position of a placed transaction in the order. */
-  placeOf(t: number): number;
+  positionOf(t: number): number;
   /** The first unplaced transaction by its latest possible commit. */
   front(): number;
   /** The version that the key has after the placed transactions. */
@@ -48,7 +48,15 @@ export function placement(
   // `line` lists the transactions by their `latest` possible commit, and `rank` is its inverse.
   // `readers` has a list for each version, and `writers` one for each key, in the order of `line`.
   // `placeOfRead` and `placeOf` give the index of a read and of a version in those lists.
-  const { line, rank, latest, readers, placeOfRead, writers, placeOf } = demands;
+  const {
+    line,
+    rank,
+    latest,
+    readers,
+    readerSlot: placeOfRead,
+    writers,
+    writerSlot: placeOf,
+  } = demands;
   const keys = keyNames.length;
   meter.room((line.length + txns.count + 2 * (itemCount + keys)) * 4);
   const order = new Int32Array(line.length);
@@ -88,7 +96,7 @@ export function placement(
     order,
     size: () => size,
     isPlaced,
-    placeOf: (t) => positions[t]!,
+    positionOf: (t) => positions[t]!,
     front() {
       while (isPlaced(line[atFront]!)) atFront++;
       return line[atFront]!;

@@ -108,7 +108,7 @@ function breakCycle(
   partial: Placement,
 ): number {
   const tooSoon = assumed.assume(cycle, reasons);
-  if (tooSoon !== undefined) return partial.placeOf(tooSoon);
+  if (tooSoon !== undefined) return partial.positionOf(tooSoon);
   if (assumed.drop(cycle, reasons)) return partial.size();
   assumed.dropAll();
   return Math.max(0, partial.size() - takenBackAtOnce);

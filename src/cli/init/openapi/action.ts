@@ -58,7 +58,7 @@ export function actionOf(
   // Only required parameters are sent, and those that take an idempotency key (`carriesKey`).
   const parametersIn = (location: string): [string, Scalar][] =>
     parameters
-      .filter((each) => each.place === location && (each.isRequired || carriesKey(each)))
+      .filter((each) => each.location === location && (each.isRequired || carriesKey(each)))
       .map((each) => [each.name, valueOf(document, each, linked)]);
   const sampled = body && sampleBody(document, body, linked, { collides, mayConflict });
   const urlParts = [
@@ -115,7 +115,7 @@ function callCode(method: string, target: string, values: Literal[], indent: str
 
 /** Chooses a parameter's value: a unique id, a prepared value, the key, or a sample. */
 function valueOf(document: ApiDocument, parameter: Parameter, linked: Linked): Scalar {
-  const { name, place } = parameter;
+  const { name, location: place } = parameter;
   const schema = flattened(document, parameter.schema);
   const isUnique = carriesKey(parameter) || /^(x-)?(request|correlation)-?id$/i.test(name);
   if (isUnique)
@@ -153,11 +153,13 @@ function pathParts(
     .filter((each) => each !== undefined);
   const parts = segments.map((segment, index) => {
     if (index % 2 === 0) return encodedPath(segment);
-    const declared = parameters.find(({ name, place }) => place === 'path' && name === segment);
+    const declared = parameters.find(
+      ({ name, location: place }) => place === 'path' && name === segment,
+    );
     return urlEncoded(
       valueOf(
         document,
-        declared ?? { name: segment, place: 'path', isRequired: true, schema: {} },
+        declared ?? { name: segment, location: 'path', isRequired: true, schema: {} },
         linked,
       ),
     );

@@ -46,7 +46,7 @@ export function loginOf(
   const credential = credentials.find(
     ({ name, value }) => /^(authorization|cookie)$|token/.test(name) && !value.startsWith('Basic'),
   );
-  if (operation === undefined || (credentials.length > 0 && credential?.place !== 'header'))
+  if (operation === undefined || (credentials.length > 0 && credential?.location !== 'header'))
     return undefined;
   const { call, variables, usesUuid } = actionOf(document, operation, [], new Map(), (name) =>
     isPassword.test(name) || isUser.test(name) ? new Code(quoted(placeholder)) : undefined,

@@ -28,7 +28,7 @@ export interface Operation {
 export interface Parameter {
   readonly name: string;
   /** `path`, `query`, `header` or `cookie`. */
-  readonly place: string;
+  readonly location: string;
   readonly isRequired: boolean;
   readonly schema: Fields;
 }
@@ -118,7 +118,7 @@ function parameterOf(document: ApiDocument, raw: Fields): Parameter {
   const example = exampleOf(document, raw);
   return {
     name: textOf(name) ?? '',
-    place: textOf(location)?.toLowerCase() ?? '',
+    location: textOf(location)?.toLowerCase() ?? '',
     isRequired: required === true,
     schema: { ...keywords, ...(schema !== undefined && { allOf: [schema] }), example },
   };
@@ -161,7 +161,7 @@ function swaggerBodyOf(
     const type = preferredType(consumes) ?? 'application/json';
     return { type, kind: kindOf(type), schema: body['schema'], example: undefined };
   }
-  const fields = parameters.filter(({ place }) => place === 'formdata');
+  const fields = parameters.filter(({ location: place }) => place === 'formdata');
   if (fields.length === 0) return undefined;
   const isMultipart =
     fields.some(({ schema }) => schema['type'] === 'file') ||

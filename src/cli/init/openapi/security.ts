@@ -8,7 +8,7 @@ import { type ApiDocument, textOf } from './document.ts';
 export interface Credential {
   /** The name of the security scheme. */
   readonly scheme: string;
-  readonly place: 'header' | 'query';
+  readonly location: 'header' | 'query';
   readonly name: string;
   readonly value: string;
 }
@@ -28,7 +28,7 @@ export function credentialOf({ root, resolved }: ApiDocument, scheme: string): C
   );
   const header = (field: string, value: string): Credential => ({
     scheme,
-    place: 'header',
+    location: 'header',
     name: field,
     value,
   });
@@ -36,7 +36,7 @@ export function credentialOf({ root, resolved }: ApiDocument, scheme: string): C
     const isBasic = type === 'basic' || httpScheme?.toLowerCase() === 'basic';
     return header('authorization', `${isBasic ? 'Basic' : 'Bearer'} ${placeholder}`);
   }
-  if (place === 'query') return { scheme, place, name, value: placeholder };
+  if (place === 'query') return { scheme, location: place, name, value: placeholder };
   if (place === 'cookie') return header('cookie', `${headerName(name)}=${placeholder}`);
   return header(headerName(name).toLowerCase(), placeholder);
 }

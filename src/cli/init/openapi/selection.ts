@@ -45,7 +45,7 @@ export const isIdempotencyKey = (name: string): boolean =>
   /^(x[-_]?)?idempoten(cy|ce|t)[-_]?(key|token|id)$/i.test(name);
 
 /** Whether the parameter takes an idempotency key. */
-export const carriesKey = ({ name, place }: Parameter): boolean =>
+export const carriesKey = ({ name, location: place }: Parameter): boolean =>
   (place === 'header' || place === 'query') && isIdempotencyKey(name);
 
 /** Ranks writes by how likely they race: with an idempotency key, as a POST, or on one object. */

@@ -10,7 +10,7 @@ import type { Address } from '../../../core/seams/system.ts';
 import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { keepersGroup } from '../../leftovers/host-interface.ts';
 import { closeEgress, type Egress, type EgressSpec } from '../egress/egress.ts';
-import { type Places, toxiproxyPort } from '../places.ts';
+import { type AddressPlan, toxiproxyPort } from '../places.ts';
 import type { Gateway } from '../rootless/gateway.ts';
 import { exposeNodes } from '../rootless/expose.ts';
 import type { NetworkAddresses } from './addresses.ts';
@@ -27,7 +27,7 @@ import { spawnGuard } from './spawn-guard.ts';
 
 export interface Network extends AsyncDisposable {
   readonly addresses: NetworkAddresses;
-  readonly addressPlan: Places;
+  readonly addressPlan: AddressPlan;
   readonly namespaces: Namespaces;
   /** Without root: how this host reaches the network. */
   readonly gateway: Gateway | undefined;
@@ -74,7 +74,7 @@ export async function openNetwork(spec: NetworkSpec): Promise<Network> {
     ),
   );
   // The addresses as seen inside the network. A gateway maps some of them to others on this host.
-  const inside: Places = {
+  const inside: AddressPlan = {
     toxiproxy: { host: addresses.hub, port: toxiproxyPort },
     toxiproxyIn: inNetworkOf(namespaces.hub),
     node: (node) => addressAt(addresses.direct(node), roleAt(spec, node).ports),

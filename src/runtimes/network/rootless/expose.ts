@@ -6,7 +6,7 @@ import { clientsHost } from '../../../core/model/ids.ts';
 import type { NodeAddress } from '../../../core/seams/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import type { Namespaces } from '../namespaces/namespaces.ts';
-import type { Places } from '../places.ts';
+import type { AddressPlan } from '../places.ts';
 import type { Gateway } from './gateway.ts';
 
 /**
@@ -15,10 +15,10 @@ import type { Gateway } from './gateway.ts';
  */
 export async function exposeNodes(
   gateway: Gateway,
-  inside: Places,
+  inside: AddressPlan,
   { links }: Topology,
   { nodes }: Namespaces,
-): Promise<Places> {
+): Promise<AddressPlan> {
   for (const [node, pid] of nodes) {
     // The node's ports that clients reach through a proxy.
     const proxied = links

@@ -33,7 +33,7 @@ function* copy(
   options: CopyOptions,
 ): Operation<void> {
   const { recursive = false, force = true, errorOnExist = false, filter } = options;
-  const { places, disk } = storage;
+  const { paths: places, disk } = storage;
   if (filter?.(from, to) === false) return;
   yield cached;
   const { inode } = places.existing(from, { syscall: 'lstat', path: from });

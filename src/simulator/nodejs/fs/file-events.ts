@@ -4,13 +4,13 @@
  */
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { currentProcess, type NodeProcess } from '../../process/node-process.ts';
-import type { Place } from './places.ts';
+import type { PathEntry } from './places.ts';
 
 export type FileEventType = 'change' | 'rename';
 
 /** `name` is an entry of the watched folder, or undefined for the watched inode itself. */
 type Listener = (type: FileEventType, name?: string) => void;
-type Entry = Pick<Place, 'folder' | 'name'>;
+type Entry = Pick<PathEntry, 'folder' | 'name'>;
 
 /** The listeners of each inode, each with the simulated process that registered it. */
 const subscriptions = new WeakMap<Inode, Map<Listener, NodeProcess | undefined>>();
@@ -47,7 +47,7 @@ export function notifyEntry({ folder, name }: Entry, unlinked?: Inode): void {
 }
 
 /** Reports a rename to both folders and to the inode. `to.inode` is what it replaced, if any. */
-export function notifyMoved(inode: Inode, from: Entry, to: Place): void {
+export function notifyMoved(inode: Inode, from: Entry, to: PathEntry): void {
   rememberEntry(inode, { folder: to.folder, name: to.name });
   notifyEntry(from);
   notifyEntry(to, to.inode);

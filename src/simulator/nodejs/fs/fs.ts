@@ -18,7 +18,7 @@ import { nameCalls } from './name-calls.ts';
 import { openFileCalls } from './open-file-calls.ts';
 import { OpenFiles } from './open-files.ts';
 import { type HostOfScheduler, runAtOnce, schedulerOn } from './operation.ts';
-import { placesIn } from './places.ts';
+import { pathResolverFor } from './places.ts';
 import { specialCallbacks } from './special-callbacks.ts';
 import type { Storage } from './storage.ts';
 import { streamsBy } from './streams.ts';
@@ -112,7 +112,7 @@ function storageOf(
     void (output === 1 ? process.stdout : process.stderr).write(text);
   return {
     disk,
-    places: placesIn(disk.tree, () => process.cwd()),
+    paths: pathResolverFor(disk.tree, () => process.cwd()),
     devices: hasDevices ? devicesOf(host.random.fork('devices'), print) : undefined,
     nowMs: () => host.wallNow(),
     print,

@@ -21,13 +21,13 @@ export const lookUpCalls = (storage: Storage) => ({
   *access(path: unknown): Operation<void> {
     const call = { syscall: 'access', path: pathOf(path) };
     yield cached;
-    storage.places.existing(call.path, call);
+    storage.paths.existing(call.path, call);
   },
   *readdir(path: unknown, options?: unknown): Operation<readonly unknown[]> {
     const { withFileTypes, recursive, encoding } = optionsOf(options);
     const call = { syscall: 'scandir', path: pathOf(path) };
     yield cached;
-    const folder = storage.places.folder(call.path, call);
+    const folder = storage.paths.folder(call.path, call);
     const found = [...entriesOf(storage, folder, call.path, recursive === true)];
     if (withFileTypes === true) return found;
     const names = found.map(({ parentPath, name }) => relative(call.path, join(parentPath, name)));
@@ -36,20 +36,20 @@ export const lookUpCalls = (storage: Storage) => ({
   *opendir(path: unknown, options?: unknown): Operation<FolderReader> {
     const call = { syscall: 'opendir', path: pathOf(path) };
     yield cached;
-    const folder = storage.places.folder(call.path, call);
+    const folder = storage.paths.folder(call.path, call);
     const isRecursive = optionsOf(options).recursive === true;
     return new FolderReader(call.path, [...entriesOf(storage, folder, call.path, isRecursive)]);
   },
   *realpath(path: unknown): Operation<string> {
     const call = { syscall: 'realpath', path: pathOf(path) };
     yield cached;
-    return storage.places.existing(call.path, call).realPath;
+    return storage.paths.existing(call.path, call).realPath;
   },
   *readlink(path: unknown): Operation<never> {
     const call = { syscall: 'readlink', path: pathOf(path) };
     yield cached;
     // The simulated tree has no symbolic links, so an existing path is never one.
-    storage.places.existing(call.path, call);
+    storage.paths.existing(call.path, call);
     throw failed('EINVAL', call);
   },
   utimes: (path: unknown, accessed: unknown, modified: unknown) =>
@@ -67,7 +67,7 @@ export const lookUpCalls = (storage: Storage) => ({
 });
 
 function* stat(
-  { places }: Storage,
+  { paths: places }: Storage,
   syscall: string,
   path: unknown,
   options: unknown,
@@ -81,7 +81,7 @@ function* stat(
 }
 
 function* changeAttributes(
-  { places }: Storage,
+  { paths: places }: Storage,
   syscall: string,
   path: unknown,
   change: (attributes: Attributes) => void,

@@ -3,7 +3,7 @@ import { seededRandom } from '../../../core/random.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
 import { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import { mountAll, sharedFiles } from './mounts.ts';
-import { placesIn } from './places.ts';
+import { pathResolverFor } from './places.ts';
 
 const mounts: readonly HostMount[] = [
   { content: 'empty', source: 'media', paths: ['/shared'], isShared: true },
@@ -17,7 +17,7 @@ function cluster() {
     const tree = new FileTree();
     tree.provideFolder('/disk', 0, true);
     mountAll(tree, mounts, '/disk', 0, shared);
-    const find = (path: string) => placesIn(tree, () => '/').find(path, call);
+    const find = (path: string) => pathResolverFor(tree, () => '/').find(path, call);
     const write = (path: string) => {
       const inode = tree.newFile(0, 0o644);
       tree.change({ ...find(path), inode });

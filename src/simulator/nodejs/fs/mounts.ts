@@ -9,7 +9,7 @@ import { isWithin } from '../../../core/host/paths.ts';
 import type { HostMount } from '../../../core/seams/role.ts';
 import { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
-import { placesIn } from './places.ts';
+import { pathResolverFor } from './places.ts';
 
 /**
  * The trees that already have their mounts. A tree outlives the restarts of its node, and is
@@ -34,7 +34,7 @@ export function sharedFiles(byNode: readonly (readonly HostMount[])[]): SharedFi
   const sharedTree = new FileTree();
   sharedTree.root.isShared = true;
   sharedTree.numberFrom(inodesPerRange);
-  const places = placesIn(sharedTree, () => '/');
+  const places = pathResolverFor(sharedTree, () => '/');
   // Each tree gets its own range of inode numbers, so that shared and private files never clash.
   let lastRange = 1;
   return ({ content, source, isShared }, tree, nowMs) => {
@@ -61,7 +61,7 @@ export function mountAll(
 ): void {
   if (mounted.has(tree)) return;
   mounted.add(tree);
-  const places = placesIn(tree, () => '/');
+  const places = pathResolverFor(tree, () => '/');
   const inodeOf = ({ content, source }: HostMount): Inode | undefined =>
     content === 'empty'
       ? tree.newFolder(nowMs, 0o755)

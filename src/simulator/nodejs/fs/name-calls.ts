@@ -7,10 +7,10 @@ import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts
 import { modeOf, optionsOf, pathOf } from './arguments.ts';
 import { notifyEntry, notifyMoved } from './file-events.ts';
 import { cached, type Operation } from './operation.ts';
-import { type Call, failed, type Place } from './places.ts';
+import { type Call, failed, type PathEntry } from './places.ts';
 import { type Storage, touch } from './storage.ts';
 
-type Name = Pick<Place, 'folder' | 'name'>;
+type Name = Pick<PathEntry, 'folder' | 'name'>;
 type PathCall = Call & { readonly path: string };
 
 export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
@@ -40,8 +40,8 @@ export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
   *link(from: unknown, to: unknown): Operation<void> {
     const call = { syscall: 'link', path: pathOf(from), dest: pathOf(to) };
     yield cached;
-    const { inode } = storage.places.existing(call.path, call);
-    const target = storage.places.find(call.dest, call);
+    const { inode } = storage.paths.existing(call.path, call);
+    const target = storage.paths.find(call.dest, call);
     if (target.inode !== undefined) throw failed('EEXIST', call);
     if (inode.kind === 'folder') throw failed('EPERM', call);
     setEntry(storage, target, inode);
@@ -49,14 +49,14 @@ export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
   *unlink(path: unknown): Operation<void> {
     const call = { syscall: 'unlink', path: pathOf(path) };
     yield cached;
-    const entry = storage.places.existing(call.path, call);
+    const entry = storage.paths.existing(call.path, call);
     if (entry.inode.kind === 'folder') throw failed('EISDIR', call);
     setEntry(storage, entry, undefined);
   },
   *rmdir(path: unknown): Operation<void> {
     const call = { syscall: 'rmdir', path: pathOf(path) };
     yield cached;
-    const entry = storage.places.existing(call.path, call);
+    const entry = storage.paths.existing(call.path, call);
     if (entry.inode.kind === 'file') throw failed('ENOTDIR', call);
     requireEmpty(storage, entry.inode, call);
     setEntry(storage, entry, undefined);
@@ -65,7 +65,7 @@ export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
     const { recursive, force } = optionsOf(options);
     const call = { syscall: 'lstat', path: pathOf(path) };
     yield cached;
-    const entry = storage.places.existingOr(force === true ? ['ENOENT'] : [], call.path, call);
+    const entry = storage.paths.existingOr(force === true ? ['ENOENT'] : [], call.path, call);
     if (entry === undefined) return;
     if (entry.inode.kind === 'folder' && recursive !== true) throw folderError(call.path);
     yield* removeAll(storage, entry);
@@ -85,14 +85,14 @@ function setEntry(
 }
 
 function makeFolder(storage: Storage, call: PathCall, mode: number): void {
-  const entry = storage.places.find(call.path, call);
+  const entry = storage.paths.find(call.path, call);
   if (entry.inode !== undefined) throw failed('EEXIST', call);
   setEntry(storage, entry, storage.disk.tree.newFolder(storage.nowMs(), mode));
 }
 
 /** Creates a folder and its missing parents. Returns the first folder that it created. */
 function makeFolders(storage: Storage, call: PathCall, mode: number): string | undefined {
-  const { places } = storage;
+  const { paths: places } = storage;
   const names = places.absolute(call.path).split('/').filter(Boolean);
   let first: string | undefined;
   for (let depth = 1; depth <= names.length; depth++) {
@@ -108,7 +108,7 @@ function makeFolders(storage: Storage, call: PathCall, mode: number): string | u
 }
 
 function rename(storage: Storage, call: Required<Call>): void {
-  const { disk, places, nowMs } = storage;
+  const { disk, paths: places, nowMs } = storage;
   const from = places.find(call.path, call);
   const to = places.find(call.dest, call);
   if (from.inode === undefined) throw failed('ENOENT', call);

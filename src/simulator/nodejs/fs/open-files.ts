@@ -37,7 +37,7 @@ export class OpenFiles {
     const call = { syscall: 'open', path: pathOf(path) };
     const flags = flagsOf(flagsArgument);
     yield cached;
-    const { devices, places, disk, nowMs } = this.#storage;
+    const { devices, paths: places, disk, nowMs } = this.#storage;
     const device = devices?.get(places.absolute(call.path));
     const inode = device
       ? disk.tree.newFile(nowMs(), constants.S_IFCHR | 0o666)
@@ -167,7 +167,7 @@ function inodeFor(
   flags: number,
   mode: number,
 ): Inode {
-  const { folder, name, inode } = storage.places.find(call.path, call);
+  const { folder, name, inode } = storage.paths.find(call.path, call);
   const creates = (flags & constants.O_CREAT) !== 0;
   if (inode !== undefined) {
     if (creates && (flags & constants.O_EXCL) !== 0) throw failed('EEXIST', call);

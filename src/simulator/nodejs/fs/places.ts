@@ -5,7 +5,7 @@ import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts
 import { type Code, fileError } from '../system-error.ts';
 
 /** A resolved path: a name in an existing folder, and its inode if the entry exists. */
-export interface Place {
+export interface PathEntry {
   readonly folder: FolderInode;
   readonly name: string;
   readonly inode: Inode | undefined;
@@ -13,7 +13,7 @@ export interface Place {
   readonly realPath: string;
 }
 
-export interface ExistingPlace extends Place {
+export interface ExistingPathEntry extends PathEntry {
   readonly inode: Inode;
 }
 
@@ -27,23 +27,23 @@ export interface Call {
 export const failed = (code: Code, { syscall, path, dest }: Call): NodeJS.ErrnoException =>
   fileError(code, syscall, path, dest);
 
-export interface Places {
+export interface PathResolver {
   /** Throws if the path's folder does not exist. */
-  find(path: string, call: Call): Place;
+  find(path: string, call: Call): PathEntry;
   /** Undefined if it fails with one of these codes. */
-  existingOr(codes: readonly Code[], path: string, call: Call): ExistingPlace | undefined;
+  existingOr(codes: readonly Code[], path: string, call: Call): ExistingPathEntry | undefined;
   /** Throws if nothing is there. */
-  existing(path: string, call: Call): ExistingPlace;
+  existing(path: string, call: Call): ExistingPathEntry;
   folder(path: string, call: Call): FolderInode;
   absolute(path: string): string;
 }
 
-export function placesIn(tree: FileTree, cwd: () => string): Places {
+export function pathResolverFor(tree: FileTree, cwd: () => string): PathResolver {
   const absolute = (path: string): string => resolve(cwd(), path);
-  const find = (path: string, call: Call): Place => {
+  const find = (path: string, call: Call): PathEntry => {
     if (path === '') throw failed('ENOENT', call);
     const names = absolute(path).split(sep).filter(Boolean);
-    let entry: Place = { folder: tree.root, name: '', inode: tree.root, realPath: '/' };
+    let entry: PathEntry = { folder: tree.root, name: '', inode: tree.root, realPath: '/' };
     for (const name of names) {
       if (entry.inode === undefined) throw failed('ENOENT', call);
       if (entry.inode.kind === 'file') throw failed('ENOTDIR', call);
@@ -54,12 +54,12 @@ export function placesIn(tree: FileTree, cwd: () => string): Places {
     if (path.endsWith(sep) && entry.inode?.kind === 'file') throw failed('ENOTDIR', call);
     return entry;
   };
-  const existing = (path: string, call: Call): ExistingPlace => {
+  const existing = (path: string, call: Call): ExistingPathEntry => {
     const { inode, ...entry } = find(path, call);
     if (inode === undefined) throw failed('ENOENT', call);
     return { ...entry, inode };
   };
-  const existingOr: Places['existingOr'] = (codes, path, call) => {
+  const existingOr: PathResolver['existingOr'] = (codes, path, call) => {
     try {
       return existing(path, call);
     } catch (error) {

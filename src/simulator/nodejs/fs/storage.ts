@@ -3,12 +3,12 @@ import { DiskError, type SimulatedDisk } from '../../../runtimes/disks/model/dis
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import type { Device } from './devices.ts';
 import { notifyModified } from './file-events.ts';
-import { type Call, failed, type Places } from './places.ts';
+import { type Call, failed, type PathResolver } from './places.ts';
 
 export interface Storage {
   readonly disk: SimulatedDisk;
   /** Resolves paths in the disk's file tree. */
-  readonly places: Places;
+  readonly paths: PathResolver;
   /** Devices such as `/dev/null`, by absolute path. Undefined when an older plan is replayed. */
   readonly devices: ReadonlyMap<string, Device> | undefined;
   /** The date for new and changed files. */

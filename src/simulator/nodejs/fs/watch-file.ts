@@ -9,7 +9,7 @@ import { Watcher, type WatcherHost } from './watcher.ts';
 /** The default of Node.js. */
 const defaultIntervalMs = 5007;
 
-export function watchFileCalls(host: WatcherHost, { places, disk }: Storage) {
+export function watchFileCalls(host: WatcherHost, { paths: places, disk }: Storage) {
   /** By absolute path. All listeners of a path share one watcher. */
   const watchers = new Map<string, StatWatcher>();
   return {

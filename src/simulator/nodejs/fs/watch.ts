@@ -25,7 +25,7 @@ interface WatchCalls {
   readonly iterate: (file: unknown, options?: unknown) => AsyncGenerator<object>;
 }
 
-export function watchCalls(host: WatcherHost, { places, disk }: Storage): WatchCalls {
+export function watchCalls(host: WatcherHost, { paths: places, disk }: Storage): WatchCalls {
   const find = (path: string, { throwIfNoEntry }: Options): Inode | undefined => {
     try {
       const tolerated = throwIfNoEntry === false ? (['ENOENT'] as const) : [];

@@ -94,7 +94,7 @@ interface CopyCall {
 }
 
 /** Copies a file in one step, creating the destination or replacing its content. */
-function copy({ disk, places, nowMs }: Storage, call: CopyCall, mustBeNew: boolean): void {
+function copy({ disk, paths: places, nowMs }: Storage, call: CopyCall, mustBeNew: boolean): void {
   const { inode } = places.existing(call.path, call);
   const { folder, name, inode: existing } = places.find(call.dest, call);
   if (inode.kind === 'folder' || existing?.kind === 'folder') throw failed('EISDIR', call);

@@ -136,6 +136,6 @@ function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: nu
   columns.timeNs![row] = isOwn ? record.timeNs : time;
   if (isNumbered) entries.lastIndex = index;
   entries.lines.add(row, line);
-  admission.placed(row);
+  admission.added(row);
   return true;
 }
