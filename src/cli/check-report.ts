@@ -15,7 +15,7 @@ import type { JudgedFile } from '../report/file-report.ts';
 import { renderFileReport } from '../report/render.ts';
 import { recheckFileCommand } from '../run/plan/replay.ts';
 import { versions } from '../run/versions.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 
 /**
  * Writes the report to `path`. `row` is the result of the check, and must have a verdict. Resolves
@@ -30,7 +30,7 @@ export async function writeCheckReport(
     await renderFileReport(judgedFile(row, options), path);
     return exitStatus.valid;
   } catch (thrown) {
-    say(`dsp: the report ${path} could not be written: ${messageOf(thrown)}`);
+    printMessage(`dsp: the report ${path} could not be written: ${messageOf(thrown)}`);
     return thrown instanceof DspError ? exitStatus[thrown.code] : exitStatus.environment;
   }
 }

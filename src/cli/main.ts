@@ -13,7 +13,7 @@ import { isOfUserCode } from '../core/host/user-code.ts';
 import { endWithNpm } from './end-with-npm.ts';
 import { failureOf } from './failure.ts';
 import { loadOclif } from './oclif.ts';
-import { sayAtOnce } from './output.ts';
+import { printMessageSync } from './output.ts';
 import { refuseUnknownCommand } from './unknown-command.ts';
 
 /**
@@ -59,7 +59,7 @@ function enforceStatus(): void {
 function reportEarlyExit(): number {
   // The user's code called `process.exit`, for example in the configuration.
   if (isExitOfUser()) return exitStatus.usage;
-  sayAtOnce('dsp: the harness failed: the command ended without a result');
+  printMessageSync('dsp: the harness failed: the command ended without a result');
   return exitStatus.harness;
 }
 
@@ -68,7 +68,7 @@ function report(thrown: unknown, debug: boolean): number {
   const { status, message, hint, stack } = failureOf(thrown);
   const lines = [`dsp: ${message}`, ...(hint === undefined ? [] : [`  hint: ${hint}`])];
   if (debug && stack !== undefined) lines.push(...stack.split('\n'));
-  if (message !== '') sayAtOnce(lines);
+  if (message !== '') printMessageSync(lines);
   return status;
 }
 

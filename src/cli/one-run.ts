@@ -8,7 +8,7 @@ import type { ExploreProgress } from '../explore/context.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../run/run.ts';
 import { listenForInterruption } from './interruption.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 import { explorationLine, statusLine } from './progress/status.ts';
 import { progressView } from './progress/view.ts';
 
@@ -41,7 +41,7 @@ export interface OneRun {
 export async function runWithProgress(plan: Plan, options: OneRunOptions): Promise<OneRun> {
   const warnings: string[] = [];
   // Printed after the progress view closes, because closing erases its output.
-  using _ = { [Symbol.dispose]: () => say(warnings) };
+  using _ = { [Symbol.dispose]: () => printMessage(warnings) };
   // An exploration (`dsp explore`) has no client load, and shows its own progress instead.
   let explored: ExploreProgress | undefined;
   const lineOf: typeof statusLine = modeTraitsOf(plan).hasClientLoad

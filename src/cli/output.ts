@@ -20,23 +20,24 @@ export const listColumns = (): number => process.stdout.columns || 80;
 export const print = (lines: Lines): void => void process.stdout.write(formatLines(lines));
 
 /** Writes a message to stderr. */
-export const say = (lines: Lines): void => void process.stderr.write(formatLines(lines));
+export const printMessage = (lines: Lines): void => void process.stderr.write(formatLines(lines));
 
 /**
  * Writes to stderr synchronously, bypassing buffers and the progress view, because the process may
  * be about to exit.
  */
-export function sayAtOnce(lines: Lines): void {
+export function printMessageSync(lines: Lines): void {
   try {
     writeSync(process.stderr.fd, formatLines(lines));
   } catch {
-    say(lines);
+    printMessage(lines);
   }
 }
 
 export const printJson = (value: unknown): void => void process.stdout.write(jsonText(value));
 
-export const sayJson = (value: unknown): void => void process.stderr.write(jsonText(value));
+export const printJsonMessage = (value: unknown): void =>
+  void process.stderr.write(jsonText(value));
 
 /** Writes commands for the CI that reads stdout. Their text must already be encoded. */
 export const printCommands = (commands: readonly string[]): void =>

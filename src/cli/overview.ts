@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { messageOf } from '../core/errors.ts';
 import { readOverview, writeIndex } from '../campaign/overview/index-file.ts';
 import { refuseFile } from '../store/run-folder.ts';
-import { print, printJson, say } from './output.ts';
+import { print, printJson, printMessage } from './output.ts';
 import { table } from './table.ts';
 
 /**
@@ -14,7 +14,7 @@ export function updateIndex(outFolder: string): void {
   try {
     writeIndex(outFolder);
   } catch (thrown) {
-    say(`dsp: the index of ${outFolder} could not be written: ${messageOf(thrown)}`);
+    printMessage(`dsp: the index of ${outFolder} could not be written: ${messageOf(thrown)}`);
   }
 }
 
@@ -27,7 +27,9 @@ export function listRuns(outFolder: string, json: boolean): void {
   });
   if (json) return printJson(runs);
   if (runs.length === 0)
-    return say(`${outFolder} has no runs yet: dsp test makes one; --out names another folder`);
+    return printMessage(
+      `${outFolder} has no runs yet: dsp test makes one; --out names another folder`,
+    );
   const rows = runs.map((run) => [
     run.started,
     run.verdict,

@@ -1,7 +1,7 @@
 /** Reads `--known` and `--fail-on`, and prints their warnings. */
 import { readPolicy, type Policy } from '../campaign/policy.ts';
 import { usageError } from '../core/errors.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 
 interface PolicyFlags {
   readonly known?: string | undefined;
@@ -13,6 +13,6 @@ export function policyOf(flags: PolicyFlags, isCampaign = false): Policy | undef
   const policy = readPolicy(flags.known, flags['fail-on']);
   if (!isCampaign && policy?.failOn.includes('unreached'))
     throw usageError('--fail-on unreached needs many runs', 'dsp campaign takes it');
-  for (const warning of policy?.warnings ?? []) say(`dsp: warning: ${warning}`);
+  for (const warning of policy?.warnings ?? []) printMessage(`dsp: warning: ${warning}`);
   return policy;
 }

@@ -11,7 +11,7 @@ import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
 import { listenForInterruption } from './interruption.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { runAll, type RunAllOptions } from './run-all.ts';
 
@@ -26,14 +26,16 @@ export async function replayWithSearch(run: RecordedRun, options: RunAllOptions)
   if (modeTraitsOf(plan).isExhaustive) return runAll([plan], options);
   const result = await interruptibleSearch(run, options.quiet);
   if (typeof result === 'number') return result;
-  if (result.message !== undefined) say(result.message);
+  if (result.message !== undefined) printMessage(result.message);
   if (result.outcome === 'inconclusive') return exitStatus.unknown;
   // Run the plan that decided the search once more, to record and report it.
   const status = await runAll([result.plan], options);
   const didNotFail = status === exitStatus.valid || status === exitStatus.unknown;
   if (result.outcome === 'passed' || !didNotFail) return status;
   // Real processes do not repeat a run exactly.
-  say(`this run failed during the search, but not when repeated: ${result.verdict.summary}`);
+  printMessage(
+    `this run failed during the search, but not when repeated: ${result.verdict.summary}`,
+  );
   return exitStatus.invalid;
 }
 
@@ -44,8 +46,8 @@ async function interruptibleSearch(
 ): Promise<Retested | number> {
   const { start, failure } = await failedRun(folder, plan);
   const { finding } = failure;
-  using interruption = listenForInterruption(() => say('interrupted: ending the search'));
-  if (!quiet) say(`searching for ${finding} · at most ${budgetSeconds} s`);
+  using interruption = listenForInterruption(() => printMessage('interrupted: ending the search'));
+  if (!quiet) printMessage(`searching for ${finding} · at most ${budgetSeconds} s`);
   try {
     const stops = { signal: interruption.graceful, stopNow: interruption.now };
     // `start` is the plan with the recorded operations and faults as its schedule. Sweeps have no

@@ -15,7 +15,7 @@ import { readVerdict } from '../store/read-run.ts';
 import { hasVerdict } from '../store/run-folder.ts';
 import { compareRuns, linesInFolder, type Comparison } from '../run/recording/same-run.ts';
 import { serversIn } from '../run/versions.ts';
-import { print, say, type Lines } from './output.ts';
+import { print, printMessage, type Lines } from './output.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { runAll, type RunAllOptions } from './run-all.ts';
 
@@ -38,7 +38,7 @@ export async function replay(
   const planToRun: Plan = runsAsPlanned
     ? plan
     : { ...plan, schedule: scheduleOf(history.entries, plan.concurrency) };
-  const output = options.json ? say : print;
+  const output = options.json ? printMessage : print;
   const settings = {
     ...options,
     definitions,
@@ -74,7 +74,9 @@ export async function replay(
     hasVerdict(folder) &&
     readVerdict(folder).verdict === 'invalid'
   )
-    say('the recorded failure did not recur, which does not prove a fix: add --search to check');
+    printMessage(
+      'the recorded failure did not recur, which does not prove a fix: add --search to check',
+    );
   return status;
 }
 

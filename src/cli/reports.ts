@@ -8,7 +8,7 @@ import { annotations } from '../report/text/annotations.ts';
 import { readJudgedRun, writeGateFiles } from '../report/text/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
 import { failureOf } from './failure.ts';
-import { printCommands, say } from './output.ts';
+import { printCommands, printMessage } from './output.ts';
 
 /** Resolves to 0, or to the exit status of the write error. */
 export async function writeReports(folder: string, policy?: Policy): Promise<number> {
@@ -18,7 +18,7 @@ export async function writeReports(folder: string, policy?: Policy): Promise<num
     return exitStatus.valid;
   } catch (thrown) {
     const { status, message } = failureOf(thrown);
-    say(`dsp: the report of ${folder} could not be written: ${message}`);
+    printMessage(`dsp: the report of ${folder} could not be written: ${message}`);
     return status;
   }
 }

@@ -7,7 +7,7 @@ import { variableName } from '../config/fields.ts';
 import { messageOf } from '../core/errors.ts';
 import { isRunFolder } from './find-run.ts';
 import { finishedRun } from './finished-run.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 import { outDefault, runDefault } from './run-argument.ts';
 
 export interface ResultsFlags {
@@ -28,7 +28,7 @@ export async function resultsFolder({ out, config }: ResultsFlags): Promise<stri
     return typeof configured === 'string' && configured !== '' ? configured : outDefault;
   } catch (thrown) {
     if (config !== undefined || !existsSync(outDefault)) throw thrown;
-    say(`dsp: ${messageOf(thrown)}; looking for runs in ${outDefault}`);
+    printMessage(`dsp: ${messageOf(thrown)}; looking for runs in ${outDefault}`);
     return outDefault;
   }
 }

@@ -30,7 +30,7 @@ import { gatedRun } from './gated-run.ts';
 import { gateStatus } from './gate-status.ts';
 import { updateIndex } from './overview.ts';
 import { runWithProgress } from './one-run.ts';
-import { print, printJson, say, sayJson, terminalColumns } from './output.ts';
+import { print, printJson, printMessage, printJsonMessage, terminalColumns } from './output.ts';
 import { runCount } from './plans.ts';
 import { paint } from './paint.ts';
 import { annotate, writeReports } from './reports.ts';
@@ -71,7 +71,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
     ordinal += 1;
     const title = titleOf(plan, ordinal, runs);
     if (ordinal === 1) announce([plan], options.definitions);
-    if (options.verbose) sayJson(plan);
+    if (options.verbose) printJsonMessage(plan);
     const { result, stoppedBy, interruptedBy } = await runWithProgress(plan, {
       ...options,
       outFolder: options.out,
@@ -105,7 +105,7 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
   else if (runs > 1 && tally.size > 0) print([...groups.all().map(groupLine), tallyLine(tally)]);
   if (gate !== undefined) {
     const outcome = gate.result(groups.all(), signalStatus === undefined);
-    (options.json ? say : print)(gateLines(outcome));
+    (options.json ? printMessage : print)(gateLines(outcome));
     status = worstStatus([status, gateStatus(outcome)]);
   }
   if (options.shrink && toShrink !== undefined && signalStatus === undefined)
@@ -142,7 +142,7 @@ function printResult(
     runs === 1
       ? closingText(readJudgedRun(result.folder), paint, extraRows, terminalColumns())
       : runRow(result);
-  if (verdict === 'error') say(text);
+  if (verdict === 'error') printMessage(text);
   else if (!json) print(text);
 }
 

@@ -11,7 +11,7 @@ import { usageError } from '../core/errors.ts';
 import { triggerSettings } from '../run/plan/bug-settings.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { withDefaultOptions } from '../run/plan/plan.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 
 /** As parsed by oclif. */
 export type ParsedFlags = Readonly<Record<string, unknown>>;
@@ -81,7 +81,7 @@ function withBugs(
   const complete = { ...selected, option: optionsWith(option, selected, definitions) };
   const changedFlags = flagsThatDiffer(config, complete);
   if (changedFlags.length > 0)
-    say(`dsp: ${config.bug.join(', ')}: runs with ${changedFlags.join(' ')}`);
+    printMessage(`dsp: ${config.bug.join(', ')}: runs with ${changedFlags.join(' ')}`);
   return complete;
 }
 

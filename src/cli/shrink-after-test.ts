@@ -9,7 +9,7 @@ import { renderReport } from '../report/render.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { shrinkBriefly } from '../campaign/shrink/shrink-briefly.ts';
 import { listenForInterruption } from './interruption.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 import { counted } from './progress/shrink-status.ts';
 
 export interface FailedTest {
@@ -25,7 +25,7 @@ export async function shrinkAfterTest(
 ): Promise<void> {
   using interruption = listenForInterruption(() => {});
   const { graceful } = interruption;
-  const note = quiet ? (): void => {} : say;
+  const note = quiet ? (): void => {} : printMessage;
   note(`shrinking seed ${plan.seed} for the report; Ctrl-C or --no-shrink skips this`);
   try {
     const counts = await shrinkBriefly(folder, plan, definitions, graceful, finding);
@@ -35,7 +35,7 @@ export async function shrinkAfterTest(
     const size = `${counted(counts.operations, 'operation')} and ${counted(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;
     note(`shrunk to ${size}: the report shows this run first`);
   } catch (thrown) {
-    say(`not shrunk, the verdict stands: ${messageOf(thrown)}`);
+    printMessage(`not shrunk, the verdict stands: ${messageOf(thrown)}`);
   }
 }
 

@@ -23,7 +23,7 @@ import { failedRun, shrinkRun, type FailedRun } from '../campaign/shrink/shrink-
 import type { Shrunk } from '../campaign/shrink/shrink.ts';
 import { writeShrunk } from '../campaign/shrink/write-shrunk.ts';
 import { announce } from './announce.ts';
-import { print, printJson, say, terminalColumns } from './output.ts';
+import { print, printJson, printMessage, terminalColumns } from './output.ts';
 import { paint } from './paint.ts';
 import { shrinkStatusLine, sizeText } from './progress/shrink-status.ts';
 import { progressView } from './progress/view.ts';
@@ -62,10 +62,10 @@ export async function shrinkRecorded(
   const failed = await failedRun(recorded.folder, recorded.plan);
   announce([recorded.plan], recorded.definitions);
   using interruption = listenForInterruption((first) =>
-    say(first ? firstSignalMessage : secondSignalMessage),
+    printMessage(first ? firstSignalMessage : secondSignalMessage),
   );
   const { isExhaustive, selection } = modeTraitsOf(failed.narrowed ?? recorded.plan);
-  if (isExhaustive && !options.quiet) say(`exploring ${selection ?? 'everything'} again`);
+  if (isExhaustive && !options.quiet) printMessage(`exploring ${selection ?? 'everything'} again`);
   const found = isExhaustive ? undefined : await search(recorded, failed, options, interruption);
   // If the search found nothing smaller than a narrowed plan, that plan is the result: without
   // `shrunk`, `write` uses it.
@@ -82,9 +82,11 @@ export async function shrinkRecorded(
     );
   if (shrunk?.isSmaller === false) {
     if (shrunk.isSmallest)
-      say(`nothing smaller than ${recorded.folder} fails, of ${shrunk.candidates} candidates`);
+      printMessage(
+        `nothing smaller than ${recorded.folder} fails, of ${shrunk.candidates} candidates`,
+      );
     else if (!interruption.graceful.aborted)
-      say(
+      printMessage(
         `no smaller run than ${recorded.folder} was found within ${budgetSeconds} s; raise --budget-seconds`,
       );
     return interruption.status ?? exitStatus.invalid;
@@ -172,6 +174,6 @@ async function write(
     if (shrunk) print(['', ...storyOf([...entries], originUs)]);
   }
   if (!fails)
-    say(`${from} failed when it was made this small, but not when that was run once more`);
+    printMessage(`${from} failed when it was made this small, but not when that was run once more`);
   return interruption.status ?? (fails ? status : exitStatus.unknown);
 }

@@ -12,7 +12,7 @@ import type { Plan } from '../core/model/plan.ts';
 import { quoted } from '../core/text/shell-quoting.ts';
 import { toxiproxyChoices } from '../network/links/server-program.ts';
 import { isBuiltIn } from '../run/plan/definitions.ts';
-import { say } from './output.ts';
+import { printMessage } from './output.ts';
 import type { ParsedFlags } from './select-pattern.ts';
 import { typedSettings } from './setting-flags.ts';
 
@@ -58,7 +58,7 @@ function withProgram(plan: Plan, bin: string | undefined): Plan {
   if (bin === undefined) throw refusal('starts the program', 'bin', plan.options['bin']!);
   const recorded = plan.options['bin'];
   if (recorded !== undefined && recorded.replace(/^\.\//, '') !== bin.replace(/^\.\//, ''))
-    say(`note: the run was recorded with --bin ${quoted(recorded)}, not ${quoted(bin)}`);
+    printMessage(`note: the run was recorded with --bin ${quoted(recorded)}, not ${quoted(bin)}`);
   return { ...plan, options: { ...plan.options, bin } };
 }
 

@@ -15,7 +15,7 @@ import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { secretOptionWarnings } from '../../run/recording/redaction.ts';
 import { gateStatus } from '../gate-status.ts';
 import { listenForInterruption } from '../interruption.ts';
-import { print, printCommands, printJson, say } from '../output.ts';
+import { print, printCommands, printJson, printMessage } from '../output.ts';
 import { updateIndex } from '../overview.ts';
 import { progressView } from '../progress/view.ts';
 import { statusOf } from '../verdict-status.ts';
@@ -43,9 +43,9 @@ const progressMs = 500;
 /** Resolves to the exit status of the worst run, including earlier runs of a resumed campaign. */
 export async function conduct(campaign: Campaign, options: ConductOptions): Promise<number> {
   const warnings = campaign.cells.flatMap(({ plan }) => secretOptionWarnings(plan.options));
-  say(Array.from(new Set(warnings), (line) => `warning: ${line}`));
+  printMessage(Array.from(new Set(warnings), (line) => `warning: ${line}`));
   // Printed separately, because the progress title is truncated on a terminal and then cleared.
-  if (!options.quiet) say(sizeLine(campaign));
+  if (!options.quiet) printMessage(sizeLine(campaign));
   const { summary, interruptedBy, failure } = await runWithProgress(campaign, options);
   if (options.json) printJson(summary);
   else print(campaignClosing(summary, options.folder, options.origin.resumeFlags));
@@ -60,7 +60,7 @@ export async function conduct(campaign: Campaign, options: ConductOptions): Prom
     // A violation that was found takes precedence over an error in the exit status, so in that case
     // the error is only printed.
     if (status !== exitStatus.invalid) throw failure;
-    say(`dsp: ${failure.message}`);
+    printMessage(`dsp: ${failure.message}`);
   }
   return interruptedBy ?? status;
 }

@@ -35,7 +35,7 @@ import { checkPlan } from '../../run/plan/plan.ts';
 import { versions } from '../../run/versions.ts';
 import { announce } from '../announce.ts';
 import { wholeNumber } from '../numbers.ts';
-import { say } from '../output.ts';
+import { printMessage } from '../output.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { withSelection, type ParsedFlags } from '../select-pattern.ts';
 import { typedSettings } from '../setting-flags.ts';
@@ -111,8 +111,10 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
     ...(flags['coverage'] === true && { coverage: true }),
     ...(goals.length > 0 && { goals }),
   };
-  if (flags['quiet'] !== true) say(systemNotes(plans, definitions));
-  say(Array.from(unavailable, ([family, why]) => `${family} is left out unless named: ${why}`));
+  if (flags['quiet'] !== true) printMessage(systemNotes(plans, definitions));
+  printMessage(
+    Array.from(unavailable, ([family, why]) => `${family} is left out unless named: ${why}`),
+  );
   const origin = originFrom(flags, workersFrom(flags, campaign));
   announceCells(campaign, definitions);
   return {
@@ -162,7 +164,9 @@ async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<Opene
     cells.push({ ...cell, plan: await trustedPlan(cell.plan, flags) });
   const campaign = { ...recorded, cells };
   if (campaign.dsp !== versions().dsp)
-    say(`dsp: this campaign was started by dsp ${campaign.dsp}, and this is dsp ${versions().dsp}`);
+    printMessage(
+      `dsp: this campaign was started by dsp ${campaign.dsp}, and this is dsp ${versions().dsp}`,
+    );
   // Only plans with external nodes or custom nemeses are announced, which needs their definitions.
   const plansToAnnounce = cells.map(({ plan }) => plan).filter(hasPreview);
   const definitions = plansToAnnounce[0]

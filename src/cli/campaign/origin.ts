@@ -8,7 +8,7 @@ import { usageError } from '../../core/errors.ts';
 import { lostSecondsMax } from '../../campaign/queue/messages.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { wholeNumber } from '../numbers.ts';
-import { say } from '../output.ts';
+import { printMessage } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 import { coordinatorFlags } from './queue-flags.ts';
 import { takeQueueSettings, type QueueSettings } from './queue-settings.ts';
@@ -61,7 +61,7 @@ function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
     const { coordinate } = await import('../../campaign/queue/coordinator.ts');
     // Notes about the connection are printed directly until the campaign starts, and then go to its
     // progress display.
-    let note: (line: string) => void = say;
+    let note: (line: string) => void = printMessage;
     const onNote = (line: string): void => note(line);
     const server = await connect(address, { awaySecondsMax: idleSeconds, onNote });
     return {

@@ -7,7 +7,7 @@ import { serve } from '../../campaign/queue/serve.ts';
 import { connect } from '../../campaign/queue/server.ts';
 import { removeLeftovers } from '../../runtimes/leftovers/leftovers.ts';
 import { listenForInterruption } from '../interruption.ts';
-import { say } from '../output.ts';
+import { printMessage } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 import { typedSettings } from '../setting-flags.ts';
 import { trustedPlan } from '../trusted-plan.ts';
@@ -27,10 +27,10 @@ export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
     path: flags['config'] as string | undefined,
     folder: process.cwd(),
   });
-  const onProgress = flags['quiet'] === true ? (): void => {} : say;
-  using server = await connect(address, { awaySecondsMax: idleSeconds, onNote: say });
+  const onProgress = flags['quiet'] === true ? (): void => {} : printMessage;
+  using server = await connect(address, { awaySecondsMax: idleSeconds, onNote: printMessage });
   using interruption = listenForInterruption((first) =>
-    say(first ? firstSignalMessage : 'stopping at once'),
+    printMessage(first ? firstSignalMessage : 'stopping at once'),
   );
   await removeLeftovers(onProgress);
   const name = `${hostname()}/${process.pid}`;
@@ -42,7 +42,7 @@ export async function runQueueWorker(flags: ParsedFlags): Promise<number> {
     idleSeconds,
     outFolder: out,
     trust: (plan) => localPlan(plan, flags),
-    onNote: say,
+    onNote: printMessage,
     onProgress,
     signal: interruption.graceful,
     stopNow: interruption.now,

@@ -4,7 +4,7 @@ import { campaignFlags, matrixFlags, poolFlags, settingFlagsWithout } from '../c
 import { coordinatorFlags } from '../campaign/queue-flags.ts';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
-import { printJson, say } from '../output.ts';
+import { printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { exitStatus } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
@@ -50,7 +50,7 @@ export class Campaign extends DspCommand {
     if (flags['dry-run']) {
       printJson(opened.campaign);
       const { sizeLine } = await import('../campaign/size.ts');
-      if (process.stderr.isTTY) say(sizeLine(opened.campaign));
+      if (process.stderr.isTTY) printMessage(sizeLine(opened.campaign));
       return exitStatus.valid;
     }
     const { conduct } = await import('../campaign/conduct.ts');

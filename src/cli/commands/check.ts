@@ -5,7 +5,7 @@ import { verdictColours } from '../closing.ts';
 import { DspCommand } from '../command.ts';
 import { findRun } from '../find-run.ts';
 import { positiveNumber } from '../numbers.ts';
-import { print, printJson, say, terminalColumns } from '../output.ts';
+import { print, printJson, printMessage, terminalColumns } from '../output.ts';
 import { paint } from '../paint.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { outFlag, runDefault } from '../run-argument.ts';
@@ -220,11 +220,11 @@ const numberOf = (flag: string, text: string | undefined): number | undefined =>
 
 /** An early notice for interactive use. Scripts get only the complete result. */
 function noteViolation(): void {
-  if (process.stderr.isTTY) say(['invalid: looking for the smallest counterexample']);
+  if (process.stderr.isTTY) printMessage(['invalid: looking for the smallest counterexample']);
 }
 
 const printError = ({ summary, hint }: CheckRow): void =>
-  say([`dsp: ${summary}`, ...(hint === undefined ? [] : [`  hint: ${hint}`])]);
+  printMessage([`dsp: ${summary}`, ...(hint === undefined ? [] : [`  hint: ${hint}`])]);
 
 /** One path is shown with its findings, several as one row each. */
 function resultLines(rows: readonly CheckRow[]): string[] {

@@ -8,7 +8,7 @@
 import { resolve } from 'node:path';
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import { print, say } from '../output.ts';
+import { print, printMessage } from '../output.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { outFlag } from '../run-argument.ts';
 import { exitStatus, messageOf } from '../../core/errors.ts';
@@ -38,7 +38,9 @@ export class Clean extends DspCommand {
     const inDocker = await leftInDocker();
     const left = [...onHost, ...inDocker.left];
     for (const folder of new Set([...host.runsInDoubt(), ...inDocker.inDoubt]))
-      say(`${folder}: skipped, because its run may be active on another host or in a container`);
+      printMessage(
+        `${folder}: skipped, because its run may be active on another host or in a container`,
+      );
     const records = await import('../../runtimes/leftovers/undo-record.ts');
     if (!flags['dry-run']) records.removeEmptyRecords();
     const unfinished = records.unfinishedRecords();
@@ -58,7 +60,7 @@ export class Clean extends DspCommand {
         if (!flags['dry-run']) await remove();
         print(`${folder}: ${flags['dry-run'] ? 'would remove' : 'removed'} ${what}`);
       } catch (thrown) {
-        say(`${folder}: ${what} cannot be removed: ${messageOf(thrown)}`);
+        printMessage(`${folder}: ${what} cannot be removed: ${messageOf(thrown)}`);
         status = exitStatus.environment;
       }
     }
@@ -94,7 +96,7 @@ async function leftInDocker(): Promise<LeftInDocker> {
     }));
     return { left, inDoubt: unknown.map(folderOf) };
   } catch (thrown) {
-    say(`Docker was skipped: ${messageOf(thrown)}`);
+    printMessage(`Docker was skipped: ${messageOf(thrown)}`);
     return { left: [], inDoubt: [] };
   }
 }

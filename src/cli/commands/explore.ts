@@ -11,7 +11,7 @@ import type { ExploreSettings } from '../../core/model/explore.ts';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
 import { positiveNumber, shardFrom, wholeNumber } from '../numbers.ts';
-import { printJson, say } from '../output.ts';
+import { printJson, printMessage } from '../output.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
 import { summaries } from './summaries.ts';
@@ -107,7 +107,7 @@ export class Explore extends DspCommand {
       (key) => key in typed || (process.env[variableName(key)] ?? '') !== '',
     );
     const plan = explorationPlan(resolved, { ...settings, overrides }, definitions);
-    if (!flags.quiet) say(systemNotes([plan], definitions));
+    if (!flags.quiet) printMessage(systemNotes([plan], definitions));
     if (flags['dry-run']) {
       printJson(plan);
       return exitStatus.valid;

@@ -6,7 +6,7 @@ import { isatty } from 'node:tty';
 import { Args, Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import type { Candidate } from '../init/compose-system.ts';
-import { print, say } from '../output.ts';
+import { print, printMessage } from '../output.ts';
 import { packageFolder } from '../package-folder.ts';
 import { table } from '../table.ts';
 import { exitStatus } from '../../core/errors.ts';
@@ -68,5 +68,5 @@ async function ask(candidates: readonly Candidate[]): Promise<string | undefined
   const { createInterface } = await import('node:readline');
   const { askForClients } = await import('../init/ask.ts');
   using lines = createInterface({ input: process.stdin, terminal: false });
-  return await askForClients(candidates, lines, say);
+  return await askForClients(candidates, lines, printMessage);
 }

@@ -5,7 +5,7 @@
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
-import { printJson, say } from '../output.ts';
+import { printJson, printMessage } from '../output.ts';
 import { patternFlag } from '../pattern-flag.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { demoNote, systemNotes } from '../system-notes.ts';
@@ -72,8 +72,8 @@ export class Test extends DspCommand {
     const continuesPastKnown = flags.known !== undefined && isSweep(config.nemesis, definitions);
     const option = { ...(continuesPastKnown && pastKnownFailures), ...config.option };
     const plans = plansOf({ ...config, option }, definitions, resolved.given);
-    say(demoNote(resolved, flags));
-    if (!flags.quiet) say(systemNotes([config], definitions));
+    printMessage(demoNote(resolved, flags));
+    if (!flags.quiet) printMessage(systemNotes([config], definitions));
     if (flags['dry-run']) {
       const plan = plans.next().value as Plan;
       (await import('../announce.ts')).announce([plan], definitions);

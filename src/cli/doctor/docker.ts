@@ -4,7 +4,7 @@
  */
 import { DspError, environmentError, messageOf } from '../../core/errors.ts';
 import type { Capability, Unavailable } from '../../core/seams/runtime.ts';
-import { connectDocker, daemonSaid, isPodman } from '../../runtimes/docker/daemon.ts';
+import { connectDocker, daemonMessage, isPodman } from '../../runtimes/docker/daemon.ts';
 import { imageId, publicImages } from '../../runtimes/docker/images.ts';
 import { freshRunId, runLabels } from '../../runtimes/docker/labels.ts';
 import { showsProcesses } from '../../runtimes/docker/shows-processes.ts';
@@ -35,7 +35,7 @@ async function examineDaemon({ images, outFolder }: ProbeContext): Promise<Findi
   // that.
   const areProcessesVisible = await showsProcesses(docker, wanted.base, labels).catch(
     (cause: unknown) => {
-      const message = `cannot start a container of ${wanted.base}: ${daemonSaid(cause)}`;
+      const message = `cannot start a container of ${wanted.base}: ${daemonMessage(cause)}`;
       throw environmentError(
         message,
         `check that docker run --rm ${wanted.base} true works`,

@@ -2,7 +2,7 @@
  * Progress for logs: a plain line when a step begins, and one every few seconds to show that the
  * process is not stuck.
  */
-import { say } from '../output.ts';
+import { printMessage } from '../output.ts';
 import type { LineOf, ProgressView, Snapshot } from './snapshot.ts';
 
 const intervalSeconds = 5;
@@ -13,16 +13,16 @@ export function heartbeatView<S extends Snapshot>(
   lineOf: LineOf<S>,
 ): ProgressView<S> {
   let lastPrinted: S | undefined;
-  say(title);
+  printMessage(title);
   return {
     update(now) {
       const due = now.elapsedSeconds - (lastPrinted?.elapsedSeconds ?? 0) >= intervalSeconds;
       if (!due && lastPrinted?.step === now.step) return;
-      say(`  ${lineOf(lastPrinted, now)}`);
+      printMessage(`  ${lineOf(lastPrinted, now)}`);
       lastPrinted = now;
     },
-    note: say,
-    list: say,
+    note: printMessage,
+    list: printMessage,
     [Symbol.asyncDispose]: () => Promise.resolve(),
   };
 }

@@ -2,7 +2,7 @@
  * Shows progress on stderr: live on a terminal, otherwise as plain lines from time to time, and not
  * at all with `--quiet`.
  */
-import { say } from '../output.ts';
+import { printMessage } from '../output.ts';
 import { heartbeatView } from './heartbeat.ts';
 import { liveView } from './live.ts';
 import type { Snapshot, LineOf, ProgressView } from './snapshot.ts';
@@ -24,7 +24,7 @@ export function progressView<S extends Snapshot>(
 
 const silentView: ProgressView<Snapshot> = {
   update: () => {},
-  note: say,
+  note: printMessage,
   list: () => {},
   [Symbol.asyncDispose]: () => Promise.resolve(),
 };

@@ -7,7 +7,7 @@ import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
-import { daemonSaid, type Docker, type DockerContainer, isGone } from './daemon.ts';
+import { daemonMessage, type Docker, type DockerContainer, isGone } from './daemon.ts';
 import type { Labels } from './labels.ts';
 
 export interface ContainerSpec {
@@ -184,8 +184,8 @@ async function toRunningContainer({
 
 const cannotStart = ({ role, image, platform }: ContainerSpec, cause: unknown): Error =>
   environmentError(
-    `the container of ${role} cannot be started: ${daemonSaid(cause)}`,
-    platform !== undefined && daemonSaid(cause).includes('platform')
+    `the container of ${role} cannot be started: ${daemonMessage(cause)}`,
+    platform !== undefined && daemonMessage(cause).includes('platform')
       ? `docker pull --platform ${platform} ${image} gets that image; or change the role's platform`
       : undefined,
     cause,

@@ -16,7 +16,7 @@ import { DspError, environmentError } from '../../core/errors.ts';
 import { realPath } from '../../core/host/paths.ts';
 import { copyFiles, entriesOf, type Entry, resultsAround } from '../files/copy.ts';
 import { copiesFolder } from '../leftovers/disks.ts';
-import { daemonSaid, isPodman } from './daemon.ts';
+import { daemonMessage, isPodman } from './daemon.ts';
 import { type DaemonTraits, type DockerRun, nameOf } from './docker-run.ts';
 import { label } from './labels.ts';
 
@@ -59,7 +59,7 @@ function oncePerSource(
       return await copy(source, `${prefix}-${copies.size}`, image);
     } catch (cause) {
       if (cause instanceof DspError) throw cause;
-      const message = `cannot copy ${source} for a container: ${daemonSaid(cause)}`;
+      const message = `cannot copy ${source} for a container: ${daemonMessage(cause)}`;
       const hint = 'a read-only mount (:ro) needs no copy if the daemon can see this folder';
       throw environmentError(message, hint, cause);
     }

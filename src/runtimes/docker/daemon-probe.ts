@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { environmentError } from '../../core/errors.ts';
 import { type ContainerSpec, type RunningContainer, startContainer } from './container.ts';
-import { daemonSaid } from './daemon.ts';
+import { daemonMessage } from './daemon.ts';
 import { type DaemonTraits, type NewRun, runFile, sidecarSpec } from './docker-run.ts';
 import { visiblePidOf } from './pid.ts';
 
@@ -81,7 +81,7 @@ export async function probeDaemon(run: NewRun, options: ProbeOptions): Promise<D
   })
     .catch(() => startContainer(run.docker, { ...specOf('_probe-2'), role: 'the probe' }))
     .catch((error: Error) => {
-      throw cannotRunNode(options.image, daemonSaid(error.cause ?? error), error);
+      throw cannotRunNode(options.image, daemonMessage(error.cause ?? error), error);
     });
   const idMax = await reportedIdMax(probe, log, options.image);
   const ownerOf = (name: string): number | undefined =>
@@ -144,6 +144,6 @@ async function pauseErrorOf({ container }: RunningContainer): Promise<string | u
     await container.unpause();
     return undefined;
   } catch (error) {
-    return daemonSaid(error);
+    return daemonMessage(error);
   }
 }

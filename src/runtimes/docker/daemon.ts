@@ -155,7 +155,7 @@ const connectError = (path: string): Promise<string | undefined> =>
   });
 
 /** The daemon's own message, without the client's prefix. */
-export const daemonSaid = (thrown: unknown): string =>
+export const daemonMessage = (thrown: unknown): string =>
   messageOf(thrown)
     .replace(/^\(HTTP code \d+\) [^-]*- /, '')
     .trim();

@@ -1,7 +1,7 @@
 /** Creates and empties the nodes' disks in Docker. Each disk is one volume. */
 import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { daemonSaid } from './daemon.ts';
+import { daemonMessage } from './daemon.ts';
 import { startContainer } from './container.ts';
 import { type DockerRun, nameOf, sidecarSpec } from './docker-run.ts';
 import { label } from './labels.ts';
@@ -32,7 +32,7 @@ export async function createVolume(
   try {
     await docker.createVolume({ Name: name, Labels });
   } catch (cause) {
-    const reason = daemonSaid(cause);
+    const reason = daemonMessage(cause);
     throw environmentError(`cannot create a volume for ${node}: ${reason}`, undefined, cause);
   }
 }

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { environmentError } from '../../core/errors.ts';
 import { nodeFlags } from '../node-flags.ts';
 import type { RunningContainer } from './container.ts';
-import { daemonSaid } from './daemon.ts';
+import { daemonMessage } from './daemon.ts';
 import { pathInImage } from './node-image.ts';
 
 export interface ExecStreams {
@@ -56,7 +56,7 @@ export async function openChannel<Sent>(
 ): Promise<Channel<Sent>> {
   const program = new URL(`./${name}-main${extname(import.meta.url)}`, import.meta.url);
   const { stdin, stdout, stderr } = await execProgram(container, program).catch((cause) => {
-    throw environmentError(`cannot start ${what}: ${daemonSaid(cause)}`, undefined, cause);
+    throw environmentError(`cannot start ${what}: ${daemonMessage(cause)}`, undefined, cause);
   });
   stdin.on('error', () => {});
   const lines = createInterface(stdout).on('line', (line) => {

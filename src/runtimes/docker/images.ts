@@ -1,6 +1,6 @@
 /** Selects the container images of a run, and pulls them before anything starts. */
 import { environmentError } from '../../core/errors.ts';
-import { daemonSaid, type Docker, pullImage } from './daemon.ts';
+import { daemonMessage, type Docker, pullImage } from './daemon.ts';
 import type { RoleImage } from './role-image.ts';
 
 /** The public images that dsp uses by default, pinned. */
@@ -27,7 +27,7 @@ export async function presentImage(
     await pullImage(image, platform);
   } catch (cause) {
     throw environmentError(
-      `the image ${image} (${what}) is not on this machine and cannot be pulled: ${daemonSaid(cause)}`,
+      `the image ${image} (${what}) is not on this machine and cannot be pulled: ${daemonMessage(cause)}`,
       `--image ${what}=IMAGE names another; without a registry, build the image or import it with docker load`,
       cause,
     );
@@ -48,7 +48,7 @@ export async function imageId(docker: Docker, image: string): Promise<string | u
   } catch (error) {
     if ((error as { statusCode?: number }).statusCode === 404) return undefined;
     throw environmentError(
-      `Docker cannot look up ${image}: ${daemonSaid(error)}`,
+      `Docker cannot look up ${image}: ${daemonMessage(error)}`,
       undefined,
       error,
     );

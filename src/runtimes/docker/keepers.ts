@@ -11,7 +11,7 @@ import { receiversOf } from '../../core/model/topology.ts';
 import { closeEgress, type Egress } from '../network/egress/egress.ts';
 import { guardProgram } from '../network/egress/guard.ts';
 import { type ContainerSpec, type RunningContainer, startContainer } from './container.ts';
-import { daemonSaid, isPodman } from './daemon.ts';
+import { daemonMessage, isPodman } from './daemon.ts';
 import { type DockerRun, nameOf, type NetworkedRun, sidecarSpec } from './docker-run.ts';
 import { execProgram } from './exec.ts';
 import type { ContainerAddressing } from './node-containers.ts';
@@ -107,7 +107,7 @@ export function closeBridge(
       : undefined;
   return closeEgress(run.spec, boundary, ipAddressOf, (node, argument) =>
     execProgram(all.get(node)!, guardProgram, argument).catch((cause: unknown) => {
-      throw environmentError(`cannot start the guard of ${node}: ${daemonSaid(cause)}`);
+      throw environmentError(`cannot start the guard of ${node}: ${daemonMessage(cause)}`);
     }),
   );
 }

@@ -4,7 +4,7 @@
  */
 import { type Link, linkName } from '../../core/model/ids.ts';
 import { environmentError } from '../../core/errors.ts';
-import { daemonSaid, type Docker } from './daemon.ts';
+import { daemonMessage, type Docker } from './daemon.ts';
 import type { Labels } from './labels.ts';
 
 export interface RunNetwork {
@@ -33,7 +33,7 @@ export async function createNetwork(
     if (subnet === undefined) throw new Error('it has no IPv4 range');
     return { name, subnet };
   } catch (cause) {
-    const reason = daemonSaid(cause);
+    const reason = daemonMessage(cause);
     throw environmentError(
       `cannot create a network for the run: ${reason}`,
       /address pool|overlap|subnet/i.test(reason)

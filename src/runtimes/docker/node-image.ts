@@ -9,7 +9,7 @@ import { extname, join, relative, sep } from 'node:path';
 import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { environmentError, harnessError } from '../../core/errors.ts';
-import { daemonSaid, type Docker } from './daemon.ts';
+import { daemonMessage, type Docker } from './daemon.ts';
 import { followed, imageId, presentImage } from './images.ts';
 
 /** Where the image has dsp's code. */
@@ -121,7 +121,7 @@ async function build(
     await followed(docker, await docker.buildImage(Readable.from(archive), options));
   } catch (cause) {
     throw environmentError(
-      `the image of dsp's nodes cannot be built on ${base}: ${daemonSaid(cause)}`,
+      `the image of dsp's nodes cannot be built on ${base}: ${daemonMessage(cause)}`,
       `its base needs Node 24 and iproute2${hasFirewall ? ' with nftables,' : ''} or apt; --image base=IMAGE names another`,
       cause,
     );

@@ -36,7 +36,7 @@ import { type ChosenNetwork, inBestNetwork } from '../network/namespaces/choice.
 import { superviseRun } from '../supervisor/supervisor.ts';
 import type { Agent } from './agent.ts';
 import { connectByProxyContainer } from './connected.ts';
-import { connectDocker, daemonSaid } from './daemon.ts';
+import { connectDocker, daemonMessage } from './daemon.ts';
 import { probeDaemon } from './daemon-probe.ts';
 import { watchDaemon } from './daemon-watch.ts';
 import { emptyDiskOf } from './disks.ts';
@@ -204,7 +204,7 @@ async function removeAll(record: RunRecord, reaper: Reaper): Promise<void> {
     await removeRun(record);
   } catch (cause) {
     throw environmentError(
-      `the run's containers, networks and volumes are not all removed yet: ${daemonSaid(cause)}`,
+      `the run's containers, networks and volumes are not all removed yet: ${daemonMessage(cause)}`,
       'a reaper keeps trying; dsp clean lists what is left',
       cause,
     );

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { environmentError } from '../../core/errors.ts';
 import type { SharedVolume } from '../../core/seams/role.ts';
-import { daemonSaid } from './daemon.ts';
+import { daemonMessage } from './daemon.ts';
 import { type DockerRun, nameOf } from './docker-run.ts';
 import { label } from './labels.ts';
 
@@ -68,7 +68,7 @@ async function prepare(
     await container.remove({ v: true });
   } catch (cause) {
     throw environmentError(
-      `cannot create the volume ${volume.name}: ${daemonSaid(cause)}`,
+      `cannot create the volume ${volume.name}: ${daemonMessage(cause)}`,
       undefined,
       cause,
     );
