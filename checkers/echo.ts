@@ -2,7 +2,7 @@
 import type { Operation } from '../src/core/history/operation.ts';
 import type { Claim, Judgement } from './claims/definition.ts';
 import { violation } from './claims/findings.ts';
-import { counted, share, shown } from './claims/shown.ts';
+import { counted, share, truncatedJson } from './claims/shown.ts';
 import { atom } from './linearizability/models/values.ts';
 
 export const echo: Claim = {
@@ -26,7 +26,11 @@ function judge(operations: readonly Operation[]): Judgement {
       (each) => atom(each.input) !== atom(each.output) && atom(each.input) !== atom(echoIn(each)),
     )
     .map((each) =>
-      violation('wrong-echo', `${shown(each.input)} came back as ${shown(echoIn(each))}`, [each]),
+      violation(
+        'wrong-echo',
+        `${truncatedJson(each.input)} came back as ${truncatedJson(echoIn(each))}`,
+        [each],
+      ),
     );
   const figures = { echoes: succeeded.length };
   return succeeded.length > 0

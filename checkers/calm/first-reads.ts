@@ -8,7 +8,7 @@ import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-col
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { pair } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import { differenceOf } from '../converged/difference.ts';
 import { compare } from '../converged/compare.ts';
 import { lastResults } from '../converged/last-answers.ts';
@@ -37,7 +37,7 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   const other = differing.results.find((result) => differs([one, result]))!;
   const difference =
     differenceOf([one, other]) ??
-    [one, other].map(({ node, value }) => `${node} has ${shown(value)}`).join(', ');
+    [one, other].map(({ node, value }) => `${node} has ${truncatedJson(value)}`).join(', ');
   const ofKey = differing.key === undefined ? '' : ` of key ${differing.key}`;
   const summary = `${afterSeconds} s after the last write, the first reads${ofKey} differ: ${difference}`;
   const details = { fromNs: from.timeNs - (afterSeconds ?? 0) * 1e9, toNs: to.timeNs };

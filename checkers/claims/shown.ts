@@ -3,14 +3,14 @@ import { grouped } from '../../src/core/text/numbers.ts';
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 
-export function shown(value: unknown): string {
+export function truncatedJson(value: unknown): string {
   const json = JSON.stringify(value) ?? 'nothing';
   return json.length > shownLengthMax ? `${json.slice(0, shownLengthMax)}…` : json;
 }
 
 /** `1, 5, 9 and 3 more`. */
 export function shownList(values: readonly unknown[]): string {
-  const first = values.slice(0, shownMax).map(shown).join(', ');
+  const first = values.slice(0, shownMax).map(truncatedJson).join(', ');
   return values.length > shownMax
     ? `${first} and ${grouped(values.length - shownMax)} more`
     : first;

@@ -4,7 +4,7 @@
  */
 import { dataError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import { shown } from './shown.ts';
+import { truncatedJson } from './shown.ts';
 
 export function listOutput(operation: Operation): readonly unknown[] {
   if (Array.isArray(operation.output)) return operation.output;
@@ -24,5 +24,5 @@ export function unreadable(
   expected: string,
   index: number = invokeIndex,
 ): Error {
-  return dataError(`entry ${index}: ${f} has ${shown(value)}, expected ${expected}`);
+  return dataError(`entry ${index}: ${f} has ${truncatedJson(value)}, expected ${expected}`);
 }

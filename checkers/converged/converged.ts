@@ -23,7 +23,7 @@ import { isResponse } from '../availability/answers.ts';
 import { numberIn } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
 import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
-import { counted, shown } from '../claims/shown.ts';
+import { counted, truncatedJson } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compare, type Comparison } from './compare.ts';
 import { differenceOf } from './difference.ts';
@@ -165,7 +165,7 @@ const toFinding = (object: ReadObject): Finding => ({
 
 /** `key 3: n1 returns 45, n2 and n3 return 47` */
 function describeDifference({ key, results: answers }: ReadObject): string {
-  const groups = Map.groupBy(answers, ({ value }) => shown(value));
+  const groups = Map.groupBy(answers, ({ value }) => truncatedJson(value));
   const descriptions = Array.from(groups, ([value, group]) => `${describeNodes(group)} ${value}`);
   const prefix = key === undefined ? '' : `key ${key}: `;
   return `${prefix}at the end ${differenceOf(answers) ?? descriptions.join(', ')}`;

@@ -1,5 +1,5 @@
 /** Describes how long lists differ. Showing them truncated would hide the difference. */
-import { shown, shownList } from '../claims/shown.ts';
+import { truncatedJson, shownList } from '../claims/shown.ts';
 import type { LastResult } from './last-answers.ts';
 
 type NodeValue = Pick<LastResult, 'node' | 'value'>;
@@ -10,7 +10,7 @@ type NodeValue = Pick<LastResult, 'node' | 'value'>;
  */
 export function differenceOf(results: readonly NodeValue[]): string | undefined {
   const values = results.map(({ value }) => value);
-  if (!values.every(Array.isArray) || !values.some((list) => shown(list).endsWith('…')))
+  if (!values.every(Array.isArray) || !values.some((list) => truncatedJson(list).endsWith('…')))
     return undefined;
   const lists = values.map((list) => list.map((element) => JSON.stringify(element)));
   // First look for elements that some lists lack. The text is empty for a list that has them all.
@@ -23,7 +23,7 @@ export function differenceOf(results: readonly NodeValue[]): string | undefined 
   const longest = lists.reduce((a, b) => (b.length > a.length ? b : a));
   const firstDifference = longest.findIndex((text, i) => lists.some((list) => list[i] !== text));
   if (firstDifference < 0) return undefined;
-  const elements = values.map((list) => shown(list[firstDifference]));
+  const elements = values.map((list) => truncatedJson(list[firstDifference]));
   return `the lists differ from element ${firstDifference + 1}: ${byNodes(results, elements, ['has', 'have'])}`;
 }
 

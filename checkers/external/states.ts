@@ -13,7 +13,7 @@
  */
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import type { Transaction } from './transactions.ts';
 
 interface Event {
@@ -99,7 +99,7 @@ function wrongState(
 ): Finding {
   return violation(
     'wrong-snapshot',
-    `client ${operation.process} read ${shown(value)} in ${key} at time ${time}, when it was ${shown(expected)}`,
+    `client ${operation.process} read ${truncatedJson(value)} in ${key} at time ${time}, when it was ${truncatedJson(expected)}`,
     [operation, ...(writer === undefined ? [] : [writer.operation])],
   );
 }

@@ -1,7 +1,7 @@
 /** Parses transactions with their timestamps for `external-times`. */
 import { dataError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 
 export interface Transaction {
@@ -57,7 +57,9 @@ function effectsOf(operation: Operation, steps: unknown): Omit<Contents, 'time'>
   for (const [f, key, value] of steps as readonly (readonly [unknown, string, unknown])[]) {
     if (f === 'w') writes.set(key, value);
     else if (f !== 'r')
-      throw dataError(`entry ${operation.invokeIndex}: unknown step ${shown(f)}, expected r or w`);
+      throw dataError(
+        `entry ${operation.invokeIndex}: unknown step ${truncatedJson(f)}, expected r or w`,
+      );
     else if (!writes.has(key)) reads.push([key, value]);
   }
   return { reads, writes };

@@ -10,7 +10,7 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import type { Meter } from '../meter.ts';
 import type { Cursor } from './consumers.ts';
 import type { LogOfKey, Poll, Send } from './records.ts';
@@ -44,7 +44,7 @@ export function lostTail(
     });
     if (beyond.some(({ value }) => polledAtEnd.has(JSON.stringify(value)))) continue;
     for (const { operation: send, offset, value } of beyond) {
-      const summary = `the record ${shown(value)} at offset ${offset} of ${shown(key)} was acknowledged, but ${why}`;
+      const summary = `the record ${truncatedJson(value)} at offset ${offset} of ${truncatedJson(key)} was acknowledged, but ${why}`;
       lost.set(offset, violation('lost-record', summary, [send, operation]));
     }
   }

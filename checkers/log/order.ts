@@ -5,11 +5,11 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import type { LogOfKey, Poll } from './records.ts';
 
 export function disorderOf(key: string, { sends, polls }: LogOfKey): Finding[] {
-  const where = `of ${shown(key)}`;
+  const where = `of ${truncatedJson(key)}`;
   const withinPolls = polls.flatMap(({ operation, records }) =>
     nonIncreasingPairs(records.map(({ offset }) => ({ offset, operation }))).map(
       ([before, after]) =>

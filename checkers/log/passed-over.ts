@@ -7,7 +7,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import type { Cursor } from './consumers.ts';
 import type { LogOfKey, Poll } from './records.ts';
 
@@ -89,13 +89,13 @@ const firstAbove = (sorted: readonly number[], value: number): number =>
 const lost = (key: string, offset: number, evidence: readonly Operation[]): Finding =>
   violation(
     'lost-record',
-    `the record at offset ${offset} of ${shown(key)} was acknowledged, skipped, and never polled`,
+    `the record at offset ${offset} of ${truncatedJson(key)} was acknowledged, skipped, and never polled`,
     evidence,
   );
 
 const skipped = (key: string, offset: number, evidence: readonly Operation[]): Finding =>
   violation(
     'skipped-record',
-    `the record at offset ${offset} of ${shown(key)} was skipped by one consumer and polled by another`,
+    `the record at offset ${offset} of ${truncatedJson(key)} was skipped by one consumer and polled by another`,
     evidence,
   );

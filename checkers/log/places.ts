@@ -3,7 +3,7 @@ import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { beganAfter, violation } from '../claims/findings.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import type { LogOfKey, Poll, PolledRecord, Send } from './records.ts';
 
 /**
@@ -66,14 +66,14 @@ const explains = (send: Send, { completeIndex }: Operation): boolean =>
 const conflicting = (key: string, one: Occurrence, other: Occurrence): Finding =>
   violation(
     'inconsistent-offset',
-    `offset ${one.offset} of ${shown(key)} has the record ${one.name} and the record ${other.name}`,
+    `offset ${one.offset} of ${truncatedJson(key)} has the record ${one.name} and the record ${other.name}`,
     [one.operation, other.operation],
   );
 
 const duplicated = (key: string, one: Occurrence, other: Occurrence): Finding =>
   violation(
     'duplicated-record',
-    `the record ${one.name} of ${shown(key)} was sent once but is at offsets ${one.offset} and ${other.offset}`,
+    `the record ${one.name} of ${truncatedJson(key)} was sent once but is at offsets ${one.offset} and ${other.offset}`,
     [one.operation, other.operation],
   );
 
@@ -89,8 +89,9 @@ function unexpected(
       : senders.length > 0
         ? 'although its send failed'
         : 'but never sent';
-  return violation('unexpected-record', `the record ${name} of ${shown(key)} was polled ${why}`, [
-    operation,
-    ...senders.map((send) => send.operation),
-  ]);
+  return violation(
+    'unexpected-record',
+    `the record ${name} of ${truncatedJson(key)} was polled ${why}`,
+    [operation, ...senders.map((send) => send.operation)],
+  );
 }

@@ -3,7 +3,7 @@
  * transactions of `[send, key, …]` and `[poll, {key: …}]` as in Jepsen.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 import { controlFunctions, type Cursor, trackConsumers } from './consumers.ts';
 
@@ -108,7 +108,7 @@ function withValue(operation: Operation): unknown {
   if (output === null || output === undefined || Number.isSafeInteger(output))
     return [output ?? null, input];
   if (Array.isArray(output) && JSON.stringify(output[1]) !== JSON.stringify(input))
-    throw unreadable(operation, output, `[offset, ${shown(input)}]`, completeIndex);
+    throw unreadable(operation, output, `[offset, ${truncatedJson(input)}]`, completeIndex);
   return output;
 }
 

@@ -9,7 +9,7 @@ import { fields } from '../../src/core/data/fields.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import type { Meter } from '../meter.ts';
 import type { LogOfKey } from './records.ts';
 
@@ -61,7 +61,7 @@ function skipOf(
   const polled = highest === -Infinity ? 'any record' : `beyond offset ${highest}`;
   return violation(
     'offset-never-committed',
-    `the committed offset of ${shown(key)} was listed as ${committedOffset}, but no client had polled ${polled}; client ${assign.process} would skip the record at offset ${skipped.offset}`,
+    `the committed offset of ${truncatedJson(key)} was listed as ${committedOffset}, but no client had polled ${polled}; client ${assign.process} would skip the record at offset ${skipped.offset}`,
     [assign, skipped.operation],
   );
 }

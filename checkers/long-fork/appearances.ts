@@ -6,7 +6,7 @@ import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
-import { shown } from '../claims/shown.ts';
+import { truncatedJson } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 
 /** What one read of several keys saw. */
@@ -82,9 +82,11 @@ const explains = (
 const toJson = (value: unknown): string => JSON.stringify(value);
 
 const unwritten = (read: Operation, { key, value }: Access): Finding =>
-  violation('unwritten-value', `${shown(value)} was read of ${key}, but had not been written`, [
-    read,
-  ]);
+  violation(
+    'unwritten-value',
+    `${truncatedJson(value)} was read of ${key}, but had not been written`,
+    [read],
+  );
 
 function accessesIn(operation: Operation, value: unknown): Access[] {
   if (!Array.isArray(value)) throw unreadable(operation, value, 'a list of [r or w, key, value]');

@@ -14,7 +14,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Claim, Judgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';
-import { counted, shown } from '../claims/shown.ts';
+import { counted, truncatedJson } from '../claims/shown.ts';
 import { unreadable } from '../claims/values.ts';
 
 export const snapshots: Claim = {
@@ -68,7 +68,7 @@ function snapshotOf(operation: Operation): Snapshot {
 const tornSnapshot = ({ operation, time, values }: Snapshot): Finding =>
   violation(
     'torn-snapshot',
-    `at time ${time} registers that are written together were ${shown(values)}`,
+    `at time ${time} registers that are written together were ${truncatedJson(values)}`,
     [operation],
   );
 
@@ -81,7 +81,7 @@ function changedSnapshot([first, ...others]: readonly Snapshot[]): Finding[] {
     : [
         violation(
           'unrepeatable-snapshot',
-          `at time ${other.time} the registers were ${first!.values.map(shown).join(' ')}, and ${other.values.map(shown).join(' ')} when they were read again`,
+          `at time ${other.time} the registers were ${first!.values.map(truncatedJson).join(' ')}, and ${other.values.map(truncatedJson).join(' ')} when they were read again`,
           [first!.operation, other.operation],
         ),
       ];
@@ -100,12 +100,12 @@ function findRevertedValue(sorted: readonly Snapshot[]): Finding[] {
         withStory(
           violation(
             'stale-snapshot',
-            `the registers were ${shown(value)} again at time ${each.time}, after ${shown(last)} had replaced it`,
+            `the registers were ${truncatedJson(value)} again at time ${each.time}, after ${truncatedJson(last)} had replaced it`,
             [each.operation, before.operation],
           ),
           ...(value === null
             ? [
-                `The read at that time found no version at all, though ${shown(last)} was read at the earlier time ${before.time}.`,
+                `The read at that time found no version at all, though ${truncatedJson(last)} was read at the earlier time ${before.time}.`,
               ]
             : []),
         ),

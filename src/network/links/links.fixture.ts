@@ -7,7 +7,7 @@ import { type LinksOptions, type OpenLinks, openLinks } from './links.ts';
 import { type NodeLike, probe, startNode } from './node.fixture.ts';
 import { proberFor } from './probe.ts';
 import type { useServer } from './servers.fixture.ts';
-import type { ShownProxy } from './shown.ts';
+import type { ProxyState } from './shown.ts';
 import { type Toxiproxy, toxiproxyAt } from './toxiproxy.ts';
 
 /** Enough for a live node on this machine; a silent link stays silent. */
@@ -22,7 +22,7 @@ export interface LinkedNodes {
   readonly toxiproxy: Toxiproxy;
   /** The result of a probe, `forward/backward`. */
   readonly seen: (link: Link, timeoutMs?: number) => Promise<string>;
-  readonly shownToxics: (link: Link) => Promise<ShownProxy['toxics']>;
+  readonly shownToxics: (link: Link) => Promise<ProxyState['toxics']>;
 }
 
 /** Creates new links for each test, and checks that nothing of them is left in the server. */

@@ -1,18 +1,18 @@
 /** Verifies a change to Toxiproxy by comparing the server's state with what was requested. */
 import { isDeepStrictEqual } from 'node:util';
 import { harnessError } from '../../core/errors.ts';
-import type { ShownProxy, ShownToxic } from './shown.ts';
+import type { ProxyState, ToxicState } from './shown.ts';
 import type { ProxySpec, ToxicSpec } from './toxics.ts';
 
 /** Throws unless the server's proxy matches the request. */
-export function mustShowProxy(wanted: ProxySpec, actual: ShownProxy | undefined): void {
+export function mustShowProxy(wanted: ProxySpec, actual: ProxyState | undefined): void {
   const { name, listen, upstream, enabled } = wanted;
   const expected = { name, upstream, enabled, ...(isExact(listen) ? { listen } : {}) };
   verifyFields(`proxy ${name}`, expected, actual);
 }
 
 /** Throws unless the server's toxic matches the request. */
-export function mustShowToxic(proxy: string, wanted: ToxicSpec, actual: ShownProxy): void {
+export function mustShowToxic(proxy: string, wanted: ToxicSpec, actual: ProxyState): void {
   const found = actual.toxics.find(({ name }) => name === wanted.name);
   verifyFields(
     `toxic ${wanted.name} of proxy ${proxy}`,
@@ -22,7 +22,7 @@ export function mustShowToxic(proxy: string, wanted: ToxicSpec, actual: ShownPro
 }
 
 /** Throws if the server still has a toxic with that name. */
-export function mustNotShowToxic(name: string, actual: ShownProxy): void {
+export function mustNotShowToxic(name: string, actual: ProxyState): void {
   if (!actual.toxics.some((toxic) => toxic.name === name)) return;
   throw harnessError(`Toxiproxy still shows toxic ${name} of ${actual.name} after its removal`);
 }
@@ -42,7 +42,7 @@ function verifyFields(subject: string, expected: object, actual: object | undefi
 const isExact = (listen: string): boolean => /^[\d.]+:0*[1-9]\d*$/.test(listen);
 
 /** The server stores toxicities as 32-bit floats. */
-const withFloat32Toxicity = <T extends Pick<ShownToxic, 'toxicity'>>(toxic: T): T => ({
+const withFloat32Toxicity = <T extends Pick<ToxicState, 'toxicity'>>(toxic: T): T => ({
   ...toxic,
   toxicity: Math.fround(toxic.toxicity),
 });

@@ -18,7 +18,7 @@ import { hostClock, nsPerMs, sleep } from '../../core/time.ts';
 import { freePort } from './free-port.ts';
 import { openProcessLog, type ProcessLog } from './process-log.ts';
 import { type ServerProgram, serverProgram, versionHint } from './server-program.ts';
-import { readShown, shownVersion } from './shown.ts';
+import { parseToxiproxyResponse, toxiproxyVersionSchema } from './shown.ts';
 import { createTransport, type Reply, type Transport } from './transport.ts';
 
 export interface ToxiproxyOptions {
@@ -196,7 +196,8 @@ const requestVersion = (
 /** Throws if the reply has no version: asking again would not change it. */
 function versionIn(reply: Reply, { file }: ServerProgram): string {
   try {
-    return readShown(shownVersion, JSON.parse(reply.body), 'GET /version').version;
+    return parseToxiproxyResponse(toxiproxyVersionSchema, JSON.parse(reply.body), 'GET /version')
+      .version;
   } catch (error) {
     const hint = reply.status === 401 ? 'it must not set TOXIPROXY_AUTH_TOKEN itself' : versionHint;
     throw environmentError(`${file} responded to GET /version with ${quoted(reply)}`, hint, error);

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { harnessError } from '../../core/errors.ts';
 
-export const shownToxic = z.object({
+export const toxicStateSchema = z.object({
   name: z.string(),
   type: z.string(),
   stream: z.string(),
@@ -11,23 +11,23 @@ export const shownToxic = z.object({
 });
 
 /** A proxy; `listen` is the actual address, once the proxy was enabled. */
-export const shownProxy = z.object({
+export const proxyStateSchema = z.object({
   name: z.string(),
   listen: z.string(),
   upstream: z.string(),
   enabled: z.boolean(),
-  toxics: z.array(shownToxic),
+  toxics: z.array(toxicStateSchema),
 });
 
-export const shownProxies = z.record(z.string(), shownProxy);
-export const shownVersion = z.object({ version: z.string() });
+export const proxyStatesSchema = z.record(z.string(), proxyStateSchema);
+export const toxiproxyVersionSchema = z.object({ version: z.string() });
 
-export type ShownProxy = z.infer<typeof shownProxy>;
-export type ShownProxies = ReadonlyMap<string, ShownProxy>;
-export type ShownToxic = z.infer<typeof shownToxic>;
+export type ProxyState = z.infer<typeof proxyStateSchema>;
+export type ProxyStates = ReadonlyMap<string, ProxyState>;
+export type ToxicState = z.infer<typeof toxicStateSchema>;
 
 /** Parses a response. Throws if it does not have the expected shape. */
-export function readShown<T>(schema: z.ZodType<T>, data: unknown, call: string): T {
+export function parseToxiproxyResponse<T>(schema: z.ZodType<T>, data: unknown, call: string): T {
   const read = schema.safeParse(data);
   if (read.success) return read.data;
   const why = z.prettifyError(read.error).replaceAll(/\s+/g, ' ');

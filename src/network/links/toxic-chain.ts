@@ -8,12 +8,12 @@
  * connections come first, and toxics are added and removed only at the end: those after the changed
  * one are removed first, starting with the last, and added again.
  */
-import type { ShownToxic } from './shown.ts';
+import type { ToxicState } from './shown.ts';
 import type { Toxiproxy } from './toxiproxy.ts';
 import type { Stream, ToxicSpec } from './toxics.ts';
 
 /** The toxics of a stream in order, as returned by the server or to be added. */
-export type Chain = readonly (ShownToxic | ToxicSpec)[];
+export type Chain = readonly (ToxicState | ToxicSpec)[];
 
 /** From toxics that end connections to those that delay data. */
 const order: readonly string[] = [
@@ -29,7 +29,7 @@ const order: readonly string[] = [
 export async function changeChain(
   toxiproxy: Toxiproxy,
   { proxy, stream }: { readonly proxy: string; readonly stream: Stream },
-  toxics: readonly ShownToxic[],
+  toxics: readonly ToxicState[],
   change: (chain: Chain) => Chain,
 ): Promise<void> {
   const before: Chain = toxics.filter((toxic) => toxic.stream === stream);

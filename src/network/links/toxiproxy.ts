@@ -13,22 +13,22 @@ import {
 import { apiOver } from './client-api.ts';
 import { mustNotShowToxic, mustShowProxy, mustShowToxic } from './read-back.ts';
 import {
-  readShown,
-  type ShownProxies,
-  shownProxies,
-  type ShownProxy,
-  shownProxy,
-  shownVersion,
+  parseToxiproxyResponse,
+  type ProxyStates,
+  proxyStatesSchema,
+  type ProxyState,
+  proxyStateSchema,
+  toxiproxyVersionSchema,
 } from './shown.ts';
 import type { ProxySpec, ToxicSpec } from './toxics.ts';
 import { createTransport } from './transport.ts';
 
 export interface Toxiproxy extends Disposable {
   version(): Promise<string>;
-  proxies(): Promise<ShownProxies>;
-  proxy(name: string): Promise<ShownProxy>;
+  proxies(): Promise<ProxyStates>;
+  proxy(name: string): Promise<ProxyState>;
   /** Creates the proxies in one call; they must not exist yet. */
-  populate(proxies: readonly ProxySpec[]): Promise<ShownProxies>;
+  populate(proxies: readonly ProxySpec[]): Promise<ProxyStates>;
   setEnabled(name: string, enabled: boolean): Promise<void>;
   removeProxy(name: string): Promise<void>;
   addToxic(proxy: string, toxic: ToxicSpec): Promise<void>;
@@ -45,14 +45,14 @@ export function toxiproxyAt(apiUrl: string, timeoutMs = requestMsMax): Toxiproxy
   const client = new Client(apiUrl);
   client.api = apiOver(transport);
 
-  async function proxies(): Promise<ShownProxies> {
+  async function proxies(): Promise<ProxyStates> {
     const { data } = await client.api.get<unknown>(`${apiUrl}/proxies`);
-    return new Map(Object.entries(readShown(shownProxies, data, 'GET /proxies')));
+    return new Map(Object.entries(parseToxiproxyResponse(proxyStatesSchema, data, 'GET /proxies')));
   }
 
-  async function proxy(name: string): Promise<ShownProxy> {
+  async function proxy(name: string): Promise<ProxyState> {
     const { data } = await client.api.get<unknown>(handle(name).getPath());
-    return readShown(shownProxy, data, `GET /proxies/${name}`);
+    return parseToxiproxyResponse(proxyStateSchema, data, `GET /proxies/${name}`);
   }
 
   /** The client's object for a proxy, with its name encoded for a path. */
@@ -64,7 +64,7 @@ export function toxiproxyAt(apiUrl: string, timeoutMs = requestMsMax): Toxiproxy
     proxy,
     async version() {
       const body: unknown = JSON.parse(await client.getVersion());
-      return readShown(shownVersion, body, 'GET /version').version;
+      return parseToxiproxyResponse(toxiproxyVersionSchema, body, 'GET /version').version;
     },
     async populate(specs) {
       await client.populate([...specs]);

@@ -9,7 +9,7 @@
 import { dataError } from '../../core/errors.ts';
 import type { MicroOperation } from './bare-transactions.ts';
 import { isTooDeep, parseExactly } from './exact-json.ts';
-import { isKey, shown } from './foreign.ts';
+import { isKey, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import type { Pieces } from './pieces.ts';
 import { addSessions, type SessionTransaction } from './sessions.ts';
@@ -51,7 +51,7 @@ function transactionOf(record: unknown, process: number, location: string): Sess
   // Older files have `success` instead of `committed`, and also mark single events as failed.
   const { events, success, committed = success } = fieldsIn(record);
   if (!Array.isArray(events) || typeof committed !== 'boolean')
-    throw dataError(`${location}: expected events and committed, found ${shown(record)}`);
+    throw dataError(`${location}: expected events and committed, found ${shortJson(record)}`);
   const mops = events
     .filter((event) => fieldsIn(event)['success'] !== false)
     .map((event) => microOperationOf(event, location));
@@ -65,7 +65,7 @@ function microOperationOf(event: unknown, location: string): MicroOperation {
   const isWrite = Write !== undefined || write === true;
   const isRead = Read !== undefined || write === false;
   if (isRead === isWrite || !isKey(variable) || !(isKey(version) || (isRead && version === null)))
-    throw dataError(`${location}: expected a Read or a Write, found ${shown(event)}`);
+    throw dataError(`${location}: expected a Read or a Write, found ${shortJson(event)}`);
   return [isWrite ? 'w' : 'r', variable, version];
 }
 

@@ -8,7 +8,7 @@
 import { type EdnValue, readValue, skipSpace } from './edn.ts';
 import type { Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
-import { at, type RawOperation, shown } from './foreign.ts';
+import { at, type RawOperation, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperations } from './operations.ts';
 import type { Pieces } from './pieces.ts';
@@ -36,7 +36,7 @@ export function readEdnOperation(scan: Scan): RawOperation {
   scan.hasJavaObject = false;
   const value = readValue(scan);
   if (!isMap(value))
-    throw at(source, line, `expected the map of an operation, found ${shown(value)}`);
+    throw at(source, line, `expected the map of an operation, found ${shortJson(value)}`);
   const operation = withLowerCaseFields(value, (name) =>
     at(source, line, `has the key ${name} twice`),
   );

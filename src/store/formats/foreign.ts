@@ -43,7 +43,7 @@ export function toFields(raw: RawOperation, source: string, line: number): Field
   const { f, key, value, error } = raw;
   const type = entryType(raw.type, source, line);
   if (key !== undefined && key !== null && !isKey(key))
-    throw at(source, line, `key is ${shown(key)}: expected a number or a string`);
+    throw at(source, line, `key is ${shortJson(key)}: expected a number or a string`);
   return {
     type,
     process: processId(raw.process, type, source, line),
@@ -66,7 +66,7 @@ function entryType(word: unknown, source: string, line: number): EntryType {
   const name = plainName(word);
   const type = entryTypes.find((each) => each === name);
   if (type === undefined)
-    throw at(source, line, `type is ${shown(word)}: expected invoke, ok, fail or info`);
+    throw at(source, line, `type is ${shortJson(word)}: expected invoke, ok, fail or info`);
   return type;
 }
 
@@ -79,15 +79,19 @@ function processId(value: unknown, type: EntryType, source: string, line: number
   if (typeof value === 'number' && Number.isSafeInteger(value)) return value;
   const name = plainName(value);
   if (typeof name !== 'string' || name === '' || /^[-+]?\d+$/.test(name))
-    throw at(source, line, `process is ${shown(value)}: expected a whole number or a name`);
+    throw at(source, line, `process is ${shortJson(value)}: expected a whole number or a name`);
   if (type !== 'info' && !name.startsWith('nemesis'))
-    throw at(source, line, `process is ${shown(value)} of type ${type}: clients are whole numbers`);
+    throw at(
+      source,
+      line,
+      `process is ${shortJson(value)} of type ${type}: clients are whole numbers`,
+    );
   return nemesisProcess(name);
 }
 
 function functionName(f: unknown, source: string, line: number): string {
   const name = plainName(f);
-  if (typeof name !== 'string') throw at(source, line, `f is ${shown(f)}: expected a name`);
+  if (typeof name !== 'string') throw at(source, line, `f is ${shortJson(f)}: expected a name`);
   return nameAt(name, 0, name.length);
 }
 
@@ -107,7 +111,7 @@ function errorText(error: unknown): string {
 export const errorCharactersMax = 200;
 
 /** JSON, shortened for a message. */
-export function shown(value: unknown): string {
+export function shortJson(value: unknown): string {
   const json = jsonOf(value);
   return json.length > 60 ? `${json.slice(0, 60)}…` : json;
 }

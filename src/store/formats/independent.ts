@@ -20,7 +20,7 @@ import type { Key } from '../../core/history/entry.ts';
 import { isList, itemOfList, plainAt, sizeOfList } from '../../core/history/lists.ts';
 import { numberOf } from '../../core/data/numbering.ts';
 import { none } from './admission.ts';
-import { type Fields, isKey, shown } from './foreign.ts';
+import { type Fields, isKey, shortJson } from './foreign.ts';
 
 /** `auto` applies the rule above; with `yes` a value that is not a pair is a problem. */
 export type Independent = 'auto' | 'yes' | 'no';
@@ -38,10 +38,10 @@ export function splitPair(
   if (isPair(value)) {
     const invokedKey = invocation === none ? value[0] : (keys[key[invocation]!] ?? value[0]);
     if (invokedKey !== value[0])
-      return `key is ${shown(value[0])}: the invocation has ${shown(invokedKey)}`;
+      return `key is ${shortJson(value[0])}: the invocation has ${shortJson(invokedKey)}`;
     [fields.key, fields.value] = value;
   } else if (type === 'invoke' || type === 'ok')
-    return `value is ${shown(value)}: expected [key value]`;
+    return `value is ${shortJson(value)}: expected [key value]`;
   return undefined;
 }
 

@@ -6,7 +6,7 @@
  * traces and plain-text errors span many lines. Prose is skipped with a remark. A line that may be
  * a damaged operation is a problem of the file, since skipping it could change the verdict.
  */
-import { at, shown } from './foreign.ts';
+import { at, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperationLines } from './lines.ts';
 import { isComment, operationWords, plainLine, toOperation } from './log-line.ts';
@@ -54,7 +54,7 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
           ? typeAndFunction.test(text)
           : isDamaged(text, lastOperation.text) && !(isInMessage && isPrintedEllipsis(text));
     if (mayBeOperation || !(isInMessage || isProse(text)))
-      throw at(source, line, `is not a line of a Jepsen log: ${shown(text)}`);
+      throw at(source, line, `is not a line of a Jepsen log: ${shortJson(text)}`);
     if (!isInMessage) noteProse(builder, text, line);
     return undefined;
   });

@@ -6,7 +6,7 @@ import { comment, strictJson, textEnd } from '../../core/text/json-comments.ts';
 import { comparedFields, hasNameTwice, isTooDeep, parseExactly } from './exact-json.ts';
 import { isSpace, type Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
-import { at, type RawOperation, shown } from './foreign.ts';
+import { at, type RawOperation, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperations } from './operations.ts';
 import type { Pieces } from './pieces.ts';
@@ -54,7 +54,7 @@ function commentEnd(scan: Scan, from: number): number {
 function readObject(scan: Scan): RawOperation {
   const { text, at: from, line, source } = scan;
   if (text[from] !== '{') {
-    const found = shown(restOfLine(text, from));
+    const found = shortJson(restOfLine(text, from));
     throw at(source, line, `expected the object of an operation, found ${found}`);
   }
   skipObject(scan);
@@ -72,7 +72,7 @@ export function parseOperation(text: string, source: string, line: number): RawO
   }
   if (hasNameTwice(text, parsed)) throw at(source, line, `has a name twice: ${text.slice(0, 60)}`);
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
-    throw at(source, line, `expected the object of an operation, found ${shown(parsed)}`);
+    throw at(source, line, `expected the object of an operation, found ${shortJson(parsed)}`);
   return withLowerCaseFields(parsed, (name) => at(source, line, `has the name ${name} twice`));
 }
 

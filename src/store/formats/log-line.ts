@@ -8,7 +8,7 @@ import { DspError } from '../../core/errors.ts';
 import { atEnd, type EdnValue, readValue } from './edn.ts';
 import { refuseJavaObjects } from './edn-history.ts';
 import { scanOf } from './edn-tokens.ts';
-import { at, type RawOperation, shown } from './foreign.ts';
+import { at, type RawOperation, shortJson } from './foreign.ts';
 import { isBalanced } from './prose.ts';
 import { dateIn } from './times.ts';
 
@@ -89,7 +89,7 @@ function parseWords(words: OperationWords, source: string, line: number): RawOpe
   const after = rest.slice(scan.at);
   const isUnsuccessful = type === 'fail' || type === 'info';
   if (after !== '' && (anotherOperation.test(after) || (!isUnsuccessful && continuesValue(after))))
-    throw at(source, line, `has more than a value and an error: ${shown(rest)}`);
+    throw at(source, line, `has more than a value and an error: ${shortJson(rest)}`);
   // A failure may have a keyword instead of its value, as in `:fail :read :timeout`: the error.
   return isUnsuccessful && rest.startsWith(':')
     ? { process, type, f, value: null, error: value }

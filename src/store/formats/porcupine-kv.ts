@@ -5,7 +5,7 @@ import { nearestHint } from '../../core/text/nearest.ts';
 import { atEnd } from './edn.ts';
 import { readEdnOperation } from './edn-history.ts';
 import type { Scan } from './edn-tokens.ts';
-import { at, type RawOperation, shown } from './foreign.ts';
+import { at, type RawOperation, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperationLines } from './lines.ts';
 import type { Pieces } from './pieces.ts';
@@ -31,7 +31,7 @@ export function readPorcupineKv(pieces: Pieces, builder: HistoryBuilder): void {
       throw at(
         source,
         line,
-        `${typeof f === 'string' ? f : shown(f)} is not get, put or append`,
+        `${typeof f === 'string' ? f : shortJson(f)} is not get, put or append`,
         nearestHint(String(f), functions as readonly string[]),
       );
     return operation;

@@ -9,7 +9,7 @@ import { dataError, DspError } from '../../core/errors.ts';
 import { watchedField } from '../../core/history/etcd-watched.ts';
 import { etcdWatches } from './etcd-watches.ts';
 import { isTooDeep, parseExactly } from './exact-json.ts';
-import { at, shown } from './foreign.ts';
+import { at, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import type { Pieces } from './pieces.ts';
 import { fieldsOf, isVersioned, type Request, requestOf } from './porcupine-requests.ts';
@@ -90,7 +90,7 @@ function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): 
   const record = fieldsOf(parsed);
   const client = record.get('clientid') ?? 0;
   if (typeof client !== 'number' || !Number.isSafeInteger(client))
-    throw dataError(`ClientId is ${shown(client)}: expected a whole number`);
+    throw dataError(`ClientId is ${shortJson(client)}: expected a whole number`);
   const called = timeOf('Call', record.get('call'));
   const returned = timeOf('Return', record.get('return') ?? -1);
   if (returned < called && returned > 0n) throw dataError('Return is before Call');
@@ -103,8 +103,9 @@ function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): 
 
 /** Nanoseconds since 1970 do not fit a number, so they are parsed from their digits. */
 function timeOf(name: string, time: unknown): bigint {
-  const [, digits] = /^"?(-?\d+)[nN]?"?$/.exec(shown(time)) ?? [];
-  if (digits === undefined) throw dataError(`${name} is ${shown(time)}: expected a whole number`);
+  const [, digits] = /^"?(-?\d+)[nN]?"?$/.exec(shortJson(time)) ?? [];
+  if (digits === undefined)
+    throw dataError(`${name} is ${shortJson(time)}: expected a whole number`);
   return BigInt(digits);
 }
 

@@ -5,7 +5,7 @@
  * effect.
  */
 import { dataError } from '../../core/errors.ts';
-import { shown } from './foreign.ts';
+import { shortJson } from './foreign.ts';
 import { renamed, type Renames } from './rename.ts';
 
 export interface Request {
@@ -137,7 +137,7 @@ function functionOf(inputFields: Fields, renames: Renames): string {
   const op = functionNames.map((name) => inputFields.get(name)).find((each) => each !== undefined);
   if (op === undefined)
     throw dataError('Input has no Op', 'Go writes only fields whose names begin with a capital');
-  const name = typeof op === 'string' ? op : shown(op);
+  const name = typeof op === 'string' ? op : shortJson(op);
   if (Object.hasOwn(renames, name)) return name;
   if (typeof op === 'string') return name.toLowerCase();
   throw dataError(
@@ -158,5 +158,8 @@ function casArguments(inputFields: Fields): unknown {
 function rejectUnknownFields(part: string, fields: Fields, known: readonly string[]): void {
   const other = fields.keys().find((name) => !known.includes(name));
   if (other !== undefined)
-    throw dataError(`${part} has the unknown field ${shown(other)}`, `known: ${known.join(', ')}`);
+    throw dataError(
+      `${part} has the unknown field ${shortJson(other)}`,
+      `known: ${known.join(', ')}`,
+    );
 }

@@ -3,7 +3,7 @@
  * of a damaged operation. A doubtful line counts as damage, because skipping an operation could
  * change the verdict.
  */
-import { shown } from './foreign.ts';
+import { shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 
 /** Whether the line cannot be an operation, or a part of one. */
@@ -17,7 +17,7 @@ export function isProse(line: string): boolean {
 /** Mentions a skipped line, unless it is a fence, a rule, a heading or a comment. */
 export function noteProse({ source, log }: HistoryBuilder, text: string, line: number): void {
   if (!decoration.test(text.trim()))
-    log.remark(`${source}:${line}: is not an operation and was skipped: ${shown(text.trim())}`);
+    log.remark(`${source}:${line}: is not an operation and was skipped: ${shortJson(text.trim())}`);
 }
 
 /** Whether lines were left out here, by an author (`...`, `[snip]`) or by a disk. */
