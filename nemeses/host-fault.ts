@@ -14,12 +14,12 @@ import type {
 import type { Capability, Cluster } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
-import { strikableNodes } from './roles.ts';
+import { faultableNodes } from './roles.ts';
 import {
   asksForLeader,
   drawTargets,
   resolveTarget,
-  strikesDisks,
+  affectsDisks,
   type TargetedFault,
   targetNames,
   targetOption,
@@ -75,7 +75,7 @@ export function hostFaultNemesis<Fault extends object, Reading>(
       const { random, stability, options: userOptions } = context;
       const drawFault = host.drawFaults(userOptions);
       const drawTarget = drawTargets(family, userOptions, context, {
-        needsData: strikesDisks(needs),
+        needsData: affectsDisks(needs),
       });
       const draw = (drawn: Random): Fault & TargetedFault => ({
         ...drawFault(drawn),
@@ -100,7 +100,7 @@ export function hostFaultNemesis<Fault extends object, Reading>(
       };
     },
     heal: (cluster) =>
-      changeAll(host, cluster, strikableNodes(cluster), {
+      changeAll(host, cluster, faultableNodes(cluster), {
         change: (node) => host.heal(cluster, node),
         isChanged: (reading) => host.isHealthy(reading),
       }),

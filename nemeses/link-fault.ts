@@ -14,7 +14,7 @@ import type { Cluster, LinkFault, LinkFaultKind, LinkProbe } from '../src/core/s
 import { attemptAll } from './attempt.ts';
 import { runningNodes } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
-import { strikableLinks } from './roles.ts';
+import { faultableLinks } from './roles.ts';
 
 /** Long enough for a live node on a busy machine to respond, but short compared with the fault. */
 const cutProbeTimeoutMs = 400;
@@ -32,7 +32,7 @@ export async function cutLinks(
   wanted: readonly Link[],
   fault: LinkFault,
 ): Promise<FaultReport<FaultEvidence>> {
-  const existing = new Set(strikableLinks(cluster).map(linkName));
+  const existing = new Set(faultableLinks(cluster).map(linkName));
   const probeable = wanted.filter((pair) => existing.has(linkName(pair)));
   const pairsToCut = wanted.filter(
     (pair) => probeable.includes(pair) || existing.has(linkName({ from: pair.to, to: pair.from })),
@@ -106,5 +106,5 @@ export function summarize(probes: readonly LinkProbe[]): Record<string, number> 
 /** The links between running nodes: on any other link, a silent probe proves nothing. */
 export async function linksOfLiveNodes(cluster: Cluster): Promise<readonly Link[]> {
   const live: ReadonlySet<HostId> = new Set([clientsHost, ...(await runningNodes(cluster.nodes))]);
-  return strikableLinks(cluster).filter(({ from, to }) => live.has(from) && live.has(to));
+  return faultableLinks(cluster).filter(({ from, to }) => live.has(from) && live.has(to));
 }

@@ -14,7 +14,7 @@ import {
   type Vocabulary,
 } from './aim.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
-import { isReplicated, linksInUse, restrict, strikableLinks } from './roles.ts';
+import { isReplicated, linksInUse, restrict, faultableLinks } from './roles.ts';
 import type { Layout } from './scopes.ts';
 import { type Candidates, leaderFirst } from './targets.ts';
 
@@ -107,7 +107,7 @@ export async function resolveLinks(
   findsLeader: 'always' | 'if targeted' = 'always',
 ): Promise<{ readonly links: readonly Link[]; readonly evidence: FaultEvidence }> {
   const linksOf = ({ target, order }: Aim<LinkTargetName>, leader?: NodeId) =>
-    strikableLinks(cluster).filter((link) =>
+    faultableLinks(cluster).filter((link) =>
       drawn.senders
         ? drawn.senders.includes(link.from) && order.includes(link.to)
         : linkTargets[target].hits(link, { order, leader }),

@@ -16,13 +16,13 @@ import type { Capability, Cluster, Nodes, NodeState } from '../src/core/seams/ru
 import type { RoleNodes } from '../src/core/model/topology.ts';
 import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
-import { strikableNodes } from './roles.ts';
+import { faultableNodes } from './roles.ts';
 import type { Layout } from './scopes.ts';
 import {
   asksForLeader,
   drawTargets,
   resolveTarget,
-  strikesDisks,
+  affectsDisks,
   type TargetedFault,
   targetNames,
   targetOption,
@@ -89,7 +89,7 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
         fields: {},
         options: userOptions,
       };
-      const rules = { leaderFirst, needsData: strikesDisks(needs), prefers };
+      const rules = { leaderFirst, needsData: affectsDisks(needs), prefers };
       const drawTarget = drawTargets(family, options, context, rules);
       const draw = (drawn: Random, isFirst: boolean): TargetedFault => ({
         ...drawTarget(drawn, isFirst),
@@ -146,7 +146,7 @@ async function applyToAll(
 /** Undoes the fault on every node that is in the state it leaves, whichever fault caused that. */
 async function undoAll(fault: NodeFault, cluster: Cluster): Promise<FaultReport> {
   const { nodes } = cluster;
-  const faultable = strikableNodes(cluster);
+  const faultable = faultableNodes(cluster);
   const before = await statesOf(nodes, faultable);
   const affected = faultable.filter((node) => before[node] === fault.leaves);
   const failures = await attemptAll(affected, (node) => fault.undo(nodes, node));

@@ -17,7 +17,7 @@ import {
   partitionShapeNames,
   partitionShapes,
 } from './partition-shapes.ts';
-import { isReplicated, linksInUse, restrict, strikableLinks, strikableNodes } from './roles.ts';
+import { isReplicated, linksInUse, restrict, faultableLinks, faultableNodes } from './roles.ts';
 import { faultRoles, type Layout, type Scope, scopesOf } from './scopes.ts';
 
 /**
@@ -107,7 +107,7 @@ export async function resolveSplit(
 ): Promise<Split & { readonly sides?: Sides }> {
   const cutsTraffic = async ([a, b]: Sides): Promise<boolean> => {
     const pairs = bothWays(a, b);
-    const links = strikableLinks(cluster).filter((link) =>
+    const links = faultableLinks(cluster).filter((link) =>
       pairs.some(({ from, to }) => from === link.from && to === link.to),
     );
     return (await linksInUse(cluster, links, kind)).length > 0;
@@ -118,7 +118,7 @@ export async function resolveSplit(
   const sidesOf = async ({ shape, role, order }: Split): Promise<Sides | undefined> => {
     const isolate = (side: readonly NodeId[]): Sides => [
       side.toSorted(),
-      strikableNodes(cluster).filter((node) => !side.includes(node) && mayCut(side[0]!, node)),
+      faultableNodes(cluster).filter((node) => !side.includes(node) && mayCut(side[0]!, node)),
     ];
     if (shape === 'one') return isolate(order.slice(0, 1));
     if (shape === 'role-alone') return isolate(order);

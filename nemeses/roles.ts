@@ -18,7 +18,7 @@ export const isReplicated = ({ replicated, nodes }: RoleNodes): boolean =>
   replicated === true && nodes.length > 1;
 
 /** The nodes that faults may target. */
-export function strikableNodes({ nodes, topology }: Cluster): readonly NodeId[] {
+export function faultableNodes({ nodes, topology }: Cluster): readonly NodeId[] {
   const allowed = faultNodes(topology);
   return nodes.ids.filter((node) => allowed.includes(node));
 }
@@ -27,7 +27,7 @@ export function strikableNodes({ nodes, topology }: Cluster): readonly NodeId[] 
  * The links whose two ends allow faults. The clients' link to a role that serves none, such as a
  * database, carries only the queries of checks, which a fault must not break.
  */
-export function strikableLinks({ links, topology }: Cluster): readonly Link[] {
+export function faultableLinks({ links, topology }: Cluster): readonly Link[] {
   const allowed: ReadonlySet<HostId> = new Set(faultNodes(topology));
   const isSender = ({ from, to }: Link): boolean =>
     from === clientsHost ? roleOf(topology, to)!.servesClients : allowed.has(from);

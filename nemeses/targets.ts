@@ -113,7 +113,7 @@ const namesRoleOrNode = (text: string | undefined): boolean =>
   text?.split(',').some((word) => !Object.hasOwn(targets, word)) ?? false;
 
 /** Whether faults with these needs change disks. */
-export const strikesDisks = (needs: readonly string[]): boolean =>
+export const affectsDisks = (needs: readonly string[]): boolean =>
   needs.some((need) => need.startsWith('disks.'));
 
 export interface ResolvedTarget {

@@ -21,7 +21,7 @@ import { attemptAll } from './attempt.ts';
 import { cycle } from './cycle.ts';
 import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
-import { strikableNodes } from './roles.ts';
+import { faultableNodes } from './roles.ts';
 import { scopesOf } from './scopes.ts';
 
 /** The value of a `start`. */
@@ -66,7 +66,7 @@ export const upgrade = {
     // Normally all nodes roll back. With `upgrade.back=no`, healing only completes the upgrade.
     const { nodes } = cluster;
     const staying = upgraded.get(nodes);
-    const toRoll = strikableNodes(cluster).filter((node) => staying?.includes(node) ?? true);
+    const toRoll = faultableNodes(cluster).filter((node) => staying?.includes(node) ?? true);
     const report = await roll(cluster, toRoll, staying ? 'next' : 'current');
     if (report.outcome !== 'installed') return report;
     // A node may have died when it was started with the other version.

@@ -28,7 +28,7 @@ export function cutOf(value: unknown): string {
 }
 
 /** The `nodes` that a fault affected, directly or as one end of a link. */
-export function struckAmong(nodes: readonly string[], value: unknown): string[] {
+export function affectedNodes(nodes: readonly string[], value: unknown): string[] {
   const { evidence } = fields(value);
   const { after, versions, cut = [], links = [], sides } = evidenceOf(value);
   // A link is written `n1→n2`.

@@ -12,7 +12,7 @@ import { firedNames } from '../core/model/assertions.ts';
 import { aimOf } from '../core/faults/fault-aim.ts';
 import { fields } from '../core/data/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
-import { cutOf, effectsOf, struckAmong } from './fault-effects.ts';
+import { cutOf, effectsOf, affectedNodes } from './fault-effects.ts';
 import { toUs } from './micros.ts';
 import type { Fact, ReportFault, ReportPhase } from './model.ts';
 import { textOfFact, textOfLine, textOfValue } from './text-table.ts';
@@ -57,7 +57,7 @@ function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFa
     endUs: outcome === 'skipped' ? startUs : bandEndUs,
     entry: start.invoke.index,
     evidence: [...factsOf(result ?? request, ''), ...factsOf(next?.completion?.value, 'healing: ')],
-    ...(lanes.length > 0 && outcome !== 'skipped' && { nodes: struckAmong(lanes, result) }),
+    ...(lanes.length > 0 && outcome !== 'skipped' && { nodes: affectedNodes(lanes, result) }),
   };
 }
 

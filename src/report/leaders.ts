@@ -8,7 +8,7 @@ import type { Traced } from '../core/model/trace.ts';
 import { markOf } from './marks.ts';
 import { toUs } from './micros.ts';
 import type { Leadership } from './node-model.ts';
-import { struckBy } from './space-time/outages.ts';
+import { nodesDownIn } from './space-time/outages.ts';
 
 export const leaderEvents = ['leader-elected', 'leader-stepped-down', 'started'] as const;
 
@@ -22,7 +22,7 @@ export function leadersOf(
   endUs: number,
 ): Leadership[] {
   const deaths = marks.flatMap((entry) =>
-    struckBy(entry)
+    nodesDownIn(entry)
       .filter(([, state]) => state === 'dead')
       .map(([node]) => ({ node, timeUs: toUs(entry.timeNs), event: 'dead', description: '' })),
   );

@@ -23,7 +23,7 @@ export function outagesOf(entries: readonly Entry[], trace: Trace, originNs: num
   }));
   const lastNs = entries.at(-1)?.timeNs ?? 0;
   return entries.flatMap((entry, i) =>
-    struckBy(entry).map(([node, how]) => {
+    nodesDownIn(entry).map(([node, how]) => {
       const healed = entries.find(
         (later, j) => j > i && (isHealedBy(entry, later) || showsRunning(later, node)),
       );
@@ -40,7 +40,7 @@ export function outagesOf(entries: readonly Entry[], trace: Trace, originNs: num
 }
 
 /** The nodes that an entry shows to be down. */
-export function struckBy(entry: Entry): [node: string, how: Outage['how']][] {
+export function nodesDownIn(entry: Entry): [node: string, how: Outage['how']][] {
   if (entry.process === phaseProcess && entry.f === nodeExited) {
     const { node } = fields(entry.value);
     return typeof node === 'string' ? [[node, 'dead']] : [];

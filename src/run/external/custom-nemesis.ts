@@ -4,7 +4,7 @@
  */
 import { attemptAll } from '../../../nemeses/attempt.ts';
 import { cycle } from '../../../nemeses/cycle.ts';
-import { strikableNodes } from '../../../nemeses/roles.ts';
+import { faultableNodes } from '../../../nemeses/roles.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -92,7 +92,7 @@ async function apply(
   const ledger = cluster.ledger!;
   const { targets: candidates, evidence: targetEvidence } = await resolveTarget(drawn, cluster);
   // A recorded schedule may name any node, so keep only those that allow faults.
-  const targets = candidates.filter((node) => strikableNodes(cluster).includes(node));
+  const targets = candidates.filter((node) => faultableNodes(cluster).includes(node));
   // The state of the fault at each node where it was started.
   const after: Record<string, string> = {};
   let whySkipped = 'none of its targets was running';

@@ -6,7 +6,7 @@
  * The story starts with the request that caused the violation, not with the check that noticed it.
  * It states recorded facts, and never claims a cause.
  *
- * A `Strike` is one occurrence of a fault. Culprits are the actions that most likely broke an
+ * A `FaultHit` is one occurrence of a fault. Culprits are the actions that most likely broke an
  * invariant, and the subject is the data that it names. A miss is a read of one action that did not
  * see a write of another. An action's `copy` is the duplicate of its request that a nemesis sent.
  */
@@ -31,8 +31,8 @@ import {
 import { commonFault } from './common-fault.ts';
 import { type Outlook, pathStory } from './path-story.ts';
 import { withOwners } from './reply-owners.ts';
-import { arranged, stepOfStrike, stepsOfHistory, stepsOfStatements } from './steps.ts';
-import { type Strike, strikesIn } from './strikes.ts';
+import { arranged, stepOfFaultHit, stepsOfHistory, stepsOfStatements } from './steps.ts';
+import { type FaultHit, faultHitsIn } from './strikes.ts';
 import { unknownOutcomesSentence } from './unknown-outcomes.ts';
 import { type Culprits, culpritsOf, othersSentence, rivalOf, withRow } from './wire/culprits.ts';
 import { interleavingOf, actionLabel } from './wire/interleaving.ts';
@@ -64,7 +64,7 @@ const otherRowsMax = 24;
 export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
   let run: RunData | undefined;
   // The run's faults, with lost replies assigned to actions by that part of the wire log.
-  const faultsByTraffic = new WeakMap<AttributedTraffic, readonly Strike[]>();
+  const faultsByTraffic = new WeakMap<AttributedTraffic, readonly FaultHit[]>();
   // By type and title: the summary of the first such finding, which identifies it.
   const firstSummaryByKind = new Map<string, string>();
   return (original) => {
@@ -80,7 +80,7 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
     if (actions.length === 0) return undefined;
     const traffic = run.trafficAt(actions[0]!.fromNs);
     if (!faultsByTraffic.has(traffic))
-      faultsByTraffic.set(traffic, withOwners(strikesIn(input), performed, traffic.all));
+      faultsByTraffic.set(traffic, withOwners(faultHitsIn(input), performed, traffic.all));
     const kind = `${original.type} ${original.title}`;
     if (!firstSummaryByKind.has(kind)) firstSummaryByKind.set(kind, original.summary);
     const isFirst = firstSummaryByKind.get(kind) === original.summary;
@@ -116,7 +116,7 @@ function culpritsIn(
   // Only actions between the start of the finding's sweep step and the failed check can be guilty.
   const range = { from: stepOf(finding, input)?.from ?? 0, to: markIndex };
   const lastNs = Math.min(performed.at(-1)!.callNs, wire.fullAtNs ?? Infinity);
-  const strikes = strikesIn(input);
+  const strikes = faultHitsIn(input);
   const found: Culprits[] = [];
   for (let atNs = performed[0]!.callNs; atNs <= lastNs; atNs += periodNs)
     found.push(...subjects.flatMap((each) => culpritsOf(each, trafficAt(atNs), range, strikes)));
@@ -136,7 +136,7 @@ interface FindingContext extends RunData {
   readonly finding: Finding;
   readonly actions: readonly Action[];
   readonly traffic: AttributedTraffic;
-  readonly strikes: readonly Strike[];
+  readonly strikes: readonly FaultHit[];
   /** Whether it is the first finding of its kind, which justifies a pass over the whole history. */
   readonly isFirst: boolean;
 }
@@ -277,8 +277,8 @@ function storyOf(
     (isCompared ? commonFault(finding, action, relevant, input) : undefined) ??
     pathStory(actions, relevant, outlook, input);
   const connections = new Set([...drawn].flatMap((strike) => strike?.connection ?? []));
-  const undrawn = onPath.strikes.filter(({ connection }) => !connections.has(connection!));
-  return { story: [...story, onPath.sentence], faults: undrawn.map(stepOfStrike) };
+  const undrawn = onPath.hits.filter(({ connection }) => !connections.has(connection!));
+  return { story: [...story, onPath.sentence], faults: undrawn.map(stepOfFaultHit) };
 }
 
 /**

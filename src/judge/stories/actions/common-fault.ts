@@ -9,7 +9,7 @@
  * example, if 90 % of the lost deposits were followed by a kill within 250 ms, but only 5 % of the
  * others, the story names that kill.
  *
- * A `Strike` is one occurrence of a fault. It has a `connection` if it broke a single connection,
+ * A `FaultHit` is one occurrence of a fault. It has a `connection` if it broke a single connection,
  * and its `whose` is `own` if the lost reply is known to be this action's.
  */
 import { compareEffects } from '../../../../checkers/actions/effects.ts';
@@ -33,7 +33,7 @@ import {
   kindOfWords,
   overlaps,
   pathOf,
-  type Strike,
+  type FaultHit,
 } from './strikes.ts';
 
 /** The time windows that are compared: how long after an action's end a fault still counts. */
@@ -63,7 +63,7 @@ const sampleMax = 300;
 
 /** A fault that overlapped or followed an action. */
 interface Encounter {
-  readonly strike: Strike;
+  readonly strike: FaultHit;
   /** From the end of the action; 0 while it ran. */
   readonly lagNs: number;
 }
@@ -82,7 +82,7 @@ type TimedAction = Pick<PerformedAction, 'id' | 'key' | 'node' | 'callNs' | 'ret
 export function commonFault(
   finding: Finding,
   action: Action,
-  strikes: readonly Strike[],
+  strikes: readonly FaultHit[],
   input: StoryInput,
 ): PathStory | undefined {
   const operations = actionsIn(eachEntry(input.history));
@@ -132,7 +132,7 @@ export function commonFault(
   const isInDoubt = best.strike.whose !== 'own' && new Set(strikes.map(familyOf)).size > 2;
   return {
     sentence: [...sentences, ...also, ...(isInDoubt ? [confirmationHint] : [])].join(' '),
-    strikes: [...named, ...endings].map(({ strike }) => strike),
+    hits: [...named, ...endings].map(({ strike }) => strike),
   };
 }
 
@@ -156,7 +156,7 @@ const windowsOf = ({ strike, lagNs }: Encounter, finding: Finding, input: StoryI
  * accumulate in calm periods, and every calm period ends with a fault. So a later fault counts only
  * if it can lose or repeat work that was still in progress.
  */
-function reachNs(strike: Strike, { type }: Finding, { topology }: StoryInput): number {
+function reachNs(strike: FaultHit, { type }: Finding, { topology }: StoryInput): number {
   if (strike.whose === 'own') return Infinity;
   const isLost = type === 'acknowledged-but-lost';
   if (!isLost && type !== 'took-effect-twice') return endsProcess(strike) ? shortLagNsMax : 0;
@@ -229,7 +229,7 @@ function failedIdsOf(
 /** The first fault of each kind (see `kindsOf`), from the action's start to the longest window. */
 function faultsMet(
   { id, key, node, callNs, returnNs }: TimedAction,
-  strikes: readonly Strike[],
+  strikes: readonly FaultHit[],
   input: StoryInput,
 ): Map<string, Encounter> {
   // The path is the action's node and the nodes behind it, such as its database.
@@ -251,7 +251,7 @@ function faultsMet(
  * The keys under which a fault is counted. The nodes of a role count as one. A lost reply counts
  * both for its kind of request and for its link.
  */
-function kindsOf(strike: Strike, path: ReadonlySet<string>, { topology }: StoryInput): string[] {
+function kindsOf(strike: FaultHit, path: ReadonlySet<string>, { topology }: StoryInput): string[] {
   const roleOf = (host: string): string =>
     topology?.roles.find(({ nodes }) => nodes.some((node) => node === host))?.name ?? host;
   if (strike.connection !== undefined) {

@@ -4,7 +4,7 @@
  * `deposit 17`. Several requests may use a link at once, so a lost reply may be another action's
  * unless its request contains this action's id.
  *
- * A `Strike` is one occurrence of a fault. It has a `connection` if it broke a single connection;
+ * A `FaultHit` is one occurrence of a fault. It has a `connection` if it broke a single connection;
  * otherwise it is a lasting fault, such as a partition.
  */
 import { durationText, offsetText } from '../../../core/text/duration.ts';
@@ -21,13 +21,13 @@ import {
   kindOfWords,
   overlaps,
   pathOf,
-  type Strike,
+  type FaultHit,
 } from './strikes.ts';
 
 export interface PathStory {
   readonly sentence: string;
   /** The faults that the sentence names. */
-  readonly strikes: readonly Strike[];
+  readonly hits: readonly FaultHit[];
 }
 
 /** How many of the faults during the actions the sentence names. */
@@ -42,7 +42,7 @@ export type Outlook = 'all' | 'near' | 'none';
 /** Writes which faults hit the path while the actions ran, and which came first afterwards. */
 export function pathStory(
   actions: readonly Action[],
-  faults: readonly Strike[],
+  faults: readonly FaultHit[],
   outlook: Outlook,
   input: StoryInput,
 ): PathStory {
@@ -61,7 +61,7 @@ export function pathStory(
     .slice(0, namedMax)
     .toSorted((a, b) => a.fromNs - b.fromNs);
   // With `near`, a later fault matters if none came during the actions, or if it is close and new.
-  const matters = (later: Strike): boolean =>
+  const matters = (later: FaultHit): boolean =>
     outlook === 'all' ||
     (outlook === 'near' &&
       (during.length === 0 || (later.fromNs < endNs + lateNs && !byText.has(later.text))));
@@ -88,7 +88,7 @@ export function pathStory(
   }
   return {
     sentence: (named.length === 0 ? [...delays, ...sentences] : sentences).join(' '),
-    strikes: [...named, ...after],
+    hits: [...named, ...after],
   };
 }
 
@@ -96,7 +96,7 @@ export function pathStory(
  * False for a broken connection of a client, unless one of these actions lacks a reply from that
  * node. Otherwise the connection was another client's.
  */
-function mayAffect({ connection, fromNs }: Strike, actions: readonly Action[]): boolean {
+function mayAffect({ connection, fromNs }: FaultHit, actions: readonly Action[]): boolean {
   if (connection?.from !== clientsHost) return true;
   const lacksReply = ({ node, requests }: Action | Copy, isOk: boolean): boolean =>
     node === connection.to && (requests.length === 0 ? !isOk : !requests.every(hasStatus));
@@ -111,7 +111,7 @@ function mayAffect({ connection, fromNs }: Strike, actions: readonly Action[]): 
  * How important a fault is for the story: 3 for a lost reply to a commit, 2 for a lasting fault, 1
  * for a lost reply to a possible write, and 0 for the rest, such as a read.
  */
-function weightOf({ connection, whose }: Strike): number {
+function weightOf({ connection, whose }: FaultHit): number {
   if (connection === undefined) return 2;
   if (connection.request === undefined || whose === 'same key') return 0;
   const kind = kindOfWords(connection.request);
@@ -122,7 +122,7 @@ function weightOf({ connection, whose }: Strike): number {
  * Picks the later faults to name. Connections break hundreds of times in a run, so the next lasting
  * fault is named as well.
  */
-function firstLaterFaults(later: readonly Strike[], outlook: Outlook): Strike[] {
+function firstLaterFaults(later: readonly FaultHit[], outlook: Outlook): FaultHit[] {
   const first = later.find((strike) => weightOf(strike) > 0);
   const lasting = later.find(({ connection }) => connection === undefined);
   const ends = outlook === 'all' ? later.filter(endsProcess) : [];
@@ -131,7 +131,7 @@ function firstLaterFaults(later: readonly Strike[], outlook: Outlook): Strike[] 
 }
 
 function describeDuring(
-  { text, connection, fromNs }: Strike,
+  { text, connection, fromNs }: FaultHit,
   count: number,
   sentNs: number,
 ): string {
@@ -141,12 +141,12 @@ function describeDuring(
     : text;
 }
 
-const describeLater = ({ text, fromNs }: Strike, endNs: number): string =>
+const describeLater = ({ text, fromNs }: FaultHit, endNs: number): string =>
   `${text}, ${durationText(fromNs - endNs)} later`;
 
 /** A sentence that warns that a named lost reply may belong to another request at the same node. */
 function ownershipCaveat(
-  named: readonly Strike[],
+  named: readonly FaultHit[],
   actions: readonly Action[],
   input: StoryInput,
 ): string[] {

@@ -2,12 +2,12 @@
  * Finds the action (an operation in the user's terms, such as `deposit 17`) whose reply was lost.
  * The wire log of recorded statements may name it. Otherwise a request belongs to an action if it
  * contains the action's id, and that action was running at one end of the connection or ended
- * recently. A `Strike` is one occurrence of a fault.
+ * recently. A `FaultHit` is one occurrence of a fault.
  */
 import type { Key } from '../../../core/history/entry.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 import { nsPerSecond } from '../../../core/time.ts';
-import type { Strike } from './strikes.ts';
+import type { FaultHit } from './strikes.ts';
 import type { LoggedStatement } from './wire/statement.ts';
 import { valuesOf } from './wire/values.ts';
 import { strikeAt } from './wire/wire-story.ts';
@@ -21,15 +21,15 @@ const backlogNs = 10 * nsPerSecond;
  * Adds `owners` to each fault that broke a connection: the actions that the lost reply may be for.
  */
 export function withOwners(
-  strikes: readonly Strike[],
+  strikes: readonly FaultHit[],
   actions: readonly PerformedAction[],
   statements: readonly LoggedStatement[],
-): Strike[] {
+): FaultHit[] {
   const lost = statements.filter(({ isReplyLost }) => isReplyLost);
   const statementByFault = new Map(lost.map((each) => [strikeAt(each, strikes), each]));
   const byId = new Map(actions.map((action) => [action.id, action]));
   const keys = new Set(actions.map(({ key }) => Number(key)));
-  const addOwners = (strike: Strike): Strike => {
+  const addOwners = (strike: FaultHit): FaultHit => {
     const { connection, fromNs } = strike;
     if (connection === undefined) return strike;
     // First choice: the wire log knows the statement's action for certain.
@@ -63,7 +63,7 @@ export interface Identified {
  * them. The lost reply of another action concerns them only if that action is running on the same
  * key, because its retry may overwrite what they wrote.
  */
-export function asMetBy(strike: Strike, actions: readonly Identified[]): Strike | undefined {
+export function asMetBy(strike: FaultHit, actions: readonly Identified[]): FaultHit | undefined {
   const { connection, name } = strike;
   if (connection?.owners === undefined) return strike;
   const { owners, request } = connection;

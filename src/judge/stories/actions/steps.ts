@@ -9,7 +9,7 @@ import type { SequenceStep } from '../../../core/findings/sequence.ts';
 import { isServiceCall } from '../../../core/protocols/registry.ts';
 import { shortened } from '../../../core/text/visible-text.ts';
 import { type Action, type Copy, hasStatus, outcomeWords, requestsText } from './action.ts';
-import type { Strike } from './strikes.ts';
+import type { FaultHit } from './strikes.ts';
 import { brief, endNs, sentNs, type LoggedStatement } from './wire/statement.ts';
 import { fateOf, framesOf } from './wire/wire-story.ts';
 
@@ -57,7 +57,7 @@ export function stepsOfHistory(action: Action): SequenceStep[] {
 /**
  * Draws a fault: as a lost reply between two nodes if its request is known, or else as a banner.
  */
-export function stepOfStrike({ fromNs: timeNs, text, name, connection }: Strike): SequenceStep {
+export function stepOfFaultHit({ fromNs: timeNs, text, name, connection }: FaultHit): SequenceStep {
   if (connection?.request === undefined || connection.from === clientsHost)
     return { timeNs, kind: 'fault', text };
   const lost = `reply to ${connection.request} lost (${name})`;
@@ -80,7 +80,7 @@ export function stepsOfStatements(
   { name: action, client }: Action,
   statements: readonly LoggedStatement[],
   stressed: readonly LoggedStatement[],
-  strikes: readonly Strike[],
+  strikes: readonly FaultHit[],
 ): SequenceStep[] {
   return statements.flatMap((each, i): SequenceStep[] => {
     const { to, result, isReplyLost, isGuess } = each;

@@ -22,7 +22,7 @@ import type { StoryInput } from '../story-input.ts';
 import type { Action } from './action.ts';
 
 /** One occurrence of a fault. For an instant, such as a lost reply, both times are equal. */
-export interface Strike {
+export interface FaultHit {
   readonly fromNs: number;
   readonly toNs: number;
   /** `kill of db`, or `the reply to COMMIT was lost (lost-reply api-1 → db)`. */
@@ -46,7 +46,7 @@ interface Connection extends Pick<LostReply, 'from' | 'to' | 'request' | 'number
 }
 
 /** All faults of the run, sorted by their start. */
-export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
+export function faultHitsIn({ history, nodes, injected }: StoryInput): FaultHit[] {
   const marks = marksIn(history);
   const lost = lostRepliesIn(marks).map((reply) => ofLostReply(reply, history.header.originNs));
   const resets = (injected?.resets ?? []).map(ofReset);
@@ -67,7 +67,7 @@ export function strikesIn({ history, nodes, injected }: StoryInput): Strike[] {
 function ofLostReply(
   { atNs, from, to, request = 'a request', numbers }: LostReply,
   originNs: number,
-): Strike {
+): FaultHit {
   const name = `lost-reply ${from} → ${to}`;
   const text = `the reply to ${request} was lost (${name})`;
   return {
@@ -78,7 +78,7 @@ function ofLostReply(
   };
 }
 
-function ofReset(reset: InjectedReset): Strike {
+function ofReset(reset: InjectedReset): FaultHit {
   const { atNs, from, to, unanswered: request } = reset;
   return {
     ...instant(atNs),
@@ -88,7 +88,7 @@ function ofReset(reset: InjectedReset): Strike {
   };
 }
 
-function ofFiring({ name: failpoint, node, atNs }: Firing, originNs: number): Strike {
+function ofFiring({ name: failpoint, node, atNs }: Firing, originNs: number): FaultHit {
   const name = `failpoint ${failpoint} in ${node}`;
   return { ...instant(atNs - originNs), name, text: name, touched: new Set([node]) };
 }
@@ -97,7 +97,7 @@ function ofFiring({ name: failpoint, node, atNs }: Firing, originNs: number): St
 function ofShutdown(
   { node, signal, atNs, tookMs, endedBy }: RecordedShutdown,
   originNs: number,
-): Strike {
+): FaultHit {
   const name = `restart of ${node} (${signal}${endedBy === 'grace-period' ? ', then SIGKILL' : ''})`;
   const fromNs = atNs - originNs;
   return { fromNs, toNs: fromNs + tookMs * nsPerMs, name, text: name, touched: new Set([node]) };
@@ -137,17 +137,17 @@ export function pathOf(
 }
 
 /** Whether the fault hit one of these hosts, or a link between two of them. */
-export function isOn({ connection, touched }: Strike, path: ReadonlySet<string>): boolean {
+export function isOn({ connection, touched }: FaultHit, path: ReadonlySet<string>): boolean {
   const isOnPath = (host: string): boolean => host === clientsHost || path.has(host);
   if (connection !== undefined) return isOnPath(connection.from) && isOnPath(connection.to);
   return touched === undefined || [...touched].some((each) => each.split('→').every(isOnPath));
 }
 
-export const overlaps = (strike: Strike, fromNs: number, toNs: number): boolean =>
+export const overlaps = (strike: FaultHit, fromNs: number, toNs: number): boolean =>
   strike.fromNs <= toNs && strike.toNs >= fromNs;
 
 /** Whether the fault ends a process, which loses its memory and its unfinished work. */
-export const endsProcess = ({ name }: Strike): boolean =>
+export const endsProcess = ({ name }: FaultHit): boolean =>
   /^(kill|restart|power-loss|vanish) /.test(name);
 
 /**
@@ -158,4 +158,4 @@ export const kindOfWords = (request: string): Access['kind'] =>
   /^(a request|login|PREPARE)\b/.test(request) ? 'session' : accessOf(undefined, request).kind;
 
 /** The first word of the fault's name, which is usually its nemesis: `kill`. */
-export const familyOf = ({ name }: Strike): string => name.split(' ', 1)[0]!;
+export const familyOf = ({ name }: FaultHit): string => name.split(' ', 1)[0]!;

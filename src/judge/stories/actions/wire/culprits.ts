@@ -5,7 +5,7 @@
  */
 import type { PerformedAction } from '../../../../core/history/performed-actions.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
-import { overlaps, type Strike } from '../strikes.ts';
+import { overlaps, type FaultHit } from '../strikes.ts';
 import { haveRaced, missesOf, overlapOf } from './conflicts.ts';
 import { leadingMisses, weightOf } from './relevance.ts';
 import { wasHitByFault, type LoggedStatement, tookEffect } from './statement.ts';
@@ -45,7 +45,7 @@ export function culpritsOf(
   subject: FindingSubject,
   traffic: AttributedTraffic,
   range: IndexRange,
-  strikes: readonly Strike[],
+  strikes: readonly FaultHit[],
 ): Culprits[] {
   const allWriters = writersOf(subject, traffic, range);
   const writers = allWriters.filter(({ isClose }) => isClose);

@@ -7,7 +7,7 @@ import { durationText } from '../../../../core/text/duration.ts';
 import { shortened } from '../../../../core/text/visible-text.ts';
 import { nsPerMs } from '../../../../core/time.ts';
 import { tagsOf } from '../../../../core/wire/tags.ts';
-import { isOn, overlaps, type Strike } from '../strikes.ts';
+import { isOn, overlaps, type FaultHit } from '../strikes.ts';
 import type { MissedWrite } from './conflicts.ts';
 import {
   brief,
@@ -59,7 +59,7 @@ export function raceSentences(
  */
 export function doubtStory(
   statements: readonly LoggedStatement[],
-  strikes: readonly Strike[],
+  strikes: readonly FaultHit[],
 ): WireStory | undefined {
   // Prefer an unknown outcome, then an injected error without effect, then the client's 500.
   const weight = (each: LoggedStatement): number =>
@@ -125,7 +125,7 @@ function repetitionOf(
 }
 
 /** Says what happened to a statement: `the reply was lost (lost-reply api-1 → db)`. */
-export function fateOf(statement: LoggedStatement, strikes: readonly Strike[]): string {
+export function fateOf(statement: LoggedStatement, strikes: readonly FaultHit[]): string {
   const { from, to, result, isReplyLost, injectedBy, replacedStatus } = statement;
   if (injectedBy !== undefined && !isReplyLost) {
     const error = result?.split(/:? /, 1)[0];
@@ -147,8 +147,8 @@ const transitNs = 50 * nsPerMs;
 /** Finds the fault that hit the statement's connection, or else its link or one of its nodes. */
 export function strikeAt(
   statement: LoggedStatement,
-  strikes: readonly Strike[],
-): Strike | undefined {
+  strikes: readonly FaultHit[],
+): FaultHit | undefined {
   const { from, to, result, isReplyLost } = statement;
   const atNs = endNs(statement);
   const concurrent = strikes.filter((strike) =>
