@@ -6,7 +6,7 @@
 import { disturbancesIn } from '../../../checkers/availability/disturbances.ts';
 import { entryCount, marksIn } from '../../core/history/entry-columns.ts';
 import type { CheckResult, Finding } from '../../core/findings/verdict.ts';
-import { actionTeller, retoldSummary } from './actions/action-story.ts';
+import { actionExplainer, updatedSummary } from './actions/action-story.ts';
 import { cluesOf, storyEvents } from './clues.ts';
 import { faultStory } from './fault-story.ts';
 import { withInjected } from './injected-story.ts';
@@ -30,7 +30,7 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
   if (nodes.length === 0 || result.findings.every(({ kind }) => kind === 'note')) return result;
   const faults = disturbancesIn(marksIn(history), nodes);
   const events = entryCount(history) > tracedEntriesMax ? [] : storyEvents(trace);
-  const explainActions = actionTeller(input);
+  const explainActions = actionExplainer(input);
   const withStory = (finding: Finding, index: number): Finding => {
     if (index >= storiesMax || finding.kind === 'note') return finding;
     // Findings about actions (operations in the user's terms) have their own kind of story.
@@ -65,5 +65,9 @@ export function withStories(result: CheckResult, input: StoryInput): CheckResult
     return { ...finding, ...(story.length > 0 && { story }), ...(clues.length > 0 && { clues }) };
   };
   const findings = result.findings.map(withStory);
-  return { ...result, findings, summary: retoldSummary(result.summary, result.findings, findings) };
+  return {
+    ...result,
+    findings,
+    summary: updatedSummary(result.summary, result.findings, findings),
+  };
 }

@@ -1,6 +1,6 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { afterEach, describe, expect, test } from 'vitest';
-import { bytes, counted, duration, moment, tellTimeBy, ticks } from './format.ts';
+import { bytes, counted, duration, moment, setTimeUnit, ticks } from './format.ts';
 
 describe('number formatting', () => {
   test.each([
@@ -23,10 +23,10 @@ describe('number formatting', () => {
   });
 
   describe('in a history without times', () => {
-    afterEach(() => tellTimeBy('time'));
+    afterEach(() => setTimeUnit('time'));
 
     test('are entries', () => {
-      tellTimeBy('entries');
+      setTimeUnit('entries');
       expect([moment(0), moment(1_234_000, 1)]).toEqual(['entry 0', 'entry 1234']);
       expect([duration(1000), duration(3000)]).toEqual(['1 entry', '3 entries']);
     });

@@ -5,7 +5,7 @@ import type { Report } from '../model.ts';
 let clock: Report['clock'] = 'time';
 
 /** Sets the unit of all times. It must be called before anything is drawn. */
-export const tellTimeBy = (unit: Report['clock']): void => void (clock = unit);
+export const setTimeUnit = (unit: Report['clock']): void => void (clock = unit);
 
 /** `850 µs`, `12.3 ms`, `1.25 s`: three digits are enough for comparing. */
 export function duration(us: number): string {

@@ -8,7 +8,7 @@ import { faultTable, functionTable, runFacts } from './facts.ts';
 import { filters } from './filters.ts';
 import { openLinkedFinding } from './finding-links.ts';
 import { findings } from './findings.ts';
-import { tellTimeBy } from './format.ts';
+import { setTimeUnit } from './format.ts';
 import { inspector } from './inspector.ts';
 import { findingsByOperation, unpack } from './operations.ts';
 import { showChosenRun, withSmallPicture } from './small-run.ts';
@@ -92,5 +92,5 @@ const section = (name: string, ...content: readonly (HTMLElement | undefined)[])
 const report = JSON.parse(document.querySelector('#report-data')!.textContent) as Report;
 const { title, verdict } = report;
 document.title = `${verdict.word}: ${title.names.join(' ')}`;
-tellTimeBy(report.clock);
+setTimeUnit(report.clock);
 showChosenRun(report, showPage);

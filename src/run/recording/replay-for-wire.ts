@@ -10,7 +10,7 @@ import { eachEntry } from '../../core/history/entry-columns.ts';
 import { actionsIn, type PerformedAction } from '../../core/history/performed-actions.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { loadSource } from '../../judge/load-source.ts';
-import { actionTeller, retoldSummary } from '../../judge/stories/actions/action-story.ts';
+import { actionExplainer, updatedSummary } from '../../judge/stories/actions/action-story.ts';
 import { shownIds } from '../../judge/stories/actions/action.ts';
 import { withWireNotes } from '../../judge/stories/actions/wire/notes.ts';
 import type { StoryInput } from '../../judge/stories/story-input.ts';
@@ -105,7 +105,7 @@ function suspectsOf(finding: Finding, performed: readonly PerformedAction[]): nu
  * summaries that quote them. Notes that the wire log adds to a check are also added to the list.
  */
 function explainFindings(verdict: VerdictFile, input: StoryInput): VerdictFile {
-  const explain = actionTeller(input);
+  const explain = actionExplainer(input);
   const explained = new Map(
     verdict.findings.map((finding) => [finding, explain(finding) ?? finding]),
   );
@@ -114,11 +114,11 @@ function explainFindings(verdict: VerdictFile, input: StoryInput): VerdictFile {
     const findings = check.findings.map(
       (finding) => explained.get(finding) ?? explain(finding) ?? finding,
     );
-    const summary = retoldSummary(check.summary, check.findings, findings);
+    const summary = updatedSummary(check.summary, check.findings, findings);
     const noted = withWireNotes({ ...check, summary, findings }, input);
     notes.push(...noted.findings.slice(findings.length));
     return noted;
   });
-  const summary = retoldSummary(verdict.summary, [...explained.keys()], [...explained.values()]);
+  const summary = updatedSummary(verdict.summary, [...explained.keys()], [...explained.values()]);
   return { ...verdict, summary, findings: [...explained.values(), ...notes], checks };
 }

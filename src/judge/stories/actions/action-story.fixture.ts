@@ -5,7 +5,7 @@ import { traceOf } from '../../../core/model/trace.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
 import type { Exchange, WireLog } from '../../../core/wire/exchange.ts';
 import type { StoryInput } from '../story-input.ts';
-import { actionTeller } from './action-story.ts';
+import { actionExplainer } from './action-story.ts';
 
 type Row = Omit<Entry, 'index' | 'node'> & { node?: string };
 
@@ -109,7 +109,7 @@ export function told(
 ): Finding | undefined {
   const input = inputOf(rows);
   const named = ids.map((id) => input.history.entries.findIndex(({ process }) => process === id));
-  return actionTeller({ ...input, ...recorded })({
+  return actionExplainer({ ...input, ...recorded })({
     type,
     kind: 'safety',
     summary: 'broken: found id=1 and more (a.ts:3)',

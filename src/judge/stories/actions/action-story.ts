@@ -61,7 +61,7 @@ const firstRowsMax = 120;
 const otherRowsMax = 24;
 
 /** Returns a function that explains a finding, or gives undefined if it is not about actions. */
-export function actionTeller(input: StoryInput): (finding: Finding) => Finding | undefined {
+export function actionExplainer(input: StoryInput): (finding: Finding) => Finding | undefined {
   let run: RunData | undefined;
   // The run's faults, with lost replies assigned to actions by that part of the wire log.
   const faultsByTraffic = new WeakMap<AttributedTraffic, readonly FaultHit[]>();
@@ -91,7 +91,7 @@ export function actionTeller(input: StoryInput): (finding: Finding) => Finding |
 }
 
 /** Updates a summary that quotes findings, after their own summaries were rewritten. */
-export const retoldSummary = (
+export const updatedSummary = (
   summary: string,
   before: readonly Finding[],
   after: readonly Finding[],

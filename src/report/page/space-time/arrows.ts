@@ -8,7 +8,7 @@ import { item, type Item } from '../item.ts';
 import { arrowHead } from '../shapes.ts';
 import { type Spot, spotsAlong } from './labels.ts';
 import type { Arrow, Layout } from './layout.ts';
-import { tellMessage } from './tell.ts';
+import { describeMessage } from './tell.ts';
 
 /** The number of distinct colours. Further kinds of messages share one. */
 const colours = 6;
@@ -31,7 +31,7 @@ export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): It
           key: `message-${i}`,
           at: y1,
           names: ['message', end, colourOf(diagram, message.kind)],
-          lines: tellMessage(diagram, message),
+          lines: describeMessage(diagram, message),
         },
         // `reach` is an invisible, wider target for the pointer, and `way` is the visible line.
         svg('line', { ...ends, class: 'reach' }),

@@ -8,7 +8,7 @@ import type { CallBar } from './bars.ts';
 import { item, type Item } from '../item.ts';
 import { cut } from '../cut.ts';
 import type { Layout } from './layout.ts';
-import { tellCall } from './tell.ts';
+import { describeCall } from './tell.ts';
 
 export function callBars(context: Context, layout: Layout): Item[] {
   const { operation } = context.store.get();
@@ -26,7 +26,7 @@ export function callBars(context: Context, layout: Layout): Item[] {
         key: `operation-${call.operation}`,
         at: y,
         names: ['bar', call.outcome, call.part, selected && 'selected'],
-        lines: tellCall(call),
+        lines: describeCall(call),
         act: () => chooseOperation(context, call.operation),
         pressed: selected,
       },

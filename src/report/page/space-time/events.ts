@@ -9,7 +9,7 @@ import type { Tooltip } from '../tooltip.ts';
 import { item, type Item } from '../item.ts';
 import { type Spot, spotsBeside } from './labels.ts';
 import type { Layout } from './layout.ts';
-import { tellEvent } from './tell.ts';
+import { describeEvent } from './tell.ts';
 
 export function events(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): Item[] {
   return diagram.events.map((event, i) => {
@@ -20,7 +20,7 @@ export function events(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): It
         key: `event-${i}`,
         at: y,
         names: ['event', event.evidence && 'evident'],
-        lines: tellEvent(event),
+        lines: describeEvent(event),
       },
       ...(event.evidence ? [svg('circle', { cx: x, cy: y, r: 9, class: 'ring' })] : []),
       svg('circle', { cx: x, cy: y, r: 9, class: 'reach' }),

@@ -11,7 +11,7 @@ import { item, type Item } from '../item.ts';
 import { cut } from '../cut.ts';
 import { axisWidth, type Layout, stripWidth } from './layout.ts';
 import { type Break, ticksOf } from './scale.ts';
-import { tellFault, tellOutage } from './tell.ts';
+import { describeFault, describeOutage } from './tell.ts';
 
 const tickSpacing = 46;
 
@@ -81,7 +81,7 @@ export function faultStrips(
     const text = cut(`${fault.family}: ${fault.cut ?? fault.label}`, height - 12);
     return item(
       tooltip,
-      { key: `fault-${i}`, at: top, names: ['fault', fault.outcome], lines: tellFault(fault) },
+      { key: `fault-${i}`, at: top, names: ['fault', fault.outcome], lines: describeFault(fault) },
       svg('rect', { x, y: top, width: width - x, height, class: 'tint' }),
       ...edges.map((edgeY) =>
         svg('line', { x1: x, x2: width, y1: edgeY, y2: edgeY, class: 'edge' }),
@@ -101,7 +101,7 @@ export const outages = (tooltip: Tooltip, diagram: SpaceTime, layout: Layout): I
     const height = Math.max(4, layout.y(Math.min(outage.endUs, endUs)) - top);
     return item(
       tooltip,
-      { key: `outage-${i}`, at: top, names: ['outage'], lines: tellOutage(outage) },
+      { key: `outage-${i}`, at: top, names: ['outage'], lines: describeOutage(outage) },
       svg('rect', { x: x - 9, y: top, width: 18, height, rx: 3 }),
       ...(height > 34
         ? [svg('text', { transform: `translate(${x} ${top + 8}) rotate(90)` }, outage.how)]

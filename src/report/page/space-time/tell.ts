@@ -10,7 +10,7 @@ import type { Call } from './calls.ts';
 const preciseTime = (us: number) => moment(us, 1);
 
 /** A message: kind, ends, text and times. */
-export function tellMessage(
+export function describeMessage(
   { lifelines, kinds }: SpaceTime,
   { from, to, kind, text, sentUs, arrivedUs }: DrawnMessage,
 ): string[] {
@@ -25,7 +25,13 @@ export function tellMessage(
 }
 
 /** A trace event, with a note if it is evidence. */
-export const tellEvent = ({ node, event, description, timeUs, evidence }: DrawnEvent): string[] => [
+export const describeEvent = ({
+  node,
+  event,
+  description,
+  timeUs,
+  evidence,
+}: DrawnEvent): string[] => [
   `${node}: ${event}`,
   ...(description === '' ? [] : [description]),
   `at ${preciseTime(timeUs)}`,
@@ -39,21 +45,34 @@ const roleLabels = {
 } as const;
 
 /** An operation, with its outcome and its part in the finding. */
-export const tellCall = ({ name, description, callUs, endUs, outcome, part }: Call): string[] => [
+export const describeCall = ({
+  name,
+  description,
+  callUs,
+  endUs,
+  outcome,
+  part,
+}: Call): string[] => [
   `${name}: ${description}`,
   `${outcome}, ${roleLabels[part]}`,
   `from ${preciseTime(callUs)} to ${preciseTime(endUs)}, ${duration(endUs - callUs)}`,
 ];
 
 /** A fault, with its outcome and times. */
-export const tellFault = ({ family, label, outcome, startUs, endUs }: ReportFault): string[] => [
+export const describeFault = ({
+  family,
+  label,
+  outcome,
+  startUs,
+  endUs,
+}: ReportFault): string[] => [
   `${family}: ${label}`,
   outcome,
   `from ${preciseTime(startUs)} to ${preciseTime(endUs)}`,
 ];
 
 /** The time during which a node was down. */
-export const tellOutage = ({ node, how, startUs, endUs }: Outage): string[] => [
+export const describeOutage = ({ node, how, startUs, endUs }: Outage): string[] => [
   `${node} is ${how}`,
   `from ${preciseTime(startUs)} to ${preciseTime(endUs)}`,
 ];
