@@ -8,7 +8,7 @@ import {
   is,
   isFunction,
   isText,
-  isTexts,
+  isStringRecord,
 } from '../config/definitions/check-definition.ts';
 import {
   commonFields,
@@ -51,7 +51,7 @@ const schema = z.strictObject({
   weights: byName(is('a number from 0', isWeight), '{ order: 3 }').optional(),
   keys: is("a count, a list of numbers or strings, or 'fresh'", isKeys).optional(),
   idempotent: z.array(z.string('the name of an action'), 'a list of actions').optional(),
-  headers: is('an object of strings', isTexts).optional(),
+  headers: is('an object of strings', isStringRecord).optional(),
   once: byName(
     is('a function that returns ids, or a query', isCheck),
     '{ order: () => ids }',

@@ -13,8 +13,8 @@ import {
   object,
   oneOf,
   text,
-  texts,
-  textsByName,
+  stringList,
+  stringsByName,
 } from '../store/read-json.ts';
 import {
   assertionFields,
@@ -28,10 +28,10 @@ import type { Row } from './row.ts';
 
 const positive = z.int('a whole number above 0').min(1, 'a whole number above 0');
 
-const textLists = z.array(texts, 'a list of lists of strings');
+const textLists = z.array(stringList, 'a list of lists of strings');
 
 /** For each option's name, the values that a seed may draw. */
-const choices = z.record(z.string(), texts, 'an object of lists of strings');
+const choices = z.record(z.string(), stringList, 'an object of lists of strings');
 
 const variationSchema = object({
   nodes: z.array(positive, 'a list of whole numbers').exactOptional(),
@@ -43,10 +43,10 @@ const variationSchema = object({
     .array(
       object({
         workload: text,
-        options: textsByName,
+        options: stringsByName,
         checks: checksSchema,
         load: choices,
-        undrawn: texts,
+        undrawn: stringList,
       }),
       'a list of objects',
     )

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { networkChoices, type Plan } from '../core/model/plan.ts';
 import { derivedSettings } from '../core/model/sweep.ts';
 import { roleNameForm } from '../core/model/topology.ts';
-import { amount, count, flag, object, text, texts, textsByName } from './read-json.ts';
+import { amount, count, flag, object, text, stringList, stringsByName } from './read-json.ts';
 
 const seconds = z.tuple([amount, amount], 'two numbers of seconds');
 export const stabilitySchema = object({ faultSeconds: seconds, calmSeconds: seconds });
@@ -54,10 +54,10 @@ const role = object({
 const positive = z.int('a whole number').min(1, 'at least 1');
 const explore = object({
   preemptions: positive,
-  only: texts.exactOptional(),
+  only: stringList.exactOptional(),
   shard: object({ index: positive, count: positive }).exactOptional(),
   timeLimitSeconds: amount.exactOptional(),
-  overrides: texts,
+  overrides: stringList,
 });
 
 const plan = object({
@@ -66,7 +66,7 @@ const plan = object({
   rules: z.int('a whole number').min(1, 'at least 1').exactOptional(),
   system: text,
   workload: text,
-  nemeses: texts,
+  nemeses: stringList,
   sweep: object({ fixed: z.array(z.enum(derivedSettings), 'a list of settings') }).exactOptional(),
   explore: explore.exactOptional(),
   runtime: text,
@@ -81,8 +81,8 @@ const plan = object({
   rateOpsPerSec: amount,
   timeLimitSeconds: amount,
   seed: text,
-  bugs: texts,
-  options: textsByName,
+  bugs: stringList,
+  options: stringsByName,
   stability: stabilitySchema,
   leaderFirst: flag.exactOptional(),
   operationTimeoutMs: amount,
@@ -94,14 +94,14 @@ const plan = object({
   checkMemoryMegabytes: amount,
   toxiproxy: text,
   network: z.enum(networkChoices, networkChoices.join(', ')).exactOptional(),
-  images: textsByName.default({}),
-  invariants: texts.exactOptional(),
+  images: stringsByName.default({}),
+  invariants: stringList.exactOptional(),
   checks: checksSchema.exactOptional(),
   schedule: schedule.exactOptional(),
   given: object({
     config: text.exactOptional(),
-    settings: texts,
-    options: texts.exactOptional(),
+    settings: stringList,
+    options: stringList.exactOptional(),
   }).exactOptional(),
 });
 

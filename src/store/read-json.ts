@@ -43,8 +43,8 @@ export function checked<T>(value: unknown, schema: z.ZodType<T>, location: strin
 }
 
 export const text = z.string('a string');
-export const texts = z.array(text, 'a list of strings');
-export const textsByName = z.record(z.string(), text, 'an object of strings');
+export const stringList = z.array(text, 'a list of strings');
+export const stringsByName = z.record(z.string(), text, 'an object of strings');
 export const flag = z.boolean('true or false');
 export const amount = z.number('a number, 0 or more').min(0, 'a number, 0 or more');
 export const count = z.int('a whole number, 0 or more').min(0, 'a whole number, 0 or more');

@@ -6,14 +6,14 @@
 import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
-import { flag, object, readJson, textsByName } from './read-json.ts';
+import { flag, object, readJson, stringsByName } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
 const schema = object({
   format: z.literal('dsp-shrunk', '"dsp-shrunk"'),
   version: z.literal(1, '1'),
   isSmallest: flag,
-  files: textsByName,
+  files: stringsByName,
 });
 
 /**

@@ -5,7 +5,7 @@
  */
 import { z } from 'zod';
 import { currentFindingName } from '../core/findings/finding-names.ts';
-import { amount, count, flag, object, oneOf, text, texts } from './read-json.ts';
+import { amount, count, flag, object, oneOf, text, stringList } from './read-json.ts';
 import type { VerdictFile } from './verdict-file.ts';
 import { stepOutcomes } from '../core/findings/sweep-table.ts';
 
@@ -34,7 +34,7 @@ const row = object({
   relevance: amount.exactOptional(),
   omitted: count.exactOptional(),
   isGuess: z.literal(true, 'true').exactOptional(),
-  callers: texts.exactOptional(),
+  callers: stringList.exactOptional(),
   parameters: text.exactOptional(),
   result: text.exactOptional(),
   connection: text.exactOptional(),
@@ -43,9 +43,9 @@ const row = object({
   trouble: text.exactOptional(),
 });
 const interleaving = object({
-  columns: texts,
+  columns: stringList,
   rows: z.array(row, 'a list of rows'),
-  guesses: texts.exactOptional(),
+  guesses: stringList.exactOptional(),
 });
 const finding = object({
   type: findingName,
@@ -54,7 +54,7 @@ const finding = object({
   warning: z.literal(true, 'true').exactOptional(),
   summary: text,
   step: text.exactOptional(),
-  story: texts.exactOptional(),
+  story: stringList.exactOptional(),
   clues: z.array(clue, 'a list of clues').exactOptional(),
   sequence: z.array(step, 'a list of steps').exactOptional(),
   interleaving: interleaving.exactOptional(),
@@ -89,7 +89,11 @@ const check = object({
   findings,
   notApplicable: z.literal(true, 'true').exactOptional(),
   judged: count.exactOptional(),
-  isolation: object({ anomalyTypes: texts, not: texts, alsoNot: texts }).exactOptional(),
+  isolation: object({
+    anomalyTypes: stringList,
+    not: stringList,
+    alsoNot: stringList,
+  }).exactOptional(),
   figures: figures.exactOptional(),
 });
 

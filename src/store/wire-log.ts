@@ -11,7 +11,7 @@ import { z } from 'zod';
 import { guessProtocol, protocolNames } from '../core/protocols/registry.ts';
 import type { Exchange, UnreadLink, WireLog } from '../core/wire/exchange.ts';
 import { piecesOfFile } from './lines.ts';
-import { amount, object, readJson, text, texts } from './read-json.ts';
+import { amount, object, readJson, text, stringList } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
 /** Negative before the run's origin. */
@@ -23,8 +23,8 @@ const exchangeSchema = object({
   action: amount.exactOptional(),
   connection: z.number(),
   text,
-  parameters: texts,
-  frames: texts.exactOptional(),
+  parameters: stringList,
+  frames: stringList.exactOptional(),
   arrivedNs: time,
   heldNs: amount.exactOptional(),
   endedNs: time.exactOptional(),

@@ -7,7 +7,7 @@ import { campaignSchema } from '../campaign-schema.ts';
 import { withTrustedReplay, type Row } from '../row.ts';
 import { checkedRow } from '../row-file.ts';
 import { dataError } from '../../core/errors.ts';
-import { checked, count, object, parseJson, text, textsByName } from '../../store/read-json.ts';
+import { checked, count, object, parseJson, text, stringsByName } from '../../store/read-json.ts';
 
 export const messageBytesMax = 16 * 2 ** 20;
 export const batchRunsMax = 100;
@@ -29,7 +29,7 @@ export interface Offer {
 
 export const offerSchema: z.ZodType<Offer> = object({
   build: text,
-  files: textsByName,
+  files: stringsByName,
   campaign: campaignSchema,
   lostSeconds: count.min(1, 'at least 1').max(lostSecondsMax, `at most ${lostSecondsMax}`),
 });

@@ -14,7 +14,7 @@ import { versions } from '../../run/versions.ts';
 import { shardFrom, wholeNumber } from '../numbers.ts';
 
 /** The unparsed flag values; a repeatable flag has a list. */
-export interface CampaignTexts {
+export interface RawCampaignFlags {
   readonly system: readonly string[] | undefined;
   readonly workload: readonly string[] | undefined;
   readonly nemesis: readonly string[] | undefined;
@@ -51,7 +51,7 @@ const runSecondsLimit = 1_000_000;
  */
 export function newCampaign(
   { config, given }: Pick<ResolvedConfig, 'config' | 'given'>,
-  flags: CampaignTexts,
+  flags: RawCampaignFlags,
   defaults: Usual,
   definitions: Definitions,
 ): Campaign {

@@ -36,7 +36,7 @@ export interface OpenedSelftest {
 }
 
 /** The unparsed values of the flags. */
-export interface SelftestTexts {
+export interface RawSelftestFlags {
   readonly config: string | undefined;
   readonly seeds: string | undefined;
   readonly rightSeeds: string | undefined;
@@ -53,7 +53,7 @@ export const rightSeedsDefault = 5;
  */
 export async function openSelftest(
   flags: Readonly<Record<string, unknown>>,
-  values: SelftestTexts,
+  values: RawSelftestFlags,
 ): Promise<OpenedSelftest> {
   const { config, file, given } = await resolveWithFile({
     flags: typedSettings(flags),

@@ -18,7 +18,7 @@ export const isText = (value: unknown): value is string =>
 export const isFunction = (value: unknown): boolean => typeof value === 'function';
 
 /** An object whose values are all strings. */
-export const isTexts = (value: unknown): value is Readonly<Record<string, string>> =>
+export const isStringRecord = (value: unknown): value is Readonly<Record<string, string>> =>
   typeof value === 'object' &&
   value !== null &&
   !Array.isArray(value) &&

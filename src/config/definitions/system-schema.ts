@@ -20,7 +20,7 @@ import {
   isCommand,
   isFunction,
   isText,
-  isTexts,
+  isStringRecord,
   text,
   timeoutSeconds,
 } from './check-definition.ts';
@@ -70,7 +70,7 @@ const versionFields = {
   ).optional(),
   environment: is(
     'an object of strings, or a function that returns one',
-    (value) => isFunction(value) || isTexts(value),
+    (value) => isFunction(value) || isStringRecord(value),
   ).optional(),
 };
 
@@ -217,7 +217,7 @@ const roleSchema = z.strictObject(
     ...serverFields,
     addresses: is(
       "an object of 1 to 100 addresses by the nodes' names: { n1: '10.0.0.1' }",
-      (value) => isTexts(value) && isNodeCount(Object.keys(value).length),
+      (value) => isStringRecord(value) && isNodeCount(Object.keys(value).length),
     ).optional(),
     commands: z
       .strictObject(
@@ -259,7 +259,7 @@ const roleSchema = z.strictObject(
         {
           context: is('the path of a folder', isText),
           dockerfile: text('the path of a file'),
-          args: is('an object of strings', isTexts).optional(),
+          args: is('an object of strings', isStringRecord).optional(),
           target: text('the name of a stage'),
         },
         { error: "an object such as { context: '.' }" },

@@ -17,7 +17,7 @@ import { soleRole } from '../../core/model/topology.ts';
 import { httpProbe, probesByName, type ProbeName } from '../../network/links/probes-by-name.ts';
 import { withUrls } from '../../actions/nodes.ts';
 import { calmFrom } from './calm.ts';
-import { isCommand, isTexts } from './check-definition.ts';
+import { isCommand, isStringRecord } from './check-definition.ts';
 import type { RoleDefinition } from './define-role.ts';
 import type { Probe, NextVersion } from './define-server.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
@@ -201,7 +201,7 @@ function versionFrom(configPath: string, { image, command, environment }: NextVe
       validated(command, isCommand, `${configPath}.command must return a list of strings`),
     environment:
       environment &&
-      validated(environment, isTexts, `${configPath}.environment must return strings`),
+      validated(environment, isStringRecord, `${configPath}.environment must return strings`),
   });
 }
 

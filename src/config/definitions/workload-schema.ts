@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { makeChecker } from '../../../checkers/registry.ts';
 import { DspError, usageError } from '../../core/errors.ts';
 import type { CheckerSpec } from '../../core/seams/checker.ts';
-import { checkDefinition, func, is, isFunction, isTexts, text } from './check-definition.ts';
+import { checkDefinition, func, is, isFunction, isStringRecord, text } from './check-definition.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 import { isOwnChecker } from './own-spec.ts';
 
@@ -15,7 +15,7 @@ export const commonFields = {
   description: text('a sentence'),
   says: text('a sentence'),
   system: is('the definition of a system', isObject).optional(),
-  options: is('an object of strings: what each option means', isTexts).optional(),
+  options: is('an object of strings: what each option means', isStringRecord).optional(),
 };
 
 const schema = z.strictObject(

@@ -73,7 +73,7 @@ function dropdown(
   const collator = new Intl.Collator('en', { numeric: true });
   const choices = [...new Set(stringIds)]
     .filter((stringId) => stringId !== 0)
-    .map((stringId) => ({ stringId, text: operations.texts[stringId] ?? '' }))
+    .map((stringId) => ({ stringId, text: operations.strings[stringId] ?? '' }))
     .toSorted((a, b) => collator.compare(a.text, b.text))
     .slice(0, choicesMax);
   if (choices.length < 2) return undefined;

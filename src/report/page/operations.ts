@@ -25,7 +25,7 @@ export interface Operations {
   readonly keyId: Float64Array;
   readonly text: (index: number, column: TextColumn) => string;
   /** The table of distinct strings that the text columns refer to. */
-  readonly texts: readonly string[];
+  readonly strings: readonly string[];
   /** Each lane's operations in the order of their calls; none overlaps the next. */
   readonly byLane: readonly (readonly number[])[];
 }
@@ -74,7 +74,7 @@ export function unpack(
     functionId: stringIds.functions,
     keyId: stringIds.keys,
     text: (index, name) => texts[stringIds[name][index]!] ?? '',
-    texts,
+    strings: texts,
     byLane,
   };
 }
