@@ -42,7 +42,9 @@ export class Baseline {
     // One success since the first fault ends the count for good. Normal errors are not counted.
     if (this.#stage === 'faults' && record.failuresSinceFault !== undefined)
       record.failuresSinceFault =
-        type === 'ok' ? undefined : record.failuresSinceFault + Number(!this.isUsual(entry));
+        type === 'ok'
+          ? undefined
+          : record.failuresSinceFault + Number(!this.isNormalFailure(entry));
     // Only the load before the first fault shows what is normal.
     if (this.#stage !== 'before-faults') return;
     if (type === 'ok') record.servedAt.add(node);
@@ -79,7 +81,7 @@ export class Baseline {
    * Whether the healthy system also returned this error for this kind: either as a refusal, or from
    * a node that does not serve the kind, as a replica does not serve writes.
    */
-  isUsual(failure: Entry): boolean {
+  isNormalFailure(failure: Entry): boolean {
     if (isWorkloadRefusal(failure)) return true;
     const record = this.#kinds.get(kindOf(failure));
     const nodes = record?.errors.get(withoutNumbers(failure));

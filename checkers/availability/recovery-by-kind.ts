@@ -32,7 +32,7 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
   for (const entry of refusalsMayLast ? withoutStrayLosses(phase) : tried) progress.note(entry);
   const isOutage = (failure: Entry, thread: number): boolean => {
     if (!progress.isAnswered(thread)) return true;
-    if (baseline.isUsual(failure)) return false;
+    if (baseline.isNormalFailure(failure)) return false;
     if (!isRefusal(failure)) return true;
     // A new refusal is an outage only if no client gets through and no business rule explains it.
     return !refusalsMayLast && !progress.hasSucceeded(kindOf(failure));

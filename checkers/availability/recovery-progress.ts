@@ -65,7 +65,7 @@ export class RecoveryProgress {
     return results.filter((result) => {
       const kind = kindOf(result);
       if (result.type === 'ok' || !this.#baseline.hasWorked(kind)) return false;
-      return !(this.hasSucceeded(kind) && this.#baseline.isUsual(result));
+      return !(this.hasSucceeded(kind) && this.#baseline.isNormalFailure(result));
     });
   }
 

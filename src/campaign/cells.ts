@@ -33,7 +33,7 @@ export interface MatrixEntries {
   /** Families that `all` and the variations leave out, because this host cannot inject them. */
   readonly without?: readonly string[];
   /** Default options, for the runs that read them. */
-  readonly usualOptions?: Plan['options'];
+  readonly defaultOptions?: Plan['options'];
   /**
    * How the workload was selected. Absent in the selftest, which has fewer cells and varies less.
    */
@@ -57,7 +57,7 @@ export function cellsOf(
   definitions: Definitions,
   isFree?: IsFree,
 ): Cell[] {
-  const { workloadIs, usualOptions = {}, without = [] } = entries;
+  const { workloadIs, defaultOptions: usualOptions = {}, without = [] } = entries;
   // Step 1: make each cell's plan, and note the families that its system and workload support.
   const entryPlans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
@@ -114,7 +114,7 @@ export function cellsOf(
         variation: wideVariation(
           plan,
           base,
-          { place, workloadIs, mayBeBrief, pairs, usualOptions },
+          { place, workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions },
           definitions,
         ),
       };

@@ -196,7 +196,7 @@ function correctSystemsCampaign(
       {
         systems: new Map([[system, [workload ?? pattern.workload]]]),
         nemeses: [[allNemeses]],
-        usualOptions,
+        defaultOptions: usualOptions,
       },
       definitions,
       isFree,

@@ -29,7 +29,7 @@ export interface Widening {
   /** Whether a seed may shorten the time limit to `briefSeconds`. */
   readonly mayBeBrief: boolean;
   /** Default options. Those of a family that the plan lacks apply if a seed adds that family. */
-  readonly usualOptions: Plan['options'];
+  readonly defaultOptions: Plan['options'];
   /** The combinations of families that may replace the plan's. */
   readonly pairs: readonly (readonly string[])[];
 }
@@ -54,7 +54,7 @@ const readOnlySecondsMin = 8;
 export function wideVariation(
   plan: Plan,
   base: Variation,
-  { place, workloadIs, mayBeBrief, pairs, usualOptions }: Widening,
+  { place, workloadIs, mayBeBrief, pairs, defaultOptions: usualOptions }: Widening,
   definitions: Definitions,
 ): Variation {
   const { system } = resolvePlan(plan, definitions);

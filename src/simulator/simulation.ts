@@ -159,7 +159,7 @@ export class Simulation {
    */
   replaceDisk(node: NodeId): boolean {
     const host = this.#host(node);
-    const { usualSyncMs, syncMs, writes } = host.disk;
+    const { normalSyncMs: usualSyncMs, syncMs, writes } = host.disk;
     host.disk = new SimulatedDisk(usualSyncMs);
     host.disk.syncMs = syncMs;
     return writes > 0;

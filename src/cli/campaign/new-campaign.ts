@@ -27,7 +27,7 @@ export interface RawCampaignFlags {
 }
 
 /** The defaults for settings that are not given. */
-export interface Usual {
+export interface CampaignDefaults {
   readonly workloadOf: (system: string) => string;
   /**
    * Whether that workload is a default, configured or chosen, which decides whether seeds may vary
@@ -52,7 +52,7 @@ const runSecondsLimit = 1_000_000;
 export function newCampaign(
   { config, given }: Pick<ResolvedConfig, 'config' | 'given'>,
   flags: RawCampaignFlags,
-  defaults: Usual,
+  defaults: CampaignDefaults,
   definitions: Definitions,
 ): Campaign {
   const settings = settingsOf(config, given);
@@ -69,7 +69,7 @@ export function newCampaign(
     nemeses: flags.nemesis?.map((text) => fromText('nemesis', [text], '') as string[]) ?? [
       config.nemesis,
     ],
-    usualOptions: defaults.options,
+    defaultOptions: defaults.options,
     without: defaults.without ?? [],
     workloadIs: flags.workload === undefined ? (defaults.workloadIs ?? 'default') : 'chosen',
   };

@@ -42,7 +42,7 @@ import { typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
 import { trustedPlan } from '../trusted-plan.ts';
 import { besideMerge, besideResume } from './flags.ts';
-import { newCampaign, type Usual } from './new-campaign.ts';
+import { newCampaign, type CampaignDefaults } from './new-campaign.ts';
 import { unavailableFamilies } from './unavailable-families.ts';
 import { originFrom, plainOrigin, type OpenOrigin } from './origin.ts';
 
@@ -74,7 +74,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   const hasPatternOrBug = flags['pattern'] !== undefined || config.bug.length > 0;
   const hasCommonWorkload = hasPatternOrBug || resolved.given.settings.includes('workload');
   const unavailable = await unavailableFamilies(config.runtime);
-  const defaults: Usual = {
+  const defaults: CampaignDefaults = {
     without: [...unavailable.keys()],
     workloadOf: (system) =>
       hasCommonWorkload

@@ -12,7 +12,7 @@ export interface DatabaseAddress {
   /** Its port is 0 if neither the setting nor the product gives one. */
   readonly address: OutsideAddress;
   /** The product's default port, which identifies it; 0 if the product is unknown. */
-  readonly usualPort: number;
+  readonly defaultPort: number;
 }
 
 /**
@@ -172,10 +172,15 @@ const inHostList = (list: string, usualPort: number, port?: string): DatabaseAdd
   list.split(',').flatMap((entry): DatabaseAddress[] => {
     const written = entry.trim().replace(/^::1$/, '[::1]');
     if (written.startsWith('/'))
-      return [{ address: { path: written.replace(/:\d+$/, '') }, usualPort }];
+      return [{ address: { path: written.replace(/:\d+$/, '') }, defaultPort: usualPort }];
     const [, ipv6, name, explicitPort] =
       /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*))(?::(\d*))?$/i.exec(written) ?? [];
     const host = (ipv6 ?? name)?.toLowerCase();
     if (host === undefined) return [];
-    return [{ address: { host, port: Number(explicitPort ?? port) || usualPort }, usualPort }];
+    return [
+      {
+        address: { host, port: Number(explicitPort ?? port) || usualPort },
+        defaultPort: usualPort,
+      },
+    ];
   });

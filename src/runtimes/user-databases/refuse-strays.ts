@@ -92,7 +92,7 @@ function howToFix(system: System, strays: readonly Found[]): string {
 const key = (name: string): string => (/^[a-z_]\w*$/i.test(name) ? name : `'${name}'`);
 
 /** An expression for the matching role's address, without a password; `''` if no role matches. */
-function replacement({ roles }: System, { value, usualPort, address }: Found): string {
+function replacement({ roles }: System, { value, defaultPort: usualPort, address }: Found): string {
   // Choose the database role with the stray's port. `usualPort` is the default port of its product,
   // or 0 if that is unknown, in which case PostgreSQL, MySQL or any database is taken.
   const wanted = usualPort || ('port' in address && address.port);

@@ -38,7 +38,13 @@ export function strayAddresses(
     databaseAddresses(variable, value, all)
       .filter(({ address }) => !('host' in address && names.has(address.host)))
       .filter(({ address }) => !isAllowed(spec, address))
-      .map(({ address, usualPort }) => ({ address, usualPort, variable, value, source })),
+      .map(({ address, defaultPort: usualPort }) => ({
+        address,
+        usualPort,
+        variable,
+        value,
+        source,
+      })),
   );
 }
 

@@ -43,10 +43,10 @@ export function simulatedDisks(
     async heal(node) {
       // Undoes `slow`. The other faults have their own undo: `repair` and `free`.
       const disk = simulation.disk(node);
-      disk.syncMs = disk.usualSyncMs;
+      disk.syncMs = disk.normalSyncMs;
     },
     async read(node) {
-      const { syncMs, usualSyncMs, errors, isFull, damage } = simulation.disk(node);
+      const { syncMs, normalSyncMs: usualSyncMs, errors, isFull, damage } = simulation.disk(node);
       return { syncMs, usualSyncMs, errors, isFull, damage };
     },
     async activity(node) {

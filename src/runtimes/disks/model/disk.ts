@@ -40,7 +40,7 @@ const attemptsMax = 100;
 
 export class SimulatedDisk {
   /** The duration of a sync without a fault. `syncMs` is the current duration. */
-  readonly usualSyncMs: number;
+  readonly normalSyncMs: number;
   syncMs: number;
   /** Whether writes that need new space fail. */
   isFull = false;
@@ -67,7 +67,7 @@ export class SimulatedDisk {
   constructor(syncMs: number, tree: FileTree = new FileTree(), isHarsh = true) {
     this.tree = tree;
     this.#isHarsh = isHarsh;
-    this.usualSyncMs = syncMs;
+    this.normalSyncMs = syncMs;
     this.syncMs = syncMs;
   }
 
@@ -99,7 +99,7 @@ export class SimulatedDisk {
 
   /** Returns the duration of a sync that begins now. */
   beginSync(): number {
-    if (this.syncMs !== this.usualSyncMs) this.#hits.slow += 1;
+    if (this.syncMs !== this.normalSyncMs) this.#hits.slow += 1;
     return this.syncMs;
   }
 

@@ -111,11 +111,11 @@ export class ServedDisk {
   }
 
   heal(): void {
-    this.#volume.disk.syncMs = this.#volume.disk.usualSyncMs;
+    this.#volume.disk.syncMs = this.#volume.disk.normalSyncMs;
   }
 
   read(): DiskReading {
-    const { syncMs, usualSyncMs, errors, isFull, damage } = this.#volume.disk;
+    const { syncMs, normalSyncMs: usualSyncMs, errors, isFull, damage } = this.#volume.disk;
     return { syncMs, usualSyncMs, errors, isFull, damage };
   }
 
