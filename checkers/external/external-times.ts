@@ -25,7 +25,7 @@ import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { wrongStates } from './states.ts';
 import { transactionsOf, type Transaction } from './transactions.ts';
-import { clocksWrongTogether } from './wrong-clocks.ts';
+import { clocksSkewedTogether } from './wrong-clocks.ts';
 
 const name = 'external-times';
 
@@ -103,7 +103,7 @@ function excused(
   clockErrorMs: number,
 ): CheckResult {
   if (result.verdict.verdict !== 'invalid') return result;
-  const skewedNodes = clocksWrongTogether(history, nodes, clockErrorMs);
+  const skewedNodes = clocksSkewedTogether(history, nodes, clockErrorMs);
   if (skewedNodes === undefined) return result;
   return {
     ...result,

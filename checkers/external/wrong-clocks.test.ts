@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { serviceNodes, topologyOf } from '../../src/core/model/topology.ts';
 import { shopRolesWithEtcd } from '../../test/support/shop-roles.ts';
 import { inputOf } from '../input.fixture.ts';
-import { clocksWrongTogether } from './wrong-clocks.ts';
+import { clocksSkewedTogether } from './wrong-clocks.ts';
 
 const topology = topologyOf({ nodes: 5, roles: shopRolesWithEtcd });
 
@@ -14,7 +14,7 @@ function wrongTogether(...nodes: string[]) {
     { ...start, type: 'invoke' },
     { ...start, type: 'ok', value: { evidence } },
   ]);
-  return clocksWrongTogether(history, serviceNodes(topology), 100);
+  return clocksSkewedTogether(history, serviceNodes(topology), 100);
 }
 
 test('a majority of correct clocks is counted within each role', () => {

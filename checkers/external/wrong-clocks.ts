@@ -9,7 +9,7 @@ import { rolesIn } from '../availability/roles.ts';
  * Returns the nodes whose clocks may have been off by more than `errorMsMax` at the same time, if
  * that left a role without a majority of good clocks. Otherwise returns undefined.
  */
-export function clocksWrongTogether(
+export function clocksSkewedTogether(
   history: History,
   nodes: readonly string[],
   errorMsMax: number,

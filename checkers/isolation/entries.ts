@@ -86,16 +86,17 @@ function rejectNonTransactions(entries: EntryColumns): void {
       type[position] === typeNumbers.invoke &&
       isNotListOfLists(value[position]!)
     )
-      throw wrong(entries, position, `f is ${functions[f[position]!]}, not txn`);
+      throw entryError(entries, position, `f is ${functions[f[position]!]}, not txn`);
 }
 
-export const wrong = (entries: EntryColumns, position: number, problem: string): DspError =>
+export const entryError = (entries: EntryColumns, position: number, problem: string): DspError =>
   dataError(`entry ${indexAt(entries, position)}: ${problem}`);
 
 /** The list of micro-operations in an entry. Throws a `data` error for anything else. */
 export function listAt(entries: EntryColumns, position: number): number {
   const list = entries.value[position]!;
-  if (!isList(list)) throw wrong(entries, position, 'its value is not a list of micro-operations');
+  if (!isList(list))
+    throw entryError(entries, position, 'its value is not a list of micro-operations');
   return list;
 }
 
@@ -119,7 +120,7 @@ export function completedMops(
 }
 
 const mismatchError = (entries: EntryColumns, completed: number, invoked: number): DspError =>
-  wrong(
+  entryError(
     entries,
     completed,
     `completes another transaction than entry ${indexAt(entries, invoked)} invokes`,
@@ -131,7 +132,11 @@ export function refuseMalformed(entries: EntryColumns, mop: number, position: nu
   const size = isList(mop) ? sizeOfList(lists, mop) : 0;
   if (size === 2 || size === 3) return;
   const shown = JSON.stringify(valueOf(values, lists, mop));
-  throw wrong(entries, position, `${shown} is not a micro-operation: expected [f, key, value]`);
+  throw entryError(
+    entries,
+    position,
+    `${shown} is not a micro-operation: expected [f, key, value]`,
+  );
 }
 
 /** The part of a micro-operation at this position; `noValue` if it is shorter. */

@@ -27,7 +27,7 @@ import {
   partOf,
   refuseMismatch,
   refuseMalformed,
-  wrong,
+  entryError,
 } from './entries.ts';
 import { addList, addValue, type ReadItems, emptyReadItems } from './found.ts';
 import { atomOf, itemOf, type Items, keyOf, noItems } from './items.ts';
@@ -150,7 +150,7 @@ function readMops(reader: Reader, t: number, firstMop: number): void {
     else if (name !== 'r') {
       const shown = String(valueOf(values, lists, f));
       const problem = `${shown} is not a known function: expected ${kind.write} or r`;
-      throw wrong(entries, invoked, problem);
+      throw entryError(entries, invoked, problem);
     }
     // A `silent` read is one whose result never arrived. A null result means "found nothing" only
     // if the transaction completed with `ok`.
@@ -166,9 +166,14 @@ const isNothing = ({ values }: EntryColumns, value: number): boolean =>
 function setWrite(reader: Reader, t: number, mop: number, value: number): void {
   const { entries, paired, mops, table } = reader;
   if (!reader.kind.isList && isNothing(entries, value))
-    throw wrong(entries, paired.invoke[t]!, 'writes null, which stands for no value in a read');
+    throw entryError(
+      entries,
+      paired.invoke[t]!,
+      'writes null, which stands for no value in a read',
+    );
   const item = itemOf(table, mops.mopKey[mop]!, value);
-  if (table.writer[item]! >= 0) throw wrong(entries, paired.invoke[t]!, writtenTwice(reader, item));
+  if (table.writer[item]! >= 0)
+    throw entryError(entries, paired.invoke[t]!, writtenTwice(reader, item));
   table.writer[item] = t;
   table.writerMop[item] = mop;
   mops.mopKind[mop] = mopKinds.write;
@@ -195,7 +200,7 @@ function setRead(reader: Reader, mop: number, result: number, completed: number)
   if (!isList(result)) {
     const keyName = describeAtom(reader.table.keyNumbers.values[key]!);
     const shown = JSON.stringify(entries.values[result]);
-    throw wrong(entries, completed, `a read of ${keyName} cannot return ${shown}`);
+    throw entryError(entries, completed, `a read of ${keyName} cannot return ${shown}`);
   }
   mops.mopAt[mop] = addList(found, key, result);
   mops.mopLength[mop] = sizeOfList(entries.lists, result);
