@@ -10,8 +10,8 @@ import { weakIsolationFrom } from '../checkers/isolation/weak/checker.ts';
 import { rwRegisterFrom } from '../checkers/isolation/rw-register/checker.ts';
 import { listAppendFrom } from '../checkers/isolation/list-append/checker.ts';
 import { lists } from '../checkers/isolation/list-append/lists.ts';
-import { registers } from '../checkers/isolation/rw-register/registers.ts';
-import { type Kind, readTransactions } from '../checkers/isolation/read-transactions.ts';
+import { registerTransactions } from '../checkers/isolation/rw-register/registers.ts';
+import { type TransactionKind, readTransactions } from '../checkers/isolation/read-transactions.ts';
 import { meterOf } from '../checkers/meter.ts';
 import { type DatabaseOptions, simulate } from '../checkers/isolation/database.fixture.ts';
 import { ring, type RingKind } from '../checkers/isolation/cycles/ring.fixture.ts';
@@ -89,7 +89,12 @@ function simulated([name, options]: Case, transactions: number): History {
   return inColumns(history);
 }
 
-function measure(name: string, history: History, kind: Kind, checker: NamedChecker): void {
+function measure(
+  name: string,
+  history: History,
+  kind: TransactionKind,
+  checker: NamedChecker,
+): void {
   const input = { history, trace: traceOf([]), nodes: [] };
   const times: number[] = [];
   const readings: number[] = [];
@@ -136,7 +141,7 @@ console.log(
 for (const size of sizes)
   for (const each of cases) {
     const [name, { shape: of }, checker] = each;
-    measure(name, simulated(each, size), of === 'list' ? lists : registers, checker);
+    measure(name, simulated(each, size), of === 'list' ? lists : registerTransactions, checker);
   }
 
 const ringSize = 10_000;

@@ -1,6 +1,6 @@
 /** The `echo` checker: every response has the value of its request. */
 import type { Operation } from '../src/core/history/operation.ts';
-import type { Claim, Judgement } from './claims/definition.ts';
+import type { Claim, ClaimJudgement } from './claims/definition.ts';
 import { violation } from './claims/findings.ts';
 import { counted, share, truncatedJson } from './claims/shown.ts';
 import { atom } from './linearizability/models/values.ts';
@@ -18,7 +18,7 @@ export const echo: Claim = {
   },
 };
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ClaimJudgement {
   const succeeded = operations.filter(({ outcome }) => outcome === 'ok');
   // `atom` makes values comparable with `===`. Either the whole output or its `echo` may match.
   const findings = succeeded

@@ -43,7 +43,7 @@ import {
 import { fieldOf } from './availability/marks.ts';
 import { rolesIn } from './availability/roles.ts';
 import { asCaught, mayHaveRefused, reportsUncaught } from './caught-assertions.ts';
-import { type RawCheckerOptions, type OptionReader, readOptions } from './claims/options.ts';
+import { type RawCheckerOptions, type OptionReader, readCheckerOptions } from './claims/options.ts';
 import { counted } from './claims/shown.ts';
 import {
   defaultPatterns,
@@ -56,7 +56,7 @@ import { isCoveredExit } from './unexpected-exits.ts';
 
 /** `patterns`: case-insensitive regular expressions that replace the default ones. */
 export function logPatternsFrom(options: RawCheckerOptions): NamedChecker {
-  const { patterns = defaultPatterns } = readOptions('log-patterns', options, {
+  const { patterns = defaultPatterns } = readCheckerOptions('log-patterns', options, {
     patterns: expressions,
   });
   const spec = { checker: 'log-patterns' };

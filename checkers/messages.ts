@@ -10,13 +10,13 @@ import { grouped } from '../src/core/text/numbers.ts';
 import { messagesCounted } from '../src/core/seams/stdio.ts';
 import { type Finding, invalid, unknown, valid } from '../src/core/findings/verdict.ts';
 import { mostOften } from './availability/counts.ts';
-import { numberIn } from './availability/marks.ts';
-import { type Ending, endingOf } from './claims/ending.ts';
+import { numberInMark } from './availability/marks.ts';
+import { type HistoryEnding, historyEndingOf } from './claims/ending.ts';
 import { note } from './claims/findings.ts';
-import { aNumber, type RawCheckerOptions, readOptions, yesOrNo } from './claims/options.ts';
+import { aNumber, type RawCheckerOptions, readCheckerOptions, yesOrNo } from './claims/options.ts';
 import { share } from './claims/shown.ts';
 import { BudgetEnded, type Meter, meterOf } from './meter.ts';
-import { elementsOf, readsOf } from './set/elements.ts';
+import { setElementsOf, setReadsOf } from './set/elements.ts';
 import { fatesOf } from './set/fates.ts';
 import { finalRoundOf } from './set/final-round.ts';
 import type { NamedChecker } from './spec.ts';
@@ -32,7 +32,7 @@ export function messagesFrom(options: RawCheckerOptions): NamedChecker {
     okShareMin = 0,
     stable = false,
     ...required
-  } = readOptions('messages', options, {
+  } = readCheckerOptions('messages', options, {
     okShareMin: aNumber,
     stable: yesOrNo,
     everyKind: yesOrNo,
@@ -48,10 +48,10 @@ export function messagesFrom(options: RawCheckerOptions): NamedChecker {
         marks.find(({ f }) => f === name),
       );
       const operations = pair(eachEntry(history)).operations;
-      const serverMessages = countsMark && numberIn(countsMark, 'servers');
-      const clientMessages = (countsMark && numberIn(countsMark, 'clients')) ?? 0;
+      const serverMessages = countsMark && numberInMark(countsMark, 'servers');
+      const clientMessages = (countsMark && numberInMark(countsMark, 'clients')) ?? 0;
       const latency = stable
-        ? stableLatency(operations, endingOf(history), meterOf(budget))
+        ? stableLatency(operations, historyEndingOf(history), meterOf(budget))
         : undefined;
       const figures = {
         ...(serverMessages !== undefined && {
@@ -61,7 +61,7 @@ export function messagesFrom(options: RawCheckerOptions): NamedChecker {
             serverMessages + clientMessages,
             operations,
           ),
-          messagesDropped: numberIn(countsMark!, 'dropped') ?? 0,
+          messagesDropped: numberInMark(countsMark!, 'dropped') ?? 0,
         }),
         ...latency,
       };
@@ -101,7 +101,7 @@ function untestedIn(
     ? (kindWithoutSuccess(operations) ?? unreadTransactions(operations))
     : undefined;
   if (ofKinds !== undefined || !everyNode) return ofKinds;
-  const { finalReadsFrom = Infinity } = endingOf(history);
+  const { finalReadsFrom = Infinity } = historyEndingOf(history);
   const hasFinalReads = operations.some(({ invokeIndex }) => invokeIndex > finalReadsFrom);
   const nodes = nodesWithoutSuccess(history, hasFinalReads ? finalReadsFrom : -1);
   return nodes && `no ${hasFinalReads ? 'final read' : 'operation'} succeeded on ${nodes}`;
@@ -112,11 +112,11 @@ function untestedIn(
  * elements of a set, and reuses the set checker's analysis. Returns undefined if none became stable
  * or the budget ran out.
  */
-function stableLatency(operations: readonly Operation[], ending: Ending, meter: Meter) {
+function stableLatency(operations: readonly Operation[], ending: HistoryEnding, meter: Meter) {
   try {
-    const reads = readsOf(operations, ending);
+    const reads = setReadsOf(operations, ending);
     const final = { reads: finalRoundOf(operations, reads, ending).reads, toleratedMs: 0 };
-    const fates = fatesOf(elementsOf(operations), reads, final, meter);
+    const fates = fatesOf(setElementsOf(operations), reads, final, meter);
     const ms = fates
       .flatMap(({ kind, staleMs }) => (kind === 'stable' ? [staleMs] : []))
       .toSorted((a, b) => a - b);

@@ -15,7 +15,7 @@ import { causalFrom } from './causal/causal.ts';
 import { causalTimesFrom } from './causal/causal-times.ts';
 import { claimChecker } from './claims/claim.ts';
 import type { Claim } from './claims/definition.ts';
-import { readOptions } from './claims/options.ts';
+import { readCheckerOptions } from './claims/options.ts';
 import { convergedFrom } from './converged/converged.ts';
 import { counterFrom } from './counter/counter.ts';
 import { detectionFrom } from './detection/detection.ts';
@@ -76,10 +76,10 @@ const claim = (from: (options: CheckerOptions) => Claim): CheckerEntry => ({
   make: (options) => claimChecker(from(options), options),
 });
 
-/** An entry for a claim that takes no options. `readOptions` rejects any that are passed. */
+/** An entry for a claim that takes no options. `readCheckerOptions` rejects any that are passed. */
 const fixedClaim = (fixed: Claim): CheckerEntry =>
   claim((options) => {
-    readOptions(fixed.name, options, {});
+    readCheckerOptions(fixed.name, options, {});
     return fixed;
   });
 

@@ -1,11 +1,11 @@
 /** The `unique-ids` checker: no id is generated twice. Each key, if any, is a separate sequence. */
-import type { Claim, Judgement } from './claims/definition.ts';
+import type { Claim, ClaimJudgement } from './claims/definition.ts';
 import { addTo } from './claims/groups.ts';
 import type { Operation } from '../src/core/history/operation.ts';
 import type { Finding } from '../src/core/findings/verdict.ts';
 import { violation } from './claims/findings.ts';
 import { counted, share } from './claims/shown.ts';
-import { unreadable } from './claims/values.ts';
+import { unexpectedValueError } from './claims/values.ts';
 import { atom, type Atom, describeAtom } from './linearizability/models/values.ts';
 
 export const uniqueIds: Claim = {
@@ -22,12 +22,12 @@ export const uniqueIds: Claim = {
 };
 
 /** Ids whose responses were lost are unknown, so they cannot count as duplicates. */
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ClaimJudgement {
   const owners = new Map<Atom, Operation[]>();
   for (const operation of operations) {
     if (operation.outcome !== 'ok') continue;
     if (operation.output === null || operation.output === undefined)
-      throw unreadable(operation, operation.output, 'an id', operation.completeIndex);
+      throw unexpectedValueError(operation, operation.output, 'an id', operation.completeIndex);
     addTo(owners, atom(operation.output), operation);
   }
   const findings = [...owners].filter(([, sources]) => sources.length > 1).map(toFinding);

@@ -6,7 +6,7 @@
 import type { Entry, History } from '../src/core/history/entry.ts';
 import { eachEntry } from '../src/core/history/entry-columns.ts';
 import { type Operation, pairsOf } from '../src/core/history/operation.ts';
-import { kindOf } from './availability/kinds.ts';
+import { operationKindOf } from './availability/kinds.ts';
 import { counted } from './claims/shown.ts';
 
 /** Names a kind of operation that was tried and never succeeded. */
@@ -14,7 +14,7 @@ export function kindWithoutSuccess(operations: readonly Operation[]): string | u
   // Read-only transactions are the only kind that is not named after its function, and are skipped.
   // They are not among the operations that the run tries on the healthy system, so the few that the
   // load has may all fail by chance.
-  const byKind = Map.groupBy(operations, ({ f, input }) => kindOf({ f, value: input }));
+  const byKind = Map.groupBy(operations, ({ f, input }) => operationKindOf({ f, value: input }));
   for (const [kind, same] of byKind)
     if (kind === same[0]!.f && same.every(({ outcome }) => outcome !== 'ok'))
       return `no ${kind} succeeded in ${counted(same.length, 'attempt')}`;

@@ -13,11 +13,11 @@ import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { actionsIn, type PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
-import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { plainMessage } from './headline.ts';
-import { type Part, resultOf } from './parts.ts';
+import { type PartialResult, combineResults } from './parts.ts';
 import { serverErrors } from './server-errors.ts';
 import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { present } from '../../src/core/data/present.ts';
@@ -28,7 +28,7 @@ import { present } from '../../src/core/data/present.ts';
  * exploration, whose history has only the operations of the warm-up.
  */
 export function actionsFrom(options: RawCheckerOptions): NamedChecker {
-  const { checksNothing = false, onlyErrors = false } = readOptions('actions', options, {
+  const { checksNothing = false, onlyErrors = false } = readCheckerOptions('actions', options, {
     checksNothing: yesOrNo,
     onlyErrors: yesOrNo,
   });
@@ -44,7 +44,7 @@ export function actionsFrom(options: RawCheckerOptions): NamedChecker {
       const warnings = actionMarks(marks, 'workload-warning').map((mark) =>
         warning(mark, operations),
       );
-      const result = resultOf('actions', [
+      const result = combineResults('actions', [
         ...failedAssertions(marks, operations),
         ...actionMarks(marks, 'workload-error').map(({ message }) =>
           workloadError(String(message)),
@@ -76,7 +76,7 @@ const nothingChecked =
  * reported as not recovered. The user can accept that finding with `--known`, but cannot accept
  * `check-failed`, so the same outage is not reported again here.
  */
-function notInspected(marks: readonly Entry[]): Part[] {
+function notInspected(marks: readonly Entry[]): PartialResult[] {
   const hasRecovered = marks.some(
     ({ process, f }) => process === phaseProcess && f === 'final-reads',
   );
@@ -86,7 +86,7 @@ function notInspected(marks: readonly Entry[]): Part[] {
   }));
 }
 
-const workloadError = (problem: string): Part => ({
+const workloadError = (problem: string): PartialResult => ({
   verdict: unknown('check-failed'),
   summary: `error in the workload: ${problem}`,
 });
@@ -110,14 +110,17 @@ const warning = (
  * An assertion that fails for a single client, before any load or fault, is probably a bug in the
  * workload, so it is reported as one.
  */
-function failedAssertions(marks: readonly Entry[], operations: readonly PerformedAction[]): Part[] {
+function failedAssertions(
+  marks: readonly Entry[],
+  operations: readonly PerformedAction[],
+): PartialResult[] {
   const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
   const failures = actionMarks(marks, 'assertion-failed');
   const byId = new Map(failures.length === 0 ? [] : operations.map((each) => [each.id, each]));
   // A sweep injects one fault in each step, and a finding names its step. Other runs have none.
   const spans = stepSpans(marks);
   const reportedActions = new Set<string>();
-  return failures.flatMap(({ action = '', id = 0, message, origin, index }): Part[] => {
+  return failures.flatMap(({ action = '', id = 0, message, origin, index }): PartialResult[] => {
     const where = origin === undefined ? '' : ` (${origin})`;
     const located = `${message}${where}`;
     if (load === undefined || index < load.index)
@@ -141,7 +144,7 @@ function failedAssertions(marks: readonly Entry[], operations: readonly Performe
 }
 
 /** Takes all attempts of one action. If none succeeded, reports their most frequent error. */
-function neverSucceeded(attempts: readonly PerformedAction[]): Part[] {
+function neverSucceeded(attempts: readonly PerformedAction[]): PartialResult[] {
   if (attempts.some(({ outcome }) => outcome === 'ok')) return [];
   const { action, requests, error } = largestGroup(attempts, (each) => each.error)[0]!;
   const summary = `the action ${action} never succeeded in ${counted(attempts.length, 'attempt')} (${requests.at(-1) ?? error}): check its request, and the data that it needs`;

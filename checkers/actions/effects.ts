@@ -2,7 +2,7 @@
 import type { PerformedAction } from '../../src/core/history/performed-actions.ts';
 import { fullyWritten } from './read-backs.ts';
 
-export interface Effects {
+export interface ActionEffects {
   /** Actions that took effect more than once, with their counts. */
   readonly repeated: readonly (PerformedAction & { readonly count: number })[];
   /** Actions that failed but took effect. */
@@ -29,7 +29,7 @@ export function compareEffects(
   ids: readonly number[],
   operations: readonly PerformedAction[],
   coversReadBacks = false,
-): Effects {
+): ActionEffects {
   const counts = new Map<number, number>();
   for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
   const attempts = operations.filter((each) => each.action === action);

@@ -19,8 +19,8 @@ import {
 } from '../../src/core/findings/verdict.ts';
 import { shownList } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
-import { compareEffects, type Effects } from './effects.ts';
-import { type Part, resultOf } from './parts.ts';
+import { compareEffects, type ActionEffects } from './effects.ts';
+import { type PartialResult, combineResults } from './parts.ts';
 import { spanAt, type StepSpan, stepSpans } from '../../src/core/history/sweep-spans.ts';
 import { present } from '../../src/core/data/present.ts';
 import { fields } from '../../src/core/data/fields.ts';
@@ -39,7 +39,7 @@ export const once: NamedChecker = {
         ? results.map((mark) => judge(mark, operations))
         : judgeSteps(results, operations, spans);
     const noResult = { verdict: unknown('vacuous'), summary: 'once has returned no result' };
-    return resultOf('once', parts.length > 0 ? parts : [noResult]);
+    return combineResults('once', parts.length > 0 ? parts : [noResult]);
   },
 };
 
@@ -52,7 +52,7 @@ function judgeSteps(
   results: readonly (Partial<ActionMarks['once']> & { readonly index: number })[],
   operations: readonly PerformedAction[],
   spans: readonly StepSpan[],
-): Part[] {
+): PartialResult[] {
   const reported = new Set<string>();
   const keyOf = ({ type, entries }: Finding): string => `${type} ${entries[0]}`;
   return results.flatMap((mark) => {
@@ -103,7 +103,7 @@ function judge(
   { action = '', ids, unfinished, node, coversReadBacks, awaitsUndo }: Partial<ActionMarks['once']>,
   operations: readonly PerformedAction[],
   select = (found: Finding[]): Finding[] => found,
-): Part {
+): PartialResult {
   if (!Array.isArray(ids))
     return { verdict: unknown('torn'), summary: `the result of once.${action} is damaged` };
   const effects = compareEffects(action, ids as number[], operations, coversReadBacks);
@@ -145,7 +145,7 @@ function judge(
 }
 
 /** The quickest duplicate comes first, because the fewest unrelated faults overlap it. */
-function violationsIn({ repeated, refused, missing }: Effects): Finding[] {
+function violationsIn({ repeated, refused, missing }: ActionEffects): Finding[] {
   const times = (count: number) => (count === 2 ? 'twice' : `${grouped(count)} times`);
   return [
     ...repeated

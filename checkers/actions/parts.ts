@@ -8,7 +8,7 @@ import {
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
 
-export interface Part {
+export interface PartialResult {
   readonly verdict: Verdict;
   readonly summary: string;
   readonly findings?: readonly Finding[];
@@ -23,7 +23,7 @@ const findingsPerStepMax = 3;
 const summariesMax = 3;
 
 /** Combines the verdicts. The summary comes from the parts with the worst verdict. */
-export function resultOf(checker: string, parts: readonly Part[]): CheckResult {
+export function combineResults(checker: string, parts: readonly PartialResult[]): CheckResult {
   const verdict = combine(parts.map((part) => part.verdict));
   const worst = parts.filter((part) => describeVerdict(part.verdict) === describeVerdict(verdict));
   const summaries = [...new Set(worst.map(({ summary }) => summary))];

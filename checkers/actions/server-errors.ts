@@ -12,7 +12,7 @@ import { messageTitle } from '../../src/core/text/log-message.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
 import { loggedError } from './logged-error.ts';
-import type { Part } from './parts.ts';
+import type { PartialResult } from './parts.ts';
 import { undisturbedActions } from './undisturbed.ts';
 
 interface ServerError {
@@ -37,7 +37,7 @@ export function serverErrors(
   marks: readonly Entry[],
   actions: readonly PerformedAction[],
   input: CheckInput,
-): Part[] {
+): PartialResult[] {
   const recorded = actionMarks(marks, 'server-error');
   if (recorded.length === 0 && !actions.some(gotNoResponse)) return [];
   const calm = undisturbedActions(actions, marks, input);

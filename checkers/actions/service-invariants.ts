@@ -10,8 +10,8 @@ import { type Finding, invalid, unknown, valid } from '../../src/core/findings/v
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { plainMessage } from './headline.ts';
-import { type Part, resultOf } from './parts.ts';
-import { suspectsOf } from './suspects.ts';
+import { type PartialResult, combineResults } from './parts.ts';
+import { suspectActions } from './suspects.ts';
 import { spanAt, stepSpans } from '../../src/core/history/sweep-spans.ts';
 
 export const serviceInvariants: NamedChecker = {
@@ -35,7 +35,7 @@ export const serviceInvariants: NamedChecker = {
         verdict: unknown('vacuous'),
         summary: 'no invariant was checked after healing',
       });
-    return resultOf('service-invariants', parts);
+    return combineResults('service-invariants', parts);
   },
 };
 
@@ -69,7 +69,7 @@ function mergeSweepResults(results: readonly Result[]): Result[] {
  * Judges one result. `times` is how often the invariant was evaluated under load. `unfinished`
  * means that the run stopped waiting for it to hold, so that a failure proves nothing.
  */
-function judge(mark: Result, operations: readonly PerformedAction[]): Part {
+function judge(mark: Result, operations: readonly PerformedAction[]): PartialResult {
   const { name = '', failure, underLoad, times, unfinished, node, index } = mark;
   if (!failure && times === 0)
     return { verdict: unknown('vacuous'), summary: `"${name}" could not be checked under load` };
@@ -82,7 +82,7 @@ function judge(mark: Result, operations: readonly PerformedAction[]): Part {
   const { message, origin, rows } = failure;
   const summary = `the invariant "${name}" is broken${underLoad ? ' under load' : ''}${node === undefined ? '' : ` at ${node}`}: ${plainMessage(message)}${origin === undefined ? '' : ` (${origin})`}`;
   const before = operations.filter((each) => each.index < index);
-  const suspects = suspectsOf(
+  const suspects = suspectActions(
     Array.isArray(rows) ? rows.filter(Array.isArray) : [],
     before,
     underLoad === true,

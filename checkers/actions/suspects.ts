@@ -11,7 +11,7 @@ const suspectsMax = 4;
  * Returns a few actions that probably produced one of the rejected `rows`. `isRecent` means that
  * the invariant held a moment earlier, so later actions are preferred.
  */
-export function suspectsOf(
+export function suspectActions(
   rows: readonly (readonly unknown[])[],
   operations: readonly PerformedAction[],
   isRecent: boolean,

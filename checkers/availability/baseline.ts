@@ -8,7 +8,7 @@
  */
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { isRefusal, isUnclassifiedError, isWorkloadRefusal } from './answers.ts';
-import { kindOf } from './kinds.ts';
+import { operationKindOf } from './kinds.ts';
 
 interface KindRecord {
   workedInWarmUp: boolean;
@@ -26,7 +26,7 @@ interface KindRecord {
 /** The most distinct errors kept for a kind. Bounds memory if every message is different. */
 const errorsMax = 1000;
 
-export class Baseline {
+export class RecoveryBaseline {
   readonly #kinds = new Map<string, KindRecord>();
   #stage: 'warm-up' | 'before-faults' | 'faults' = 'warm-up';
 
@@ -36,7 +36,7 @@ export class Baseline {
     if (process === phaseProcess && f === 'load') this.#stage = 'before-faults';
     if (isNemesis(process) && f === 'start') this.#stage = 'faults';
     if (!isClient(process) || type === 'invoke') return;
-    const record = this.#recordOf(kindOf(entry));
+    const record = this.#recordOf(operationKindOf(entry));
     if (type === 'ok')
       record[this.#stage === 'warm-up' ? 'workedInWarmUp' : 'workedUnderLoad'] = true;
     // One success since the first fault ends the count for good. Normal errors are not counted.
@@ -83,7 +83,7 @@ export class Baseline {
    */
   isNormalFailure(failure: Entry): boolean {
     if (isWorkloadRefusal(failure)) return true;
-    const record = this.#kinds.get(kindOf(failure));
+    const record = this.#kinds.get(operationKindOf(failure));
     const nodes = record?.errors.get(withoutNumbers(failure));
     if (record === undefined || nodes === undefined) return false;
     return (

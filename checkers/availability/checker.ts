@@ -16,7 +16,7 @@ import { share } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { blockedCallNotes } from './blocked-calls.ts';
 import { brokenRequestNotes } from './broken-requests.ts';
-import { countOutcomes, type Counts, mostOften, type OutcomeCounts } from './counts.ts';
+import { countOutcomes, type OperationCounts, mostOften, type OutcomeCounts } from './counts.ts';
 import { failoverNotes } from './failover.ts';
 import { faultCoverage, type FaultCoverage } from './faults-in-force.ts';
 import { idleNotes } from './idle-nemeses.ts';
@@ -104,7 +104,7 @@ export const availability: NamedChecker = {
 const describeOutcomes = ({ ok, fail, info }: OutcomeCounts): string =>
   `${share(ok, ok + fail + info, 'operation')} succeeded, ${grouped(fail)} failed, ${grouped(info)} are unknown`;
 
-function figuresOf(counts: Counts, faults: FaultCoverage): Record<string, number> {
+function figuresOf(counts: OperationCounts, faults: FaultCoverage): Record<string, number> {
   const figures: Record<string, number> = {
     operationsOk: counts.all.ok,
     operationsFail: counts.all.fail,

@@ -1,6 +1,6 @@
 /** Finds a majority of nodes that the faults certainly left up and connected to each other. */
 import { clientsHost, majorityOf } from '../../src/core/model/ids.ts';
-import type { Disturbance } from './disturbances.ts';
+import type { FaultImpact } from './disturbances.ts';
 
 /**
  * Returns a majority in which no fault touched a node, a link between two nodes or a link from the
@@ -9,7 +9,7 @@ import type { Disturbance } from './disturbances.ts';
  */
 export function connectedMajority(
   nodes: readonly string[],
-  disturbances: readonly Pick<Disturbance, 'touched'>[],
+  disturbances: readonly Pick<FaultImpact, 'touched'>[],
 ): readonly string[] | undefined {
   const affected = affectedBy(disturbances);
   if (affected === undefined) return undefined;
@@ -34,7 +34,7 @@ interface Affected {
 
 /** Returns all that the faults affect, or undefined if that is unknown for any of them. */
 export function affectedBy(
-  disturbances: readonly Pick<Disturbance, 'touched'>[],
+  disturbances: readonly Pick<FaultImpact, 'touched'>[],
 ): Affected | undefined {
   if (disturbances.some(({ touched }) => touched === undefined)) return undefined;
   const touched = new Set(disturbances.flatMap((each) => [...each.touched!]));

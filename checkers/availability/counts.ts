@@ -8,14 +8,14 @@ export interface OutcomeCounts {
   info: number;
 }
 
-export interface Counts {
+export interface OperationCounts {
   readonly all: OutcomeCounts;
   readonly byFunction: ReadonlyMap<string, OutcomeCounts>;
   readonly byProcess: ReadonlyMap<ProcessId, OutcomeCounts>;
   readonly errors: Readonly<Record<string, number>>;
 }
 
-export function countOutcomes(operations: Iterable<Operation>): Counts {
+export function countOutcomes(operations: Iterable<Operation>): OperationCounts {
   const all = zeroCounts();
   const byFunction = new Map<string, OutcomeCounts>();
   const byProcess = new Map<ProcessId, OutcomeCounts>();

@@ -13,7 +13,7 @@ import { aimOf, sidesOf } from '../../src/core/faults/fault-aim.ts';
 import { isCoveredExit, nodeExited, nodeRecovered } from '../unexpected-exits.ts';
 import { fieldOf } from './marks.ts';
 
-export interface Disturbance {
+export interface FaultImpact {
   /** The entry of the history that started it. */
   readonly index: number;
   /** For example `partition deaf-leader` or `kill minority`; `exit` for an unexpected exit. */
@@ -38,7 +38,7 @@ export interface Disturbance {
 export function disturbancesIn(
   marks: readonly Entry[],
   nodes: readonly string[],
-): readonly Disturbance[] {
+): readonly FaultImpact[] {
   const recoveredNs = recoveryTimes(marks);
   const exits = marks
     .filter(({ process, f }) => process === phaseProcess && f === nodeExited)
@@ -69,7 +69,7 @@ function recoveryTimes(marks: readonly Entry[]): ReadonlyMap<Entry, number | und
   return times;
 }
 
-function disturbanceOf(fault: Fault, nodes: readonly string[]): Disturbance {
+function disturbanceOf(fault: Fault, nodes: readonly string[]): FaultImpact {
   const { invoke, completion } = fault.start;
   const { leader, custom } = fault.evidence;
   // What the fault targeted, such as `minority`. It becomes part of `what`.

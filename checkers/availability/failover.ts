@@ -11,7 +11,7 @@ import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { counted } from '../claims/shown.ts';
-import { type Disturbance, disturbancesIn } from './disturbances.ts';
+import { type FaultImpact, disturbancesIn } from './disturbances.ts';
 import { fieldOf } from './marks.ts';
 import { rolesIn } from './roles.ts';
 
@@ -53,7 +53,7 @@ const lossSecondsMin = 3;
  */
 function unreplacedLeader(
   marks: readonly Entry[],
-  faults: readonly Disturbance[],
+  faults: readonly FaultImpact[],
   nodes: readonly string[],
 ): Finding[] {
   const end = marks.findLast(({ process, f }) => process === phaseProcess && f === 'final-reads');
@@ -75,13 +75,13 @@ function unreplacedLeader(
   return [{ type: 'no-failover', kind: 'note', summary, entries, details: { leader, seconds } }];
 }
 
-const secondsOf = ({ fromNs, toNs }: Disturbance): number => (toNs - fromNs) / nsPerSecond;
+const secondsOf = ({ fromNs, toNs }: FaultImpact): number => (toNs - fromNs) / nsPerSecond;
 
 /**
  * Whether the leader was down, or a partition that took effect left it no majority. A node counts
  * as cut off only if its links to and from the leader were both cut.
  */
-function isolatesLeader(fault: Disturbance, leader: string, nodes: readonly string[]): boolean {
+function isolatesLeader(fault: FaultImpact, leader: string, nodes: readonly string[]): boolean {
   const { what, touched, source } = fault;
   if (touched === undefined) return false;
   if (/^(?:kill|pause|vanish)\b/.test(what)) return touched.has(leader);

@@ -18,7 +18,7 @@ import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-col
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { isResponse } from './answers.ts';
-import { numberIn } from './marks.ts';
+import { numberInMark } from './marks.ts';
 
 /**
  * A connection is reported only if it stayed in use for at least this long. Several refused writes
@@ -44,7 +44,7 @@ export function keptConnection(
   const { from, to, seconds, refusals } = fields(evidenceOf(stop?.value)['kept']);
   if (typeof seconds !== 'number' || seconds < secondsMin) return undefined;
   const recover = marks.find(({ process, f }) => process === phaseProcess && f === 'recover');
-  const recoveryBoundSeconds = (recover && numberIn(recover, 'boundSeconds')) ?? Infinity;
+  const recoveryBoundSeconds = (recover && numberInMark(recover, 'boundSeconds')) ?? Infinity;
   // Find a client that got no response later than the recovery bound after the failover began.
   const { index, timeNs } = failovers[0]!;
   const failure = eachEntry(history, index, stop!.index)

@@ -5,7 +5,7 @@
 import type { Entry } from '../../src/core/history/entry.ts';
 
 /** An operation's kind is its function, except that read-only transactions are a separate kind. */
-export const kindOf = ({ f, value }: Pick<Entry, 'f' | 'value'>): string =>
+export const operationKindOf = ({ f, value }: Pick<Entry, 'f' | 'value'>): string =>
   f === 'txn' && Array.isArray(value) && value.every(isReadStep) ? readOnlyTransaction : f;
 
 /** Whether the kind is known to change nothing. Any other kind counts as a write. */

@@ -7,7 +7,7 @@ import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { isResponse } from './answers.ts';
-import { isRead, kindOf } from './kinds.ts';
+import { isRead, operationKindOf } from './kinds.ts';
 import { fieldOf } from './marks.ts';
 
 /**
@@ -72,5 +72,5 @@ function longestOutage(results: Iterable<Entry>, startNs: number): Outage {
   return longest;
 }
 
-const isWrite = (entry: Entry): boolean => !isRead(kindOf(entry));
+const isWrite = (entry: Entry): boolean => !isRead(operationKindOf(entry));
 const secondsOf = (ns: number): string => `${Math.round(ns / nsPerSecond)} s`;

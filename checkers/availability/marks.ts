@@ -9,13 +9,13 @@ export const fieldOf = ({ value }: Entry, field: string): unknown =>
   (value as Record<string, unknown> | null | undefined)?.[field];
 
 /** Returns the field if it is a finite number. */
-export const numberIn = (entry: Entry, field: string): number | undefined => {
+export const numberInMark = (entry: Entry, field: string): number | undefined => {
   const found = fieldOf(entry, field);
   return typeof found === 'number' && Number.isFinite(found) ? found : undefined;
 };
 
 /** Returns the field if it is a non-negative integer. */
 export const wholeNumberIn = (entry: Entry, field: string): number | undefined => {
-  const found = numberIn(entry, field);
+  const found = numberInMark(entry, field);
   return found !== undefined && Number.isInteger(found) && found >= 0 ? found : undefined;
 };

@@ -12,9 +12,9 @@ import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isAbandoned, isRefusal } from './answers.ts';
-import { Baseline } from './baseline.ts';
+import { RecoveryBaseline } from './baseline.ts';
 import { countErrors, mostOften } from './counts.ts';
-import { isRead, kindOf } from './kinds.ts';
+import { isRead, operationKindOf } from './kinds.ts';
 import { lastFailures } from './last-failures.ts';
 import { fieldOf, wholeNumberIn } from './marks.ts';
 import type { Recovery, RecoveryPhase } from './recovery-phase.ts';
@@ -23,7 +23,7 @@ import { isSoldOut } from './sold-out.ts';
 
 export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): Recovery {
   const { begin, threads, within, tried } = phase;
-  const baseline = new Baseline();
+  const baseline = new RecoveryBaseline();
   for (const entry of eachEntry(history, 0, begin.index)) baseline.note(entry);
   if (!baseline.hasAnyWorked) return { kind: 'unproven', summary: nothingWorkedUnderLoad };
   const progress = new RecoveryProgress(baseline, threads);
@@ -35,7 +35,7 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
     if (baseline.isNormalFailure(failure)) return false;
     if (!isRefusal(failure)) return true;
     // A new refusal is an outage only if no client gets through and no business rule explains it.
-    return !refusalsMayLast && !progress.hasSucceeded(kindOf(failure));
+    return !refusalsMayLast && !progress.hasSucceeded(operationKindOf(failure));
   };
   // Step 1: a client with an outage has not recovered.
   const failures = Array.from({ length: threads }, (_, thread) => progress.failuresOf(thread));
@@ -53,7 +53,7 @@ export function recoveryByKind(phase: RecoveryPhase, history: HistoryEntries): R
       wasSaturated: outages.values().every(isAbandoned) && servedSingleClients(phase, baseline),
     };
   // Step 2: a kind of write that has failed ever since the first fault must have been retried.
-  const triedKinds = new Set(tried.map(kindOf));
+  const triedKinds = new Set(tried.map(operationKindOf));
   const untried = baseline.lostKinds.filter((kind) => !triedKinds.has(kind) && !isRead(kind));
   if (untried.length > 0)
     return {
@@ -96,7 +96,7 @@ function withoutStrayLosses({ tried, threads }: RecoveryPhase): readonly Entry[]
   const excused = new Map<string, number>();
   return tried.filter((entry) => {
     if (entry.type === 'invoke') return true;
-    const id = `${Number(entry.process) % threads} ${kindOf(entry)}`;
+    const id = `${Number(entry.process) % threads} ${operationKindOf(entry)}`;
     const left = excused.get(id) ?? 0;
     excused.set(id, isRefusal(entry) ? strayLossesMax : left - 1);
     return left <= 0 || !isAbandoned(entry);
@@ -108,7 +108,7 @@ const strayLossesMax = 2;
 /** Whether the clients that retried one at a time, after the others had stopped, all recovered. */
 function servedSingleClients(
   { threads, tried, drain }: RecoveryPhase,
-  baseline: Baseline,
+  baseline: RecoveryBaseline,
 ): boolean {
   if (drain === undefined || drain.threads.length === 0) return false;
   const progress = new RecoveryProgress(baseline, threads);
@@ -149,7 +149,7 @@ const clientsIn = ({ begin, threads }: RecoveryPhase): number =>
   wholeNumberIn(begin, 'clients') ?? threads;
 
 const kindsIn = (entries: readonly Entry[], conjunction: string): string =>
-  [...new Set(entries.map(kindOf))].toSorted().join(` ${conjunction} `);
+  [...new Set(entries.map(operationKindOf))].toSorted().join(` ${conjunction} `);
 
 /** Returns the history index of the invocation of each completion. */
 function invocationsOf(completions: readonly Entry[], entries: readonly Entry[]): number[] {

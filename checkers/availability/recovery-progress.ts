@@ -8,8 +8,8 @@
  */
 import { type Entry, isClient } from '../../src/core/history/entry.ts';
 import { isResponse } from './answers.ts';
-import type { Baseline } from './baseline.ts';
-import { kindOf } from './kinds.ts';
+import type { RecoveryBaseline } from './baseline.ts';
+import { operationKindOf } from './kinds.ts';
 
 interface ThreadProgress {
   /** Whether the system has responded to any of the thread's operations. */
@@ -19,12 +19,12 @@ interface ThreadProgress {
 }
 
 export class RecoveryProgress {
-  readonly #baseline: Baseline;
+  readonly #baseline: RecoveryBaseline;
   readonly #threadCount: number;
   readonly #threads = new Map<number, ThreadProgress>();
   readonly #succeeded = new Set<string>();
 
-  constructor(baseline: Baseline, threads: number) {
+  constructor(baseline: RecoveryBaseline, threads: number) {
     this.#baseline = baseline;
     this.#threadCount = threads;
   }
@@ -37,7 +37,7 @@ export class RecoveryProgress {
     const thread = entry.process % this.#threadCount;
     const progress = this.#threads.get(thread) ?? { gotResponse: false, results: new Map() };
     this.#threads.set(thread, progress);
-    const kind = kindOf(entry);
+    const kind = operationKindOf(entry);
     if (entry.type === 'ok') this.#succeeded.add(kind);
     if (progress.results.get(kind)?.type !== 'ok') progress.results.set(kind, entry);
     progress.gotResponse ||= isResponse(entry);
@@ -63,7 +63,7 @@ export class RecoveryProgress {
     // A failure is excused if its kind never worked, or if it is a normal error and the kind has
     // succeeded for another client.
     return results.filter((result) => {
-      const kind = kindOf(result);
+      const kind = operationKindOf(result);
       if (result.type === 'ok' || !this.#baseline.hasWorked(kind)) return false;
       return !(this.hasSucceeded(kind) && this.#baseline.isNormalFailure(result));
     });

@@ -15,7 +15,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isResponse, isRefusal } from './answers.ts';
 import { countErrors, mostOften } from './counts.ts';
 import { lastFailures } from './last-failures.ts';
-import { fieldOf, numberIn, wholeNumberIn } from './marks.ts';
+import { fieldOf, numberInMark, wholeNumberIn } from './marks.ts';
 import { recoveryByKind } from './recovery-by-kind.ts';
 import { draining, type RecoveryPhase, type Recovery } from './recovery-phase.ts';
 import { stepSpans } from '../../src/core/history/sweep-spans.ts';
@@ -74,7 +74,7 @@ function recoveryIn(
   const threads =
     wholeNumberIn(end, 'threads') ?? wholeNumberIn(begin, 'threads') ?? succeededProcesses.size;
   const recovered = wholeNumberIn(end, 'recoveredThreads') ?? succeededProcesses.size;
-  const boundSeconds = numberIn(begin, 'boundSeconds');
+  const boundSeconds = numberInMark(begin, 'boundSeconds');
   const within = boundSeconds === undefined ? '' : ` within ${boundSeconds} s`;
   const attempts = { begin, threads, within, tried, failedAt: fieldOf(end, 'failedAt') };
   // `trials` means that the clients tried every kind of operation.

@@ -16,7 +16,7 @@ import {
   valid,
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
-import { fieldOf, numberIn } from './marks.ts';
+import { fieldOf, numberInMark } from './marks.ts';
 import { rolesIn } from './roles.ts';
 
 /**
@@ -37,7 +37,7 @@ export function settlementOf(entries: readonly Entry[]): Settlement | undefined 
   const begin = mark('settle');
   const failed = mark(notSettled);
   if (failed !== undefined) return unsettled(begin, failed, entries);
-  const quietSeconds = begin && numberIn(begin, 'quietSeconds');
+  const quietSeconds = begin && numberInMark(begin, 'quietSeconds');
   if (quietSeconds === undefined || mark('final-reads') === undefined) return undefined;
   const summary = `the cluster had been settled for ${quietSeconds} s when it was read last`;
   return { verdict: valid, summary, findings: [] };
@@ -50,7 +50,7 @@ export function settlementOf(entries: readonly Entry[]): Settlement | undefined 
 function unsettled(begin: Entry | undefined, failed: Entry, marks: readonly Entry[]): Settlement {
   const silent = fieldOf(failed, 'silent');
   const isSilent = Array.isArray(silent) && silent.length > 0;
-  const within = `within ${numberIn(begin ?? failed, 'boundSeconds')} s`;
+  const within = `within ${numberInMark(begin ?? failed, 'boundSeconds')} s`;
   const when =
     begin === undefined
       ? 'of its start, without any fault'

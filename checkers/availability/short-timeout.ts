@@ -12,7 +12,7 @@ import { pairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import { isTimeout } from './answers.ts';
-import { kindOf } from './kinds.ts';
+import { operationKindOf } from './kinds.ts';
 import { wholeNumberIn } from './marks.ts';
 
 export interface ShortTimeout {
@@ -43,7 +43,7 @@ export function shortTimeoutIn(
   const threads =
     wholeNumberIn(phase('recover') ?? phase('sweep-recover') ?? load, 'threads') ?? Infinity;
   const clientAndKind = (entry: Entry): string =>
-    `${Number(entry.process) % threads} ${kindOf(entry)}`;
+    `${Number(entry.process) % threads} ${operationKindOf(entry)}`;
   // Durations in ns: of the successes by kind of operation, and of all timeouts.
   const latencies = new Map<string, number[]>();
   const timeouts: number[] = [];
@@ -57,8 +57,8 @@ export function shortTimeoutIn(
       timeouts.push(tookNs);
       timedOut.add(clientAndKind(invoke));
     } else if (completion.type === 'ok') {
-      const ofKind = latencies.get(kindOf(invoke)) ?? [];
-      latencies.set(kindOf(invoke), ofKind);
+      const ofKind = latencies.get(operationKindOf(invoke)) ?? [];
+      latencies.set(operationKindOf(invoke), ofKind);
       ofKind.push(tookNs);
       served.add(clientAndKind(invoke));
     }

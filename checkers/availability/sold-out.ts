@@ -10,7 +10,7 @@ import type { Entry } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../../src/core/history/entry-columns.ts';
 import { pairsOf } from '../../src/core/history/operation.ts';
 import { isRefusal, isUnreached } from './answers.ts';
-import { isRead, kindOf } from './kinds.ts';
+import { isRead, operationKindOf } from './kinds.ts';
 
 /**
  * The last success must be followed by this many refusals in a row. Fewer may come from clients
@@ -21,7 +21,7 @@ const refusalsMin = 10;
 /** `refusals` are the last results of the clients that had no success after healing. */
 export const isSoldOut = (refusals: readonly Entry[], history: HistoryEntries): boolean =>
   refusals.every(isAboutState) &&
-  [...new Set(refusals.map(kindOf))].every(
+  [...new Set(refusals.map(operationKindOf))].every(
     (kind) => !isRead(kind) && ranOutWithoutFault(kind, history),
   );
 
@@ -39,7 +39,7 @@ function ranOutWithoutFault(kind: string, history: HistoryEntries): boolean {
   let following: Entry[] = [];
   let isRefusedAtSameNode = false;
   for (const [invoke, completion] of pairsOf(eachEntry(history))) {
-    if (completion === undefined || kindOf(invoke) !== kind) continue;
+    if (completion === undefined || operationKindOf(invoke) !== kind) continue;
     if (completion.type === 'ok') {
       success = { ...completion, index: invoke.index };
       following = [];

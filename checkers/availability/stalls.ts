@@ -15,8 +15,8 @@ import { pairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isResponse } from './answers.ts';
-import { type Disturbance, disturbancesIn } from './disturbances.ts';
-import { numberIn } from './marks.ts';
+import { type FaultImpact, disturbancesIn } from './disturbances.ts';
+import { numberInMark } from './marks.ts';
 import { type RecordedRole, rolesIn } from './roles.ts';
 import { workingSet } from './working-set.ts';
 
@@ -30,7 +30,7 @@ export interface Stalls {
  */
 interface Stall extends Span {
   readonly majority: readonly string[];
-  readonly disturbances: readonly Disturbance[];
+  readonly disturbances: readonly FaultImpact[];
 }
 
 interface Span {
@@ -45,7 +45,7 @@ export function stallsIn(
   nodes: readonly string[],
 ): Stalls | undefined {
   const load = marks.find(({ process, f }) => process === phaseProcess && f === 'load');
-  const boundSeconds = load && numberIn(load, 'stallSecondsMax');
+  const boundSeconds = load && numberInMark(load, 'stallSecondsMax');
   if (load === undefined || boundSeconds === undefined) return undefined;
   const end = marks.find(({ process, f }) => process === phaseProcess && f === 'heal');
   const boundNs = boundSeconds * nsPerSecond;
@@ -95,7 +95,7 @@ function silencesIn(
  */
 function stallsOf(
   silence: Span,
-  disturbances: readonly Disturbance[],
+  disturbances: readonly FaultImpact[],
   roles: readonly RecordedRole[],
   boundNs: number,
 ): Stall[] {
@@ -118,7 +118,7 @@ function stallsOf(
 function stallFrom(
   fromNs: number,
   untilNs: number,
-  disturbances: readonly Disturbance[],
+  disturbances: readonly FaultImpact[],
   roles: readonly RecordedRole[],
 ): Stall | undefined {
   const lasting = disturbances.filter((each) => each.fromNs <= fromNs && each.toNs > fromNs);

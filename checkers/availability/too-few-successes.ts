@@ -14,7 +14,7 @@ import { pairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { isRefusal, isWorkloadRefusal } from './answers.ts';
 import { mostOften } from './counts.ts';
-import { isRead, kindOf } from './kinds.ts';
+import { isRead, operationKindOf } from './kinds.ts';
 
 /** This many successes are always enough. */
 const enoughSuccesses = 10;
@@ -66,7 +66,7 @@ export function tooFewSuccesses(
     // An outage lasts beyond its fault, until the system has served an operation again.
     const isDuringFault = Math.min(invoke.index, lastServed) < (faults[nextFault - 1]?.to ?? -1);
     if (completion.type === 'ok') lastServed = Math.max(lastServed, invoke.index);
-    const kind = kindOf(invoke);
+    const kind = operationKindOf(invoke);
     if (!kinds.has(kind)) kinds.set(kind, emptyTally());
     count(kinds.get(kind)!, completion, isDuringFault);
     if (!isRead(kind)) count(writes, completion, isDuringFault);

@@ -4,12 +4,15 @@ import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { eachOperation } from '../../src/core/history/operation.ts';
 import { counted } from '../claims/shown.ts';
 import { isRefusal } from './answers.ts';
-import type { Counts } from './counts.ts';
+import type { OperationCounts } from './counts.ts';
 import type { FaultCoverage, LeaderMissed } from './faults-in-force.ts';
 import { describeIdle } from './idle-nemeses.ts';
 
 /** Returns the reason, or undefined if enough succeeded and faults had an effect. */
-export function vacuityOf(counts: Counts, faults: FaultCoverage | undefined): string | undefined {
+export function vacuityOf(
+  counts: OperationCounts,
+  faults: FaultCoverage | undefined,
+): string | undefined {
   const [neverSucceeded] = groupsWithoutSuccess(counts);
   if (neverSucceeded !== undefined) return `no ${neverSucceeded.join(' or ')} succeeded`;
   if (faults === undefined) return undefined;
@@ -63,7 +66,7 @@ const otherValue = 'other value';
 const refusalsMin = 20;
 
 /** Returns the reads if none of them succeeded, and likewise all other functions. */
-function groupsWithoutSuccess({ byFunction }: Counts) {
+function groupsWithoutSuccess({ byFunction }: OperationCounts) {
   const functions = [...byFunction];
   return [functions.filter(([f]) => isRead(f)), functions.filter(([f]) => !isRead(f))]
     .filter((group) => group.length > 0 && group.every(([, { ok }]) => ok === 0))

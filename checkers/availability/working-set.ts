@@ -13,13 +13,13 @@
  */
 import { clientsHost } from '../../src/core/model/ids.ts';
 import { affectedBy, connectedMajority } from './connected-majority.ts';
-import type { Disturbance } from './disturbances.ts';
+import type { FaultImpact } from './disturbances.ts';
 import type { RecordedRole } from './roles.ts';
 
 /** Returns the nodes in role order, or undefined. It may miss a set, but never invents one. */
 export function workingSet(
   roles: readonly RecordedRole[],
-  disturbances: readonly Pick<Disturbance, 'touched'>[],
+  disturbances: readonly Pick<FaultImpact, 'touched'>[],
 ): readonly string[] | undefined {
   const affected = affectedBy(disturbances);
   if (affected === undefined) return undefined;

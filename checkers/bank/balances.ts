@@ -3,7 +3,7 @@
  * list in the accounts' order. A balance of null means that the account was left out.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 
 export interface Balances {
   readonly operation: Operation;
@@ -44,7 +44,7 @@ function balancesOf(operation: Operation): Balances {
 const isPair = (item: unknown): boolean => Array.isArray(item) && item.length === 2;
 
 const unreadableBalances = (operation: Operation): Error =>
-  unreadable(
+  unexpectedValueError(
     operation,
     operation.output,
     'a whole number for each account',

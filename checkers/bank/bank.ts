@@ -8,13 +8,13 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import { usageError } from '../../src/core/errors.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import {
   aNumber,
   type RawCheckerOptions,
   type OptionReader,
-  readOptions,
+  readCheckerOptions,
   yesOrNo,
 } from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';
@@ -22,7 +22,7 @@ import { decidedLevels, excludedBy } from '../isolation/levels/levels.ts';
 import { levelOf } from '../isolation/options.ts';
 import { accountFindings, firstTransfers } from './accounts.ts';
 import { type Balances, balancesIn } from './balances.ts';
-import { suspectsOf } from './suspect.ts';
+import { suspectTransfers } from './suspect.ts';
 
 /**
  * `total`: the sum of all accounts; if absent, all reads must agree on one. `negativeBalances`:
@@ -30,7 +30,7 @@ import { suspectsOf } from './suspect.ts';
  * not guarantee a constant total is refused.
  */
 export function bankFrom(options: RawCheckerOptions): Claim {
-  const { total, negativeBalances = false } = readOptions('bank', options, {
+  const { total, negativeBalances = false } = readCheckerOptions('bank', options, {
     total: aNumber,
     negativeBalances: yesOrNo,
     consistency: levelWithTotal,
@@ -70,7 +70,7 @@ function judge(
   operations: readonly Operation[],
   total: number | undefined,
   negativeBalances: boolean,
-): Judgement {
+): ClaimJudgement {
   const ok = operations.filter(({ outcome }) => outcome === 'ok');
   const reads = balancesIn(ok.filter(({ f }) => f === 'read'));
   const transfersOk = ok.filter(({ f }) => f === 'transfer').length;
@@ -113,7 +113,7 @@ function withTransfers(
       completeIndex! > operation.invokeIndex,
   );
   const overlap = `${counted(overlapping.length, 'transfer')} overlapped this read; the last read of the run has a total of ${reads.at(-1)!.total}.`;
-  const [suspect, ...others] = suspectsOf(wrong, reads, operations, expected);
+  const [suspect, ...others] = suspectTransfers(wrong, reads, operations, expected);
   if (suspect === undefined) return withStory(finding, overlap);
   const othersNote = others.length === 0 ? '' : `, and of ${counted(others.length, 'earlier one')}`;
   return withStory(
@@ -125,7 +125,7 @@ function withTransfers(
 function vacuityOf(
   ok: readonly Operation[],
   total: number | undefined,
-): Pick<Judgement, 'vacuous'> {
+): Pick<ClaimJudgement, 'vacuous'> {
   const reads = ok.filter(({ f }) => f === 'read');
   const transfer = ok.find(({ f }) => f === 'transfer');
   if (reads.length === 0) return { vacuous: 'no read succeeded' };

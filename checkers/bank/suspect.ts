@@ -7,7 +7,7 @@ import type { Balances } from './balances.ts';
  * Returns the transfers since the last correct read whose amount equals the error in the total, the
  * latest first.
  */
-export function suspectsOf(
+export function suspectTransfers(
   wrong: Balances,
   reads: readonly Balances[],
   operations: readonly Operation[],

@@ -10,7 +10,7 @@ import { pair } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { truncatedJson } from '../claims/shown.ts';
 import { differenceOf } from '../converged/difference.ts';
-import { compare } from '../converged/compare.ts';
+import { compareNodeResults } from '../converged/compare.ts';
 import { lastResults } from '../converged/last-answers.ts';
 
 /**
@@ -28,8 +28,8 @@ export function firstReads(marks: readonly Entry[], history: HistoryEntries): (s
   // `lastResults` keeps each node's last result for each object. Reversing the operations makes it
   // keep the first.
   const objects = lastResults(pair(entries).operations.toReversed(), (index) => nodeOf.get(index));
-  const differs = (results: Parameters<typeof compare>[0]): boolean =>
-    !['alike', 'reordered'].includes(compare(results, anyOrder));
+  const differs = (results: Parameters<typeof compareNodeResults>[0]): boolean =>
+    !['alike', 'reordered'].includes(compareNodeResults(results, anyOrder));
   const differing = objects.findLast(({ results: answers }) => differs(answers));
   if (differing === undefined) return [`all nodes agreed after ${afterSeconds} s without reads`];
   // Show the first node's result and one that differs from it.

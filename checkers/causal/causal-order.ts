@@ -6,7 +6,7 @@
  * session. Clocks take steps × sessions of memory, and a retired process is a separate session.
  */
 import type { Meter } from '../meter.ts';
-import { nameOf, type Step } from '../registers/registers.ts';
+import { versionNameOf, type RegisterStep } from '../registers/registers.ts';
 
 /** The position of a step in its session, which is the sequence of one process's steps. */
 export interface SessionPosition {
@@ -17,19 +17,19 @@ export interface SessionPosition {
 
 export interface CausalOrder {
   readonly kind: 'order';
-  positionOf(step: Step): SessionPosition;
+  positionOf(step: RegisterStep): SessionPosition;
   /** Whether the first precedes the second, or is the same step. */
-  isBefore(first: Step, second: Step): boolean;
+  isBefore(first: RegisterStep, second: RegisterStep): boolean;
   /** How many steps of a session precede it, including itself. */
-  seenBy(step: Step, session: number): number;
+  seenBy(step: RegisterStep, session: number): number;
   /** The step that wrote what the step observed; undefined for an initial value. */
-  sourceOf(step: Step): Step | undefined;
+  sourceOf(step: RegisterStep): RegisterStep | undefined;
 }
 
 /** Each step is caused by the next one, and the last one by the first. */
 export interface CausalCycle {
   readonly kind: 'cycle';
-  readonly steps: readonly Step[];
+  readonly steps: readonly RegisterStep[];
 }
 
 /**
@@ -37,23 +37,23 @@ export interface CausalCycle {
  * `extraCauses` returns causes of a step other than its predecessor and the write that it read.
  */
 export function causalOrderOf(
-  steps: readonly Step[],
+  steps: readonly RegisterStep[],
   meter: Meter,
-  extraCauses: (step: Step) => readonly Step[] = () => [],
+  extraCauses: (step: RegisterStep) => readonly RegisterStep[] = () => [],
 ): CausalOrder | CausalCycle {
   const { positions, sessions } = positionsOf(steps);
-  const writers = new Map<string, Step>();
+  const writers = new Map<string, RegisterStep>();
   for (const step of steps)
-    if (step.written !== undefined) writers.set(nameOf(step.key, step.written), step);
-  const sourceOf = ({ key, observed }: Step) =>
-    observed === undefined ? undefined : writers.get(nameOf(key, observed));
-  const causesOf = (step: Step) =>
+    if (step.written !== undefined) writers.set(versionNameOf(step.key, step.written), step);
+  const sourceOf = ({ key, observed }: RegisterStep) =>
+    observed === undefined ? undefined : writers.get(versionNameOf(key, observed));
+  const causesOf = (step: RegisterStep) =>
     [step.follows, sourceOf(step), ...extraCauses(step)].filter((each) => each !== undefined);
   const sorted = causesFirst(steps, causesOf);
   if (sorted.kind === 'cycle') return sorted;
   // Throws if the clocks would exceed the check's memory budget. `step` does the same for time.
   meter.room(steps.length * sessions * Int32Array.BYTES_PER_ELEMENT);
-  const clocks = new Map<Step, Int32Array>();
+  const clocks = new Map<RegisterStep, Int32Array>();
   for (const step of sorted.steps) {
     const clock = new Int32Array(sessions);
     for (const cause of causesOf(step)) {
@@ -64,7 +64,7 @@ export function causalOrderOf(
     clock[session] = nth + 1;
     clocks.set(step, clock);
   }
-  const seenBy = (step: Step, session: number) => clocks.get(step)![session]!;
+  const seenBy = (step: RegisterStep, session: number) => clocks.get(step)![session]!;
   return {
     kind: 'order',
     positionOf: (step) => positions.get(step)!,
@@ -77,9 +77,9 @@ export function causalOrderOf(
   };
 }
 
-function positionsOf(steps: readonly Step[]) {
+function positionsOf(steps: readonly RegisterStep[]) {
   const counts: number[] = [];
-  const positions = new Map<Step, SessionPosition>();
+  const positions = new Map<RegisterStep, SessionPosition>();
   for (const step of steps) {
     const nth = counts[step.session] ?? 0;
     counts[step.session] = nth + 1;
@@ -92,14 +92,19 @@ function mergeClock(clock: Int32Array, other: Int32Array): void {
   for (let i = 0; i < clock.length; i++) if (other[i]! > clock[i]!) clock[i] = other[i]!;
 }
 
-type Sorted = { readonly kind: 'sorted'; readonly steps: readonly Step[] } | CausalCycle;
+type Sorted = { readonly kind: 'sorted'; readonly steps: readonly RegisterStep[] } | CausalCycle;
 
 /** Sorts topologically. It does not recurse, because a chain can be as long as the history. */
-function causesFirst(steps: readonly Step[], causesOf: (step: Step) => readonly Step[]): Sorted {
-  const sorted = new Set<Step>();
+function causesFirst(
+  steps: readonly RegisterStep[],
+  causesOf: (step: RegisterStep) => readonly RegisterStep[],
+): Sorted {
+  const sorted = new Set<RegisterStep>();
   for (const start of steps) {
     if (sorted.has(start)) continue;
-    const causesOnStack = new Map<Step, readonly Step[]>([[start, causesOf(start)]]);
+    const causesOnStack = new Map<RegisterStep, readonly RegisterStep[]>([
+      [start, causesOf(start)],
+    ]);
     const stack = [start];
     for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
       const next = causesOnStack.get(top)!.find((cause) => !sorted.has(cause));

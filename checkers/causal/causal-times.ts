@@ -14,12 +14,12 @@
 import type { ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
-import { readOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
+import { readCheckerOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 import { judgeCausally } from './causal.ts';
 
 /**
@@ -27,7 +27,9 @@ import { judgeCausally } from './causal.ts';
  * values that they have already returned.
  */
 export function causalTimesFrom(options: RawCheckerOptions): Claim {
-  const { timesAlone = false } = readOptions('causal-times', options, { timesAlone: yesOrNo });
+  const { timesAlone = false } = readCheckerOptions('causal-times', options, {
+    timesAlone: yesOrNo,
+  });
   return {
     name: 'causal-times',
     description: 'every write has a higher timestamp than all writes that may have caused it',
@@ -39,7 +41,11 @@ export function causalTimesFrom(options: RawCheckerOptions): Claim {
   };
 }
 
-function judge(operations: readonly Operation[], meter: Meter, timesAlone: boolean): Judgement {
+function judge(
+  operations: readonly Operation[],
+  meter: Meter,
+  timesAlone: boolean,
+): ClaimJudgement {
   const timed = operations.filter(({ outcome }) => outcome === 'ok').map(timedOf);
   const { findings, writesCompared } = compareTimes(timed);
   if (writesCompared === 0)
@@ -68,7 +74,7 @@ interface Timed {
 function timedOf(operation: Operation): Timed {
   const { output } = operation;
   if (!Array.isArray(output) || typeof output[1] !== 'number')
-    throw unreadable(operation, output, '[value, time]', operation.completeIndex);
+    throw unexpectedValueError(operation, output, '[value, time]', operation.completeIndex);
   const [value, time] = output as [unknown, number];
   return { operation, value, time };
 }

@@ -14,8 +14,8 @@
  * CC.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
-import { anAtom, type RawCheckerOptions, readOptions } from '../claims/options.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
+import { anAtom, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { asFarAsBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
@@ -26,7 +26,7 @@ import { causalCycleFinding, staleFindings } from './violations.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
 export function causalFrom(options: RawCheckerOptions): Claim {
-  const { initial = null } = readOptions('causal', options, { initial: anAtom });
+  const { initial = null } = readCheckerOptions('causal', options, { initial: anAtom });
   return {
     name: 'causal',
     description: 'no process sees an effect without its cause',
@@ -42,7 +42,7 @@ export function judgeCausally(
   operations: readonly Operation[],
   initial: Atom,
   meter: Meter,
-): Judgement {
+): ClaimJudgement {
   // A step is one read or write. A key is ambiguous if a value was written to it twice. `findings`
   // has the violations that need no causal order.
   const { steps, findings, ambiguous } = registersOf(operations, initial);

@@ -6,12 +6,16 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import type { Step } from '../registers/registers.ts';
+import type { RegisterStep } from '../registers/registers.ts';
 import type { CausalOrder } from './causal-order.ts';
 import { newestBefore, writesByKey } from './writes.ts';
 
 /** A finding for each step that observed a version although a later one precedes the step. */
-export function staleFindings(steps: readonly Step[], order: CausalOrder, meter: Meter): Finding[] {
+export function staleFindings(
+  steps: readonly RegisterStep[],
+  order: CausalOrder,
+  meter: Meter,
+): Finding[] {
   const writes = writesByKey(steps, order);
   return steps.flatMap((step) => {
     if (step.observed === undefined) return [];
@@ -30,7 +34,11 @@ export function staleFindings(steps: readonly Step[], order: CausalOrder, meter:
   });
 }
 
-function staleFinding(step: Step, source: Step | undefined, newest: Step): Finding {
+function staleFinding(
+  step: RegisterStep,
+  source: RegisterStep | undefined,
+  newest: RegisterStep,
+): Finding {
   const where = step.key === undefined ? '' : ` of ${step.key}`;
   const old = source === undefined ? 'the initial value' : describeAtom(step.observed!);
   return violation(
@@ -40,7 +48,7 @@ function staleFinding(step: Step, source: Step | undefined, newest: Step): Findi
   );
 }
 
-export const causalCycleFinding = (steps: readonly Step[]): Finding =>
+export const causalCycleFinding = (steps: readonly RegisterStep[]): Finding =>
   violation(
     'causal-cycle',
     `${steps.length} operations cause each other in a circle: ${steps.map(({ operation }) => `of client ${operation.process}`).join(', ')}`,

@@ -3,7 +3,7 @@
  * step is one read or write, and a session is the sequence of one process's steps.
  */
 import { firstWhere } from '../../src/core/data/sorted.ts';
-import type { ObjectKey, Step } from '../registers/registers.ts';
+import type { ObjectKey, RegisterStep } from '../registers/registers.ts';
 import type { CausalOrder } from './causal-order.ts';
 
 /**
@@ -11,13 +11,13 @@ import type { CausalOrder } from './causal-order.ts';
  * look at each session's newest write before it: if an earlier write of the session replaced the
  * version that was read, so did the newest.
  */
-export type Writes = ReadonlyMap<ObjectKey, ReadonlyMap<number, readonly Step[]>>;
+export type Writes = ReadonlyMap<ObjectKey, ReadonlyMap<number, readonly RegisterStep[]>>;
 
-export function writesByKey(steps: readonly Step[], order: CausalOrder): Writes {
-  const writes = new Map<ObjectKey, Map<number, Step[]>>();
+export function writesByKey(steps: readonly RegisterStep[], order: CausalOrder): Writes {
+  const writes = new Map<ObjectKey, Map<number, RegisterStep[]>>();
   for (const step of steps) {
     if (step.written === undefined) continue;
-    const ofKey = writes.get(step.key) ?? new Map<number, Step[]>();
+    const ofKey = writes.get(step.key) ?? new Map<number, RegisterStep[]>();
     writes.set(step.key, ofKey);
     const { session } = order.positionOf(step);
     const ofSession = ofKey.get(session) ?? [];
@@ -29,11 +29,11 @@ export function writesByKey(steps: readonly Step[], order: CausalOrder): Writes 
 
 /** Returns the last of `writes`, one session's writes of the step's key, that precedes the step. */
 export function newestBefore(
-  step: Step,
+  step: RegisterStep,
   session: number,
-  writes: readonly Step[],
+  writes: readonly RegisterStep[],
   order: CausalOrder,
-): Step | undefined {
+): RegisterStep | undefined {
   const precedingCount = order.seenBy(step, session);
   const end = firstWhere(
     0,

@@ -3,13 +3,13 @@ import { addTo } from './groups.ts';
 import type { Meter } from '../meter.ts';
 
 /** An edge of the graph: `older` must come before `newer`. */
-export interface Precedence {
+export interface OrderedPair {
   readonly older: unknown;
   readonly newer: unknown;
 }
 
 /** Returns a short cycle (not always the shortest), or undefined if there is none. */
-export function findPrecedenceCycle<P extends Precedence>(
+export function findPrecedenceCycle<P extends OrderedPair>(
   precedences: readonly P[],
   meter: Meter,
 ): readonly P[] | undefined {
@@ -39,8 +39,8 @@ const extraStartsMax = 200;
  * remain. None remain if there is no cycle.
  */
 function withoutSources(
-  precedences: readonly Precedence[],
-  outgoing: ReadonlyMap<unknown, readonly Precedence[]>,
+  precedences: readonly OrderedPair[],
+  outgoing: ReadonlyMap<unknown, readonly OrderedPair[]>,
   meter: Meter,
 ): ReadonlySet<unknown> {
   const olderCount = new Map<unknown, number>();
@@ -63,7 +63,7 @@ function withoutSources(
 }
 
 /** Searches breadth first for the shortest cycle through the edge `start`. */
-function cycleThrough<P extends Precedence>(
+function cycleThrough<P extends OrderedPair>(
   start: P,
   outgoing: ReadonlyMap<unknown, readonly P[]>,
   remaining: ReadonlySet<unknown>,
@@ -84,7 +84,7 @@ function cycleThrough<P extends Precedence>(
 }
 
 /** Returns the edges from `start` to `node`, by following `reachedBy` backwards. */
-function pathTo<P extends Precedence>(
+function pathTo<P extends OrderedPair>(
   node: unknown,
   start: P,
   reachedBy: ReadonlyMap<unknown, P>,

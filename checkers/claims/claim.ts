@@ -15,8 +15,8 @@ import { splitByObject } from '../linearizability/split.ts';
 import type { NamedChecker } from '../spec.ts';
 import { BudgetEnded, meterOf } from '../meter.ts';
 import type { Claim } from './definition.ts';
-import { endingOf } from './ending.ts';
-import { type JudgedObject, resultOf } from './results.ts';
+import { historyEndingOf } from './ending.ts';
+import { type JudgedObject, claimResultOf } from './results.ts';
 
 /** `options` are the options that the claim was created with; they go into the checker's spec. */
 export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {}): NamedChecker {
@@ -36,7 +36,7 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
           ? splitByObject(operations, {})
           : [{ key: undefined, operations }];
       const meter = meterOf(budget);
-      const ending = endingOf(history);
+      const ending = historyEndingOf(history);
       const judged: JudgedObject[] = [];
       let isViolated = false;
       try {
@@ -46,16 +46,16 @@ export function claimChecker(claim: Claim, options: CheckerSpec['options'] = {})
           // Report the first violation at once through `found`, then judge the remaining objects.
           if (isViolated || !judgement.findings.some(({ kind }) => kind === 'safety')) continue;
           isViolated = true;
-          found?.(resultOf(claim, judged, objects.length));
+          found?.(claimResultOf(claim, judged, objects.length));
         }
       } catch (thrown) {
         if (!(thrown instanceof BudgetEnded)) throw thrown;
-        const result = resultOf(claim, judged, objects.length);
+        const result = claimResultOf(claim, judged, objects.length);
         return isViolated
           ? { ...result, findings: [...result.findings, unfinishedNote()] }
           : result;
       }
-      return resultOf(claim, judged, objects.length);
+      return claimResultOf(claim, judged, objects.length);
     },
   };
 }

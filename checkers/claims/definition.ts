@@ -5,7 +5,7 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import type { Meter } from '../meter.ts';
-import type { Ending } from './ending.ts';
+import type { HistoryEnding } from './ending.ts';
 
 export interface Claim {
   readonly name: string;
@@ -18,7 +18,7 @@ export interface Claim {
   /** Whether each key is a separate object, or the claim spans keys. */
   readonly objects: 'by-key' | 'together';
   /** Checks one object; its operations are in the order of their invocations. */
-  judge(operations: readonly Operation[], meter: Meter, ending: Ending): Judgement;
+  judge(operations: readonly Operation[], meter: Meter, ending: HistoryEnding): ClaimJudgement;
   /** Returns the summary of a valid result: one sentence that says what was checked. */
   held(figures: Figures): string;
   /** Notes on what a valid result could not rule out, from the figures of all objects. */
@@ -36,7 +36,7 @@ export interface Claim {
  */
 export type Figures = Readonly<Record<string, number>>;
 
-export interface Judgement {
+export interface ClaimJudgement {
   readonly findings: readonly Finding[];
   readonly figures: Figures;
   /** Why nothing could be checked; absent if something was. */

@@ -7,9 +7,9 @@ import { type History, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, entryCount, marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
-import { numberIn } from '../availability/marks.ts';
+import { numberInMark } from '../availability/marks.ts';
 
-export interface Ending {
+export interface HistoryEnding {
   /** Whether the history has dsp's phase marks. The histories of other tools do not. */
   readonly hasPhases: boolean;
   /** The index of the mark `final-reads`, if the run got that far. */
@@ -23,7 +23,7 @@ export interface Ending {
   finalReadsIn(operations: readonly Operation[]): Operation[] | undefined;
 }
 
-export function endingOf(history: History): Ending {
+export function historyEndingOf(history: History): HistoryEnding {
   const phases = marksIn(history).filter(({ process }) => process === phaseProcess);
   const mark = phases.find(({ f }) => f === 'final-reads');
   const { flaggedFinal } = history;
@@ -38,7 +38,7 @@ export function endingOf(history: History): Ending {
   return {
     hasPhases: phases.length > 0,
     finalReadsFrom: mark?.index,
-    awaitsAgreement: mark !== undefined && numberIn(mark, 'agreeWithinSeconds') !== undefined,
+    awaitsAgreement: mark !== undefined && numberInMark(mark, 'agreeWithinSeconds') !== undefined,
     finalReadsIn(operations) {
       if (phases.length === 0 && flaggedFinal === undefined) return undefined;
       const reads = operations.filter(

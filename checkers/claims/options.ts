@@ -16,7 +16,7 @@ type ParsedOptions<Readers extends Readonly<Record<string, OptionReader<unknown>
 };
 
 /** Parses each option with the reader of the same name. */
-export function readOptions<Readers extends Readonly<Record<string, OptionReader<unknown>>>>(
+export function readCheckerOptions<Readers extends Readonly<Record<string, OptionReader<unknown>>>>(
   checker: string,
   options: RawCheckerOptions,
   readers: Readers,
@@ -53,7 +53,7 @@ export const anAtom: OptionReader<Atom> = (checker, name, value) => {
   return atom(value);
 };
 
-export const oneOf =
+export const enumOption =
   <const Word extends string>(words: readonly Word[]): OptionReader<Word> =>
   (checker, name, value) => {
     if (!(words as readonly unknown[]).includes(value))

@@ -13,15 +13,15 @@ import {
   unknown,
   valid,
 } from '../../src/core/findings/verdict.ts';
-import type { Claim, Figures, Judgement } from './definition.ts';
+import type { Claim, Figures, ClaimJudgement } from './definition.ts';
 
 export interface JudgedObject {
   readonly key: Key | undefined;
-  readonly judgement: Judgement;
+  readonly judgement: ClaimJudgement;
 }
 
 /** `count` is the number of objects to check; fewer were checked if the budget ended. */
-export function resultOf(
+export function claimResultOf(
   { name, held, caveats, violated }: Pick<Claim, 'name' | 'held' | 'caveats' | 'violated'>,
   judged: readonly JudgedObject[],
   count: number,

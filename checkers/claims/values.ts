@@ -8,17 +8,22 @@ import { truncatedJson } from './shown.ts';
 
 export function listOutput(operation: Operation): readonly unknown[] {
   if (Array.isArray(operation.output)) return operation.output;
-  throw unreadable(operation, operation.output, 'a list', operation.completeIndex);
+  throw unexpectedValueError(operation, operation.output, 'a list', operation.completeIndex);
 }
 
 /** Returns the output as a safe integer, because sums of other numbers are not exact. */
 export function integerOutput(operation: Operation): number {
   if (Number.isSafeInteger(operation.output)) return operation.output as number;
-  throw unreadable(operation, operation.output, 'a whole number', operation.completeIndex);
+  throw unexpectedValueError(
+    operation,
+    operation.output,
+    'a whole number',
+    operation.completeIndex,
+  );
 }
 
 /** Creates the `data` error for an entry whose value is not what was `expected`. */
-export function unreadable(
+export function unexpectedValueError(
   { f, invokeIndex }: Operation,
   value: unknown,
   expected: string,

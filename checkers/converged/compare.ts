@@ -1,20 +1,23 @@
 /** Compares the last results that several nodes returned for the same read. */
-import { type LastResult, textOf } from './last-answers.ts';
+import { type LastResult, serializeResult } from './last-answers.ts';
 
 /**
  * `contradicting`: two nodes had different results at the same moment. `changing`: the results
  * differ, possibly because of a write between the reads. `reordered`: they are lists with the same
  * elements in different orders, and it is unknown whether order matters.
  */
-export type Comparison = 'alike' | 'reordered' | 'changing' | 'contradicting';
+export type NodeAgreement = 'alike' | 'reordered' | 'changing' | 'contradicting';
 
 /** `anyOrder` is undefined if it is unknown whether the order of a list matters. */
-export function compare(results: readonly LastResult[], anyOrder?: boolean): Comparison {
+export function compareNodeResults(
+  results: readonly LastResult[],
+  anyOrder?: boolean,
+): NodeAgreement {
   const allEqualBy = (serialize: (value: unknown) => string) =>
     new Set(results.map(({ value }) => serialize(value))).size <= 1;
-  if (allEqualBy(textOf)) return 'alike';
+  if (allEqualBy(serializeResult)) return 'alike';
   if (anyOrder !== false && allEqualBy(serializeUnordered)) return anyOrder ? 'alike' : 'reordered';
-  const serialize = anyOrder === true ? serializeUnordered : textOf;
+  const serialize = anyOrder === true ? serializeUnordered : serializeResult;
   // Each node had its value from `sinceNs` to `untilNs`. Look for different values whose periods
   // overlap.
   const isContradiction = results.some((one) =>
@@ -28,4 +31,4 @@ export function compare(results: readonly LastResult[], anyOrder?: boolean): Com
 }
 
 const serializeUnordered = (value: unknown): string =>
-  Array.isArray(value) ? value.map(textOf).toSorted().join() : textOf(value);
+  Array.isArray(value) ? value.map(serializeResult).toSorted().join() : serializeResult(value);

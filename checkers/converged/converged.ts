@@ -20,12 +20,12 @@ import {
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
 import { isResponse } from '../availability/answers.ts';
-import { numberIn } from '../availability/marks.ts';
+import { numberInMark } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
-import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
 import { counted, truncatedJson } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
-import { compare, type Comparison } from './compare.ts';
+import { compareNodeResults, type NodeAgreement } from './compare.ts';
 import { differenceOf } from './difference.ts';
 import { finalResultsIn, finalReadsIn, type LastResult, type ReadObject } from './last-answers.ts';
 
@@ -33,7 +33,7 @@ const checker = 'converged';
 
 /** `anyOrder`: whether lists with the same elements are equal in any order. */
 export function convergedFrom(options: RawCheckerOptions): NamedChecker {
-  const { anyOrder } = readOptions(checker, options, { anyOrder: yesOrNo });
+  const { anyOrder } = readCheckerOptions(checker, options, { anyOrder: yesOrNo });
   return {
     name: checker,
     description: 'at the end, all nodes return the same results',
@@ -42,7 +42,7 @@ export function convergedFrom(options: RawCheckerOptions): NamedChecker {
       const objects = finalResultsIn(entries);
       const compared = objects.map((object) => ({
         object,
-        agreement: compare(object.results, anyOrder),
+        agreement: compareNodeResults(object.results, anyOrder),
       }));
       const responders = new Set(
         objects.flatMap(({ results: answers }) => answers.map(({ node }) => node)),
@@ -81,7 +81,7 @@ interface FinalReadSummary {
   /** Whether the run ended before the nodes had their full time to agree. */
   readonly wasCutShort: boolean;
   /** Returns the objects whose results compare in this way. */
-  readonly objectsThatAre: (agreement: Comparison) => readonly ReadObject[];
+  readonly objectsThatAre: (agreement: NodeAgreement) => readonly ReadObject[];
 }
 
 type Judged = Pick<CheckResult, 'verdict' | 'summary'> &
@@ -151,7 +151,7 @@ const silentNodes = (objects: readonly ReadObject[], nodes: Iterable<NodeId>): N
 /** Whether a run ended before its nodes had the full time to agree. */
 function wasCutShort(entries: readonly Entry[]): boolean {
   const mark = finalMark(entries);
-  const boundSeconds = mark && numberIn(mark, 'agreeWithinSeconds');
+  const boundSeconds = mark && numberInMark(mark, 'agreeWithinSeconds');
   if (mark === undefined || boundSeconds === undefined) return false;
   return (entries.at(-1)?.timeNs ?? 0) < mark.timeNs + boundSeconds * nsPerSecond;
 }

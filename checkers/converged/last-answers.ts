@@ -60,7 +60,8 @@ export function lastResults(
     const object = objects.get(request) ?? { key, answers: new Map<NodeId, LastResult>() };
     objects.set(request, object);
     const before = object.answers.get(node);
-    const isSame = before !== undefined && textOf(before.value) === textOf(output);
+    const isSame =
+      before !== undefined && serializeResult(before.value) === serializeResult(output);
     object.answers.set(node, {
       node,
       value: output,
@@ -75,4 +76,4 @@ export function lastResults(
   }));
 }
 
-export const textOf = (value: unknown): string => JSON.stringify(value) ?? 'nothing';
+export const serializeResult = (value: unknown): string => JSON.stringify(value) ?? 'nothing';

@@ -5,7 +5,7 @@
  * before it began, and may include any add that began before it ended.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { integerOutput, unreadable } from '../claims/values.ts';
+import { integerOutput, unexpectedValueError } from '../claims/values.ts';
 
 export interface BoundedRead {
   readonly operation: Operation;
@@ -97,7 +97,7 @@ function plus({ adds, up, down }: Sums, operation: Operation): Sums {
   const amount = amountOf(operation);
   const sums = { adds: adds + 1, up: up + Math.max(amount, 0), down: down + Math.min(amount, 0) };
   if (!Number.isSafeInteger(sums.up) || !Number.isSafeInteger(sums.down))
-    throw unreadable(operation, operation.input, 'a number that keeps the sum exact');
+    throw unexpectedValueError(operation, operation.input, 'a number that keeps the sum exact');
   return sums;
 }
 
@@ -105,7 +105,7 @@ function plus({ adds, up, down }: Sums, operation: Operation): Sums {
 export function amountOf(operation: Operation): number {
   const { f, input } = operation;
   const amount = input ?? (f === 'add' ? undefined : 1);
-  if (!Number.isSafeInteger(amount)) throw unreadable(operation, input, 'a whole number');
+  if (!Number.isSafeInteger(amount)) throw unexpectedValueError(operation, input, 'a whole number');
   return f === 'dec' ? -(amount as number) : (amount as number);
 }
 

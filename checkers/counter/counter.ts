@@ -11,9 +11,9 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { note, violation, withStory } from '../claims/findings.ts';
-import { aNumber, readOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
+import { aNumber, readCheckerOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
 import { counted, share } from '../claims/shown.ts';
 import { type BoundedRead, type Bounds, boundsOf } from './bounds.ts';
 import { digitsOf, wrongDigit } from './digits.ts';
@@ -25,7 +25,7 @@ import { hiddenDuplicates } from './hidden-duplicates.ts';
  * for any time, and only the final reads need all.
  */
 export function counterFrom(options: RawCheckerOptions): Claim {
-  const { staleMsMax = 0, eventual = false } = readOptions('counter', options, {
+  const { staleMsMax = 0, eventual = false } = readCheckerOptions('counter', options, {
     staleMsMax: aNumber,
     eventual: yesOrNo,
   });
@@ -65,7 +65,7 @@ export function counterFrom(options: RawCheckerOptions): Claim {
 const withNilAsZero = (operation: Operation): Operation =>
   operation.f === 'read' && operation.output === null ? { ...operation, output: 0 } : operation;
 
-function judge(operations: readonly Operation[], bounds: Bounds): Judgement {
+function judge(operations: readonly Operation[], bounds: Bounds): ClaimJudgement {
   const { reads, acknowledged } = bounds;
   const adds = operations.filter(({ f }) => f !== 'read');
   const digits = digitsOf(adds, acknowledged);
@@ -115,7 +115,7 @@ function withCulprit(finding: Finding, exact: Finding | undefined): Finding {
  * Says why the reads prove nothing, if so. They prove something if one had to include an add, or if
  * the last one was up to date although it was allowed to be stale.
  */
-function vacuityOf({ reads, acknowledged }: Bounds): Pick<Judgement, 'vacuous'> {
+function vacuityOf({ reads, acknowledged }: Bounds): Pick<ClaimJudgement, 'vacuous'> {
   if (reads.length === 0) return { vacuous: 'no read succeeded' };
   if (acknowledged.length === 0) return { vacuous: 'no add was acknowledged' };
   return reads.at(-1)!.isCurrent || reads.some(({ required }) => required > 0)

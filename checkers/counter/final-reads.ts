@@ -1,7 +1,7 @@
 /** Finds the reads of an eventually consistent counter that must include every increment. */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import type { Ending } from '../claims/ending.ts';
+import type { HistoryEnding } from '../claims/ending.ts';
 
 /** The shortest gap between two calls that counts as a pause for convergence. */
 const settlingNsMin = 1000 * nsPerMs;
@@ -11,7 +11,7 @@ const settlingNsMin = 1000 * nsPerMs;
  * repeated them until the nodes agreed, only the last one counts, because the checker `converged`
  * reports nodes that lag.
  */
-export function finalReadsOf(operations: readonly Operation[], ending: Ending): Operation[] {
+export function finalReadsOf(operations: readonly Operation[], ending: HistoryEnding): Operation[] {
   const reads = ending.finalReadsIn(operations) ?? inferFinalReads(operations);
   return ending.awaitsAgreement ? reads.slice(-1) : reads;
 }

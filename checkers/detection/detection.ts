@@ -19,11 +19,11 @@ import {
   valid,
 } from '../../src/core/findings/verdict.ts';
 import { rolesIn } from '../availability/roles.ts';
-import { aNumber, type RawCheckerOptions, readOptions } from '../claims/options.ts';
+import { aNumber, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { silenceMsMax } from './network.ts';
-import { type Outage, type Outages, outagesIn } from './outages.ts';
+import { type NodeOutage, type Outages, outagesIn } from './outages.ts';
 
 const withinMsDefault = 2000;
 const findingsMax = 20;
@@ -37,7 +37,7 @@ export function detectionFrom(options: RawCheckerOptions): NamedChecker {
     withinMs = withinMsDefault,
     heartbeatMs = 0,
     timeoutMs = Infinity,
-  } = readOptions('detection', options, {
+  } = readCheckerOptions('detection', options, {
     withinMs: aNumber,
     heartbeatMs: aNumber,
     timeoutMs: aNumber,
@@ -117,7 +117,7 @@ function judge(
   const awareSinceNs = awareSince(silent, node, sinceNs, withinNs);
   const mayBeSilent = (peer: string): boolean =>
     silent.some((each) => concerns(each, peer) && each.fromNs <= toNs && each.toNs >= awareSinceNs);
-  const deathOf = (peer: string): Outage | undefined =>
+  const deathOf = (peer: string): NodeOutage | undefined =>
     dead.find((each) => each.node === peer && each.fromNs <= sinceNs && each.toNs >= toNs);
   const findings: Finding[] = [];
   let opinions = 0;
@@ -142,7 +142,7 @@ function judge(
  * pause, from the latest pause to the earliest.
  */
 const awareSince = (
-  silent: readonly Outage[],
+  silent: readonly NodeOutage[],
   node: string,
   sinceNs: number,
   withinNs: number,
@@ -155,7 +155,7 @@ const awareSince = (
     sinceNs,
   );
 
-const concerns = (outage: Outage, peer: string): boolean =>
+const concerns = (outage: NodeOutage, peer: string): boolean =>
   outage.node === undefined || outage.node === peer;
 
 const formatSeconds = (ns: number): string => `${(ns / nsPerSecond).toFixed(2)} s`;
@@ -163,7 +163,7 @@ const formatSeconds = (ns: number): string => `${(ns / nsPerSecond).toFixed(2)} 
 const missedDeadNode = (
   { node, fromNs, entries }: SuspicionReport,
   peer: string,
-  death: Outage,
+  death: NodeOutage,
 ): Finding => ({
   type: 'misses-dead-node',
   kind: 'safety',

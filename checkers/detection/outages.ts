@@ -10,15 +10,15 @@ import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entr
 import { nodeExited } from '../unexpected-exits.ts';
 
 /** In nanoseconds of the run's true time; `node` is absent if it may be any node. */
-export interface Outage {
+export interface NodeOutage {
   readonly node?: string;
   readonly fromNs: number;
   readonly toNs: number;
 }
 
 export interface Outages {
-  readonly dead: readonly Outage[];
-  readonly silent: readonly Outage[];
+  readonly dead: readonly NodeOutage[];
+  readonly silent: readonly NodeOutage[];
 }
 
 /** Faults that do not excuse a missing heartbeat. */
@@ -26,8 +26,8 @@ const harmless = new Set(['clock', 'slow-disk']);
 
 /** `marks` are the entries of nemeses and phases, in order. */
 export function outagesIn(marks: readonly Entry[]): Outages {
-  const dead: Outage[] = [];
-  const silent: Outage[] = [];
+  const dead: NodeOutage[] = [];
+  const silent: NodeOutage[] = [];
   for (const { f, timeNs } of marks.filter(({ process }) => process === phaseProcess)) {
     // Any node may be silent before the load, because nodes start at different times. After an
     // unexpected exit, any node is treated as possibly silent for the whole run.

@@ -18,13 +18,18 @@
 import type { CheckInput } from '../../src/core/seams/checker.ts';
 import { unknown, type CheckResult, type Finding } from '../../src/core/findings/verdict.ts';
 import { claimChecker } from '../claims/claim.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
-import { aNumber, oneOf, readOptions, type RawCheckerOptions } from '../claims/options.ts';
+import {
+  aNumber,
+  enumOption,
+  readCheckerOptions,
+  type RawCheckerOptions,
+} from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { wrongStates } from './states.ts';
-import { transactionsOf, type Transaction } from './transactions.ts';
+import { transactionsOf, type TimedTransaction } from './transactions.ts';
 import { clocksSkewedTogether } from './wrong-clocks.ts';
 
 const name = 'external-times';
@@ -46,9 +51,9 @@ const claimOf = (follow: 'real-time' | 'causes'): Claim => ({
  * what timestamps follow: `causes` if they need not follow real time.
  */
 export function externalTimesFrom(options: RawCheckerOptions): NamedChecker {
-  const { clockErrorMs, follow = 'real-time' } = readOptions(name, options, {
+  const { clockErrorMs, follow = 'real-time' } = readCheckerOptions(name, options, {
     clockErrorMs: aNumber,
-    follow: oneOf(['real-time', 'causes']),
+    follow: enumOption(['real-time', 'causes']),
   });
   const checker = claimChecker(claimOf(follow), options);
   return {
@@ -60,7 +65,7 @@ export function externalTimesFrom(options: RawCheckerOptions): NamedChecker {
   };
 }
 
-function judge(operations: Parameters<Claim['judge']>[0], inRealTime: boolean): Judgement {
+function judge(operations: Parameters<Claim['judge']>[0], inRealTime: boolean): ClaimJudgement {
   const transactions = transactionsOf(operations);
   const timed = transactions.filter(({ time }) => time !== undefined);
   return {
@@ -73,7 +78,7 @@ function judge(operations: Parameters<Claim['judge']>[0], inRealTime: boolean): 
   };
 }
 
-function vacuityOf(timed: readonly Transaction[]): Pick<Judgement, 'vacuous'> {
+function vacuityOf(timed: readonly TimedTransaction[]): Pick<ClaimJudgement, 'vacuous'> {
   if (timed.length === 0) return { vacuous: 'no transaction succeeded' };
   const hasData = timed.some(
     ({ reads, writes }) => writes.size > 0 || reads.some(([, value]) => value !== null),
@@ -85,7 +90,7 @@ function vacuityOf(timed: readonly Transaction[]): Pick<Judgement, 'vacuous'> {
  * Reports a transaction whose timestamp is not above that of `after`, the transaction with the
  * highest timestamp among those acknowledged before it began.
  */
-function timestampInversion({ operation, time, after }: Transaction): Finding[] {
+function timestampInversion({ operation, time, after }: TimedTransaction): Finding[] {
   if (after === undefined || time! > after.time!) return [];
   return [
     violation(

@@ -14,10 +14,10 @@
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { truncatedJson } from '../claims/shown.ts';
-import type { Transaction } from './transactions.ts';
+import type { TimedTransaction } from './transactions.ts';
 
 interface Event {
-  readonly transaction: Transaction;
+  readonly transaction: TimedTransaction;
   readonly time: number;
   /**
    * Order within one timestamp: a transaction's reads come before its writes, and read-only
@@ -29,9 +29,9 @@ interface Event {
 
 const stages: readonly Event['stage'][] = ['read', 'write', 'read alone'];
 
-export function wrongStates(transactions: readonly Transaction[]): Finding[] {
+export function wrongStates(transactions: readonly TimedTransaction[]): Finding[] {
   const events = new Map<string, Event[]>();
-  const untimedWrites = new Map<string, Map<unknown, Transaction>>();
+  const untimedWrites = new Map<string, Map<unknown, TimedTransaction>>();
   for (const transaction of transactions) {
     const { time, reads, writes } = transaction;
     for (const [key, value] of writes)
@@ -43,7 +43,7 @@ export function wrongStates(transactions: readonly Transaction[]): Finding[] {
       ofKey(events, key, () => []).push({ transaction, time, stage, value });
   }
   return [...events].flatMap(([key, keyEvents]) =>
-    wrongStateOf(key, keyEvents, untimedWrites.get(key) ?? new Map<unknown, Transaction>()),
+    wrongStateOf(key, keyEvents, untimedWrites.get(key) ?? new Map<unknown, TimedTransaction>()),
   );
 }
 
@@ -60,7 +60,7 @@ function ofKey<Value>(all: Map<string, Value>, key: string, make: () => Value): 
 function wrongStateOf(
   key: string,
   events: readonly Event[],
-  untimedWrites: ReadonlyMap<unknown, Transaction>,
+  untimedWrites: ReadonlyMap<unknown, TimedTransaction>,
 ): Finding[] {
   const inOrder = events.toSorted(
     (a, b) => a.time - b.time || stages.indexOf(a.stage) - stages.indexOf(b.stage),
@@ -70,7 +70,7 @@ function wrongStateOf(
   let value: unknown = null;
   // The last time at which the key is known to have had `value`.
   let knownAt = Number.NEGATIVE_INFINITY;
-  let writer: Transaction | undefined;
+  let writer: TimedTransaction | undefined;
   for (const event of inOrder) {
     if (event.value !== value) {
       const source = event.stage === 'write' ? event.transaction : untimedWrites.get(event.value);
@@ -95,7 +95,7 @@ function wrongState(
   key: string,
   { transaction: { operation }, time, value }: Event,
   expected: unknown,
-  writer: Transaction | undefined,
+  writer: TimedTransaction | undefined,
 ): Finding {
   return violation(
     'wrong-snapshot',

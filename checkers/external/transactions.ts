@@ -2,23 +2,23 @@
 import { dataError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { truncatedJson } from '../claims/shown.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 
-export interface Transaction {
+export interface TimedTransaction {
   readonly operation: Operation;
   /** Undefined if it got no response: it may have happened at any time after it began. */
   readonly time: number | undefined;
   /** The transaction with the latest timestamp among those acknowledged before this one began. */
-  readonly after: Transaction | undefined;
+  readonly after: TimedTransaction | undefined;
   /** The values that it read from other transactions, by key. */
   readonly reads: readonly (readonly [key: string, value: unknown])[];
   readonly writes: ReadonlyMap<string, unknown>;
 }
 
 /** All transactions that have happened or may have, in the order in which they began. */
-export function transactionsOf(operations: readonly Operation[]): readonly Transaction[] {
+export function transactionsOf(operations: readonly Operation[]): readonly TimedTransaction[] {
   const possible = operations.filter(({ outcome }) => outcome !== 'fail');
-  const byInvocation = new Map<Operation, Transaction>();
+  const byInvocation = new Map<Operation, TimedTransaction>();
   const acknowledged = possible
     .filter(({ outcome }) => outcome === 'ok')
     .toSorted((a, b) => a.completeIndex! - b.completeIndex!);
@@ -26,7 +26,7 @@ export function transactionsOf(operations: readonly Operation[]): readonly Trans
   // completed at the current invocation, and `latest` has the highest timestamp among those before
   // it.
   let next = 0;
-  let latest: Transaction | undefined;
+  let latest: TimedTransaction | undefined;
   return possible.map((operation) => {
     for (; (acknowledged[next]?.completeIndex ?? Infinity) < operation.invokeIndex; next++) {
       const completed = byInvocation.get(acknowledged[next]!)!;
@@ -38,20 +38,20 @@ export function transactionsOf(operations: readonly Operation[]): readonly Trans
   });
 }
 
-type Contents = Pick<Transaction, 'time' | 'reads' | 'writes'>;
+type Contents = Pick<TimedTransaction, 'time' | 'reads' | 'writes'>;
 
 function contentsOf(operation: Operation): Contents {
   const { outcome, input, output } = operation;
   if (outcome !== 'ok') return { time: undefined, ...effectsOf(operation, input) };
   const [time, steps] = (Array.isArray(output) ? output : []) as readonly unknown[];
   if (typeof time !== 'number')
-    throw unreadable(operation, output, '[time, steps]', operation.completeIndex);
+    throw unexpectedValueError(operation, output, '[time, steps]', operation.completeIndex);
   return { time, ...effectsOf(operation, steps) };
 }
 
 /** Leaves out reads of the transaction's own writes, which say nothing about other transactions. */
 function effectsOf(operation: Operation, steps: unknown): Omit<Contents, 'time'> {
-  if (!Array.isArray(steps)) throw unreadable(operation, steps, 'a list of steps');
+  if (!Array.isArray(steps)) throw unexpectedValueError(operation, steps, 'a list of steps');
   const reads: [string, unknown][] = [];
   const writes = new Map<string, unknown>();
   for (const [f, key, value] of steps as readonly (readonly [unknown, string, unknown])[]) {

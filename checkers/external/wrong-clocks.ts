@@ -2,7 +2,7 @@
 import { marksIn } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { disturbancesIn } from '../availability/disturbances.ts';
-import { numberIn } from '../availability/marks.ts';
+import { numberInMark } from '../availability/marks.ts';
 import { rolesIn } from '../availability/roles.ts';
 
 /**
@@ -35,4 +35,4 @@ export function clocksSkewedTogether(
  * Returns the error that a clock fault causes. A fault without an offset changes the clock's rate,
  * and may accumulate any error.
  */
-const errorMsOf = (start: Entry): number => Math.abs(numberIn(start, 'offsetMs') ?? Infinity);
+const errorMsOf = (start: Entry): number => Math.abs(numberInMark(start, 'offsetMs') ?? Infinity);

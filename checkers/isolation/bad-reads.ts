@@ -11,7 +11,7 @@
  */
 import type { SimpleAnomalies, Words } from './findings.ts';
 import type { Meter } from '../meter.ts';
-import { mopKinds, outcomes, type Reads, type Transactions } from './transactions.ts';
+import { mopKinds, outcomeCodes, type Reads, type Transactions } from './transactions.ts';
 
 /**
  * Adds these anomalies to `anomalies`. `later` maps an item to the next one that the same
@@ -74,7 +74,8 @@ const endedBefore = (
   { hasRealTime, outcome, complete, invoke }: Transactions,
   reader: number,
   writer: number,
-): boolean => hasRealTime && outcome[reader] === outcomes.ok && complete[reader]! < invoke[writer]!;
+): boolean =>
+  hasRealTime && outcome[reader] === outcomeCodes.ok && complete[reader]! < invoke[writer]!;
 
 /**
  * Replaces the usual explanation of G1a or G1b if the read ended before the write began. The
@@ -96,7 +97,7 @@ function keysWithBadItems(txns: Transactions): Uint8Array {
 
 /** Whether the item was never written, or only by a transaction that failed. */
 const isBad = ({ writer, outcome }: Transactions, item: number): boolean =>
-  writer[item]! < 0 || outcome[writer[item]!] === outcomes.fail;
+  writer[item]! < 0 || outcome[writer[item]!] === outcomeCodes.fail;
 
 /** Reports G1b: reads of a version that its writer overwrote later in the same transaction. */
 function findIntermediateReads(
@@ -121,7 +122,7 @@ function findIntermediateReads(
     if (item < 0 || later[item]! < 0) continue;
     const t = reads.transaction[read]!;
     const writer = txns.writer[item]!;
-    if (writer !== t && txns.outcome[writer] !== outcomes.fail) report(t, writer, item);
+    if (writer !== t && txns.outcome[writer] !== outcomeCodes.fail) report(t, writer, item);
   }
 }
 

@@ -5,12 +5,12 @@ import type {
   IsolationCycle,
   IsolationStep,
 } from '../../src/core/findings/isolation.ts';
-import type { Cycle } from './cycles/search.ts';
+import type { AnomalyCycle } from './cycles/search.ts';
 import { inferred, kinds } from './cycles/graph.ts';
 import type { Words } from './findings.ts';
 
 /** The evidence for a dependency: the key and values if there are any, and a sentence. */
-export interface Evidence {
+export interface DependencyEvidence {
   readonly key?: string;
   readonly values?: readonly string[];
   readonly neverRead?: true;
@@ -18,7 +18,7 @@ export interface Evidence {
 }
 
 /** Explains a data dependency. This file explains real-time and client order itself. */
-export type Explain = (from: number, to: number, kind: number) => Evidence;
+export type Explain = (from: number, to: number, kind: number) => DependencyEvidence;
 
 /**
  * Describes each step from one transaction of the cycle to the next. `transactionCount` tells
@@ -26,8 +26,8 @@ export type Explain = (from: number, to: number, kind: number) => Evidence;
  * (`cycles/order-edges.ts`). Moments are left out. That is sound because each transaction before a
  * moment completed before all that follow it began.
  */
-export function cycleOf(
-  cycle: Cycle,
+export function describeCycle(
+  cycle: AnomalyCycle,
   transactionCount: number,
   words: Words,
   explain: Explain,
@@ -53,7 +53,7 @@ function evidenceOf(
   kind: number,
   { name }: Words,
   explain: Explain,
-): Evidence {
+): DependencyEvidence {
   if (kind === kinds.realtime)
     return { description: `${name(from)} had completed before ${name(to)} began` };
   if (kind === kinds.process)

@@ -30,7 +30,7 @@ import { pairEntries } from '../../src/core/history/paired-entries.ts';
 import { numberOfSmall, numbering } from '../../src/core/data/numbering.ts';
 import { atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
-import { outcomes } from './transactions.ts';
+import { outcomeCodes } from './transactions.ts';
 
 /** Transactions in the order of their invocations, by the positions of their entries. */
 export interface PairedTransactions {
@@ -54,7 +54,7 @@ export function pairTransactions(entries: EntryColumns, meter: Meter): PairedTra
   const outcome = new Uint8Array(invoked.length);
   const process = new Int32Array(invoked.length);
   for (let t = 0; t < invoked.length; t++) {
-    outcome[t] = completed[t]! < 0 ? outcomes.info : outcomeOf[type[completed[t]!]!]!;
+    outcome[t] = completed[t]! < 0 ? outcomeCodes.info : outcomeOf[type[completed[t]!]!]!;
     process[t] = numberOfSmall(clients, processOf[invoked[t]!]!);
   }
   return {
@@ -67,7 +67,7 @@ export function pairTransactions(entries: EntryColumns, meter: Meter): PairedTra
 }
 
 /** Maps the number of a completion's type to an outcome. */
-const outcomeOf = entryTypes.map((type) => outcomes[type === 'invoke' ? 'info' : type]);
+const outcomeOf = entryTypes.map((type) => outcomeCodes[type === 'invoke' ? 'info' : type]);
 
 /**
  * Throws a `data` error if a client invokes anything but a transaction. An operation counts as one
@@ -93,7 +93,7 @@ export const entryError = (entries: EntryColumns, position: number, problem: str
   dataError(`entry ${indexAt(entries, position)}: ${problem}`);
 
 /** The list of micro-operations in an entry. Throws a `data` error for anything else. */
-export function listAt(entries: EntryColumns, position: number): number {
+export function mopListAt(entries: EntryColumns, position: number): number {
   const list = entries.value[position]!;
   if (!isList(list))
     throw entryError(entries, position, 'its value is not a list of micro-operations');
@@ -113,7 +113,7 @@ export function completedMops(
   const { type, value, lists } = entries;
   if (completed < 0 || type[completed] === typeNumbers.fail) return noValue;
   if (type[completed] === typeNumbers.info && !isList(value[completed]!)) return noValue;
-  const results = listAt(entries, completed);
+  const results = mopListAt(entries, completed);
   if (sizeOfList(lists, results) !== sizeOfList(lists, request))
     throw mismatchError(entries, completed, invoked);
   return results;
@@ -140,7 +140,7 @@ export function refuseMalformed(entries: EntryColumns, mop: number, position: nu
 }
 
 /** The part of a micro-operation at this position; `noValue` if it is shorter. */
-export const partOf = ({ lists }: EntryColumns, mop: number, index: number): number =>
+export const mopPart = ({ lists }: EntryColumns, mop: number, index: number): number =>
   index < sizeOfList(lists, mop) ? itemOfList(lists, mop, index) : noValue;
 
 /** The fast path of `refuseMismatch`: whether the first `parts` of both have the same numbers. */
@@ -177,7 +177,7 @@ export function refuseMismatch(
 ): void {
   refuseMalformed(entries, result, completed);
   for (let i = 0; i < repeated; i++)
-    if (!isSame(entries, partOf(entries, result, i), partOf(entries, request, i)))
+    if (!isSame(entries, mopPart(entries, result, i), mopPart(entries, request, i)))
       throw mismatchError(entries, completed, invoked);
 }
 

@@ -7,9 +7,9 @@
 import { withSays } from '../../src/core/model/described.ts';
 import type { IsolationTransaction } from '../../src/core/findings/isolation.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import type { Kind } from './read-transactions.ts';
+import type { TransactionKind } from './read-transactions.ts';
 import type { SimpleAnomalyName } from './levels/anomalies.ts';
-import { completionOf, invocationOf, mopKinds, type Transactions } from './transactions.ts';
+import { completionIndexOf, invocationOf, mopKinds, type Transactions } from './transactions.ts';
 
 /** An anomaly that is not a cycle: its transactions, the most relevant first, and a sentence. */
 export interface SimpleAnomaly {
@@ -61,7 +61,10 @@ export interface Words {
   readonly transaction: (transaction: number) => IsolationTransaction;
 }
 
-export function wordsOf(txns: Transactions, { isList, write }: Kind): Words {
+export function transactionFormatter(
+  txns: Transactions,
+  { isList, write }: TransactionKind,
+): Words {
   const verb = write === 'w' ? 'write' : write;
   const value = (item: number) => describeAtom(txns.itemValue(item));
   const key = (number: number) => describeAtom(txns.keyNames[number]!);
@@ -91,7 +94,7 @@ export function wordsOf(txns: Transactions, { isList, write }: Kind): Words {
     transaction: (t) =>
       withSays({
         invokeIndex: invocationOf(txns, t),
-        completeIndex: completionOf(txns, t),
+        completeIndex: completionIndexOf(txns, t),
         process: txns.processNames[txns.process[t]!]!,
         outcome: (['ok', 'fail', 'info'] as const)[txns.outcome[t]!]!,
         description: Array.from({ length: txns.first[t + 1]! - txns.first[t]! }, (_, i) =>

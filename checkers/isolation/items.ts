@@ -52,7 +52,7 @@ export const atomOf = ({ values, lists }: EntryColumns, value: number): Atom =>
   atom(valueOf(values, lists, value));
 
 /** The number of the key; assigned on first use. */
-export function keyOf(items: Items, name: number): number {
+export function keyNumberOf(items: Items, name: number): number {
   // A negative number is a list or a missing value, and is not cached.
   const cachedPlusOne = name < 0 ? 0 : items.keyNamed[name]!;
   return cachedPlusOne === 0 ? lookUpKey(items, name) : cachedPlusOne - 1;

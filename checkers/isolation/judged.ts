@@ -16,26 +16,31 @@ import type { Explain } from './cycle-finding.ts';
 import type { Components } from './cycles/components.ts';
 import { edgeList, type EdgeList, type Graph } from './cycles/graph.ts';
 import { addProcessEdges, addRealtimeEdges } from './cycles/order-edges.ts';
-import { type Cycle, findCycles } from './cycles/search.ts';
+import { type AnomalyCycle, findCycles } from './cycles/search.ts';
 import { withShortcuts } from './cycles/shortcuts.ts';
-import { type SimpleAnomalies, simpleAnomalyList, type Words, wordsOf } from './findings.ts';
+import {
+  type SimpleAnomalies,
+  simpleAnomalyList,
+  type Words,
+  transactionFormatter,
+} from './findings.ts';
 import { dependsOnVersionOrder, excludedBy, variantOf } from './levels/levels.ts';
 import { searchedLevel } from './levels/searched-level.ts';
 import { BudgetEnded, type Meter, meterOf } from '../meter.ts';
-import { type Kind, readTransactions } from './read-transactions.ts';
+import { type TransactionKind, readTransactions } from './read-transactions.ts';
 import { type Reads, somethingWasRead, type Transactions } from './transactions.ts';
-import { resultOf, vacuous } from './verdicts.ts';
+import { isolationResultOf, vacuousIsolationResult } from './verdicts.ts';
 import { type StatedOrder, statedOrder } from './stated-order.ts';
 import type { EarlierOf } from './swaps.ts';
-import { openKeys, type Trial } from './whole-orders.ts';
+import { openKeys, type OrderAttempt } from './whole-orders.ts';
 
 /** The part of a check that depends on the kind of transactions. */
-export interface Question {
+export interface IsolationCheck {
   readonly checker: string;
   readonly level: string;
-  readonly kind: Kind;
+  readonly kind: TransactionKind;
   /** Finds the anomalies that single reads prove, and prepares the search for dependencies. */
-  inspect(tools: Tools): Inspection;
+  inspect(tools: Tools): DependencyAnalysis;
 }
 
 /** What the pipeline passes to `inspect`. */
@@ -49,7 +54,7 @@ export interface Tools {
 }
 
 /** What `inspect` returns: the dependencies of one kind of transactions. */
-export interface Inspection {
+export interface DependencyAnalysis {
   /** 1 for a transaction that is known to have happened. */
   readonly known: Uint8Array;
   readonly reads: Reads;
@@ -66,7 +71,7 @@ export interface Inspection {
   /** Whether a serial order of all transactions was found that respects the variant's order. */
   hasSerialOrder?(variant: number): boolean;
   /** Some cycles that the level forbids and that exist in every order of versions. */
-  forcedCycles?(graph: Graph, variant: number): readonly Cycle[];
+  forcedCycles?(graph: Graph, variant: number): readonly AnomalyCycle[];
   /**
    * Adds the data edges, assuming that versions of unknown order follow the `order` of their
    * writers, plus the order that the level implies. Without `order`, it adds only the latter.
@@ -81,7 +86,7 @@ export interface Inspection {
 const edgesPerTransaction = 8;
 
 /** Throws a `data` error for a history of other operations. */
-export function judge(question: Question, history: History, budget: Budget): CheckResult {
+export function judge(question: IsolationCheck, history: History, budget: Budget): CheckResult {
   const meter = meterOf(budget);
   try {
     return judgeTransactions(
@@ -105,7 +110,7 @@ export function judge(question: Question, history: History, budget: Budget): Che
  * Runs the pipeline on parsed transactions. The result is `unknown` if there is no read to check.
  */
 function judgeTransactions(
-  question: Question,
+  question: IsolationCheck,
   txns: Transactions,
   header: HistoryHeader,
   meter: Meter,
@@ -113,12 +118,13 @@ function judgeTransactions(
   const { checker, kind } = question;
   // The claimed level may not be decidable as it is, so a related one may be searched for.
   const level = searchedLevel(question.level, header.order);
-  if (!somethingWasRead(txns) && !header.explanation?.length) return vacuous(checker, txns.count);
+  if (!somethingWasRead(txns) && !header.explanation?.length)
+    return vacuousIsolationResult(checker, txns.count);
   // The file may be an excerpt: the explanation of one cycle by Elle, Jepsen's checker.
   const isExplanation = header.explanation !== undefined;
-  const words = wordsOf(txns, kind);
+  const words = transactionFormatter(txns, kind);
   const anomalies = simpleAnomalyList();
-  const cycles: Cycle[] = [];
+  const cycles: AnomalyCycle[] = [];
   const found = { checker, level: question.level, searched: level, txns, words, anomalies, cycles };
   // The steps below fill these in, so that `result()` is usable wherever the budget ends.
   let explain: Explain = () => ({ description: '' });
@@ -127,7 +133,7 @@ function judgeTransactions(
   let undecidedKeys: readonly number[] = [];
   const result = (): CheckResult => {
     const figures = { transactions: txns.count, dependencies, cycles: cycles.length };
-    return resultOf({
+    return isolationResultOf({
       ...found,
       explain,
       spent: budgetEnded,
@@ -157,11 +163,11 @@ function judgeTransactions(
     // The rest decides whether the level holds under some order of the unordered versions.
     // `openKeys` does that with the next three functions. `tried` looks for cycles, assuming that
     // versions follow this order of their writers.
-    const tried = (order: Int32Array): Trial | undefined => {
+    const tried = (order: Int32Array): OrderAttempt | undefined => {
       const data = edgeList(meter, dependencies);
       const earlierOf = inspection.addDataEdgesInOrder(data, order);
       if (earlierOf === undefined) return undefined;
-      const cyclesInOrder: Cycle[] = [];
+      const cyclesInOrder: AnomalyCycle[] = [];
       findCycles(graphOf(data), txns.count, meter, (cycle) => cyclesInOrder.push(cycle));
       const isForbidden = excludedBy(cyclesInOrder.map(({ name }) => name)).has(level);
       return { isForbidden, cycles: cyclesInOrder, earlierOf };

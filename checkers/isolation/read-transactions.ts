@@ -21,21 +21,21 @@ import { describeAtom } from '../linearizability/models/values.ts';
 import {
   completedMops,
   isRepeated,
-  listAt,
+  mopListAt,
   pairTransactions,
   type PairedTransactions,
-  partOf,
+  mopPart,
   refuseMismatch,
   refuseMalformed,
   entryError,
 } from './entries.ts';
 import { addList, addValue, type ReadItems, emptyReadItems } from './found.ts';
-import { atomOf, itemOf, type Items, keyOf, noItems } from './items.ts';
+import { atomOf, itemOf, type Items, keyNumberOf, noItems } from './items.ts';
 import type { Meter } from '../meter.ts';
 import { mopKinds, type Transactions } from './transactions.ts';
 
 /** The write function of a kind of transactions, and the shape of its reads. */
-export interface Kind {
+export interface TransactionKind {
   /** The name of the write function: `append` or `w`. */
   readonly write: string;
   /** Whether a read returns a list or a single value; null is the empty list, or no value. */
@@ -45,7 +45,7 @@ export interface Kind {
 /** Throws a `data` error for other transactions, and for a value that is written twice. */
 export function readTransactions(
   history: HistoryEntries & Partial<Pick<History, 'header'>>,
-  kind: Kind,
+  kind: TransactionKind,
   meter: Meter,
 ): Transactions {
   meter.stage('reading transactions');
@@ -100,12 +100,12 @@ const valueReader =
 function firstMops(entries: EntryColumns, invoke: Int32Array): Int32Array {
   const first = new Int32Array(invoke.length + 1);
   for (let t = 0; t < invoke.length; t++)
-    first[t + 1] = first[t]! + sizeOfList(entries.lists, listAt(entries, invoke[t]!));
+    first[t + 1] = first[t]! + sizeOfList(entries.lists, mopListAt(entries, invoke[t]!));
   return first;
 }
 
 interface Reader {
-  readonly kind: Kind;
+  readonly kind: TransactionKind;
   readonly entries: EntryColumns;
   readonly paired: PairedTransactions;
   readonly mops: Pick<Transactions, 'mopKind' | 'mopKey' | 'mopAt' | 'mopLength'>;
@@ -144,8 +144,8 @@ function readMops(reader: Reader, t: number, firstMop: number): void {
       mopValue = result;
     }
     const mop = firstMop + i;
-    mops.mopKey[mop] = keyOf(reader.table, itemOfList(lists, mopValue, 1));
-    const value = partOf(entries, mopValue, 2);
+    mops.mopKey[mop] = keyNumberOf(reader.table, itemOfList(lists, mopValue, 1));
+    const value = mopPart(entries, mopValue, 2);
     if (name === kind.write) setWrite(reader, t, mop, value);
     else if (name !== 'r') {
       const shown = String(valueOf(values, lists, f));

@@ -8,7 +8,7 @@
  * from `transactions` up are helpers for real time, and are never swapped.
  */
 import type { Graph } from './cycles/graph.ts';
-import type { Cycle } from './cycles/search.ts';
+import type { AnomalyCycle } from './cycles/search.ts';
 import type { Meter } from '../meter.ts';
 
 /**
@@ -22,7 +22,7 @@ export type Swap = readonly [before: number, transaction: number];
 
 /** For each cycle, returns the swaps that reverse its assumed edges, which `observed` lacks. */
 export const swapsOf = (
-  cycles: readonly Cycle[],
+  cycles: readonly AnomalyCycle[],
   observed: Graph,
   transactions: number,
   earlierOf: EarlierOf,

@@ -55,7 +55,7 @@ export interface Transactions {
   readonly writer: Int32Array;
 }
 
-export const outcomes = { ok: 0, fail: 1, info: 2 } as const;
+export const outcomeCodes = { ok: 0, fail: 1, info: 2 } as const;
 export const mopKinds = { write: 0, read: 1, silent: 2 } as const;
 
 /** The reads of the transactions that are known to have happened, as parallel arrays. */
@@ -68,7 +68,7 @@ export interface Reads {
 }
 
 /** The reads of transactions that are `known` to have happened. */
-export function readsOf(txns: Transactions, known: Uint8Array, meter: Meter): Reads {
+export function knownReadsOf(txns: Transactions, known: Uint8Array, meter: Meter): Reads {
   const { first, mopKind } = txns;
   let count = 0;
   for (let mop = 0; mop < mopKind.length; mop++) count += mopKind[mop] === mopKinds.read ? 1 : 0;
@@ -118,7 +118,7 @@ export const invocationOf = (txns: Transactions, transaction: number): number =>
   indexAt(txns, txns.invoke[transaction]!);
 
 /** The index of the entry that completes it, if there is one. */
-export function completionOf(txns: Transactions, transaction: number): number | undefined {
+export function completionIndexOf(txns: Transactions, transaction: number): number | undefined {
   const completed = txns.complete[transaction]!;
   return completed < 0 ? undefined : indexAt(txns, completed);
 }
@@ -129,7 +129,7 @@ export const transactionOf = ({ first, count }: Transactions, mop: number): numb
 /** Whether there is anything to check: a read that is known to have happened. */
 export function somethingWasRead({ count, first, outcome, mopKind }: Transactions): boolean {
   for (let t = 0; t < count; t++)
-    if (outcome[t] === outcomes.ok)
+    if (outcome[t] === outcomeCodes.ok)
       for (let mop = first[t]!; mop < first[t + 1]!; mop++)
         if (mopKind[mop] === mopKinds.read) return true;
   return false;

@@ -14,8 +14,8 @@ import {
   valid,
   type Verdict,
 } from '../../src/core/findings/verdict.ts';
-import { cycleOf, type Explain } from './cycle-finding.ts';
-import type { Cycle } from './cycles/search.ts';
+import { describeCycle, type Explain } from './cycle-finding.ts';
+import type { AnomalyCycle } from './cycles/search.ts';
 import type { SimpleAnomalies, Words } from './findings.ts';
 import {
   type AnomalyName,
@@ -41,7 +41,7 @@ export interface IsolationFindings {
   readonly txns: Transactions;
   readonly words: Words;
   readonly anomalies: SimpleAnomalies;
-  readonly cycles: readonly Cycle[];
+  readonly cycles: readonly AnomalyCycle[];
   readonly explain: Explain;
   /** Set if the budget ended the search. */
   readonly spent: BudgetEnded | undefined;
@@ -62,7 +62,7 @@ export const anomalyOrder: readonly AnomalyName[] = [
 ];
 
 /** The result for a history without a read that could be checked. */
-export const vacuous = (checker: string, transactions: number): CheckResult => ({
+export const vacuousIsolationResult = (checker: string, transactions: number): CheckResult => ({
   checker,
   verdict: unknown('vacuous'),
   summary: `none of ${transactions} transactions is known to have happened and read anything, so there is nothing to judge`,
@@ -71,7 +71,7 @@ export const vacuous = (checker: string, transactions: number): CheckResult => (
 });
 
 /** The verdict on the level. A search that the budget interrupted is never reported as valid. */
-export function resultOf(found: IsolationFindings): CheckResult {
+export function isolationResultOf(found: IsolationFindings): CheckResult {
   const counts = countsOf(found);
   const anomalyTypes = anomalyOrder.filter((name) => counts.has(name));
   const violates = (name: AnomalyName) => excludedBy([name]).has(found.level);
@@ -129,7 +129,7 @@ function findingsOf(found: IsolationFindings, violates: (name: AnomalyName) => b
   const ofCycles = anomalyOrder
     .flatMap((type) => shortest(cycles.filter(({ name }) => name === type)))
     .map((cycle): Finding => {
-      const details = cycleOf(cycle, txns.count, words, explain);
+      const details = describeCycle(cycle, txns.count, words, explain);
       const nodes = cycle.nodes.filter((node) => node < txns.count);
       const evidence = new Set([...nodes, ...(cycle.readers ?? [])]);
       const { summary, story } = wordingOf(cycle.name, details);
@@ -147,7 +147,7 @@ function findingsOf(found: IsolationFindings, violates: (name: AnomalyName) => b
   return [...ofSimple, ...ofCycles].toSorted((a, b) => rank(a) - rank(b));
 }
 
-const shortest = (cycles: readonly Cycle[]): readonly Cycle[] =>
+const shortest = (cycles: readonly AnomalyCycle[]): readonly AnomalyCycle[] =>
   cycles.toSorted((a, b) => a.nodes.length - b.nodes.length).slice(0, cyclesMax);
 
 const cyclesMax = 3;

@@ -18,8 +18,8 @@
  */
 import { type Components, componentsOf } from './cycles/components.ts';
 import { type Graph, withEdges } from './cycles/graph.ts';
-import { type Cycle, orderMask } from './cycles/search.ts';
-import { inOrder } from './cycles/topological.ts';
+import { type AnomalyCycle, orderMask } from './cycles/search.ts';
+import { topologicalOrder } from './cycles/topological.ts';
 import { type EarlierOf, swapper, swapsOf } from './swaps.ts';
 import { variants } from './levels/anomalies.ts';
 import type { Meter } from '../meter.ts';
@@ -49,13 +49,13 @@ export interface PartialOrders {
    * The result with versions of unknown order in the `order` of their writers; undefined if they
    * cannot have it.
    */
-  tried(order: Int32Array): Trial | undefined;
+  tried(order: Int32Array): OrderAttempt | undefined;
 }
 
 /** The cycles, and whether one is forbidden. */
-export interface Trial {
+export interface OrderAttempt {
   readonly isForbidden: boolean;
-  readonly cycles: readonly Cycle[];
+  readonly cycles: readonly AnomalyCycle[];
   readonly earlierOf: EarlierOf;
 }
 
@@ -91,7 +91,7 @@ export function openKeys(
     for (let count = 0; count < trialsMax && trialsLeft-- > 0; count++) {
       const constrained = withEdges(implied, repairs.made, meter);
       const components = componentsOf(constrained, mask, meter);
-      const order = inOrder(constrained, mask, components, priority, meter);
+      const order = topologicalOrder(constrained, mask, components, priority, meter);
       const trial = orders.tried(order.filter((node) => node < txns.count));
       if (trial === undefined) break;
       if (!trial.isForbidden) return [];

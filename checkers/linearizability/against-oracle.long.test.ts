@@ -16,7 +16,7 @@ import {
 import type { Family } from './objects.fixture.ts';
 import { models } from './models/registry.ts';
 import { explicable, kvRules, registerRules } from './oracle.fixture.ts';
-import { candidatesOf, problemOf } from './problem.ts';
+import { candidateOperationsOf, problemOf } from './problem.ts';
 import { isWitness } from './witness.fixture.ts';
 
 const limits = { stepsMax: 1e7, memoryBytesMax: 2 ** 30, deadlineMs: Number.POSITIVE_INFINITY };
@@ -31,7 +31,10 @@ function decide(
   failedIsEvidence: boolean,
 ): SearchOutcome['kind'] {
   const model = models[family]();
-  const problem = problemOf(model, candidatesOf(model, operationsOf(history), failedIsEvidence));
+  const problem = problemOf(
+    model,
+    candidateOperationsOf(model, operationsOf(history), failedIsEvidence),
+  );
   const outcome = engines[engine](problem, limits);
   if (outcome.kind === 'linearizable') expect(isWitness(problem, outcome.order)).toBe(true);
   return outcome.kind;

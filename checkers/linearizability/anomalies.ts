@@ -13,9 +13,9 @@
  * that it `needs` to find, the one that it `forbids`, and the one that it `leaves`. Values are
  * numbered, and -1 means none.
  */
-import { type Effects, nothing } from './effects.ts';
+import { type CallEffects, noState } from './effects.ts';
 import type { Problem } from './problem.ts';
-import { forget, kept, type Retention, upTo } from './relax.ts';
+import { retentionWithoutResult, kept, type Retention, upTo } from './relax.ts';
 
 export interface Anomaly {
   readonly title: 'stale read' | 'lost update' | 'impossible read' | 'impossible update';
@@ -48,13 +48,13 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
     const witness = witnesses[operation]!;
     const isRead = readOnly[operation] === 1;
     // Only reads and compare-and-sets are classified. A model has the latter if it has `refusal`.
-    if (value === nothing || !(isRead || model.refusal !== undefined)) return undefined;
+    if (value === noState || !(isRead || model.refusal !== undefined)) return undefined;
     // A write in progress may have stored the value.
     if (openWrites[value]! + openWrites[values]! > 0) return undefined;
     const lastWrite = Math.max(lastWriteReturn[value]!, lastWriteReturn[values]!);
     if (lastWrite < 0 && value !== initial) return isRead ? 'impossible read' : 'impossible update';
     // The value is stale only if the witness was called after its last write had returned.
-    if (witness === nothing || calledAt[witness]! < lastWrite) return undefined;
+    if (witness === noState || calledAt[witness]! < lastWrite) return undefined;
     return isRead ? 'stale read' : 'lost update';
   };
   for (let event = 0; event < events.length; event++) {
@@ -64,18 +64,18 @@ export function anomaliesIn({ effects, events, readOnly, model, size }: Problem)
     if (isCall) {
       calledAt[operation] = event;
       witnesses[operation] = observed.otherThan(needs[operation]!);
-      if (value !== nothing) openWrites[value]!++;
+      if (value !== noState) openWrites[value]!++;
       continue;
     }
     const title = titleOf(operation);
     if (title !== undefined) {
       // It is not recorded as returned: its write stays open, as if its outcome were unknown.
-      const witness = title.startsWith('impossible') ? nothing : witnesses[operation]!;
+      const witness = title.startsWith('impossible') ? noState : witnesses[operation]!;
       anomalies.push({ title, operation, event, witness });
       continue;
     }
     observed.add(operation);
-    if (value === nothing) continue;
+    if (value === noState) continue;
     openWrites[value]!--;
     lastWriteReturn[value] = event;
   }
@@ -89,24 +89,24 @@ const initial = 0;
  * Tracks the returned operations. `otherThan(value)` gives the one that was called last among those
  * that left a different value.
  */
-function latestObservations({ needs, leaves }: Effects, calledAt: Int32Array) {
+function latestObservations({ needs, leaves }: CallEffects, calledAt: Int32Array) {
   const valueAfter = (operation: number): number =>
-    leaves[operation] === nothing ? needs[operation]! : leaves[operation]!;
-  const isLater = (a: number, b: number): boolean => b === nothing || calledAt[a]! > calledAt[b]!;
+    leaves[operation] === noState ? needs[operation]! : leaves[operation]!;
+  const isLater = (a: number, b: number): boolean => b === noState || calledAt[a]! > calledAt[b]!;
   // The operation that was called last, and the last one with a value different from that one's.
-  let latest = nothing;
-  let other = nothing;
+  let latest = noState;
+  let other = noState;
   return {
     add(operation: number): void {
-      if (valueAfter(operation) === nothing) return;
-      const differs = latest !== nothing && valueAfter(operation) !== valueAfter(latest);
+      if (valueAfter(operation) === noState) return;
+      const differs = latest !== noState && valueAfter(operation) !== valueAfter(latest);
       if (isLater(operation, latest)) {
         if (differs) other = latest;
         latest = operation;
       } else if (differs && isLater(operation, other)) other = operation;
     },
     otherThan: (value: number): number =>
-      latest !== nothing && valueAfter(latest) === value ? other : latest,
+      latest !== noState && valueAfter(latest) === value ? other : latest,
   };
 }
 
@@ -122,6 +122,6 @@ export function proofOf(problem: Problem, { operation, event, witness }: Anomaly
   return upTo(problem, event).map((retained, each) =>
     retained !== kept || each === operation || each === witness || mayWrite(each)
       ? retained
-      : forget(problem, each),
+      : retentionWithoutResult(problem, each),
   );
 }

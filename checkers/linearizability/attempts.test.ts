@@ -7,8 +7,8 @@ import { attemptsOf } from './attempts.ts';
 import { furthestEventOf } from './jit/furthest.ts';
 import { jit } from './jit/jit.ts';
 import { casRegister } from './models/register.ts';
-import { candidatesOf, problemOf } from './problem.ts';
-import { shrink } from './shrink.ts';
+import { candidateOperationsOf, problemOf } from './problem.ts';
+import { shrinkViolation } from './shrink.ts';
 
 describe('a long history', () => {
   /** Without two writes of the same value, no search would be needed (zones.ts). */
@@ -17,7 +17,7 @@ describe('a long history', () => {
   const lines = values.flatMap((each) => [`0 invoke write ${each}`, `0 ok write ${each}`]);
   const history = historyFrom([...lines, '1 invoke read', `1 ok read ${length - 2}`]);
   const model = casRegister();
-  const problem = problemOf(model, candidatesOf(model, operationsOf(history), false));
+  const problem = problemOf(model, candidateOperationsOf(model, operationsOf(history), false));
   const limits = { stepsMax: 1e6, memoryBytesMax: 2 ** 30, deadlineMs: Number.POSITIVE_INFINITY };
 
   test('is looked at where the contradiction is, first', () => {
@@ -26,7 +26,7 @@ describe('a long history', () => {
       asked.push(weaker.calls.length);
       return jit(weaker, ...rest);
     };
-    const evidence = shrink(
+    const evidence = shrinkViolation(
       attemptsOf(counting, limits, Infinity),
       problem,
       problem.events.length - 1,
@@ -53,7 +53,7 @@ describe('a long history', () => {
     ['work', attemptsOf(jit, limits, 1)],
   ])('says that its counterexample may not be the smallest if no %s is left', (_, over) => {
     const last = problem.events.length - 1;
-    const { smallest, needed } = shrink(over, problem, last);
+    const { smallest, needed } = shrinkViolation(over, problem, last);
     expect([smallest, needed.length]).toEqual([false, 32]);
     expect(furthestEventOf(over, problem, 2 * length - 1)).toBe(last);
   });

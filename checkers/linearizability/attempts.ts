@@ -7,7 +7,7 @@
  * operation how much of it a weakened problem keeps (`relax.ts`): call and result (`kept`), only
  * the call (`forgotten`), or nothing.
  */
-import type { Engine, Limits, SearchOutcome } from './engine.ts';
+import type { Engine, SearchLimits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
 import { relax, type Retention } from './relax.ts';
 
@@ -21,7 +21,7 @@ export interface Attempts {
 }
 
 /** `limits` apply to each search, `stepsInAll` to their sum. */
-export function attemptsOf(engine: Engine, limits: Limits, stepsInAll: number): Attempts {
+export function attemptsOf(engine: Engine, limits: SearchLimits, stepsInAll: number): Attempts {
   let steps = 0;
   return {
     search(problem, retention) {

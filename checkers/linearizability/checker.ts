@@ -15,17 +15,25 @@ import type { CheckResult } from '../../src/core/findings/verdict.ts';
 import { BudgetEnded } from '../meter.ts';
 import type { NamedChecker } from '../spec.ts';
 import { type EngineName, engines } from './engines.ts';
-import { decide, type Decided, limitsOf } from './decide.ts';
-import type { Limits } from './engine.ts';
+import { decide, type Decided, searchLimitsOf } from './decide.ts';
+import type { SearchLimits } from './engine.ts';
 import { onKey } from './headline.ts';
-import { entryOf, explainer, findingsOf, refutation } from './findings.ts';
+import { entryOf, explainer, violationFindings, refutation } from './findings.ts';
 import type { Model } from './model.ts';
 import type { ModelOptions } from './models/options.ts';
 import { type ModelName, modelNames, models, startsAnywhere } from './models/registry.ts';
-import { isVersioned, versionedKv } from './models/versioned-kv.ts';
+import { hasVersionedCalls, versionedKv } from './models/versioned-kv.ts';
 import { findingsOfOtherTitles } from './other-titles.ts';
 import { ownModel, type OwnModel } from './own-model.ts';
-import { disputed, linear, undecided, unproven, unread, vacuous, violated } from './results.ts';
+import {
+  disputed,
+  linear,
+  undecided,
+  unproven,
+  unread,
+  vacuousResult,
+  violatedResult,
+} from './results.ts';
 
 /** The options of `linearizable`. */
 export interface LinearizableOptions extends ModelOptions {
@@ -57,7 +65,7 @@ export function linearizable<State, Call>(
       ? { spec: { checker: 'linearizable', options: { model, ...options } } }
       : {}),
     check({ history }, budget, found) {
-      const fitting = model === 'kv' && isVersioned(history) ? versionedKv : chosen;
+      const fitting = model === 'kv' && hasVersionedCalls(history) ? versionedKv : chosen;
       return judge(fitting, history, options, budget, found);
     },
   };
@@ -86,10 +94,10 @@ function judge(
   budget: Budget,
   found: PartialResultListener = () => undefined,
 ): CheckResult {
-  const limits = limitsOf(budget);
+  const limits = searchLimitsOf(budget);
   try {
     const decided = decide(model, history, { engine, failedIsEvidence }, budget);
-    if (decided.isVacuous) return vacuous(decided.operations);
+    if (decided.isVacuous) return vacuousResult(decided.operations);
     // A user's own model may be inconsistent, so its violations are reported only once proven.
     if (decided.violations.length > 0 && model.isOwn !== true) found(unexplained(decided));
     return explain(engine, decided, limits, counterexamples);
@@ -106,7 +114,7 @@ function unexplained(decided: Decided): CheckResult {
   const { partIndex: place } = violations.reduce((a, b) => (entryOf(b) < entryOf(a) ? b : a));
   const summary = `${onKey(parts[place]!.key)}no order of the operations explains all results`;
   const finding = { type: 'not-linearizable', kind: 'safety', summary, entries: [] } as const;
-  return violated(decided, violations.length, [finding]);
+  return violatedResult(decided, violations.length, [finding]);
 }
 
 /**
@@ -116,15 +124,15 @@ function unexplained(decided: Decided): CheckResult {
 function explain(
   engine: EngineName,
   decided: Decided,
-  limits: Omit<Limits, 'stepsMax'>,
+  limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
 ): CheckResult {
   const { parts, violations, refuted } = decided;
-  const findings = findingsOf(engine, parts, violations, limits, counterexamples);
+  const findings = violationFindings(engine, parts, violations, limits, counterexamples);
   const proven = findings.filter(({ kind }) => kind === 'safety');
   if (proven.length > 0) {
     const unconfirmedCount = findings.length - proven.length;
-    const first = violated(decided, violations.length - unconfirmedCount, proven);
+    const first = violatedResult(decided, violations.length - unconfirmedCount, proven);
     if (!counterexamples) return first;
     // Also look for other kinds of violation, which the first ones would hide.
     const others = findingsOfOtherTitles(decided, proven, {

@@ -14,8 +14,8 @@ import { attemptsOf } from './attempts.ts';
 import { casRegister } from './models/register.ts';
 import { explicable, kvRules, registerRules, type Rules } from './oracle.fixture.ts';
 import { partialsOf } from './partials.ts';
-import { candidatesOf, problemOf } from './problem.ts';
-import { shrink } from './shrink.ts';
+import { candidateOperationsOf, problemOf } from './problem.ts';
+import { shrinkViolation } from './shrink.ts';
 import { wgl } from './wgl.ts';
 /** Checks every claim of a counterexample with the brute-force oracle. */
 import fc from 'fast-check';
@@ -258,7 +258,10 @@ function* violations() {
   const options = { operationsMax: 8, processes: 3, lieEvery: 3, values: 3 };
   for (const tape of fc.sample(tapes(60), { numRuns: scaled(400), seed: 5 })) {
     const operations = operationsOf(historyFromTape('cas-register', tape, options));
-    const problem = problemOf(casRegister(), candidatesOf(casRegister(), operations, false));
+    const problem = problemOf(
+      casRegister(),
+      candidateOperationsOf(casRegister(), operations, false),
+    );
     const outcome = wgl(problem, plenty);
     if (outcome.kind === 'not-linearizable') yield { problem, outcome };
   }
@@ -269,7 +272,7 @@ test('with too few steps to shrink it, the evidence is larger, and still evidenc
   for (const { problem, outcome } of violations()) {
     for (let stepsMax = 0; stepsMax < 6; stepsMax++) {
       const limits = { ...plenty, stepsMax };
-      const { needed, smallest } = shrink(
+      const { needed, smallest } = shrinkViolation(
         attemptsOf(wgl, limits, Infinity),
         problem,
         outcome.furthestEvent,
@@ -286,7 +289,11 @@ test('with too few steps to shrink it, the evidence is larger, and still evidenc
 test('with too few steps to try all orders, it shows those found, and says that there may be longer ones', () => {
   let fewer = 0;
   for (const { problem, outcome } of violations()) {
-    const evidence = shrink(attemptsOf(wgl, plenty, Infinity), problem, outcome.furthestEvent);
+    const evidence = shrinkViolation(
+      attemptsOf(wgl, plenty, Infinity),
+      problem,
+      outcome.furthestEvent,
+    );
     const all = partialsOf(problem, evidence, plenty)!;
     expect(all.exhaustive).toBe(true);
     for (let stepsMax = 0; stepsMax < 6; stepsMax++) {

@@ -15,24 +15,24 @@ import type {
 import type { Key } from '../../src/core/history/entry.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { attemptsOf } from './attempts.ts';
-import type { Engine, Limits } from './engine.ts';
+import type { Engine, SearchLimits } from './engine.ts';
 import type { Model } from './model.ts';
-import { headlineOf, inWords, onKey } from './headline.ts';
+import { violationHeadline, inWords, onKey } from './headline.ts';
 import { type Orders, partialsOf } from './partials.ts';
 import type { Problem } from './problem.ts';
 import { lastReturnOf } from './queue/order.ts';
 import { forgotten, kept, relax, upTo } from './relax.ts';
-import { type Evidence, numbersWhere, shrink } from './shrink.ts';
+import { type ViolationEvidence, numbersWhere, shrinkViolation } from './shrink.ts';
 import { wgl } from './wgl.ts';
 
 /** Limits for minimising the counterexample, and for finding its longest orders. */
 export interface FindingLimits {
-  readonly shrinking: Limits;
+  readonly shrinking: SearchLimits;
   /** The total steps of all searches that minimise it. */
   readonly stepsInAll: number;
-  readonly orders: Limits;
+  readonly orders: SearchLimits;
   /** For the reference engine when the verdict depends on it: the rest of the check's budget. */
-  readonly proof: Limits;
+  readonly proof: SearchLimits;
 }
 
 /**
@@ -51,7 +51,7 @@ export function findingOf(
   limits: FindingLimits,
 ): Finding | undefined {
   const attempts = attemptsOf(engine, limits.shrinking, limits.stepsInAll);
-  const evidence = shrink(attempts, problem, furthestEvent);
+  const evidence = shrinkViolation(attempts, problem, furthestEvent);
   const { kind } = wgl(relax(problem, evidence.retention).problem, limits.orders);
   if (kind === 'linearizable') return undefined;
   if (kind === 'exhausted' && engine !== wgl && needsProof(problem.model)) {
@@ -94,7 +94,7 @@ function findingWith(problem: Problem, details: LinearizabilityCounterexample): 
   return {
     type: 'not-linearizable',
     kind: 'safety',
-    ...headlineOf(problem, details.key, blockedFirst),
+    ...violationHeadline(problem, details.key, blockedFirst),
     entries: blockedFirst.map(({ invokeIndex }) => invokeIndex),
     details,
   };
@@ -122,7 +122,11 @@ export function withoutCounterexample(
 const needsProof = (model: Model): boolean =>
   model.isOwn === true && (model.canReach !== undefined || model.nameCall !== undefined);
 
-function unproven(key: Key | undefined, { operations }: Problem, { blocked }: Evidence): Finding {
+function unproven(
+  key: Key | undefined,
+  { operations }: Problem,
+  { blocked }: ViolationEvidence,
+): Finding {
   const { invokeIndex } = operations[blocked]!;
   return {
     type: 'unproven',
@@ -135,7 +139,7 @@ function unproven(key: Key | undefined, { operations }: Problem, { blocked }: Ev
 function counterexampleOf(
   key: Key | undefined,
   problem: Problem,
-  evidence: Evidence,
+  evidence: ViolationEvidence,
   orders: Orders,
 ): LinearizabilityCounterexample {
   const supporting = new Set(evidence.supporting);

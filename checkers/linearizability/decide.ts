@@ -1,31 +1,31 @@
 /**
  * Decides which objects (keys) of a history are linearizable, without computing counterexamples. A
- * `Part` is one such object. With the default engine, a quick pass settles the easy ones, and only
+ * `HistoryPart` is one such object. With the default engine, a quick pass settles the easy ones, and only
  * the others are searched.
  */
 import type { HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { columnsOf } from '../../src/core/history/paired-entries.ts';
 import type { Budget } from '../../src/core/seams/checker.ts';
 import { meterOf } from '../meter.ts';
-import type { Engine, Limits } from './engine.ts';
+import type { Engine, SearchLimits } from './engine.ts';
 import { type EngineName, engines, stepsFirst } from './engines.ts';
 import { searchByRevisions } from './etcd/search.ts';
 import type { Model } from './model.ts';
-import { type Part, quickParts, wholeParts } from './parts.ts';
+import { type HistoryPart, quickParts, wholeParts } from './parts.ts';
 import { decideQueue } from './queue/order.ts';
-import type { Judged } from './results.ts';
-import { searchAll, type Violation } from './search.ts';
+import type { JudgedParts } from './results.ts';
+import { searchAll, type PartViolation } from './search.ts';
 
-export interface Decided extends Judged {
+export interface Decided extends JudgedParts {
   /** No operation succeeded, so there is nothing to check. */
   readonly isVacuous: boolean;
   readonly operations: number;
-  readonly violations: readonly Violation[];
+  readonly violations: readonly PartViolation[];
   /** Parts for which an engine returned an invalid order. */
-  readonly refuted: readonly Part[];
+  readonly refuted: readonly HistoryPart[];
 }
 
-export interface Reading {
+export interface DecideOptions {
   readonly engine: EngineName;
   /** Whether a refused compare-and-set proves that the value was different. */
   readonly failedIsEvidence: boolean;
@@ -35,10 +35,10 @@ export interface Reading {
 export function decide(
   model: Model,
   history: HistoryEntries,
-  { engine, failedIsEvidence }: Reading,
+  { engine, failedIsEvidence }: DecideOptions,
   budget: Budget,
 ): Decided {
-  const limits = limitsOf(budget);
+  const limits = searchLimitsOf(budget);
   const meter = meterOf(budget);
   const entries = columnsOf(history);
   const quick = engine === 'dsp' ? quickParts(entries, model, failedIsEvidence, meter) : undefined;
@@ -54,7 +54,7 @@ export function decide(
     isVacuous: parts.okCount === 0,
     operations: parts.operations,
     parts: parts.list,
-    violations: searched.violations.map((each): Violation => ({
+    violations: searched.violations.map((each): PartViolation => ({
       ...each,
       partIndex: toSearch[each.partIndex]!,
     })),
@@ -75,7 +75,10 @@ const directOrSearch: Engine = (problem, limits) =>
   decideQueue(problem) ?? searchByRevisions(problem, limits) ?? engines.dsp(problem, limits);
 
 /** Limits for an engine; the time counts from this call. */
-export const limitsOf = ({ timeMsMax, memoryBytesMax }: Budget): Omit<Limits, 'stepsMax'> => ({
+export const searchLimitsOf = ({
+  timeMsMax,
+  memoryBytesMax,
+}: Budget): Omit<SearchLimits, 'stepsMax'> => ({
   memoryBytesMax,
   deadlineMs: performance.now() + timeMsMax,
 });

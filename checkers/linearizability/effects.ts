@@ -5,7 +5,7 @@
 import type { Model } from './model.ts';
 
 /** For each operation, the number of a value, or `nothing`. Read-only operations leave nothing. */
-export interface Effects {
+export interface CallEffects {
   readonly needs: Int32Array;
   readonly forbids: Int32Array;
   readonly leaves: Int32Array;
@@ -17,14 +17,14 @@ export interface Effects {
   readonly anyUnsaid: boolean;
 }
 
-export const nothing = -1;
+export const noState = -1;
 
 /** Undefined for models without effects, or with their own equality of states. */
-export function effectsOf(
+export function callEffectsOf(
   model: Model,
   calls: readonly unknown[],
   readOnly: Uint8Array,
-): Effects | undefined {
+): CallEffects | undefined {
   if (model.effect === undefined || model.equal !== undefined) return undefined;
   const numbers = new Map<unknown, number>([[model.initial, 0]]);
   const numberOf = (value: unknown): number => {
@@ -50,14 +50,14 @@ export function effectsOf(
 }
 
 const noEffects = (length: number) => ({
-  needs: new Int32Array(length).fill(nothing),
-  forbids: new Int32Array(length).fill(nothing),
-  leaves: new Int32Array(length).fill(nothing),
+  needs: new Int32Array(length).fill(noState),
+  forbids: new Int32Array(length).fill(noState),
+  leaves: new Int32Array(length).fill(noState),
   unsaid: new Uint8Array(length),
 });
 
 /** The effects of the operations with these numbers, in this order. */
-export function effectsAt(effects: Effects, numbers: Int32Array): Effects {
+export function effectsAt(effects: CallEffects, numbers: Int32Array): CallEffects {
   const picked = noEffects(numbers.length);
   let anyUnsaid = false;
   for (let i = 0; i < numbers.length; i++) {

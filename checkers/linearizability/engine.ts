@@ -5,10 +5,14 @@
  */
 import type { Problem } from './problem.ts';
 
-export type Engine = (problem: Problem, limits: Limits, watch?: Watch) => SearchOutcome;
+export type Engine = (
+  problem: Problem,
+  limits: SearchLimits,
+  watch?: DeadEndListener,
+) => SearchOutcome;
 
 /** The limits of one search, which the engine checks inside its loop. */
-export interface Limits {
+export interface SearchLimits {
   readonly stepsMax: number;
   readonly memoryBytesMax: number;
   /** As a value of `performance.now()`. */
@@ -37,7 +41,7 @@ export type SearchOutcome =
     };
 
 /** Called at every dead end, with the blocking event and the order up to there. */
-export type Watch = (event: number, order: readonly number[]) => void;
+export type DeadEndListener = (event: number, order: readonly number[]) => void;
 
 interface Progress {
   /** The maximum number of required operations in any order tried so far. */
@@ -47,7 +51,7 @@ interface Progress {
 }
 
 /** Counts the steps of an engine, and checks the time and memory limits at every 64th. */
-export function stepCounter(limits: Limits, search: Progress) {
+export function stepCounter(limits: SearchLimits, search: Progress) {
   let steps = 0;
   const exhausted = (by: 'steps' | 'time' | 'memory'): SearchOutcome => {
     return { kind: 'exhausted', by, linearized: search.linearizedMax(), steps };

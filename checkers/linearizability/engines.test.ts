@@ -18,7 +18,7 @@ import { furthestEventOf } from './jit/furthest.ts';
 import { jit } from './jit/jit.ts';
 import type { Model } from './model.ts';
 import { models } from './models/registry.ts';
-import { candidatesOf, type Problem, problemOf } from './problem.ts';
+import { candidateOperationsOf, type Problem, problemOf } from './problem.ts';
 import { isWitness } from './witness.fixture.ts';
 import { wgl } from './wgl.ts';
 
@@ -66,7 +66,10 @@ describe.each<[Family, boolean, boolean]>([
       fc.property(tapes(250), shapes, (tape, shape) => {
         const history = historyFromTape(family, tape, { ...shape, unique });
         const model = models[family]() as Model;
-        const problem = problemOf(model, candidatesOf(model, operationsOf(history), reading));
+        const problem = problemOf(
+          model,
+          candidateOperationsOf(model, operationsOf(history), reading),
+        );
         const reference = outcomeOf(wgl, problem);
         const ours = outcomeOf(jit, problem);
         seen.operations += problem.calls.length;

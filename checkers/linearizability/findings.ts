@@ -18,15 +18,15 @@ import {
   findingOfAll,
   withoutCounterexample,
 } from './counterexample.ts';
-import type { Limits } from './engine.ts';
+import type { SearchLimits } from './engine.ts';
 import { type EngineName, engines } from './engines.ts';
 import { etcdFinding } from './etcd/finding.ts';
 import { onKey } from './headline.ts';
 import { furthestEventOf } from './jit/furthest.ts';
-import type { Part } from './parts.ts';
+import type { HistoryPart } from './parts.ts';
 import type { Problem } from './problem.ts';
 import { queueCoreOf } from './queue/core.ts';
-import type { Violation } from './search.ts';
+import type { PartViolation } from './search.ts';
 import { wgl } from './wgl.ts';
 
 /**
@@ -34,11 +34,11 @@ import { wgl } from './wgl.ts';
  * not confirm a counterexample, it checks the whole problem; if it finds an order there too, the
  * finding is only a note that the engines disagree.
  */
-export function findingsOf(
+export function violationFindings(
   engine: EngineName,
-  parts: readonly Part[],
-  violations: readonly Violation[],
-  limits: Omit<Limits, 'stepsMax'>,
+  parts: readonly HistoryPart[],
+  violations: readonly PartViolation[],
+  limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
 ): Finding[] {
   const shown = violations.toSorted((a, b) => entryOf(a) - entryOf(b)).slice(0, findingsMax);
@@ -53,13 +53,17 @@ export function findingsOf(
  */
 export function explainer(
   engine: EngineName,
-  parts: readonly Part[],
-  limits: Omit<Limits, 'stepsMax'>,
+  parts: readonly HistoryPart[],
+  limits: Omit<SearchLimits, 'stepsMax'>,
   counterexamples: boolean,
   sharers = findingsMax,
-): (violation: Violation) => Finding {
+): (violation: PartViolation) => Finding {
   // The general case: shrinks the problem by repeated searches.
-  const bySearch = ({ partIndex: place, problem, furthestEvent: reached }: Violation): Finding => {
+  const bySearch = ({
+    partIndex: place,
+    problem,
+    furthestEvent: reached,
+  }: PartViolation): Finding => {
     const stepsMax = shrinkStepsMax + shrinkStepsPerOperation * problem.size;
     const shrinking = { ...limits, stepsMax };
     const stepsInAll = stepsForAllFindings / sharers;
@@ -87,7 +91,10 @@ export function explainer(
   };
   // For a queue with unique values: first reduces the problem to its core, the few elements that
   // the violation needs. Undefined for other problems.
-  const byQueueCore = ({ partIndex: place, problem: whole }: Violation): Finding | undefined => {
+  const byQueueCore = ({
+    partIndex: place,
+    problem: whole,
+  }: PartViolation): Finding | undefined => {
     const problem = engine === 'dsp' ? queueCoreOf(whole, limits.deadlineMs) : undefined;
     if (problem === undefined) return undefined;
     const { key } = parts[place]!;
@@ -99,7 +106,7 @@ export function explainer(
     return bySearch({ partIndex: place, problem, furthestEvent: outcome.furthestEvent });
   };
   // For etcd. Undefined for other models.
-  const byRevisions = ({ problem }: Violation): Finding | undefined =>
+  const byRevisions = ({ problem }: PartViolation): Finding | undefined =>
     engine === 'dsp' ? etcdFinding(problem, limits) : undefined;
   return (violation) =>
     withCause(
@@ -130,7 +137,7 @@ const disagreement = (engine: EngineName, key: Key | undefined, operation: numbe
 });
 
 /** The note for an object for which an engine returned an invalid order. */
-export const refutation = (engine: EngineName, part: Part): Finding => ({
+export const refutation = (engine: EngineName, part: HistoryPart): Finding => ({
   type: 'engines-disagree',
   kind: 'note',
   summary: `${onKey(part.key)}the engine ${engine} returned an order that the model does not allow: one of them is wrong`,
@@ -152,7 +159,7 @@ const shrinkStepsMax = 50_000;
 const shrinkStepsPerOperation = 50;
 
 /** The completion that no order gets past. */
-export const entryOf = ({ problem, furthestEvent }: Violation): number =>
+export const entryOf = ({ problem, furthestEvent }: PartViolation): number =>
   operationOf(problem, furthestEvent).completeIndex!;
 
 const operationOf = ({ operations, events }: Problem, event: number): Operation =>

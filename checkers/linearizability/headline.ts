@@ -22,7 +22,7 @@ import type { Problem } from './problem.ts';
 type Headline = Pick<Finding, 'summary' | 'story'>;
 
 /** `operations` are those of the counterexample, the blocked one first. */
-export function headlineOf(
+export function violationHeadline(
   problem: Problem,
   key: Key | undefined,
   operations: readonly CounterexampleOperation[],

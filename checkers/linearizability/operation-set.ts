@@ -40,7 +40,7 @@ export function add(set: OperationSet, operation: number): void {
 }
 
 /** Removes an operation, which must be a member. */
-export function remove(set: OperationSet, operation: number): void {
+export function removeFromSet(set: OperationSet, operation: number): void {
   const { words } = set;
   const word = operation >>> 5;
   words[word]! &= ~(1 << (operation & 31));

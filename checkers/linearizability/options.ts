@@ -5,7 +5,7 @@ import {
   anAtom,
   type RawCheckerOptions,
   type OptionReader,
-  readOptions,
+  readCheckerOptions,
   yesOrNo,
 } from '../claims/options.ts';
 import type { NamedChecker } from '../spec.ts';
@@ -15,7 +15,7 @@ import { modelNames } from './models/registry.ts';
 
 /** Throws a `usage` error without a model, and for an unknown option or an invalid value. */
 export function linearizableFrom(rawOptions: RawCheckerOptions): NamedChecker {
-  const { model, ...options } = readOptions('linearizable', rawOptions, {
+  const { model, ...options } = readCheckerOptions('linearizable', rawOptions, {
     model: oneKnown(modelNames),
     initial: anAtom,
     nilMatchesAny: yesOrNo,

@@ -14,7 +14,7 @@ import {
   tapes,
 } from './histories.fixture.ts';
 import { models } from './models/registry.ts';
-import { candidatesOf, problemOf } from './problem.ts';
+import { candidateOperationsOf, problemOf } from './problem.ts';
 import { relax } from './relax.ts';
 import { wgl } from './wgl.ts';
 
@@ -74,7 +74,7 @@ test.prop([tapes(120), fc.constantFrom('cas-register', 'kv' as const), fc.boolea
   const options = { operationsMax: 14, processes: 3, lieEvery: 3, values: 4 };
   const history = historyFromTape(family, tape, { ...options, unique: unique && family !== 'kv' });
   const model = models[family]({});
-  const problem = problemOf(model, candidatesOf(model, operationsOf(history), false));
+  const problem = problemOf(model, candidateOperationsOf(model, operationsOf(history), false));
   for (const anomaly of anomaliesIn(problem))
     expect(wgl(relax(problem, proofOf(problem, anomaly)).problem, limits).kind).toBe(
       'not-linearizable',

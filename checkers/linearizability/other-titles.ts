@@ -14,15 +14,15 @@ import { titleOf, unclassified } from '../../src/core/findings/finding-title.ts'
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { anomaliesIn, proofOf } from './anomalies.ts';
 import type { Decided } from './decide.ts';
-import type { Engine, Limits } from './engine.ts';
+import type { Engine, SearchLimits } from './engine.ts';
 import type { Problem } from './problem.ts';
-import { forget, relax, upTo } from './relax.ts';
-import type { Violation } from './search.ts';
+import { retentionWithoutResult, relax, upTo } from './relax.ts';
+import type { PartViolation } from './search.ts';
 
 export interface TitleSearch {
   readonly engine: Engine;
-  readonly limits: Omit<Limits, 'stepsMax'>;
-  readonly explain: (violation: Violation) => Finding;
+  readonly limits: Omit<SearchLimits, 'stepsMax'>;
+  readonly explain: (violation: PartViolation) => Finding;
 }
 
 /** One finding for each title that `found` lacks. */
@@ -40,7 +40,7 @@ export function findingsOfOtherTitles(
    * Explains the violation, and keeps the finding if its title is new. Returns undefined if the
    * attempts for the `wanted` title are used up.
    */
-  const attempt = (wanted: string, violation: Violation): Finding | undefined => {
+  const attempt = (wanted: string, violation: PartViolation): Finding | undefined => {
     attemptsByTitle.set(wanted, (attemptsByTitle.get(wanted) ?? 0) + 1);
     if (attemptsByTitle.get(wanted)! > attemptsMax) return undefined;
     const finding = explain(violation);
@@ -97,7 +97,7 @@ const hasCertainTitle = (finding: Finding): boolean =>
 
 function ignoringResults(problem: Problem, ignored: ReadonlySet<number>): Problem {
   const retention = upTo(problem, problem.events.length - 1).map((retained, operation) =>
-    ignored.has(operation) ? forget(problem, operation) : retained,
+    ignored.has(operation) ? retentionWithoutResult(problem, operation) : retained,
   );
   return relax(problem, retention).problem;
 }

@@ -15,11 +15,11 @@ import type {
   PartialLinearization,
   StuckOperation,
 } from '../../src/core/findings/counterexample.ts';
-import type { Limits } from './engine.ts';
+import type { SearchLimits } from './engine.ts';
 import { illegal } from './model.ts';
 import type { Problem } from './problem.ts';
 import { forgotten, kept, relax } from './relax.ts';
-import type { Evidence } from './shrink.ts';
+import type { ViolationEvidence } from './shrink.ts';
 import { wgl } from './wgl.ts';
 
 /** The longest first; each list is limited. */
@@ -32,8 +32,8 @@ export interface Orders {
 /** Orders only the operations of the evidence. Returns undefined if a complete order exists. */
 export function partialsOf(
   problem: Problem,
-  evidence: Evidence,
-  limits: Limits,
+  evidence: ViolationEvidence,
+  limits: SearchLimits,
 ): Orders | undefined {
   const retention = new Uint8Array(problem.size);
   for (const number of evidence.needed) retention[number] = kept;

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { configurations } from './configurations.ts';
-import { effectsOf } from './effects.ts';
+import { callEffectsOf } from './effects.ts';
 import { entryList, type EntryList, headNode, lift, unlift } from './entry-list.ts';
 import { transitions, untried } from './jit/transitions.ts';
 import type { Model } from './model.ts';
@@ -10,8 +10,8 @@ import { historyFromTape, operationsOf, tapes } from './histories.fixture.ts';
 import { kv } from './models/kv.ts';
 import { casRegister } from './models/register.ts';
 import { atom, describeAtom, plainText } from './models/values.ts';
-import { add, has, operationSet, type OperationSet, remove } from './operation-set.ts';
-import { candidatesOf, problemOf } from './problem.ts';
+import { add, has, operationSet, type OperationSet, removeFromSet } from './operation-set.ts';
+import { candidateOperationsOf, problemOf } from './problem.ts';
 import { stateTable } from './state-table.ts';
 import { twins } from './twins.ts';
 import { usefulOnes } from './useful.ts';
@@ -39,7 +39,7 @@ describe('operation set', () => {
         const wanted = new Set(kept);
         const visitors = passing.filter((each) => !wanted.has(each));
         const set = setOf(size, [...visitors, ...kept]);
-        for (const each of visitors.toReversed()) remove(set, each);
+        for (const each of visitors.toReversed()) removeFromSet(set, each);
         expect(contentOf(set)).toEqual(contentOf(setOf(size, kept.toReversed())));
         for (let each = 0; each < size; each++) expect(has(set, each)).toBe(wanted.has(each));
       }),
@@ -49,9 +49,9 @@ describe('operation set', () => {
   test('has a window that leaves out full words before it and empty ones after', () => {
     const set = setOf(size, [...Array(70).keys(), 99]);
     expect([set.low, set.high]).toEqual([2, 4]);
-    remove(set, 3);
+    removeFromSet(set, 3);
     expect([set.low, set.high]).toEqual([0, 4]);
-    remove(set, 99);
+    removeFromSet(set, 99);
     expect([set.low, set.high]).toEqual([0, 3]);
   });
 });
@@ -138,7 +138,7 @@ test('the events of a problem are in the order of their entries, however far apa
       );
       const [near, far] = [history.entries, spread].map((entries) => {
         const operations = operationsOf({ ...history, entries });
-        return problemOf(casRegister(), candidatesOf(casRegister(), operations, true));
+        return problemOf(casRegister(), candidateOperationsOf(casRegister(), operations, true));
       });
       expect([...far!.events]).toEqual([...near!.events]);
       const places = Array.from(near!.events, (event) =>
@@ -186,7 +186,7 @@ describe('optional operations that cannot help', () => {
   /** For each of the optional calls, whether it is kept. */
   function kept(of: Model, required: readonly unknown[], optional: readonly unknown[]): boolean[] {
     const calls = [...required, ...optional];
-    const effects = effectsOf(of, calls, new Uint8Array(calls.length));
+    const effects = callEffectsOf(of, calls, new Uint8Array(calls.length));
     const useful = usefulOnes(effects, Int32Array.from(calls.keys()), required.length);
     return optional.map((_, i) => useful.includes(required.length + i));
   }
@@ -206,7 +206,7 @@ describe('optional operations that cannot help', () => {
 
   test('twins are those that do the same, each with the one before it', () => {
     const twinsOf = (of: Model, calls: readonly unknown[]) => [
-      ...twins(effectsOf(of, calls, new Uint8Array(calls.length)), 1, calls.length),
+      ...twins(callEffectsOf(of, calls, new Uint8Array(calls.length)), 1, calls.length),
     ];
     const calls = [write(1), write(1), write(1), cas(1, 2), write(1), cas(1, 2), cas(2, 2)];
     expect(twinsOf(model, calls)).toEqual([-1, -1, 1, -1, 2, 3, -1]);

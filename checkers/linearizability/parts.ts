@@ -15,16 +15,23 @@ import { type Operation, operationAt } from '../../src/core/history/operation.ts
 import { operationsIn, pairEntries } from '../../src/core/history/paired-entries.ts';
 import type { Meter } from '../meter.ts';
 import { illegal, type Model } from './model.ts';
-import { candidatesOf, meaningOf, type Problem, problemOf } from './problem.ts';
-import { tableOf } from './quick/make-table.ts';
-import { atEnd, atInvoked, completionOf, rowLength, silent, sizeOf } from './quick/table.ts';
+import { candidateOperationsOf, meaningOf, type Problem, problemOf } from './problem.ts';
+import { operationTableOf } from './quick/make-table.ts';
+import {
+  endColumn,
+  atInvoked,
+  completionPositionOf,
+  rowLength,
+  silent,
+  objectSizeOf,
+} from './quick/table.ts';
 import { undecidedIn } from './quick/quick.ts';
 import { type IsOrder, ordersIn } from './quick/witness.ts';
 import { registerGroupsOf } from './register-groups.ts';
 import { splitByObject } from './split.ts';
 
 /** One independent object of the history. */
-export interface Part {
+export interface HistoryPart {
   /** Undefined if operations have no key. */
   readonly key: Key | undefined;
   readonly operations: number;
@@ -36,8 +43,8 @@ export interface Part {
   recorded(): readonly Operation[];
 }
 
-export interface Parts {
-  readonly list: readonly Part[];
+export interface HistoryParts {
+  readonly list: readonly HistoryPart[];
   readonly operations: number;
   readonly okCount: number;
   /** Indexes of the parts that need a search. */
@@ -50,14 +57,14 @@ export function wholeParts(
   model: Model,
   failedIsEvidence: boolean,
   meter: Meter,
-): Parts {
+): HistoryParts {
   meter.room(bytesPerEntry * entries.length);
   const operations = operationsIn(entries);
   const okCount = operations.filter((each) => each.outcome === 'ok').length;
   const objects = okCount === 0 ? [] : splitByObject(operations, model);
-  const list = objects.flatMap((object): Part[] => {
+  const list = objects.flatMap((object): HistoryPart[] => {
     const tick = () => meter.step();
-    const candidates = candidatesOf(model, object.operations, failedIsEvidence, tick);
+    const candidates = candidateOperationsOf(model, object.operations, failedIsEvidence, tick);
     // The registers of a multi-register may split further into independent groups.
     const pieces = registerGroupsOf({ key: object.key, model, candidates });
     const ignored = object.operations.length - candidates.length;
@@ -88,13 +95,13 @@ export function quickParts(
   model: Model,
   failedIsEvidence: boolean,
   meter: Meter,
-): Parts | undefined {
-  const table = tableOf(entries, model, failedIsEvidence, meter);
+): HistoryParts | undefined {
+  const table = operationTableOf(entries, model, failedIsEvidence, meter);
   if (table === undefined) return undefined;
   const { rows } = table;
   // In a table, an operation's number is the offset of its row, and `at…` are the columns.
   const operationOf = (number: number): Operation =>
-    operationAt(entries, rows[number + atInvoked]!, completionOf(table, number));
+    operationAt(entries, rows[number + atInvoked]!, completionPositionOf(table, number));
   const callOf = (operation: Operation) => meaningOf(model, operation, failedIsEvidence);
   // An order from the quick pass is verified by the declared effects. A user's own model may
   // declare wrong ones, so its `step` must accept the order too.
@@ -112,8 +119,8 @@ export function quickParts(
       number += rowLength
     )
       // A `silent` operation constrains nothing.
-      if (rows[number + atEnd] !== silent) operations.push(operationOf(number));
-    return problemOf(model, candidatesOf(model, operations, failedIsEvidence));
+      if (rows[number + endColumn] !== silent) operations.push(operationOf(number));
+    return problemOf(model, candidateOperationsOf(model, operations, failedIsEvidence));
   };
   // Reads the entries again, because the table does not keep the completions of failed operations.
   const recordedAt = (object: number): Operation[] => {
@@ -129,7 +136,7 @@ export function quickParts(
     okCount: table.okCount,
     list: table.keys.map((key, object) => ({
       key,
-      operations: sizeOf(table, object),
+      operations: objectSizeOf(table, object),
       required: table.required[object]!,
       problem: () => problemAt(object),
       recorded: () => recordedAt(object),

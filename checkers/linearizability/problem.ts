@@ -9,7 +9,7 @@
  */
 import { DspError } from '../../src/core/errors.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import { type Effects, effectsOf } from './effects.ts';
+import { type CallEffects, callEffectsOf } from './effects.ts';
 import type { Model } from './model.ts';
 import { twins } from './twins.ts';
 import { usefulOnes } from './useful.ts';
@@ -26,7 +26,7 @@ export interface Problem {
   /** 1 for an operation that never changes a state. */
   readonly readOnly: Uint8Array;
   /** Undefined for a model without effects. */
-  readonly effects: Effects | undefined;
+  readonly effects: CallEffects | undefined;
   /** For an optional operation, the previous one with the same effect, if any; otherwise -1. */
   readonly twin: Int32Array;
   /** In the order of the history: an operation's number for its call, `~number` for its return. */
@@ -54,7 +54,7 @@ export function problemWith(parts: ProblemParts): Problem {
 }
 
 /** An operation that may become part of a problem. */
-export interface Candidate {
+export interface CandidateOperation {
   readonly operation: Operation;
   readonly call: unknown;
   readonly required: boolean;
@@ -66,13 +66,13 @@ export interface Candidate {
  * proves that the value was different; without it, a failed operation did not happen and is
  * ignored. `tick` is called for each operation.
  */
-export function candidatesOf(
+export function candidateOperationsOf(
   model: Model,
   operations: readonly Operation[],
   failedIsEvidence: boolean,
   tick = () => {},
-): Candidate[] {
-  const candidates: Candidate[] = [];
+): CandidateOperation[] {
+  const candidates: CandidateOperation[] = [];
   for (const operation of operations) {
     tick();
     let call: unknown;
@@ -111,27 +111,31 @@ function atEntry(operation: Operation, thrown: unknown): unknown {
   });
 }
 
-const callOf = (candidate: Candidate): unknown => candidate.call;
+const callOf = (candidate: CandidateOperation): unknown => candidate.call;
 
 /** Numbers the candidates, which are in the order of their calls, and drops useless ones. */
-export function problemOf(model: Model, candidates: readonly Candidate[]): Problem {
+export function problemOf(model: Model, candidates: readonly CandidateOperation[]): Problem {
   const requiredCandidates = candidates.filter((each) => each.required);
   const required = requiredCandidates.length;
   if (required === candidates.length) return problemIn(model, candidates, required);
   const all = requiredCandidates.concat(candidates.filter((each) => !each.required));
-  const effects = effectsOf(model, all.map(callOf), new Uint8Array(all.length));
+  const effects = callEffectsOf(model, all.map(callOf), new Uint8Array(all.length));
   const useful = usefulOnes(effects, Int32Array.from(all.keys()), required);
   const ordered = useful.length === all.length ? all : Array.from(useful, (number) => all[number]!);
   return problemIn(model, ordered, required);
 }
 
-function problemIn(model: Model, ordered: readonly Candidate[], required: number): Problem {
+function problemIn(
+  model: Model,
+  ordered: readonly CandidateOperation[],
+  required: number,
+): Problem {
   const calls = ordered.map(callOf);
   const operations = ordered.map((each) => each.operation);
   const readOnly = new Uint8Array(ordered.length);
   for (let number = 0; number < ordered.length; number++)
     readOnly[number] = ordered[number]!.readOnly ? 1 : 0;
-  const effects = effectsOf(model, calls, readOnly);
+  const effects = callEffectsOf(model, calls, readOnly);
   return problemWith({
     model,
     size: ordered.length,

@@ -13,7 +13,7 @@
  */
 import type { Attempts } from './attempts.ts';
 import type { Problem } from './problem.ts';
-import { forget, kept, type Retention } from './relax.ts';
+import { retentionWithoutResult, kept, type Retention } from './relax.ts';
 
 /** A weaker retention with few operations that is not linearizable; undefined if none was found. */
 export function recentOnly(
@@ -44,7 +44,7 @@ function lastReturned(problem: Problem, retention: Retention, size: number): Ret
   for (let position = events.length - 1; position >= 0; position--) {
     const operation = ~events[position]!;
     if (operation < 0 || recent[operation] !== kept) continue;
-    if (remaining <= 0) recent[operation] = forget(problem, operation);
+    if (remaining <= 0) recent[operation] = retentionWithoutResult(problem, operation);
     remaining--;
   }
   return recent;

@@ -11,18 +11,18 @@ import {
   singleRegister,
 } from './models/multi-register.ts';
 import { type Atom, plainText } from './models/values.ts';
-import type { Candidate } from './problem.ts';
-import { nameOf } from './split.ts';
+import type { CandidateOperation } from './problem.ts';
+import { objectNameOf } from './split.ts';
 
 /** An independent object. `candidates` are its operations that constrain the order. */
-export interface Piece {
+export interface RegisterGroup {
   readonly key: Key | undefined;
   readonly model: Model;
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly CandidateOperation[];
 }
 
 /** At least one piece; an object of another model is returned whole. */
-export function registerGroupsOf(whole: Piece): Piece[] {
+export function registerGroupsOf(whole: RegisterGroup): RegisterGroup[] {
   const { key, model, candidates } = whole;
   if (!isMultiRegister(model) || candidates.length === 0) return [whole];
   // By register, its group. All registers of a group share one array, which identifies the group.
@@ -32,13 +32,13 @@ export function registerGroupsOf(whole: Piece): Piece[] {
   const [first = []] = groupOf.values();
   const members = Map.groupBy(candidates, (each) => groupOf.get(registersOf(each)[0]) ?? first);
   return Array.from(members, ([registers, groupCandidates]) => ({
-    key: members.size === 1 ? key : nameOf(key, labelOf(registers)),
+    key: members.size === 1 ? key : objectNameOf(key, labelOf(registers)),
     model: registers.length === 1 ? singleRegister(model, registers[0]!) : model,
     candidates: groupCandidates,
   }));
 }
 
-const registersOf = ({ call }: Candidate): string[] =>
+const registersOf = ({ call }: CandidateOperation): string[] =>
   (call as MultiRegisterCall).steps.map(({ register }) => register);
 
 /**

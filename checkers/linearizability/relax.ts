@@ -40,13 +40,13 @@ export function upTo(problem: Problem, lastEvent: number): Retention {
   const retention = new Uint8Array(problem.size);
   for (const event of problem.events.subarray(0, lastEvent + 1)) {
     if (event < 0) retention[~event] = kept;
-    else retention[event] = forget(problem, event);
+    else retention[event] = retentionWithoutResult(problem, event);
   }
   return retention;
 }
 
 /** The retention of an operation whose result is ignored; a read-only one is omitted. */
-export const forget = (problem: Problem, operation: number): number =>
+export const retentionWithoutResult = (problem: Problem, operation: number): number =>
   problem.readOnly[operation] === 1 ? gone : forgotten;
 
 /**

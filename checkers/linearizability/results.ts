@@ -7,22 +7,22 @@ import {
   unknown,
   valid,
 } from '../../src/core/findings/verdict.ts';
-import type { Part } from './parts.ts';
+import type { HistoryPart } from './parts.ts';
 import type { Undecided } from './search.ts';
 
 /**
  * What the search examined. A part is one independent object (key), and the `partIndex` of an
  * undecided one is its index in `parts`.
  */
-export interface Judged {
-  readonly parts: readonly Part[];
+export interface JudgedParts {
+  readonly parts: readonly HistoryPart[];
   readonly undecided: readonly Undecided[];
   readonly steps: number;
 }
 
 const checker = 'linearizable';
 
-export const vacuous = (operations: number): CheckResult => ({
+export const vacuousResult = (operations: number): CheckResult => ({
   checker,
   verdict: unknown('vacuous'),
   summary: `none of ${grouped(operations)} operations is known to have succeeded, so there is nothing to judge`,
@@ -39,7 +39,7 @@ export const unread = (entries: number): CheckResult => ({
   figures: { entries },
 });
 
-export function linear(judged: Judged): CheckResult {
+export function linear(judged: JudgedParts): CheckResult {
   const figures = figuresOf(judged);
   const keys = isKeyed(judged) ? ` on ${keysOf(judged)}` : '';
   const are = figures.operations === 1 ? 'is' : 'are';
@@ -53,7 +53,11 @@ export function linear(judged: Judged): CheckResult {
 }
 
 /** `count` objects are not linearizable; `findings` describe some of them. */
-export function violated(judged: Judged, count: number, findings: readonly Finding[]): CheckResult {
+export function violatedResult(
+  judged: JudgedParts,
+  count: number,
+  findings: readonly Finding[],
+): CheckResult {
   const more = count > 1 ? `; ${grouped(count)} of ${keysOf(judged)} are not linearizable` : '';
   return {
     checker,
@@ -65,7 +69,7 @@ export function violated(judged: Judged, count: number, findings: readonly Findi
 }
 
 /** The engines disagree, so the verdict is unknown. */
-export function disputed(judged: Judged, notes: readonly Finding[]): CheckResult {
+export function disputed(judged: JudgedParts, notes: readonly Finding[]): CheckResult {
   return {
     checker,
     verdict: unknown('disputed'),
@@ -79,12 +83,12 @@ export function disputed(judged: Judged, notes: readonly Finding[]): CheckResult
  * The pruning hints of a user's model allow no order, but the budget ended before a search without
  * them confirmed that. The verdict is unknown.
  */
-export function unproven(judged: Judged, notes: readonly Finding[]): CheckResult {
+export function unproven(judged: JudgedParts, notes: readonly Finding[]): CheckResult {
   return { ...disputed(judged, notes), verdict: unknown('budget') };
 }
 
 /** Some object was not decided, and none is known to be invalid. */
-export function undecided(judged: Judged): CheckResult {
+export function undecided(judged: JudgedParts): CheckResult {
   const { parts } = judged;
   // The summary names the object on which the search got least far.
   const shareOf = ({ place, outcome }: Undecided) => outcome.linearized / parts[place]!.required;
@@ -103,7 +107,7 @@ export function undecided(judged: Judged): CheckResult {
   };
 }
 
-function figuresOf({ parts, undecided: open, steps }: Judged) {
+function figuresOf({ parts, undecided: open, steps }: JudgedParts) {
   const required = parts.reduce((sum, each) => sum + each.required, 0);
   const notLinearized = open.reduce(
     (sum, { place, outcome }) => sum + parts[place]!.required - outcome.linearized,
@@ -118,9 +122,9 @@ function figuresOf({ parts, undecided: open, steps }: Judged) {
   };
 }
 
-const isKeyed = ({ parts }: Judged): boolean => parts.some(({ key }) => key !== undefined);
+const isKeyed = ({ parts }: JudgedParts): boolean => parts.some(({ key }) => key !== undefined);
 
-const keysOf = ({ parts }: Judged): string => counted(parts.length, 'key');
+const keysOf = ({ parts }: JudgedParts): string => counted(parts.length, 'key');
 
 const counted = (count: number, one: string, many = `${one}s`): string =>
   `${grouped(count)} ${count === 1 ? one : many}`;

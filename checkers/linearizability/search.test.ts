@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import type { Engine, SearchOutcome } from './engine.ts';
 import { operationsOf, historyFrom } from './histories.fixture.ts';
 import { register } from './models/register.ts';
-import { candidatesOf, type Problem, problemOf } from './problem.ts';
+import { candidateOperationsOf, type Problem, problemOf } from './problem.ts';
 import { searchAll } from './search.ts';
 
 const problem = (): Problem => {
   const operations = operationsOf(historyFrom(['0 invoke write 1', '0 ok write 1']));
-  return problemOf(register(), candidatesOf(register(), operations, false));
+  return problemOf(register(), candidateOperationsOf(register(), operations, false));
 };
 
 const never = {

@@ -7,12 +7,12 @@
  * A problem is the numbered operations of one object (`problem.ts`). In the results, `partIndex` is
  * the index of a problem in the list that was passed in.
  */
-import type { Engine, Limits, SearchOutcome } from './engine.ts';
+import type { Engine, SearchLimits, SearchOutcome } from './engine.ts';
 import type { Problem } from './problem.ts';
-import { isWitness } from './witness.ts';
+import { isLinearization } from './witness.ts';
 
 export interface SearchResult {
-  readonly violations: readonly Violation[];
+  readonly violations: readonly PartViolation[];
   readonly undecided: readonly Undecided[];
   /**
    * Indexes of problems for which an engine returned an invalid order: the engine or the model is
@@ -23,7 +23,7 @@ export interface SearchResult {
 }
 
 /** The index of a problem that is not linearizable, and the event that no order gets past. */
-export interface Violation {
+export interface PartViolation {
   readonly partIndex: number;
   readonly problem: Problem;
   readonly furthestEvent: number;
@@ -35,7 +35,7 @@ export interface Undecided {
   readonly outcome: SearchOutcome & { kind: 'exhausted' };
 }
 
-export interface SearchBudget extends Omit<Limits, 'stepsMax'> {
+export interface SearchBudget extends Omit<SearchLimits, 'stepsMax'> {
   readonly stepsFirst: number;
 }
 
@@ -45,7 +45,7 @@ export function searchAll(
   problems: readonly (() => Problem)[],
   budget: SearchBudget,
 ): SearchResult {
-  const violations: Violation[] = [];
+  const violations: PartViolation[] = [];
   const stopped: Undecided[] = [];
   const refuted: number[] = [];
   let steps = 0;
@@ -73,7 +73,7 @@ export function searchAll(
         violations.push({ partIndex: place, problem, furthestEvent: outcome.furthestEvent });
       else if (outcome.kind === 'linearizable') {
         // The engine's order is verified independently.
-        if (!isWitness(problem, outcome.order)) refuted.push(place);
+        if (!isLinearization(problem, outcome.order)) refuted.push(place);
       } else if (outcome.by === 'steps') {
         unfinished.push({ place, make: () => problem, outcome });
       } else {

@@ -18,10 +18,18 @@
 import type { Attempts } from './attempts.ts';
 import type { Problem } from './problem.ts';
 import { recentOnly } from './recent.ts';
-import { forget, forgotten, gone, kept, relax, type Retention, upTo } from './relax.ts';
+import {
+  retentionWithoutResult,
+  forgotten,
+  gone,
+  kept,
+  relax,
+  type Retention,
+  upTo,
+} from './relax.ts';
 import { firstClash } from './zones.ts';
 
-export interface Evidence {
+export interface ViolationEvidence {
   /** Numbers of operations in the problem, unsorted. */
   readonly needed: readonly number[];
   readonly supporting: readonly number[];
@@ -34,7 +42,11 @@ export interface Evidence {
 }
 
 /** `furthestEvent` is the position of the return that no order gets past. */
-export function shrink(attempts: Attempts, whole: Problem, furthestEvent: number): Evidence {
+export function shrinkViolation(
+  attempts: Attempts,
+  whole: Problem,
+  furthestEvent: number,
+): ViolationEvidence {
   const past = upTo(whole, furthestEvent);
   // Start from the smallest violation that is cheap to find: a direct contradiction among unique
   // writes, else one among the latest operations, else the whole prefix.
@@ -64,7 +76,9 @@ function clashingOnly(whole: Problem, past: Retention): Retention | undefined {
   if (clash === undefined) return undefined;
   const clashing = new Set(clash.operations);
   return past.map((retained, operation) =>
-    retained === kept && !clashing.has(operation) ? forget(whole, operation) : retained,
+    retained === kept && !clashing.has(operation)
+      ? retentionWithoutResult(whole, operation)
+      : retained,
   );
 }
 
@@ -93,7 +107,7 @@ function minimize(
     for (let start = 0; start < candidates.length; start += size) {
       if (attempts.areOver()) return false;
       const group = candidates.slice(start, start + size);
-      for (const number of group) retention[number] = forget(problem, number);
+      for (const number of group) retention[number] = retentionWithoutResult(problem, number);
       const outcome = attempts.search(problem, retention);
       if (outcome.kind === 'not-linearizable') continue;
       for (const number of group) retention[number] = kept;
@@ -126,7 +140,7 @@ function supporting(
   const supportUsed = (spared: number, support: Iterable<number>): number[] | undefined => {
     const weaker = new Uint8Array(retention.length).fill(gone);
     for (const number of needed) weaker[number] = kept;
-    weaker[spared] = forget(problem, spared);
+    weaker[spared] = retentionWithoutResult(problem, spared);
     for (const number of support) weaker[number] = forgotten;
     const outcome = attempts.search(problem, weaker);
     if (outcome.kind !== 'linearizable') return undefined;

@@ -29,13 +29,13 @@ export function splitByObject(
     }
     const members = [operation];
     parts.set(part, members);
-    objects.push({ key: nameOf(key, part), operations: members });
+    objects.push({ key: objectNameOf(key, part), operations: members });
   }
   return objects;
 }
 
 /** Names an object by its key and partition, for display only. */
-export function nameOf(key: Key | undefined, part: Key | undefined): Key | undefined {
+export function objectNameOf(key: Key | undefined, part: Key | undefined): Key | undefined {
   if (part === undefined) return key;
   return key === undefined ? part : JSON.stringify([key, part]);
 }

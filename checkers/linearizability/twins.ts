@@ -2,7 +2,7 @@
  * Finds twins: optional operations (those of unknown outcome) with the same effect. It does not
  * matter which twin takes effect, so a search only needs to try them in one order.
  */
-import type { Effects } from './effects.ts';
+import type { CallEffects } from './effects.ts';
 
 /**
  * For each optional operation, the previous one with the same effect; otherwise -1. The optional
@@ -10,7 +10,11 @@ import type { Effects } from './effects.ts';
  * that it `needs` to find, the one that it `forbids`, and the one that it `leaves`. Values are
  * numbered, and -1 means none.
  */
-export function twins(effects: Effects | undefined, required: number, count: number): Int32Array {
+export function twins(
+  effects: CallEffects | undefined,
+  required: number,
+  count: number,
+): Int32Array {
   const twin = new Int32Array(count).fill(-1);
   if (effects === undefined || required === count) return twin;
   const { needs, forbids, leaves, unsaid, values } = effects;

@@ -10,11 +10,11 @@
  * The model provides what a call needs and leaves (effects.ts). If it cannot do so for one of the
  * calls, as for a refused compare-and-set, which needs anything but one value, nothing is removed.
  */
-import type { Effects } from './effects.ts';
+import type { CallEffects } from './effects.ts';
 
 /** The numbers of the operations that must be kept, in order. Required ones come first. */
 export function usefulOnes(
-  effects: Effects | undefined,
+  effects: CallEffects | undefined,
   numbers: Int32Array,
   required: number,
 ): Int32Array {

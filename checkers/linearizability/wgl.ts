@@ -52,7 +52,7 @@ import { usageError } from '../../src/core/errors.ts';
 import { configurations } from './configurations.ts';
 import { type Engine, stepCounter } from './engine.ts';
 import { entryList, headNode, lift, unlift } from './entry-list.ts';
-import { add, has, operationSet, remove } from './operation-set.ts';
+import { add, has, operationSet, removeFromSet } from './operation-set.ts';
 import type { Problem } from './problem.ts';
 import { stateTable } from './state-table.ts';
 
@@ -119,10 +119,10 @@ function searchOf(problem: Problem) {
     state = before[depth]!;
     unlift(list, operation);
     if (operation < requiredCount) {
-      remove(required, operation);
+      removeFromSet(required, operation);
       left++;
     } else {
-      remove(spent, operation - requiredCount);
+      removeFromSet(spent, operation - requiredCount);
     }
     return operation;
   }

@@ -13,7 +13,7 @@ import type { Problem } from './problem.ts';
  * Whether the order has each required operation once, none twice, each legal, and none after one
  * that was called later than it returned.
  */
-export function isWitness(
+export function isLinearization(
   { model, calls, size, required, events }: Problem,
   order: Int32Array,
 ): boolean {

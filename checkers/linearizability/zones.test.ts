@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import { historyFrom, operationsOf } from './histories.fixture.ts';
 import { register } from './models/register.ts';
-import { candidatesOf, problemOf } from './problem.ts';
+import { candidateOperationsOf, problemOf } from './problem.ts';
 import { firstClash } from './zones.ts';
 
 const clashOf = (...lines: readonly string[]) =>
   firstClash(
-    problemOf(register(), candidatesOf(register(), operationsOf(historyFrom(lines)), false)),
+    problemOf(
+      register(),
+      candidateOperationsOf(register(), operationsOf(historyFrom(lines)), false),
+    ),
   );
 
 /** `operations` are numbers in the order of the calls. */

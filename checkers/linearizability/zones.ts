@@ -13,7 +13,7 @@
  * number stands for its call, and `~number` for its return. An operation `needs` the value that it
  * reads and `leaves` the one that it writes. Values are numbered, and `nothing` means none.
  */
-import { type Effects, nothing } from './effects.ts';
+import { type CallEffects, noState } from './effects.ts';
 import type { Problem } from './problem.ts';
 
 export interface Clash {
@@ -54,13 +54,13 @@ export function firstClash(problem: Problem): Clash | undefined {
 function writersOf({ effects, size }: Problem): Int32Array | undefined {
   if (effects === undefined || effects.anyUnsaid) return undefined;
   const { needs, forbids, leaves, values } = effects;
-  const writers = new Int32Array(values).fill(nothing);
+  const writers = new Int32Array(values).fill(noState);
   for (let operation = 0; operation < size; operation++) {
     const value = leaves[operation]!;
-    if (forbids[operation] !== nothing) return undefined;
-    if (value === nothing) continue;
-    const isWrittenOnce = value !== initial && writers[value] === nothing;
-    if (needs[operation] !== nothing || !isWrittenOnce) return undefined;
+    if (forbids[operation] !== noState) return undefined;
+    if (value === noState) continue;
+    const isWrittenOnce = value !== initial && writers[value] === noState;
+    if (needs[operation] !== noState || !isWrittenOnce) return undefined;
     writers[value] = operation;
   }
   return writers;
@@ -77,8 +77,8 @@ function clashWithin(
 ): readonly number[] | undefined {
   const calls = new Int32Array(size).fill(-1);
   /** By value, the operation that returned first, and the one that was called last. */
-  const first = new Int32Array(writers.length).fill(nothing);
-  const latest = new Int32Array(writers.length).fill(nothing);
+  const first = new Int32Array(writers.length).fill(noState);
+  const latest = new Int32Array(writers.length).fill(noState);
   // By value, the position of its first return. `order` lists the values by that position.
   const returns = new Int32Array(writers.length).fill(-1);
   const order: number[] = [initial];
@@ -90,24 +90,24 @@ function clashWithin(
     }
     const operation = ~event;
     const value = valueOf(effects!, operation);
-    if (value === nothing) continue;
+    if (value === noState) continue;
     const writer = writers[value]!;
     // A read of a value whose write has not even been called is wrong by itself.
-    if (value !== initial && (writer === nothing || calls[writer] === -1)) return [operation];
-    if (first[value] === nothing && value !== initial) {
+    if (value !== initial && (writer === noState || calls[writer] === -1)) return [operation];
+    if (first[value] === noState && value !== initial) {
       first[value] = operation;
       returns[value] = position;
       latest[value] = writer;
       order.push(value);
     }
     const before = latest[value]!;
-    if (before === nothing || calls[operation]! > calls[before]!) latest[value] = operation;
+    if (before === noState || calls[operation]! > calls[before]!) latest[value] = operation;
   }
   return clashAmong(order, { calls, first, latest, returns, writers });
 }
 
-const valueOf = ({ needs, leaves }: Effects, operation: number): number =>
-  needs[operation] === nothing ? leaves[operation]! : needs[operation]!;
+const valueOf = ({ needs, leaves }: CallEffects, operation: number): number =>
+  needs[operation] === noState ? leaves[operation]! : needs[operation]!;
 
 /** The arrays of `clashWithin`. `calls` is by operation, and the others are by value. */
 interface Zones {
@@ -127,14 +127,14 @@ interface Zones {
 function clashAmong(order: readonly number[], zones: Zones): readonly number[] | undefined {
   const { calls, first, latest, returns, writers } = zones;
   const lastCall = (value: number): number =>
-    latest[value] === nothing ? -1 : calls[latest[value]!]!;
+    latest[value] === noState ? -1 : calls[latest[value]!]!;
   let [longest = initial] = order;
   for (const value of order.slice(1)) {
     if (lastCall(longest) > returns[value]! && lastCall(value) > returns[longest]!) {
       const all = [value, longest].flatMap((each) =>
         [first, latest, writers].map((byValue) => byValue[each]!),
       );
-      return [...new Set(all)].filter((operation) => operation !== nothing);
+      return [...new Set(all)].filter((operation) => operation !== noState);
     }
     if (lastCall(value) > lastCall(longest)) longest = value;
   }

@@ -22,11 +22,17 @@ import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import type { Period } from '../../src/core/findings/period.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
-import { aNumber, oneOf, readOptions, yesOrNo, type RawCheckerOptions } from '../claims/options.ts';
+import {
+  aNumber,
+  enumOption,
+  readCheckerOptions,
+  yesOrNo,
+  type RawCheckerOptions,
+} from '../claims/options.ts';
 import { counted } from '../claims/shown.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 import { offsetText } from '../../src/core/text/duration.ts';
 
 /**
@@ -42,10 +48,10 @@ export function lockFrom(options: RawCheckerOptions): Claim {
     reliesUntilRelease = false,
     endsWith,
     mayOverlap = false,
-  } = readOptions('lock', options, {
+  } = readCheckerOptions('lock', options, {
     leaseMs: aNumber,
     reliesUntilRelease: yesOrNo,
-    endsWith: oneOf(['release', 'session']),
+    endsWith: enumOption(['release', 'session']),
     mayOverlap: yesOrNo,
   });
   return {
@@ -86,7 +92,7 @@ function judge(
   operations: readonly Operation[],
   lease: Lease,
   endsWith: 'release' | 'session' | undefined,
-): Judgement {
+): ClaimJudgement {
   const holds = holdsIn(operations, lease).toSorted((a, b) => a.fromNs - b.fromNs);
   // `certain` overlaps are violations however the lock ends. `possible` ones are violations only if
   // it ends by release alone, and leave the verdict undecided if `endsWith` is not set.
@@ -107,7 +113,7 @@ function judge(
   return { findings: [{ ...unsure, kind: 'note' }], figures, undecided };
 }
 
-function judgeTokens(operations: readonly Operation[], lease: Lease): Judgement {
+function judgeTokens(operations: readonly Operation[], lease: Lease): ClaimJudgement {
   const findings = [...staleTokens(holdsIn(operations, lease)), ...staleWrites(operations)];
   const writes = acceptedWrites(operations).length;
   const figures = { writes };
@@ -123,7 +129,7 @@ function holdsIn(operations: readonly Operation[], { leaseNs, reliesUntilRelease
     if (acquire.f !== 'acquire' || acquire.outcome !== 'ok') return [];
     const { output, callNs, returnNs: fromNs } = acquire;
     if (output !== true && typeof output !== 'number')
-      throw unreadable(acquire, output, 'true or a fencing token', acquire.completeIndex);
+      throw unexpectedValueError(acquire, output, 'true or a fencing token', acquire.completeIndex);
     const end = next.get(acquire);
     const isReleased = end?.f === 'release' && end.outcome === 'ok';
     // The lease lasts as long as the client reported in its release. Without a report it lasts
@@ -237,7 +243,12 @@ const acceptedWrites = (operations: readonly Operation[]): TokenUse[] =>
     const { f, outcome, output, completeIndex } = operation;
     if (f !== 'write' || outcome !== 'ok') return [];
     if (typeof output !== 'number')
-      throw unreadable(operation, output, 'the fencing token of the write', completeIndex);
+      throw unexpectedValueError(
+        operation,
+        output,
+        'the fencing token of the write',
+        completeIndex,
+      );
     return [{ operation, token: output }];
   });
 

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 
 /** A run of one process's polls with no seek or lost response between. Compared by identity. */
-export interface Cursor {
+export interface ConsumerCursor {
   /** No consumer group can move it, so each poll continues where the previous one stopped. */
   readonly isAlone: boolean;
   /** Its first poll began at the start of the log. */
@@ -16,16 +16,16 @@ export const controlFunctions = ['assign', 'subscribe', 'crash', 'debug-topic-pa
 
 export interface Consumers {
   /** Undefined after a poll of unknown outcome, which may move the position at any later time. */
-  cursorAt(operation: Operation): Cursor | undefined;
+  cursorAt(operation: Operation): ConsumerCursor | undefined;
   /** Called after each operation; `isResponseLost` if it may have consumed unknown records. */
   advance(operation: Operation, isResponseLost: boolean): void;
 }
 
 /** `consumersAlone` means that there are no consumer groups: each process reads from the start. */
 export function trackConsumers(consumersAlone: boolean): Consumers {
-  const cursors = new Map<ProcessId, Cursor | undefined>();
+  const cursors = new Map<ProcessId, ConsumerCursor | undefined>();
   const previousFunction = new Map<ProcessId, string>();
-  const cursorOf = (process: ProcessId): Cursor | undefined => {
+  const cursorOf = (process: ProcessId): ConsumerCursor | undefined => {
     if (!cursors.has(process))
       cursors.set(process, { isAlone: consumersAlone, isFromStart: consumersAlone });
     return cursors.get(process);
@@ -33,7 +33,7 @@ export function trackConsumers(consumersAlone: boolean): Consumers {
   function cursorAfter(
     { process, f, input, outcome }: Operation,
     isResponseLost: boolean,
-  ): Cursor | undefined {
+  ): ConsumerCursor | undefined {
     const cursor = cursorOf(process);
     // Jepsen asks for the partitions only before its final polls, which seek to the beginning.
     const isFromStart =

@@ -9,8 +9,8 @@
  */
 import { grouped } from '../../src/core/text/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
-import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
+import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';
 import { controlFunctions } from './consumers.ts';
@@ -26,7 +26,9 @@ import { resumedTooFar } from './resumed.ts';
  * position or restarts; there is no consumer group that reassigns keys.
  */
 export function logFrom(options: RawCheckerOptions): Claim {
-  const { consumersAlone = false } = readOptions('log', options, { consumersAlone: yesOrNo });
+  const { consumersAlone = false } = readCheckerOptions('log', options, {
+    consumersAlone: yesOrNo,
+  });
   return {
     name: 'log',
     description: `every offset has one record, every record one offset, and no acknowledged record is skipped${consumersAlone ? '; each consumer continues where it stopped' : ''}`,
@@ -48,7 +50,7 @@ function judge(
   consumersAlone: boolean,
   meter: Meter,
   finalReadsIndex: number | undefined,
-): Judgement {
+): ClaimJudgement {
   const byKey = logsIn(operations, consumersAlone);
   const polls = [...byKey.values()].flatMap((each) => each.polls);
   const polled = new Set(

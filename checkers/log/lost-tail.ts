@@ -12,7 +12,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { truncatedJson } from '../claims/shown.ts';
 import type { Meter } from '../meter.ts';
-import type { Cursor } from './consumers.ts';
+import type { ConsumerCursor } from './consumers.ts';
 import type { LogOfKey, Poll, Send } from './records.ts';
 
 /**
@@ -65,7 +65,7 @@ interface End {
  * that began at the start of the log counts.
  */
 function endsRead(polls: readonly Poll[], finalReads: number): End[] {
-  const nextOffsetByCursor = new Map<Cursor, number>();
+  const nextOffsetByCursor = new Map<ConsumerCursor, number>();
   return polls.flatMap(({ operation, cursor, isToEnd, records }) => {
     if (!cursor?.isFromStart) return [];
     const last = records.at(-1)?.offset;

@@ -8,7 +8,7 @@ import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { truncatedJson } from '../claims/shown.ts';
-import type { Cursor } from './consumers.ts';
+import type { ConsumerCursor } from './consumers.ts';
 import type { LogOfKey, Poll } from './records.ts';
 
 /**
@@ -65,7 +65,7 @@ interface Gap {
  */
 function gapsIn(polls: readonly Poll[]): Gap[] {
   const gaps: Gap[] = [];
-  const lastOffsetByCursor = new Map<Cursor, number>();
+  const lastOffsetByCursor = new Map<ConsumerCursor, number>();
   for (const { operation, cursor, records } of polls) {
     // The offset that the consumer polled last; undefined if its position is unknown.
     let after =

@@ -4,8 +4,8 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import { truncatedJson } from '../claims/shown.ts';
-import { unreadable } from '../claims/values.ts';
-import { controlFunctions, type Cursor, trackConsumers } from './consumers.ts';
+import { unexpectedValueError } from '../claims/values.ts';
+import { controlFunctions, type ConsumerCursor, trackConsumers } from './consumers.ts';
 
 export interface Send {
   readonly operation: Operation;
@@ -23,7 +23,7 @@ export interface Poll {
   readonly operation: Operation;
   readonly key: string;
   /** Undefined if the consumer's position is unknown. */
-  readonly cursor: Cursor | undefined;
+  readonly cursor: ConsumerCursor | undefined;
   /** Whether it read to the end of the log, as asked, or found nothing more. */
   readonly isToEnd: boolean;
   /** In the order of the response. */
@@ -87,7 +87,8 @@ function callsIn(operation: Operation): Call[] {
   if (f === 'send' && (key !== undefined || !isCalls(input)))
     return [['send', String(key ?? ''), outcome === 'ok' ? withValue(operation) : input]];
   if (f === 'poll' && !isCalls(content)) return [['poll', String(key ?? ''), content]];
-  if (!isCalls(content)) throw unreadable(operation, content, 'a list of [send, …] and [poll, …]');
+  if (!isCalls(content))
+    throw unexpectedValueError(operation, content, 'a list of [send, …] and [poll, …]');
   return content.map(([kind, first, second]) =>
     kind === 'send' ? ['send', String(first), second] : ['poll', '', first ?? {}],
   );
@@ -108,7 +109,12 @@ function withValue(operation: Operation): unknown {
   if (output === null || output === undefined || Number.isSafeInteger(output))
     return [output ?? null, input];
   if (Array.isArray(output) && JSON.stringify(output[1]) !== JSON.stringify(input))
-    throw unreadable(operation, output, `[offset, ${truncatedJson(input)}]`, completeIndex);
+    throw unexpectedValueError(
+      operation,
+      output,
+      `[offset, ${truncatedJson(input)}]`,
+      completeIndex,
+    );
   return output;
 }
 
@@ -117,7 +123,8 @@ function sendOf(operation: Operation, key: string, content: unknown): Send {
     return { operation, key, value: content, offset: undefined };
   const [offset, value] = content as [unknown, unknown];
   if (offset === null) return { operation, key, value, offset: undefined };
-  if (!Number.isSafeInteger(offset)) throw unreadable(operation, content, '[offset, value]');
+  if (!Number.isSafeInteger(offset))
+    throw unexpectedValueError(operation, content, '[offset, value]');
   return { operation, key, value, offset: offset as number };
 }
 
@@ -126,13 +133,15 @@ function pollsIn(operation: Operation, key: string, response: unknown): [string,
   const isMap = typeof response === 'object' && response !== null && !Array.isArray(response);
   const lists: [string, unknown][] = isMap ? Object.entries(response) : [[key, response]];
   return lists.map(([polled, records]) => {
-    if (!Array.isArray(records)) throw unreadable(operation, response, 'a list of [offset, value]');
+    if (!Array.isArray(records))
+      throw unexpectedValueError(operation, response, 'a list of [offset, value]');
     return [polled, records.map((record: unknown) => recordOf(operation, record))];
   });
 }
 
 function recordOf(operation: Operation, record: unknown): PolledRecord {
   const [offset, value] = Array.isArray(record) ? (record as unknown[]) : [];
-  if (!Number.isSafeInteger(offset)) throw unreadable(operation, record, '[offset, value]');
+  if (!Number.isSafeInteger(offset))
+    throw unexpectedValueError(operation, record, '[offset, value]');
   return { offset: offset as number, value };
 }

@@ -7,7 +7,7 @@ import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { violation } from '../claims/findings.ts';
 import { truncatedJson } from '../claims/shown.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 
 /** What one read of several keys saw. */
 export interface Appearances {
@@ -89,11 +89,12 @@ const unwritten = (read: Operation, { key, value }: Access): Finding =>
   );
 
 function accessesIn(operation: Operation, value: unknown): Access[] {
-  if (!Array.isArray(value)) throw unreadable(operation, value, 'a list of [r or w, key, value]');
+  if (!Array.isArray(value))
+    throw unexpectedValueError(operation, value, 'a list of [r or w, key, value]');
   return value.map((access: unknown) => {
     const [kind, key, accessed = null] = Array.isArray(access) ? (access as unknown[]) : [];
     if ((kind !== 'r' && kind !== 'w') || key === undefined)
-      throw unreadable(operation, access, '[r or w, key, value]');
+      throw unexpectedValueError(operation, access, '[r or w, key, value]');
     return { kind, key: typeof key === 'string' ? key : JSON.stringify(key), value: accessed };
   });
 }

@@ -9,7 +9,7 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { findPrecedenceCycle } from '../claims/circles.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
@@ -32,7 +32,7 @@ interface FirstSeen {
   readonly read: Operation;
 }
 
-function judge(operations: readonly Operation[], meter: Meter): Judgement {
+function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
   const { reads, findings } = appearancesIn(operations);
   const betweenWrites = reads.filter(
     ({ there, missing }) => there.length > 0 && missing.length > 0,

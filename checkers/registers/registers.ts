@@ -19,21 +19,21 @@ import type { Key, ProcessId } from '../../src/core/history/entry.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { beganAfter, violation } from '../claims/findings.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 import { atom, type Atom, describeAtom } from '../linearizability/models/values.ts';
 
 export const registerFunctions = ['read', 'write', 'compare-and-set', 'cas'] as const;
 
 export type ObjectKey = Key | undefined;
 
-export interface Step extends Effect {
+export interface RegisterStep extends Effect {
   /**
    * The steps of a session follow one another. A write of unknown outcome gets a separate session,
    * unless it is its process's last step.
    */
   readonly session: number;
   /** The previous step of the same process that this one is known to follow. */
-  readonly follows: Step | undefined;
+  readonly follows: RegisterStep | undefined;
 }
 
 /** What one operation observed and wrote. An `Atom` is a value that compares with `===`. */
@@ -44,9 +44,9 @@ interface Effect {
   readonly written?: Atom;
 }
 
-export interface Registers {
+export interface RegisterHistory {
   /** In the order of their invocations. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly RegisterStep[];
   /** Reads of values that were never written. Their steps observe nothing. */
   readonly findings: readonly Finding[];
   /** Keys with a value that was written twice. */
@@ -57,7 +57,7 @@ export interface Registers {
  * `initial` is the value of each register before any write. Throws a `data` error for an operation
  * that is not a register's.
  */
-export function registersOf(operations: readonly Operation[], initial: Atom): Registers {
+export function registersOf(operations: readonly Operation[], initial: Atom): RegisterHistory {
   const raw = operations.map(effectOf);
   const writers = writersOf(raw);
   const findings: Finding[] = [];
@@ -84,7 +84,7 @@ export function registersOf(operations: readonly Operation[], initial: Atom): Re
  * Whether any observation saw a write, or could have seen one. A write of unknown outcome has a
  * step only if it was read.
  */
-export function observesWrites(steps: readonly Step[]): boolean {
+export function observesWrites(steps: readonly RegisterStep[]): boolean {
   const write = steps.find(({ written }) => written !== undefined);
   return steps.some(
     ({ operation, observed }) =>
@@ -95,12 +95,13 @@ export function observesWrites(steps: readonly Step[]): boolean {
 }
 
 /** Returns a string that identifies a value of a key, for use in sets and maps. */
-export const nameOf = (key: ObjectKey, value: Atom): string => JSON.stringify([key ?? null, value]);
+export const versionNameOf = (key: ObjectKey, value: Atom): string =>
+  JSON.stringify([key ?? null, value]);
 
 /** Assigns each effect to a session, and links it to the step that it follows. */
-function inSessions(effects: readonly Effect[]): Step[] {
+function inSessions(effects: readonly Effect[]): RegisterStep[] {
   const finalEffectOf = new Map(effects.map((effect) => [effect.operation.process, effect]));
-  const previousStepOf = new Map<ProcessId, Step>();
+  const previousStepOf = new Map<ProcessId, RegisterStep>();
   let sessions = 0;
   return effects.map((effect) => {
     const { process, outcome } = effect.operation;
@@ -134,10 +135,10 @@ function fromTo(operation: Operation): readonly [unknown, unknown] {
   if (Array.isArray(input) && input.length === 2) return input as [unknown, unknown];
   if (typeof input === 'object' && input !== null && 'from' in input && 'to' in input)
     return [input.from, input.to];
-  throw unreadable(operation, input, '[from, to]');
+  throw unexpectedValueError(operation, input, '[from, to]');
 }
 
-/** The writes of each value, by `nameOf`. */
+/** The writes of each value, by `versionNameOf`. */
 type Writers = ReadonlyMap<string, readonly Effect[]>;
 
 /** Includes failed writes: a read of their values is worth reporting. */
@@ -145,7 +146,7 @@ function writersOf(effects: readonly Effect[]): Writers {
   const writers = new Map<string, Effect[]>();
   for (const effect of effects) {
     if (effect.written === undefined) continue;
-    addTo(writers, nameOf(effect.key, effect.written), effect);
+    addTo(writers, versionNameOf(effect.key, effect.written), effect);
   }
   return writers;
 }
@@ -168,7 +169,8 @@ function happened(
   { operation, key, observed, written }: Effect,
   seen: ReadonlySet<string>,
 ): boolean {
-  if (operation.outcome === 'info') return written !== undefined && seen.has(nameOf(key, written));
+  if (operation.outcome === 'info')
+    return written !== undefined && seen.has(versionNameOf(key, written));
   return operation.outcome === 'ok' && (observed !== undefined || written !== undefined);
 }
 
@@ -194,7 +196,7 @@ function originOf(step: Effect, initial: Atom, writers: Writers): Origin {
   // The compare-and-sets of unknown outcome that the trace has passed through.
   const swaps: Operation[] = [];
   for (let value: Atom = step.observed!; value !== initial;) {
-    const name = nameOf(step.key, value);
+    const name = versionNameOf(step.key, value);
     const all = writers.get(name) ?? [];
     const [only, ...others] = all.filter(
       (each) => mayHaveHappened(each) && each.operation.invokeIndex < operation.completeIndex!,

@@ -3,16 +3,16 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
 import { counted } from '../claims/shown.ts';
 import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';
-import { listOutput, unreadable } from '../claims/values.ts';
+import { listOutput, unexpectedValueError } from '../claims/values.ts';
 
-export type Row = readonly [name: string, value: unknown];
+export type ScanRow = readonly [name: string, value: unknown];
 
 /** A range of row names that includes `from` and excludes `to`. */
-export type Range = readonly [from: string, to: string];
+export type ScanRange = readonly [from: string, to: string];
 
 export const scanResults: Claim = {
   name: 'scans',
@@ -33,7 +33,7 @@ export const scanResults: Claim = {
 function vacuityOf(
   operations: readonly Operation[],
   scans: readonly Operation[],
-): Pick<Judgement, 'vacuous'> {
+): Pick<ClaimJudgement, 'vacuous'> {
   if (scans.length === 0) return { vacuous: 'no scan succeeded' };
   const hasRows = scans.some((scan) => rowsOf(scan).length > 0);
   return hasRows || readsFollowWrite(operations) ? {} : { vacuous: noWriteToRead };
@@ -41,7 +41,7 @@ function vacuityOf(
 
 /** Reports the first row of a scan that is out of range, repeated or out of order. */
 function strayRow(scan: Operation): Finding[] {
-  const [from, to] = rangeOf(scan);
+  const [from, to] = scanRangeOf(scan);
   const wrongRow = (type: string, problem: string): Finding[] => [
     violation(type, `client ${scan.process} scanned from ${from} to ${to}, and ${problem}`, [scan]),
   ];
@@ -57,26 +57,26 @@ function strayRow(scan: Operation): Finding[] {
 }
 
 /** Throws a `data` error for a scan with any other argument. */
-export function rangeOf(scan: Operation): Range {
+export function scanRangeOf(scan: Operation): ScanRange {
   if (isPair(scan.input) && scan.input.every((bound) => typeof bound === 'string'))
-    return scan.input as unknown as Range;
-  throw unreadable(scan, scan.input, '[from, to]');
+    return scan.input as unknown as ScanRange;
+  throw unexpectedValueError(scan, scan.input, '[from, to]');
 }
 
 /** Throws a `data` error for a write with any other argument. */
-export function rowWritten(write: Operation): Row {
+export function rowWritten(write: Operation): ScanRow {
   if (isRow(write.input)) return write.input;
-  throw unreadable(write, write.input, '[row, value]');
+  throw unexpectedValueError(write, write.input, '[row, value]');
 }
 
 /** The rows that a scan found; throws a `data` error for any other result. */
-export function rowsOf(scan: Operation): readonly Row[] {
+export function rowsOf(scan: Operation): readonly ScanRow[] {
   const rows = listOutput(scan);
   if (rows.every(isRow)) return rows;
-  throw unreadable(scan, scan.output, 'a list of [row, value]', scan.completeIndex);
+  throw unexpectedValueError(scan, scan.output, 'a list of [row, value]', scan.completeIndex);
 }
 
 const isPair = (value: unknown): value is readonly [unknown, unknown] =>
   Array.isArray(value) && value.length === 2;
 
-const isRow = (value: unknown): value is Row => isPair(value) && typeof value[0] === 'string';
+const isRow = (value: unknown): value is ScanRow => isPair(value) && typeof value[0] === 'string';

@@ -6,9 +6,9 @@ import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { eachOperation, type Operation } from '../../src/core/history/operation.ts';
 import { within } from '../../src/core/data/sorted.ts';
-import { rangeOf, rowsOf, rowWritten } from './answers.ts';
+import { scanRangeOf, rowsOf, rowWritten } from './answers.ts';
 
-export type Step = readonly ['r' | 'w', row: string, value: unknown];
+export type RowAccess = readonly ['r' | 'w', row: string, value: unknown];
 
 /**
  * Returns the clients' entries as `txn` entries, with the same indexes. A scan reads each row in
@@ -19,14 +19,18 @@ export function asTransactions(history: History): History {
   const names = operations.flatMap((operation) => rowsIn(operation).map(([name]) => name));
   const rows = [...new Set(names)].toSorted();
   // The steps of each operation, under the history indexes of its invocation and its completion.
-  const stepsOf = new Map<number, readonly Step[]>();
+  const stepsOf = new Map<number, readonly RowAccess[]>();
   for (const operation of operations) {
     const { f, invokeIndex, completeIndex = invokeIndex } = operation;
     const found = new Map(rowsIn(operation));
-    const steps: readonly Step[] =
+    const steps: readonly RowAccess[] =
       f === 'write'
         ? [['w', ...rowWritten(operation)]]
-        : within(rows, ...rangeOf(operation)).map((name) => ['r', name, found.get(name) ?? null]);
+        : within(rows, ...scanRangeOf(operation)).map((name) => [
+            'r',
+            name,
+            found.get(name) ?? null,
+          ]);
     stepsOf.set(invokeIndex, steps).set(completeIndex, steps);
   }
   const entries = eachEntry(history)

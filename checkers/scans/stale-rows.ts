@@ -10,7 +10,7 @@ import type { Budget, CheckInput } from '../../src/core/seams/checker.ts';
 import { unfinishedNote } from '../../src/core/findings/unfinished-check.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { linearizable } from '../linearizability/checker.ts';
-import type { Step } from './as-transactions.ts';
+import type { RowAccess } from './as-transactions.ts';
 
 const findingsMax = 3;
 
@@ -36,7 +36,7 @@ export async function staleRows(input: CheckInput, budget: Budget): Promise<read
 function entriesByRow(entries: readonly Entry[]): ReadonlyMap<string, readonly Entry[]> {
   const byRow = new Map<string, Entry[]>();
   for (const entry of entries)
-    for (const [kind, row, value] of entry.value as readonly Step[])
+    for (const [kind, row, value] of entry.value as readonly RowAccess[])
       addTo(byRow, row, { ...entry, f: kind === 'r' ? 'read' : 'write', key: row, value });
   return byRow;
 }

@@ -17,15 +17,18 @@ import { type CausalOrder, causalOrderOf, type CausalCycle } from '../causal/cau
 import { newestBefore, type Writes, writesByKey } from '../causal/writes.ts';
 import { addTo } from '../claims/groups.ts';
 import type { Meter } from '../meter.ts';
-import type { ObjectKey, Step } from '../registers/registers.ts';
+import type { ObjectKey, RegisterStep } from '../registers/registers.ts';
 
 /**
  * Applies the rules until they yield nothing new, and returns the resulting order of the steps (the
  * reads and writes). A cycle proves that there is no sequential order.
  */
-export function saturatedOrderOf(steps: readonly Step[], meter: Meter): CausalOrder | CausalCycle {
+export function saturatedOrderOf(
+  steps: readonly RegisterStep[],
+  meter: Meter,
+): CausalOrder | CausalCycle {
   // For each step, the steps that were derived to precede it.
-  const derived = new Map<Step, Step[]>();
+  const derived = new Map<RegisterStep, RegisterStep[]>();
   for (;;) {
     const order = causalOrderOf(steps, meter, (step) => derived.get(step) ?? []);
     if (order.kind === 'cycle') return order;
@@ -36,16 +39,20 @@ export function saturatedOrderOf(steps: readonly Step[], meter: Meter): CausalOr
 }
 
 interface Precedence {
-  readonly before: Step;
-  readonly after: Step;
+  readonly before: RegisterStep;
+  readonly after: RegisterStep;
 }
 
 /** The orderings that follow from these rules and are not in the order yet. */
-function followingFrom(steps: readonly Step[], order: CausalOrder, meter: Meter): Precedence[] {
+function followingFrom(
+  steps: readonly RegisterStep[],
+  order: CausalOrder,
+  meter: Meter,
+): Precedence[] {
   const writes = writesByKey(steps, order);
   const readers = readersOf(steps, order);
   const fresh: Precedence[] = [];
-  const addOrder = (before: Step, after: Step): void => {
+  const addOrder = (before: RegisterStep, after: RegisterStep): void => {
     meter.step();
     if (before !== after && !order.isBefore(before, after)) fresh.push({ before, after });
   };
@@ -67,15 +74,15 @@ function followingFrom(steps: readonly Step[], order: CausalOrder, meter: Meter)
  * For each session, the newest write of the step's register that precedes it; the session's other
  * writes precede that one.
  */
-const newestWrites = (step: Step, writes: Writes, order: CausalOrder): Step[] =>
+const newestWrites = (step: RegisterStep, writes: Writes, order: CausalOrder): RegisterStep[] =>
   [...(writes.get(step.key) ?? [])].flatMap(
     ([session, ofSession]) => newestBefore(step, session, ofSession, order) ?? [],
   );
 
 /** The steps that observed each write, and those that observed the initial value. */
-function readersOf(steps: readonly Step[], order: CausalOrder) {
-  const ofWrite = new Map<Step, Step[]>();
-  const initial = new Map<ObjectKey, Step[]>();
+function readersOf(steps: readonly RegisterStep[], order: CausalOrder) {
+  const ofWrite = new Map<RegisterStep, RegisterStep[]>();
+  const initial = new Map<ObjectKey, RegisterStep[]>();
   for (const step of steps) {
     if (step.observed === undefined) continue;
     const source = order.sourceOf(step);

@@ -10,15 +10,15 @@
 import type { CausalOrder } from '../causal/causal-order.ts';
 import type { Meter } from '../meter.ts';
 import type { Atom } from '../linearizability/models/values.ts';
-import { nameOf, type ObjectKey, type Step } from '../registers/registers.ts';
+import { versionNameOf, type ObjectKey, type RegisterStep } from '../registers/registers.ts';
 
 /** `furthest` is the most steps that were ordered in any state. `witness` is the complete order. */
 export type OrderOutcome =
-  | { readonly kind: 'found'; readonly furthest: number; readonly witness: readonly Step[] }
+  | { readonly kind: 'found'; readonly furthest: number; readonly witness: readonly RegisterStep[] }
   /** The limit on visited positions was reached. */
   | { readonly kind: 'cut-off'; readonly furthest: number }
   /** `stuck`: the next step of each session at the position with the most ordered steps. */
-  | { readonly kind: 'none'; readonly furthest: number; readonly stuck: readonly Step[] };
+  | { readonly kind: 'none'; readonly furthest: number; readonly stuck: readonly RegisterStep[] };
 
 /** The search gives up after this many states, each of which takes a few hundred bytes to keep. */
 const visitedMax = 200_000;
@@ -28,7 +28,7 @@ const visitedMax = 200_000;
  * predecessors in `order`. `initial` is the initial value of every register.
  */
 export function searchOrder(
-  steps: readonly Step[],
+  steps: readonly RegisterStep[],
   initial: Atom,
   order: CausalOrder,
   meter: Meter,
@@ -37,9 +37,9 @@ export function searchOrder(
   const visited = new Set<string>();
   // The stack of the search. A frame has the steps still to try from its state, and in `mark` the
   // number of steps that were ordered before the choice that led to it.
-  const frames: { readonly mark: number; readonly choices: Step[] }[] = [];
+  const frames: { readonly mark: number; readonly choices: RegisterStep[] }[] = [];
   let furthest = -1;
-  let stuck: readonly Step[] = [];
+  let stuck: readonly RegisterStep[] = [];
   for (let mark = 0; ;) {
     state.takeReads();
     if (state.ordered > furthest) {
@@ -74,20 +74,20 @@ export function searchOrder(
  * The position of each session, the value of each register, and the pending readers of each value.
  */
 class SearchState {
-  readonly #sessions: readonly (readonly Step[])[];
+  readonly #sessions: readonly (readonly RegisterStep[])[];
   readonly #positions: number[];
   readonly #initial: Atom;
   readonly #order: CausalOrder;
   readonly #values = new Map<ObjectKey, Atom>();
-  /** For each value (by `nameOf`), how many steps that observe it are not ordered yet. */
+  /** For each value (by `versionNameOf`), how many steps that observe it are not ordered yet. */
   readonly #observers = new Map<string, number>();
   /** The order so far. `before` is the register's previous value, for undoing the step. */
-  readonly #taken: { readonly step: Step; readonly before: Atom }[] = [];
+  readonly #taken: { readonly step: RegisterStep; readonly before: Atom }[] = [];
 
-  constructor(steps: readonly Step[], initial: Atom, order: CausalOrder) {
+  constructor(steps: readonly RegisterStep[], initial: Atom, order: CausalOrder) {
     this.#initial = initial;
     this.#order = order;
-    const sessions: Step[][] = [];
+    const sessions: RegisterStep[][] = [];
     for (const step of steps) {
       (sessions[step.session] ??= []).push(step);
       this.#countObserver(step, 1);
@@ -100,29 +100,31 @@ class SearchState {
     return this.#taken.length;
   }
 
-  taken(): Step[] {
+  taken(): RegisterStep[] {
     return this.#taken.map(({ step }) => step);
   }
 
   /** The next step of each session that has one; the one that was invoked first is last. */
-  next(): Step[] {
+  next(): RegisterStep[] {
     return this.#sessions
       .flatMap((ofSession, i) => ofSession[this.#positions[i]!] ?? [])
       .toSorted((a, b) => b.operation.invokeIndex - a.operation.invokeIndex);
   }
 
   /** Whether the step can come next in the order. */
-  allows(step: Step): boolean {
+  allows(step: RegisterStep): boolean {
     const { key, observed, written } = step;
     if (!this.#hasAllPredecessors(step)) return false;
     const value = this.#valueOf(key);
     if (observed !== undefined && observed !== value) return false;
     // A write needs all readers of the current value to be done, except a compare-and-set itself.
     const selfCount = observed === undefined ? 0 : 1;
-    return written === undefined || (this.#observers.get(nameOf(key, value)) ?? 0) === selfCount;
+    return (
+      written === undefined || (this.#observers.get(versionNameOf(key, value)) ?? 0) === selfCount
+    );
   }
 
-  take(step: Step): void {
+  take(step: RegisterStep): void {
     this.#taken.push({ step, before: this.#valueOf(step.key) });
     this.#positions[step.session]! += 1;
     this.#countObserver(step, -1);
@@ -158,7 +160,7 @@ class SearchState {
     return this.#positions.join();
   }
 
-  #hasAllPredecessors(step: Step): boolean {
+  #hasAllPredecessors(step: RegisterStep): boolean {
     return this.#positions.every(
       (position, session) =>
         session === step.session || this.#order.seenBy(step, session) <= position,
@@ -170,9 +172,9 @@ class SearchState {
     return value === undefined ? this.#initial : value;
   }
 
-  #countObserver({ key, observed }: Step, change: 1 | -1): void {
+  #countObserver({ key, observed }: RegisterStep, change: 1 | -1): void {
     if (observed === undefined) return;
-    const name = nameOf(key, observed);
+    const name = versionNameOf(key, observed);
     this.#observers.set(name, (this.#observers.get(name) ?? 0) + change);
   }
 }

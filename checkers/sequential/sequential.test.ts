@@ -10,7 +10,7 @@ import { registersOf } from '../registers/registers.ts';
 import { anything, did, type Happened, worldsOf } from '../registers/anything.fixture.ts';
 import { registerReference } from '../registers/reference.fixture.ts';
 import { searchOrder } from './search.ts';
-import { isWitness } from './witness.ts';
+import { isSequentialOrder } from './witness.ts';
 
 describe('sequential', () => {
   test('a stale read of another process is sequential, a read that goes back is not', async () => {
@@ -117,15 +117,15 @@ test('the search alone decides the same as trying all orders, without what satur
       expect(outcome.kind).toBe(expected);
       if (outcome.kind !== 'found') return;
       const { witness } = outcome;
-      expect(isWitness(witness, steps, null)).toBe(true);
-      expect(isWitness(witness.slice(1), steps, null)).toBe(witness.length === 0);
-      expect(isWitness(witness.concat(witness.slice(0, 1)), steps, null)).toBe(
+      expect(isSequentialOrder(witness, steps, null)).toBe(true);
+      expect(isSequentialOrder(witness.slice(1), steps, null)).toBe(witness.length === 0);
+      expect(isSequentialOrder(witness.concat(witness.slice(0, 1)), steps, null)).toBe(
         witness.length === 0,
       );
       const reader = witness.find(({ observed }) => (observed ?? null) !== null);
       if (reader === undefined) return;
       const others = witness.filter((step) => step !== reader);
-      expect(isWitness([reader, ...others], steps, null)).toBe(false);
+      expect(isSequentialOrder([reader, ...others], steps, null)).toBe(false);
     }),
     { numRuns: scaled(2000) },
   );

@@ -12,21 +12,21 @@
 import assert from 'node:assert/strict';
 import type { Operation } from '../../src/core/history/operation.ts';
 import { judgeCausally } from '../causal/causal.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation } from '../claims/findings.ts';
-import { anAtom, type RawCheckerOptions, readOptions } from '../claims/options.ts';
+import { anAtom, type RawCheckerOptions, readCheckerOptions } from '../claims/options.ts';
 import { BudgetEnded, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
-import { registerFunctions, registersOf, type Step } from '../registers/registers.ts';
+import { registerFunctions, registersOf, type RegisterStep } from '../registers/registers.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { saturatedOrderOf } from './saturation.ts';
 import { searchOrder } from './search.ts';
-import { isWitness } from './witness.ts';
+import { isSequentialOrder } from './witness.ts';
 
 /** `initial`: the initial value of every register; null if absent. */
 export function sequentialFrom(options: RawCheckerOptions): Claim {
-  const { initial = null } = readOptions('sequential', options, { initial: anAtom });
+  const { initial = null } = readCheckerOptions('sequential', options, { initial: anAtom });
   return {
     name: 'sequential',
     description:
@@ -38,7 +38,7 @@ export function sequentialFrom(options: RawCheckerOptions): Claim {
   };
 }
 
-function judge(operations: readonly Operation[], initial: Atom, meter: Meter): Judgement {
+function judge(operations: readonly Operation[], initial: Atom, meter: Meter): ClaimJudgement {
   const { findings, figures, vacuous } = judgeCausally(operations, initial, meter);
   if (findings.length > 0 || vacuous !== undefined)
     return { findings, figures, ...(vacuous === undefined ? {} : { vacuous }) };
@@ -55,7 +55,7 @@ function judge(operations: readonly Operation[], initial: Atom, meter: Meter): J
   const outcome = searchOrder(steps, initial, order, meter);
   const counts = { ...figures, operationsOrdered: outcome.furthest };
   if (outcome.kind === 'found') {
-    assert(isWitness(outcome.witness, steps, initial), 'the order that was found is none');
+    assert(isSequentialOrder(outcome.witness, steps, initial), 'the order that was found is none');
     return { findings, figures: counts };
   }
   if (outcome.kind === 'cut-off') throw new BudgetEnded();
@@ -64,7 +64,7 @@ function judge(operations: readonly Operation[], initial: Atom, meter: Meter): J
   return { findings: [violation('not-sequential', description, stuck)], figures: counts };
 }
 
-function cycleFinding(steps: readonly Step[]): Finding {
+function cycleFinding(steps: readonly RegisterStep[]): Finding {
   const clients = steps.map(({ operation }) => operation.process).join(', ');
   return violation(
     'not-sequential',

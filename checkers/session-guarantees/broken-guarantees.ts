@@ -15,7 +15,7 @@ import type { Precedence } from './precedences.ts';
  * supersets. A precedence says that one version is older than another, and `by` names the guarantee
  * that implies it. A set is violated if its precedences, with those that hold anyway, form a cycle.
  */
-export function findingsOf(
+export function brokenGuarantees(
   precedences: readonly Precedence[],
   promised: readonly Guarantee[],
   meter: Meter,

@@ -9,7 +9,7 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Meter } from '../meter.ts';
 import { type Atom, describeAtom } from '../linearizability/models/values.ts';
-import type { Step } from '../registers/registers.ts';
+import type { RegisterStep } from '../registers/registers.ts';
 import type { Guarantee } from './guarantees.ts';
 
 /** A version, or a helper of a session. */
@@ -29,7 +29,11 @@ export interface Precedence {
  * For one register with the initial value `initial`; the steps are in the order of their
  * invocations.
  */
-export function precedencesOf(steps: readonly Step[], initial: Atom, meter: Meter): Precedence[] {
+export function precedencesOf(
+  steps: readonly RegisterStep[],
+  initial: Atom,
+  meter: Meter,
+): Precedence[] {
   const precedences: Precedence[] = [];
   const sessions = new Map<number, SessionMemory>();
   for (const step of steps) {
@@ -73,7 +77,7 @@ const emptyMemory = (): SessionMemory => ({
  * The orderings that hold without any guarantee: a write follows the initial value, and a
  * compare-and-set the value that it replaced.
  */
-function facts({ operation, observed, written }: Step, initial: Atom): Precedence[] {
+function facts({ operation, observed, written }: RegisterStep, initial: Atom): Precedence[] {
   if (written === undefined) return [];
   const evidence = [operation];
   const first = {
@@ -88,7 +92,7 @@ function facts({ operation, observed, written }: Step, initial: Atom): Precedenc
 }
 
 /** Returns the orderings that a read of `value` implies, and records the read in `memory`. */
-function observe(memory: SessionMemory, { operation }: Step, value: Atom): Precedence[] {
+function observe(memory: SessionMemory, { operation }: RegisterStep, value: Atom): Precedence[] {
   const { process } = operation;
   const precedences: Precedence[] = readYourWrites(memory.writes, operation, value);
   const { lastObserved, observations } = memory;
@@ -146,7 +150,7 @@ function readYourWrites(
 }
 
 /** Returns the orderings that a write of `value` implies, and records the write in `memory`. */
-function write(memory: SessionMemory, { operation }: Step, value: Atom): Precedence[] {
+function write(memory: SessionMemory, { operation }: RegisterStep, value: Atom): Precedence[] {
   const { process } = operation;
   const { writes, observations } = memory;
   const precedences: Precedence[] = [];

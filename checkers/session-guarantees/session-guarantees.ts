@@ -9,14 +9,14 @@
  * `causal`), nor is staleness that no session can notice.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
-import { anAtom, type RawCheckerOptions, readOptions, someOf } from '../claims/options.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
+import { anAtom, type RawCheckerOptions, readCheckerOptions, someOf } from '../claims/options.ts';
 import { asFarAsBudget, type Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import type { Atom } from '../linearizability/models/values.ts';
 import { noWriteToRead } from '../claims/vacuity.ts';
 import { observesWrites, registerFunctions, registersOf } from '../registers/registers.ts';
-import { findingsOf } from './broken-guarantees.ts';
+import { brokenGuarantees } from './broken-guarantees.ts';
 import { precedencesOf } from './precedences.ts';
 import { type Guarantee, guarantees } from './guarantees.ts';
 
@@ -25,7 +25,7 @@ import { type Guarantee, guarantees } from './guarantees.ts';
  * register; null if absent.
  */
 export function sessionGuaranteesFrom(options: RawCheckerOptions): Claim {
-  const { guarantees: promised = guarantees, initial = null } = readOptions(
+  const { guarantees: promised = guarantees, initial = null } = readCheckerOptions(
     'session-guarantees',
     options,
     { guarantees: someOf(guarantees), initial: anAtom },
@@ -46,7 +46,7 @@ function judge(
   initial: Atom,
   promised: readonly Guarantee[],
   meter: Meter,
-): Judgement {
+): ClaimJudgement {
   const { steps, findings, ambiguous } = registersOf(operations, initial);
   const observations = steps.filter(({ observed }) => observed !== undefined).length;
   const figures = { observations, sessions: new Set(steps.map(({ session }) => session)).size };
@@ -59,7 +59,7 @@ function judge(
   if (observations === 0) return { findings, figures, vacuous: 'no read succeeded' };
   if (!observesWrites(steps)) return { findings, figures, vacuous: noWriteToRead };
   const all = asFarAsBudget(findings, () =>
-    findingsOf(precedencesOf(steps, initial, meter), promised, meter),
+    brokenGuarantees(precedencesOf(steps, initial, meter), promised, meter),
   );
   return { findings: all, figures };
 }

@@ -1,6 +1,6 @@
 /** Parses the adds and reads of a grow-only set, and finds elements that a read should not have. */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Ending } from '../claims/ending.ts';
+import type { HistoryEnding } from '../claims/ending.ts';
 import { listOutput } from '../claims/values.ts';
 import { beganAfter, violation } from '../claims/findings.ts';
 import { counted, shownList } from '../claims/shown.ts';
@@ -23,7 +23,7 @@ export interface Element {
 export type Elements = ReadonlyMap<Atom, Element>;
 
 /** Every element that a client tried to add, in the order of the first attempts. */
-export function elementsOf(operations: readonly Operation[]): Elements {
+export function setElementsOf(operations: readonly Operation[]): Elements {
   const elements = new Map<Atom, Element>();
   for (const operation of operations) {
     if (operation.f !== 'add') continue;
@@ -60,7 +60,10 @@ export interface SetRead {
  * Returns the successful reads. In other tools' histories, which have no phases, null is the empty
  * set, because Go encodes an empty slice as null.
  */
-export const readsOf = (operations: readonly Operation[], { hasPhases }: Ending): SetRead[] =>
+export const setReadsOf = (
+  operations: readonly Operation[],
+  { hasPhases }: HistoryEnding,
+): SetRead[] =>
   operations
     .filter(({ f, outcome }) => f === 'read' && outcome === 'ok')
     .map((read) => toRead(read, read.output === null && !hasPhases ? [] : listOutput(read)));

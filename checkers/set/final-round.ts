@@ -8,7 +8,7 @@
  * For each element the read that has it may have been the last one, yet neither element has spread.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Ending } from '../claims/ending.ts';
+import type { HistoryEnding } from '../claims/ending.ts';
 import type { SetRead } from './elements.ts';
 
 export interface FinalRound {
@@ -22,7 +22,7 @@ export interface FinalRound {
 export function finalRoundOf(
   operations: readonly Operation[],
   reads: readonly SetRead[],
-  ending: Ending,
+  ending: HistoryEnding,
 ): FinalRound {
   const recorded = ending.finalReadsIn(operations);
   if (recorded === undefined) return inferredRound(operations, reads);

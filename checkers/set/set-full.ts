@@ -11,14 +11,14 @@
 import { hasTime, type Operation } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
-import type { Ending } from '../claims/ending.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
+import type { HistoryEnding } from '../claims/ending.ts';
 import { violation, withStory } from '../claims/findings.ts';
-import { aNumber, type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { aNumber, type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import { type Elements, elementsOf, readsOf, type SetRead, strangersIn } from './elements.ts';
+import { type Elements, setElementsOf, setReadsOf, type SetRead, strangersIn } from './elements.ts';
 import { type Fate, fatesOf } from './fates.ts';
 import { finalRoundOf } from './final-round.ts';
 
@@ -32,7 +32,7 @@ export function setFullFrom(options: RawCheckerOptions): Claim {
     staleIsViolation = false,
     staleMsMax = 0,
     eventual = false,
-  } = readOptions('set-full', options, {
+  } = readCheckerOptions('set-full', options, {
     staleIsViolation: yesOrNo,
     staleMsMax: aNumber,
     eventual: yesOrNo,
@@ -76,11 +76,11 @@ interface Options {
 function judge(
   operations: readonly Operation[],
   meter: Meter,
-  ending: Ending,
+  ending: HistoryEnding,
   { staleIsViolation, staleMsMax, eventual }: Options,
-): Judgement {
-  const elements = elementsOf(operations);
-  const reads = readsOf(operations, ending);
+): ClaimJudgement {
+  const elements = setElementsOf(operations);
+  const reads = setReadsOf(operations, ending);
   const round = finalRoundOf(operations, reads, ending);
   // A run starts its final reads once the cluster has settled, which may be sooner than
   // `staleMsMax` after an add. So even a final read may be that stale.
@@ -131,7 +131,7 @@ function vacuityOf(
   elements: Elements,
   fates: readonly Fate[],
   reads: number,
-): Pick<Judgement, 'vacuous'> {
+): Pick<ClaimJudgement, 'vacuous'> {
   const acknowledged = fates.filter(({ element }) => elements.get(element)!.acknowledged);
   if (acknowledged.length === 0) return { vacuous: 'no add was acknowledged' };
   if (reads === 0) return { vacuous: 'no read succeeded' };

@@ -7,13 +7,13 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
-import type { Ending } from '../claims/ending.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
+import type { HistoryEnding } from '../claims/ending.ts';
 import type { Meter } from '../meter.ts';
 import { violation } from '../claims/findings.ts';
 import { counted, share, whoAndWhen } from '../claims/shown.ts';
 import { describeAtom } from '../linearizability/models/values.ts';
-import { type Element, elementsOf, readsOf, type SetRead, strangersIn } from './elements.ts';
+import { type Element, setElementsOf, setReadsOf, type SetRead, strangersIn } from './elements.ts';
 
 export const set: Claim = {
   name: 'set',
@@ -30,9 +30,13 @@ export const set: Claim = {
   },
 };
 
-function judge(operations: readonly Operation[], _meter: Meter, ending: Ending): Judgement {
-  const elements = elementsOf(operations);
-  const last = readsOf(operations, ending).at(-1);
+function judge(
+  operations: readonly Operation[],
+  _meter: Meter,
+  ending: HistoryEnding,
+): ClaimJudgement {
+  const elements = setElementsOf(operations);
+  const last = setReadsOf(operations, ending).at(-1);
   const figures = { elementsAttempted: elements.size };
   if (last === undefined) return { findings: [], figures, vacuous: 'no read succeeded' };
   const expected = [...elements.values()].filter((each) => mustBeIn(each, last));

@@ -2,7 +2,7 @@
 import { isClient, type Key } from '../../src/core/history/entry.ts';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { CheckInput } from '../../src/core/seams/checker.ts';
-import { compare } from '../converged/compare.ts';
+import { compareNodeResults } from '../converged/compare.ts';
 import { finalReadsIn, lastResults } from '../converged/last-answers.ts';
 
 /** For each key on which all nodes agree, the history index of the invocation of one last read. */
@@ -23,7 +23,7 @@ export function agreedReads({ history: { entries }, nodes }: CheckInput): Agreed
   // Every node must have responded, with the same values in any order.
   const agreed = reads.filter(
     ({ results: answers }) =>
-      answers.length >= Math.max(1, all.length) && compare(answers, true) === 'alike',
+      answers.length >= Math.max(1, all.length) && compareNodeResults(answers, true) === 'alike',
   );
   return new Map(agreed.map(({ key, results: answers }) => [key, answers[0]!.entry]));
 }

@@ -16,7 +16,7 @@
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { claimChecker } from '../claims/claim.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import type { Meter } from '../meter.ts';
 import { counted, share } from '../claims/shown.ts';
@@ -55,7 +55,11 @@ export const siblings: NamedChecker = {
   check: (input, ...rest) => claimChecker(claimOver(agreedReads(input))).check(input, ...rest),
 };
 
-function judge(operations: readonly Operation[], agreed: AgreedReads, meter: Meter): Judgement {
+function judge(
+  operations: readonly Operation[],
+  agreed: AgreedReads,
+  meter: Meter,
+): ClaimJudgement {
   const history = historyOfKey(operations);
   const { writes, responses: answers, ambiguous } = history;
   const acknowledged = writes.filter(({ operation }) => operation.outcome === 'ok');

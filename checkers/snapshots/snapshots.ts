@@ -11,11 +11,11 @@
  */
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { violation, withStory } from '../claims/findings.ts';
 import { noWriteToRead, readsFollowWrite } from '../claims/vacuity.ts';
 import { counted, truncatedJson } from '../claims/shown.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 
 export const snapshots: Claim = {
   name: 'snapshots',
@@ -33,7 +33,7 @@ interface Snapshot {
   readonly values: readonly unknown[];
 }
 
-function judge(operations: readonly Operation[]): Judgement {
+function judge(operations: readonly Operation[]): ClaimJudgement {
   const read = operations.filter(({ f, outcome }) => f !== 'write' && outcome === 'ok');
   const sorted = read.map(snapshotOf).toSorted((a, b) => a.time - b.time);
   const torn = sorted.filter(({ values }) => new Set(values).size > 1).map(tornSnapshot);
@@ -50,7 +50,7 @@ function judge(operations: readonly Operation[]): Judgement {
 function vacuityOf(
   operations: readonly Operation[],
   snapshots: readonly Snapshot[],
-): Pick<Judgement, 'vacuous'> {
+): Pick<ClaimJudgement, 'vacuous'> {
   if (snapshots.length === 0) return { vacuous: 'no snapshot was read' };
   const hasValues = snapshots.some(({ values }) => values.some((value) => value !== null));
   return hasValues || readsFollowWrite(operations) ? {} : { vacuous: noWriteToRead };
@@ -60,7 +60,7 @@ function vacuityOf(
 function snapshotOf(operation: Operation): Snapshot {
   const { output } = operation;
   if (!Array.isArray(output) || typeof output[0] !== 'number' || !Array.isArray(output[1]))
-    throw unreadable(operation, output, '[time, values]', operation.completeIndex);
+    throw unexpectedValueError(operation, output, '[time, values]', operation.completeIndex);
   const [time, values] = output as [number, unknown[]];
   return { operation, time, values };
 }

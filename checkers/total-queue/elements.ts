@@ -1,6 +1,6 @@
 /** Groups a queue's operations by element: its enqueues, and the dequeues that returned it. */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { listOutput, unreadable } from '../claims/values.ts';
+import { listOutput, unexpectedValueError } from '../claims/values.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 
 export interface QueueElement {
@@ -28,7 +28,8 @@ export function elementsIn(operations: readonly Operation[]): ReadonlyMap<Atom, 
   };
   for (const operation of operations) {
     if (operation.f === 'enqueue') {
-      if (isNothing(operation.input)) throw unreadable(operation, operation.input, 'an element');
+      if (isNothing(operation.input))
+        throw unexpectedValueError(operation, operation.input, 'an element');
       const { put, acknowledged, failed } = elementFor(operation.input);
       (operation.outcome === 'fail' ? failed : put).push(operation);
       if (operation.outcome === 'ok') acknowledged.push(operation);
@@ -52,7 +53,7 @@ function takenBy(operation: Operation): readonly unknown[] {
   if (operation.f !== 'drain') return isNothing(operation.output) ? [] : [operation.output];
   const all = listOutput(operation);
   if (all.some(isNothing))
-    throw unreadable(operation, all, 'a list of elements', operation.completeIndex);
+    throw unexpectedValueError(operation, all, 'a list of elements', operation.completeIndex);
   return all;
 }
 

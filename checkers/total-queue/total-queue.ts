@@ -9,9 +9,9 @@
 import { grouped } from '../../src/core/text/numbers.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import { beganAfter, note, violation } from '../claims/findings.ts';
-import { type RawCheckerOptions, readOptions, yesOrNo } from '../claims/options.ts';
+import { type RawCheckerOptions, readCheckerOptions, yesOrNo } from '../claims/options.ts';
 import { counted, share, shownList } from '../claims/shown.ts';
 import { atom, describeAtom } from '../linearizability/models/values.ts';
 import { elementsIn, type QueueElement, sightingsOfEmpty } from './elements.ts';
@@ -19,7 +19,7 @@ import { type Missing, missingFrom } from './losses.ts';
 
 /** `duplicatesAreViolations`: an element may be dequeued only as often as it was enqueued. */
 export function totalQueueFrom(options: RawCheckerOptions): Claim {
-  const { duplicatesAreViolations = false } = readOptions('total-queue', options, {
+  const { duplicatesAreViolations = false } = readCheckerOptions('total-queue', options, {
     duplicatesAreViolations: yesOrNo,
   });
   return {
@@ -40,7 +40,7 @@ export function totalQueueFrom(options: RawCheckerOptions): Claim {
   };
 }
 
-function judge(operations: readonly Operation[], duplicatesAreViolations: boolean): Judgement {
+function judge(operations: readonly Operation[], duplicatesAreViolations: boolean): ClaimJudgement {
   const elements = [...elementsIn(operations).values()];
   const missing = missingFrom(operations, elements);
   const isLoss = missing !== undefined && missing.lost > 0;
@@ -71,7 +71,7 @@ function judge(operations: readonly Operation[], duplicatesAreViolations: boolea
 function vacuityOf(
   elements: readonly QueueElement[],
   empty: Operation | undefined,
-): Pick<Judgement, 'vacuous'> {
+): Pick<ClaimJudgement, 'vacuous'> {
   if (!elements.some(({ acknowledged }) => acknowledged.length > 0))
     return { vacuous: 'no enqueue was acknowledged' };
   const undelivered = elements.filter(

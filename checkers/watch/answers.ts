@@ -14,8 +14,8 @@
  */
 import { addTo } from '../claims/groups.ts';
 import type { Operation } from '../../src/core/history/operation.ts';
-import { unreadable } from '../claims/values.ts';
-import { compactedIn, eventsOf, type WatchEvent } from './events.ts';
+import { unexpectedValueError } from '../claims/values.ts';
+import { compactedIn, watchEventsOf, type WatchEvent } from './events.ts';
 
 /** Responses of one watch, each of which continues the previous one. */
 export interface Stretch {
@@ -55,7 +55,7 @@ function requestOf(operation: Operation): WatchRequest {
   const { watch = process, from } = (input ?? {}) as { watch?: unknown; from?: unknown };
   const isNamed = typeof watch === 'string' || typeof watch === 'number';
   const isValidFrom = from === undefined || from === null || Number.isSafeInteger(from);
-  if (!isNamed || !isValidFrom) throw unreadable(operation, input, '{watch, from}');
+  if (!isNamed || !isValidFrom) throw unexpectedValueError(operation, input, '{watch, from}');
   return { operation, watch: String(watch), from: (from as number | null) ?? undefined };
 }
 
@@ -78,7 +78,7 @@ function stretchesOfOne(requests: readonly WatchRequest[]): Stretch[] {
     if (isAlone && from !== undefined) isPositionLost = false;
     if (operation.outcome === 'info') isPositionLost = true;
     if (operation.outcome === 'info') continue;
-    const events = eventsOf(operation);
+    const events = watchEventsOf(operation);
     const compacted = compactedIn(operation.output);
     if (compacted !== undefined && isAlone) isPositionLost = false;
     // A plain response at a known position continues the stretch. Any other begins a new one.

@@ -10,7 +10,7 @@ import { eachEntry, marksIn } from '../../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess, type ProcessId } from '../../src/core/history/entry.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import { type Finding, invalid, unknown, valid } from '../../src/core/findings/verdict.ts';
-import { numberIn } from '../availability/marks.ts';
+import { numberInMark } from '../availability/marks.ts';
 import { counted } from '../claims/shown.ts';
 import type { NamedChecker } from '../spec.ts';
 import { compactedIn } from './events.ts';
@@ -27,7 +27,8 @@ export const watchDelivery: NamedChecker = {
     const marks = marksIn(history).filter(({ process }) => process === phaseProcess);
     const last = marks.findLast(({ f }) => f === 'final-reads');
     const recovery = marks.findLast(({ f }) => f === 'recover');
-    const boundSeconds = (recovery && numberIn(recovery, 'boundSeconds')) ?? boundSecondsDefault;
+    const boundSeconds =
+      (recovery && numberInMark(recovery, 'boundSeconds')) ?? boundSecondsDefault;
     const { responses, findings } = judge(
       last === undefined ? [] : eachEntry(history).filter(({ index }) => index > last.index),
       boundSeconds,

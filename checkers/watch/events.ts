@@ -1,6 +1,6 @@
 /** Parses the events that watches received, and those that acknowledged writes imply. */
 import type { Operation } from '../../src/core/history/operation.ts';
-import { unreadable } from '../claims/values.ts';
+import { unexpectedValueError } from '../claims/values.ts';
 
 export interface WatchEvent {
   readonly revision: number;
@@ -21,15 +21,15 @@ export function compactedIn(response: unknown): number | undefined {
 }
 
 /** The events of one response. Throws a `data` error if it is not a list of events. */
-export function eventsOf(operation: Operation): WatchEvent[] {
+export function watchEventsOf(operation: Operation): WatchEvent[] {
   const { output } = operation;
   if (compactedIn(output) !== undefined) return [];
   if (!Array.isArray(output))
-    throw unreadable(operation, output, 'a list of [revision, key, value]');
+    throw unexpectedValueError(operation, output, 'a list of [revision, key, value]');
   return output.map((event: unknown) => {
     const [revision, key, value] = Array.isArray(event) ? (event as unknown[]) : [];
     if (!Number.isSafeInteger(revision) || key === undefined)
-      throw unreadable(operation, event, '[revision, key, value]');
+      throw unexpectedValueError(operation, event, '[revision, key, value]');
     return {
       revision: revision as number,
       key: typeof key === 'string' ? key : JSON.stringify(key),
@@ -63,7 +63,12 @@ export const writtenEvents = (operations: readonly Operation[]): WatchEvent[] =>
     .map((operation) => {
       const { key, input, output } = operation;
       if (!Number.isSafeInteger(output))
-        throw unreadable(operation, output, 'the revision of the write', operation.completeIndex);
+        throw unexpectedValueError(
+          operation,
+          output,
+          'the revision of the write',
+          operation.completeIndex,
+        );
       return {
         revision: output as number,
         key: String(key),

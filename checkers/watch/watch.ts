@@ -7,7 +7,7 @@
  * an acknowledged write or from another watch.
  */
 import type { Operation } from '../../src/core/history/operation.ts';
-import type { Claim, Judgement } from '../claims/definition.ts';
+import type { Claim, ClaimJudgement } from '../claims/definition.ts';
 import type { Meter } from '../meter.ts';
 import { counted } from '../claims/shown.ts';
 import { disagreements } from './agreement.ts';
@@ -27,7 +27,7 @@ export const watch: Claim = {
     `${counted(events, 'event')} in ${watches} watches, in order and complete`,
 };
 
-function judge(operations: readonly Operation[], meter: Meter): Judgement {
+function judge(operations: readonly Operation[], meter: Meter): ClaimJudgement {
   const stretches = stretchesOf(operations);
   const events = stretches.flatMap((stretch) => stretch.events);
   const known = knownEvents(operations, events);

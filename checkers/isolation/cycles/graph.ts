@@ -140,7 +140,7 @@ export function withEdges(
 }
 
 /** An induced subgraph. `names` maps its nodes to their numbers in the whole graph. */
-export interface Part extends Graph {
+export interface Subgraph extends Graph {
   readonly names: Int32Array;
 }
 
@@ -148,12 +148,12 @@ export interface Part extends Graph {
  * Returns the subgraph induced by `nodes`. `localIndex` is scratch space with one element for each
  * node of the graph. It must be filled with -1, and is left that way.
  */
-export function partOf(
+export function subgraphOf(
   graph: Graph,
   nodes: Int32Array,
   localIndex: Int32Array,
   meter: Meter,
-): Part {
+): Subgraph {
   for (let i = 0; i < nodes.length; i++) localIndex[nodes[i]!] = i;
   // The first pass counts the edges that stay inside the subgraph, and the second copies them.
   const offsets = new Int32Array(nodes.length + 1);

@@ -19,19 +19,23 @@
  */
 import type { Meter } from '../../meter.ts';
 import { componentsOf, cyclicOnes } from './components.ts';
-import { edgeList, type Graph, kinds, type Part, partOf } from './graph.ts';
-import { shortestWalk, type Walk } from './walks.ts';
+import { edgeList, type Graph, kinds, type Subgraph, subgraphOf } from './graph.ts';
+import { shortestWalk, type ClosedWalk } from './walks.ts';
 
 /** A mask of edge kinds with all bits set. */
 const anyKind = 255;
 
 /** Returns a short cycle over rw edges and the kinds in `others`, or undefined if there is none. */
-export function nonadjacentWalk(graph: Graph, others: number, meter: Meter): Walk | undefined {
+export function nonadjacentWalk(
+  graph: Graph,
+  others: number,
+  meter: Meter,
+): ClosedWalk | undefined {
   const doubled = doubledOf(graph, others, meter);
   const localIndex = new Int32Array(doubled.nodes).fill(-1);
-  let best: Walk | undefined;
+  let best: ClosedWalk | undefined;
   for (const nodes of cyclicOnes(componentsOf(doubled, anyKind, meter))) {
-    const part = partOf(doubled, nodes, localIndex, meter);
+    const part = subgraphOf(doubled, nodes, localIndex, meter);
     const walk = shortestWalk(part, rwStarts(part), anyKind, meter);
     if (walk !== undefined && (best === undefined || walk.nodes.length < best.nodes.length))
       best = toSimpleCycle({ ...walk, nodes: walk.nodes.map((node) => part.names[node]! >> 1) });
@@ -56,7 +60,7 @@ function doubledOf(graph: Graph, others: number, meter: Meter): Graph {
 }
 
 /** Some rw edges of the component, from which the search for a short cycle starts. */
-function rwStarts(part: Part) {
+function rwStarts(part: Subgraph) {
   const starts = [];
   for (let from = 0; from < part.nodes && starts.length < startsMax; from++)
     for (let edge = part.offsets[from]!; edge < part.offsets[from + 1]!; edge++)
@@ -68,7 +72,7 @@ function rwStarts(part: Part) {
 const startsMax = 256;
 
 /** Removes repeated nodes by cutting the walk at them, until it is a simple cycle. */
-function toSimpleCycle({ nodes, kinds: edgeKinds }: Walk): Walk {
+function toSimpleCycle({ nodes, kinds: edgeKinds }: ClosedWalk): ClosedWalk {
   for (const [second, node] of nodes.entries()) {
     const first = nodes.indexOf(node);
     if (first === second) continue;

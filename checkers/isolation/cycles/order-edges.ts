@@ -19,7 +19,7 @@
  * have happened.
  */
 import type { Meter } from '../../meter.ts';
-import { outcomes, type Transactions } from '../transactions.ts';
+import { outcomeCodes, type Transactions } from '../transactions.ts';
 import { type EdgeList, kinds } from './graph.ts';
 
 /** Adds an edge between a client's consecutive transactions that are `known` to have happened. */
@@ -30,7 +30,7 @@ export function addProcessEdges(txns: Transactions, known: Uint8Array, edges: Ed
     if (known[t] === 0) continue;
     const process = txns.process[t]!;
     if (last[process]! >= 0) edges.add(last[process]!, t, kinds.process);
-    if (txns.outcome[t] === outcomes.ok) last[process] = t;
+    if (txns.outcome[t] === outcomeCodes.ok) last[process] = t;
   }
 }
 
@@ -78,7 +78,7 @@ function completionsAt(
   meter.room(entries * 4);
   const completes = new Int32Array(entries);
   for (let t = 0; t < count; t++)
-    if (known[t] === 1 && outcome[t] === outcomes.ok && complete[t]! < entries)
+    if (known[t] === 1 && outcome[t] === outcomeCodes.ok && complete[t]! < entries)
       completes[complete[t]!] = t + 1;
   return completes;
 }

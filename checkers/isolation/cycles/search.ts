@@ -34,13 +34,13 @@
 import { type CycleName, cycleNames, variants } from '../levels/anomalies.ts';
 import type { Meter } from '../../meter.ts';
 import { componentsOf, cyclicOnes } from './components.ts';
-import { type Graph, kinds, type Part, partOf } from './graph.ts';
+import { type Graph, kinds, type Subgraph, subgraphOf } from './graph.ts';
 import { nonadjacentWalk } from './nonadjacent.ts';
 import { singles, singlesInRealtime } from './single.ts';
-import { shortestWalk, type Start, type Walk } from './walks.ts';
+import { shortestWalk, type Start, type ClosedWalk } from './walks.ts';
 
 /** A closed walk over nodes of the whole graph, with the name of its anomaly. */
-export interface Cycle extends Walk {
+export interface AnomalyCycle extends ClosedWalk {
   readonly name: CycleName;
   /** Other transactions whose reads it depends on. */
   readonly readers?: readonly number[];
@@ -54,7 +54,7 @@ export function findCycles(
   graph: Graph,
   transactions: number,
   meter: Meter,
-  onCycle: (cycle: Cycle) => void,
+  onCycle: (cycle: AnomalyCycle) => void,
 ): void {
   meter.stage('looking for cycles');
   const search: Search = { transactions, meter, onCycle };
@@ -64,7 +64,7 @@ export function findCycles(
 interface Search {
   readonly transactions: number;
   readonly meter: Meter;
-  readonly onCycle: (cycle: Cycle) => void;
+  readonly onCycle: (cycle: AnomalyCycle) => void;
 }
 
 const dataKinds = kinds.ww | kinds.wr | kinds.rw;
@@ -81,7 +81,7 @@ function inComponents(graph: Graph, variant: number, search: Search): number {
   if (components.length === 0) return best;
   const localIndex = new Int32Array(graph.nodes).fill(-1);
   for (const nodes of components) {
-    const part = partOf(graph, nodes, localIndex, search.meter);
+    const part = subgraphOf(graph, nodes, localIndex, search.meter);
     const partSearch = inSubgraph(part, search);
     const severityInside =
       variant === 0 ? cycleNames.length : inComponents(part, variant - 1, partSearch);
@@ -91,7 +91,7 @@ function inComponents(graph: Graph, variant: number, search: Search): number {
 }
 
 /** Translates the nodes of a part's cycles to those of the whole graph. */
-const inSubgraph = ({ names }: Part, search: Search): Search => ({
+const inSubgraph = ({ names }: Subgraph, search: Search): Search => ({
   ...search,
   onCycle: ({ nodes, ...cycle }) =>
     search.onCycle({ ...cycle, nodes: nodes.map((node) => names[node]!) }),
@@ -101,7 +101,7 @@ const inSubgraph = ({ names }: Part, search: Search): Search => ({
  * Searches one component for a cycle more severe than `severityToBeat`, and returns the best
  * severity so far. A severity is an index into `cycleNames`, so lower is more severe.
  */
-function inPart(part: Part, variant: number, severityToBeat: number, search: Search): number {
+function inPart(part: Subgraph, variant: number, severityToBeat: number, search: Search): number {
   for (let severity = 0; severity < severityToBeat; severity++) {
     const walk = finders[severity]!(part, orderKinds[variant]!, search);
     if (walk === undefined) continue;
@@ -114,7 +114,7 @@ function inPart(part: Part, variant: number, severityToBeat: number, search: Sea
 /** All kinds of edges that order transactions in a variant. */
 export const orderMask = (variant: number): number => dataKinds | orderKinds[variant]!;
 
-type CycleFinder = (part: Part, orderEdges: number, search: Search) => Walk | undefined;
+type CycleFinder = (part: Subgraph, orderEdges: number, search: Search) => ClosedWalk | undefined;
 
 /** Indexed like `cycleNames`. */
 const finders: readonly CycleFinder[] = [
@@ -140,7 +140,12 @@ const finders: readonly CycleFinder[] = [
 ];
 
 /** The shortest cycle over edges of `mask` that includes an edge of `kind`, if there is any. */
-function cycleThrough(part: Part, kind: number, mask: number, meter: Meter): Walk | undefined {
+function cycleThrough(
+  part: Subgraph,
+  kind: number,
+  mask: number,
+  meter: Meter,
+): ClosedWalk | undefined {
   const components = componentsOf(part, mask, meter);
   if (components.count === part.nodes) return undefined;
   const starts: Start[] = [];

@@ -6,19 +6,19 @@
  *
  * The anomaly stays the same: all anti-dependencies are kept, and no new kind of order is used.
  */
-import { outcomes, type Transactions } from '../transactions.ts';
+import { outcomeCodes, type Transactions } from '../transactions.ts';
 import { kinds } from './graph.ts';
-import type { Cycle } from './search.ts';
+import type { AnomalyCycle } from './search.ts';
 
 /**
  * Replaces runs of steps by single edges of the order that the cycle's name ends with: real time,
  * or one client's order (`process`). A cycle that uses neither is returned as it is.
  */
-export function withShortcuts(cycle: Cycle, txns: Transactions): Cycle {
+export function withShortcuts(cycle: AnomalyCycle, txns: Transactions): AnomalyCycle {
   const order = (['realtime', 'process'] as const).find((each) => cycle.name.endsWith(each));
   if (order === undefined) return cycle;
   const precedes = (from: number, to: number): boolean =>
-    txns.outcome[from] === outcomes.ok &&
+    txns.outcome[from] === outcomeCodes.ok &&
     (order === 'realtime'
       ? txns.complete[from]! < txns.invoke[to]!
       : txns.process[from] === txns.process[to] && from < to);

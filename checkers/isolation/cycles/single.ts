@@ -18,14 +18,14 @@
  */
 import type { Meter } from '../../meter.ts';
 import type { Components } from './components.ts';
-import { kinds, type Part } from './graph.ts';
+import { kinds, type Subgraph } from './graph.ts';
 import type { Start } from './walks.ts';
 
 /**
  * Returns some of the rw edges that have a path back over `mask` edges. `order` holds the
  * components over the `mask` edges.
  */
-export function singles(part: Part, mask: number, order: Components, meter: Meter): Start[] {
+export function singles(part: Subgraph, mask: number, order: Components, meter: Meter): Start[] {
   // Components are numbered in reverse topological order.
   // A path back leads forward in that order, so the edge itself must lead backward.
   const leadsBack = ({ from, to }: Start) => order.of[to]! > order.of[from]!;
@@ -53,7 +53,7 @@ export function singles(part: Part, mask: number, order: Components, meter: Mete
 
 /** Like `singles`, for paths back through a moment. Nodes from `transactions` up are moments. */
 export function singlesInRealtime(
-  part: Part,
+  part: Subgraph,
   mask: number,
   order: Components,
   transactions: number,
@@ -94,7 +94,7 @@ function sweepOrder({ count, of }: Components): Int32Array {
 }
 
 /** Returns the rw edges, those that lead furthest back in invocation order first. */
-function rwEdges(part: Part, meter: Meter): Start[] {
+function rwEdges(part: Subgraph, meter: Meter): Start[] {
   const edges: Start[] = [];
   for (let from = 0; from < part.nodes; from++)
     for (let edge = part.offsets[from]!; edge < part.offsets[from + 1]!; edge++)

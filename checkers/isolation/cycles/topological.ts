@@ -17,7 +17,7 @@ import type { Graph } from './graph.ts';
  * node. Only edges of the kinds in `mask` count, and the components must be those over the same
  * edges.
  */
-export function inOrder(
+export function topologicalOrder(
   graph: Graph,
   mask: number,
   { count, of }: Components,

@@ -13,7 +13,7 @@ import type { Meter } from '../../meter.ts';
 import type { Graph } from './graph.ts';
 
 /** A closed walk: its nodes, and the kind of the edge from each to the next. */
-export interface Walk {
+export interface ClosedWalk {
   readonly nodes: readonly number[];
   readonly kinds: readonly number[];
 }
@@ -31,7 +31,7 @@ export function shortestWalk(
   starts: readonly Start[],
   mask: number,
   meter: Meter,
-): Walk | undefined {
+): ClosedWalk | undefined {
   meter.room(graph.nodes * 16);
   const search: Search = {
     graph,
@@ -43,7 +43,7 @@ export function shortestWalk(
     queue: new Int32Array(graph.nodes),
     stamp: 0,
   };
-  let best: Walk | undefined;
+  let best: ClosedWalk | undefined;
   let work = 0;
   for (const start of starts) {
     const found = walkFrom(search, start, best?.nodes.length ?? Number.POSITIVE_INFINITY);
@@ -75,7 +75,7 @@ interface Search {
  * Searches for a path from the start's target back to its source. Gives up as soon as the closed
  * walk would have `shorterThan` edges.
  */
-function walkFrom(search: Search, start: Start, shorterThan: number): Walk | undefined {
+function walkFrom(search: Search, start: Start, shorterThan: number): ClosedWalk | undefined {
   const { graph, mask, seen, edgeTo, cameFrom, queue, meter } = search;
   const stamp = ++search.stamp;
   queue[0] = start.to;
@@ -108,7 +108,7 @@ function walkFrom(search: Search, start: Start, shorterThan: number): Walk | und
 }
 
 /** Rebuilds the walk by following `cameFrom` backwards. */
-function walkBack({ graph, edgeTo, cameFrom }: Search, start: Start): Walk {
+function walkBack({ graph, edgeTo, cameFrom }: Search, start: Start): ClosedWalk {
   const nodes: number[] = [];
   const kinds: number[] = [];
   for (let node = start.from; node !== start.to; node = cameFrom[node]!) {

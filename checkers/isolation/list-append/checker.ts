@@ -9,16 +9,16 @@
  */
 import type { NamedChecker } from '../../spec.ts';
 import { findLostUpdates } from '../lost-updates.ts';
-import { type Inspection, judge, type Tools } from '../judged.ts';
+import { type DependencyAnalysis, judge, type Tools } from '../judged.ts';
 import { levelFrom } from '../options.ts';
 import { earlierMops } from '../transactions.ts';
-import { addDataEdges } from './edges.ts';
-import { dependencyEvidence } from './explain.ts';
-import { findInternal } from './internal.ts';
+import { addListEdges } from './edges.ts';
+import { listDependencyEvidence } from './explain.ts';
+import { findInternalListAnomalies } from './internal.ts';
 import { findListAnomalies } from './list-anomalies.ts';
 import { lists } from './lists.ts';
 import { withLostAppends } from './lost-appends.ts';
-import { addUnreadInOrder, unorderedKeys } from './unread.ts';
+import { addUnreadInOrder, unorderedListKeys } from './unread.ts';
 import { versionOrders } from './version-orders.ts';
 
 /** `consistency` is the claimed level; throws a `usage` error for any other option. */
@@ -41,25 +41,25 @@ export function listAppendFrom(options: Readonly<Record<string, unknown>>): Name
  * The list-specific step of the shared pipeline (`judge`). It reports the anomalies that single
  * reads prove, and returns functions that add the dependency edges.
  */
-function inspect({ txns, words, anomalies, meter }: Tools): Inspection {
+function inspect({ txns, words, anomalies, meter }: Tools): DependencyAnalysis {
   const orders = versionOrders(txns, meter);
   // For each micro-operation, the previous one of the same transaction and key.
   const earlierMop = earlierMops(txns, meter);
   findListAnomalies(txns, orders, earlierMop, words, anomalies, meter);
-  findInternal(txns, orders.known, earlierMop, words, anomalies, meter);
+  findInternalListAnomalies(txns, orders.known, earlierMop, words, anomalies, meter);
   findLostUpdates(txns, orders.known, earlierMop, words, anomalies);
   return {
     known: orders.known,
     reads: orders.reads,
-    explain: dependencyEvidence(txns, orders, words),
+    explain: listDependencyEvidence(txns, orders, words),
     isDecidedIfAcyclic: true,
     addDataEdges(edges) {
-      const unread = addDataEdges(txns, orders, edges, meter);
-      return (components) => unorderedKeys(unread, components);
+      const unread = addListEdges(txns, orders, edges, meter);
+      return (components) => unorderedListKeys(unread, components);
     },
     // Reads fix the order of the appends that they show, so only unread appends follow `order`.
     addDataEdgesInOrder(edges, order) {
-      const unread = addDataEdges(txns, orders, edges, meter);
+      const unread = addListEdges(txns, orders, edges, meter);
       if (order !== undefined) addUnreadInOrder(unread, order, edges);
       // The source of an assumed edge is itself the writer of the earlier version.
       return (from) => from;

@@ -24,7 +24,7 @@ import { unreadAppends, type UnreadAppends } from './unread.ts';
 import type { VersionOrders } from './version-orders.ts';
 
 /** Adds the edges. Returns the appends that no read shows, which have no edges between them. */
-export function addDataEdges(
+export function addListEdges(
   txns: Transactions,
   orders: VersionOrders,
   edges: EdgeList,

@@ -7,17 +7,17 @@
  * the columns of `Transactions`. An item is the number of one value of one key. For an append,
  * `mopAt` is the appended item.
  */
-import type { Evidence } from '../cycle-finding.ts';
+import type { DependencyEvidence } from '../cycle-finding.ts';
 import { kinds } from '../cycles/graph.ts';
 import type { Words } from '../findings.ts';
 import { lastItem, mopKinds, type Transactions } from '../transactions.ts';
 import type { VersionOrders } from './version-orders.ts';
 
-export function dependencyEvidence(
+export function listDependencyEvidence(
   txns: Transactions,
   orders: VersionOrders,
   words: Words,
-): (from: number, to: number, kind: number) => Evidence {
+): (from: number, to: number, kind: number) => DependencyEvidence {
   const positionOf = versionPositions(txns, orders);
   return (from, to, kind) => {
     if (kind === kinds.wr) return readFrom(txns, words, from, to);
@@ -45,7 +45,7 @@ function mopsOf(txns: Transactions, transaction: number, kind: number): number[]
   );
 }
 
-function readFrom(txns: Transactions, words: Words, from: number, to: number): Evidence {
+function readFrom(txns: Transactions, words: Words, from: number, to: number): DependencyEvidence {
   const mop = mopsOf(txns, to, mopKinds.read).find((mop) => {
     const last = lastItem(txns, mop);
     return last >= 0 && txns.writer[last] === from;

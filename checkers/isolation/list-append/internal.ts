@@ -21,7 +21,7 @@ import { mopKinds, type Transactions } from '../transactions.ts';
 /**
  * `earlierMop` gives, for each micro-operation (mop), its transaction's previous one on that key.
  */
-export function findInternal(
+export function findInternalListAnomalies(
   txns: Transactions,
   known: Uint8Array,
   earlierMop: Int32Array,

@@ -15,7 +15,7 @@
  */
 import type { Meter } from '../../meter.ts';
 import type { SimpleAnomalies, Words } from '../findings.ts';
-import { outcomes, transactionOf, type Transactions } from '../transactions.ts';
+import { outcomeCodes, transactionOf, type Transactions } from '../transactions.ts';
 import { findBadReads, writesInTurn } from '../bad-reads.ts';
 import type { VersionOrders } from './version-orders.ts';
 
@@ -118,7 +118,7 @@ function findDirtyUpdates(
   { name, key, value }: Words,
   anomalies: SimpleAnomalies,
 ): void {
-  if (!txns.outcome.includes(outcomes.fail)) return;
+  if (!txns.outcome.includes(outcomeCodes.fail)) return;
   for (let k = 0; k < longest.length; k++) {
     const mop = longest[k]!;
     if (mop < 0 || broken[k] === 1) continue;
@@ -127,7 +127,7 @@ function findDirtyUpdates(
     for (let i = txns.mopAt[mop]!; i < txns.mopAt[mop]! + txns.mopLength[mop]!; i++) {
       const item = txns.found[i]!;
       const writer = txns.writer[item]!;
-      if (writer >= 0 && txns.outcome[writer] === outcomes.fail) dirty = item;
+      if (writer >= 0 && txns.outcome[writer] === outcomeCodes.fail) dirty = item;
       else if (dirty >= 0 && writer >= 0 && known[writer] === 1) {
         const failed = txns.writer[dirty]!;
         const from = dirty;

@@ -2,6 +2,6 @@
  * The kind of transaction that appends to lists and reads them. Its micro-operations are
  * `["append", key, value]` and `["r", key, list]`, where null is the empty list.
  */
-import type { Kind } from '../read-transactions.ts';
+import type { TransactionKind } from '../read-transactions.ts';
 
-export const lists: Kind = { write: 'append', isList: true };
+export const lists: TransactionKind = { write: 'append', isList: true };

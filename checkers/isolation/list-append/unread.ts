@@ -51,7 +51,7 @@ export function unreadAppends(
  * Returns the keys that have unread appends by two transactions of the same strongly connected
  * component of the dependency graph. Only there can their unknown order matter.
  */
-export function unorderedKeys(
+export function unorderedListKeys(
   { offsets, writers }: UnreadAppends,
   { count, of }: Components,
 ): number[] {

@@ -17,7 +17,13 @@
  * whether the transaction happened. `meter` counts work and bytes of memory, and throws when the
  * check's budget is spent.
  */
-import { mopKinds, outcomes, type Reads, readsOf, type Transactions } from '../transactions.ts';
+import {
+  mopKinds,
+  outcomeCodes,
+  type Reads,
+  knownReadsOf,
+  type Transactions,
+} from '../transactions.ts';
 import type { Meter } from '../../meter.ts';
 
 export interface VersionOrders {
@@ -35,16 +41,16 @@ export interface VersionOrders {
 
 export function versionOrders(txns: Transactions, meter: Meter): VersionOrders {
   const known = new Uint8Array(txns.count);
-  for (let t = 0; t < txns.count; t++) known[t] = txns.outcome[t] === outcomes.ok ? 1 : 0;
+  for (let t = 0; t < txns.count; t++) known[t] = txns.outcome[t] === outcomeCodes.ok ? 1 : 0;
   return ordersFrom(txns, known, meter);
 }
 
 /** Extends the set of known transactions, and starts again if a new one had reads itself. */
 function ordersFrom(txns: Transactions, known: Uint8Array, meter: Meter): VersionOrders {
-  let reads = readsOf(txns, known, meter);
+  let reads = knownReadsOf(txns, known, meter);
   let longest = longestReads(txns, reads);
   while (markWritersKnown(txns, longest, known)) {
-    reads = readsOf(txns, known, meter);
+    reads = knownReadsOf(txns, known, meter);
     longest = longestReads(txns, reads);
   }
   const broken = new Uint8Array(txns.keyNames.length);
@@ -91,7 +97,7 @@ function markWritersKnown(txns: Transactions, mops: Iterable<number>, known: Uin
     const length = mop < 0 ? 0 : txns.mopLength[mop]!;
     for (let i = 0; i < length; i++) {
       const writer = txns.writer[txns.found[txns.mopAt[mop]! + i]!]!;
-      if (writer < 0 || known[writer] === 1 || txns.outcome[writer] !== outcomes.info) continue;
+      if (writer < 0 || known[writer] === 1 || txns.outcome[writer] !== outcomeCodes.info) continue;
       known[writer] = 1;
       hasNewReads ||= txns.mopKind
         .subarray(txns.first[writer], txns.first[writer + 1])

@@ -17,27 +17,27 @@ import type { NamedChecker } from '../../spec.ts';
 import { findBadReads, writesInTurn } from '../bad-reads.ts';
 import { type Graph, inferred } from '../cycles/graph.ts';
 import { simpleAnomalyList } from '../findings.ts';
-import { type Inspection, judge, type Tools } from '../judged.ts';
+import { type DependencyAnalysis, judge, type Tools } from '../judged.ts';
 import { findLostUpdates } from '../lost-updates.ts';
 import { variants } from '../levels/anomalies.ts';
 import { variantOf } from '../levels/levels.ts';
 import { inference } from '../weak/results.ts';
 import { levelFrom } from '../options.ts';
-import { earlierMops, readsOf } from '../transactions.ts';
+import { earlierMops, knownReadsOf } from '../transactions.ts';
 import {
-  addDataEdges,
+  addRegisterEdges,
   dependenciesWithoutClaims,
-  unorderedKeys,
+  unorderedRegisterKeys,
   versionGraph,
 } from './dependencies.ts';
-import { dependencyEvidence, earlierWriters } from './explain.ts';
+import { registerDependencyEvidence, earlierWriters } from './explain.ts';
 import { forcedCycles, type ForcedCycles } from './forced-order.ts';
-import { findInternal } from './internal.ts';
+import { findInternalRegisterAnomalies } from './internal.ts';
 import { knownOf } from './known.ts';
-import { registers } from './registers.ts';
+import { registerTransactions } from './registers.ts';
 import { hasSerialOrder } from './serial/serial-order.ts';
 import { type Touches, touchesOf, versionsAmong } from './touches.ts';
-import { type Claim, claims, type Claims } from './version-order.ts';
+import { type KeyClaim, claims, type Claims } from './version-order.ts';
 
 const checker = 'rw-register';
 const realtime = variants.indexOf('-realtime');
@@ -58,7 +58,7 @@ export function rwRegisterFrom(options: Readonly<Record<string, unknown>>): Name
       if (history.header.order !== undefined && claimed.keys.includes('linearizable'))
         throw dataError('--keys linearizable needs real time, which the history does not record');
       return judge(
-        { checker, level, kind: registers, inspect: inspectBy(claimed) },
+        { checker, level, kind: registerTransactions, inspect: inspectBy(claimed) },
         history,
         budget,
       );
@@ -70,7 +70,7 @@ export function rwRegisterFrom(options: Readonly<Record<string, unknown>>): Name
  * The claims about the order of a key's versions that a level implies. `claims` is ordered like the
  * variants: wfr always, sequential with client order, linearizable with real time.
  */
-const impliedBy = (level: string): readonly Claim[] => claims.slice(0, variantOf(level) + 1);
+const impliedBy = (level: string): readonly KeyClaim[] => claims.slice(0, variantOf(level) + 1);
 
 /** Whether every serial order of the variant also orders the versions as claimed. */
 const claimsFollowFromSerialOrder = (
@@ -85,21 +85,21 @@ const claimsFollowFromSerialOrder = (
  */
 const inspectBy =
   (claimed: Claims) =>
-  ({ level, txns, words, anomalies, meter }: Tools): Inspection => {
+  ({ level, txns, words, anomalies, meter }: Tools): DependencyAnalysis => {
     const known = knownOf(txns);
-    const reads = readsOf(txns, known, meter);
+    const reads = knownReadsOf(txns, known, meter);
     const earlierMop = earlierMops(txns, meter);
     const { later } = writesInTurn(txns, earlierMop);
     findBadReads(txns, reads, later, words, anomalies, meter);
-    findInternal(txns, reads, earlierMop, words, anomalies);
+    findInternalRegisterAnomalies(txns, reads, earlierMop, words, anomalies);
     findLostUpdates(txns, known, earlierMop, words, anomalies);
     const isVersion = versionsAmong(txns, known, later);
-    // The pipeline calls `addDataEdges` first, which sets `touches` (each transaction's accesses to
+    // The pipeline calls `addRegisterEdges` first, which sets `touches` (each transaction's accesses to
     // each key) and `versions` (their order). `forcedCycles` sets `forced`.
     let touches: Touches | undefined;
     let versions: Graph | undefined;
     let forced: ForcedCycles | undefined;
-    const dependency = dependencyEvidence(txns, () => versions!, words);
+    const dependency = registerDependencyEvidence(txns, () => versions!, words);
     const isSerialByVariant: (boolean | undefined)[] = [];
     const isSerial = (variant: number): boolean =>
       (isSerialByVariant[variant] ??=
@@ -115,8 +115,8 @@ const inspectBy =
       addDataEdges(edges) {
         touches = touchesOf(txns, known, isVersion, meter);
         versions = versionGraph(txns, touches, claimed, { words, anomalies, meter });
-        addDataEdges(txns, known, reads, versions, edges, meter);
-        return () => unorderedKeys(txns, touches!, versions!, meter);
+        addRegisterEdges(txns, known, reads, versions, edges, meter);
+        return () => unorderedRegisterKeys(txns, touches!, versions!, meter);
       },
       // Without claims, little is known about the order of versions, so the search for a serial
       // order is nearly always needed. Running it first saves building the graph if it succeeds.
@@ -137,20 +137,20 @@ const inspectBy =
           anomalies: versionCycles,
           meter,
         });
-        addDataEdges(txns, known, reads, completed, edges, meter);
+        addRegisterEdges(txns, known, reads, completed, edges, meter);
         return versionCycles.counts.size === 0 ? earlierWriters(txns, completed) : undefined;
       },
     };
   };
 
 /** Parses the option `keys`, which is a list or a comma-separated string. */
-function claimsFrom(keys: unknown): readonly Claim[] {
+function claimsFrom(keys: unknown): readonly KeyClaim[] {
   if (keys === undefined) return [];
   const named: readonly unknown[] = typeof keys === 'string' ? keys.split(',') : [keys].flat();
   for (const name of named)
     if (!(claims as readonly unknown[]).includes(name))
       throw usageError(`--keys: ${String(name)} is not known`, nearestHint(String(name), claims));
-  return named as readonly Claim[];
+  return named as readonly KeyClaim[];
 }
 
 function orderFrom(order: unknown): readonly number[] | undefined {

@@ -87,7 +87,7 @@ const anyReason = 255;
 const writersMax = 6;
 
 /** Keys whose versions are not totally ordered. */
-export function unorderedKeys(
+export function unorderedRegisterKeys(
   { itemCount, itemKeys, keyNames }: Transactions,
   { isVersion }: Touches,
   versions: Graph,
@@ -117,7 +117,7 @@ export function unorderedKeys(
 }
 
 /** Adds the ww, wr and rw edges between transactions that happened. `versions` has no cycle. */
-export function addDataEdges(
+export function addRegisterEdges(
   txns: Transactions,
   known: Uint8Array,
   reads: Reads,
@@ -146,7 +146,7 @@ export function addDataEdges(
 }
 
 /**
- * How many edges `addDataEdges` adds if versions are only known to follow the initial one: a read
+ * How many edges `addRegisterEdges` adds if versions are only known to follow the initial one: a read
  * depends on its writer, and all other writers of a key depend on a read that found nothing.
  */
 export function dependenciesWithoutClaims(

@@ -9,17 +9,17 @@
  * A version has the number of its item, and the initial version of key k has the number `itemCount
  * + k`.
  */
-import type { Evidence } from '../cycle-finding.ts';
+import type { DependencyEvidence } from '../cycle-finding.ts';
 import { type Graph, kinds } from '../cycles/graph.ts';
 import type { Words } from '../findings.ts';
 import { lastItem, mopKinds, type Transactions } from '../transactions.ts';
 import { reasons } from './version-order.ts';
 
-export function dependencyEvidence(
+export function registerDependencyEvidence(
   txns: Transactions,
   versions: () => Graph,
   words: Words,
-): (from: number, to: number, kind: number) => Evidence {
+): (from: number, to: number, kind: number) => DependencyEvidence {
   return (from, to, kind) => {
     if (kind === kinds.wr) return readFrom(txns, words, from, to);
     const { mop, version, next, because } = overwriting(txns, versions(), from, to, kind);
@@ -67,7 +67,7 @@ const versionRead = (txns: Transactions, mop: number): number => {
   return item < 0 ? txns.itemCount + txns.mopKey[mop]! : item;
 };
 
-function readFrom(txns: Transactions, words: Words, from: number, to: number): Evidence {
+function readFrom(txns: Transactions, words: Words, from: number, to: number): DependencyEvidence {
   for (let mop = txns.first[to]!; mop < txns.first[to + 1]!; mop++) {
     const item = txns.mopKind[mop] === mopKinds.read ? lastItem(txns, mop) : -1;
     if (item < 0 || txns.writer[item] !== from) continue;

@@ -14,7 +14,7 @@
  * `meter` counts work and bytes of memory, and throws when the check's budget is spent.
  */
 import { edgeList, type Graph, inferred, kinds } from '../cycles/graph.ts';
-import { type Cycle, findCycles } from '../cycles/search.ts';
+import { type AnomalyCycle, findCycles } from '../cycles/search.ts';
 import { type CycleName, cycleNames, variants } from '../levels/anomalies.ts';
 import type { Meter } from '../../meter.ts';
 import type { Transactions } from '../transactions.ts';
@@ -22,7 +22,7 @@ import { inferBy, type Inference } from '../weak/commits.ts';
 import { type Infer, type Sessions, sessionsOf } from '../weak/sessions.ts';
 
 export interface ForcedCycles {
-  readonly cycles: readonly Cycle[];
+  readonly cycles: readonly AnomalyCycle[];
   /** The reason for an edge of the kind `inferred`. */
   readonly inferenceOf: (from: number, to: number) => Inference;
 }
@@ -54,7 +54,7 @@ export function forcedCycles(
     // Number `txns.count` is the virtual initial transaction, which is not a node of this graph.
     if (later < txns.count) edges.add(earlier, later, kinds.ww);
   });
-  const cycles: Cycle[] = [];
+  const cycles: AnomalyCycle[] = [];
   findCycles(edges.toGraph(graph.nodes), txns.count, meter, (cycle) => {
     // Keep only the cycles that use an inferred edge: a ww edge that the original graph lacks.
     const marked = cycle.kinds.map((kind, step) =>
@@ -73,7 +73,7 @@ const clocksMax = 2 ** 26;
 const sessionsFor = (variant: number, all: Sessions): Sessions =>
   variant === 0 ? { ...all, sessions: all.sessions.flat().map((t) => [t]) } : all;
 
-const edgeOf = ({ nodes }: Cycle, step: number): [from: number, to: number] => [
+const edgeOf = ({ nodes }: AnomalyCycle, step: number): [from: number, to: number] => [
   nodes[step]!,
   nodes[(step + 1) % nodes.length]!,
 ];
@@ -100,11 +100,11 @@ const sessionVariant = variants.indexOf('-process');
 
 /** Repeats the inference to record the reasons of these few cycles only, which saves memory. */
 function withInferences(
-  cycles: readonly Cycle[],
+  cycles: readonly AnomalyCycle[],
   infer: (onInference: Infer) => void,
 ): ForcedCycles {
   const found = new Map<string, Inference | undefined>();
-  const edgesOf = (cycle: Cycle) =>
+  const edgesOf = (cycle: AnomalyCycle) =>
     [...cycle.nodes.keys()]
       .filter((step) => cycle.kinds[step] === inferred)
       .map((step) => edgeOf(cycle, step).join(' '));

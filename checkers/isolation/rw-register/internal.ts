@@ -19,7 +19,7 @@ import { lastItem, mopKinds, type Reads, type Transactions } from '../transactio
  * `ownWriteUnseen` is the anomaly to report if a transaction misses its own write: levels that
  * require only that one sees one's own writes have a separate name for it.
  */
-export function findInternal(
+export function findInternalRegisterAnomalies(
   txns: Transactions,
   reads: Reads,
   earlierMop: Int32Array,

@@ -2,7 +2,7 @@
  * Finds the transactions that are known to have happened: those that were `ok` and, transitively,
  * those of unknown outcome whose writes a known transaction read.
  */
-import { mopKinds, outcomes, type Transactions } from '../transactions.ts';
+import { mopKinds, outcomeCodes, type Transactions } from '../transactions.ts';
 
 /**
  * Returns 1 for each such transaction. `info` is the unknown outcome, and a mop is a
@@ -25,13 +25,13 @@ export function knownOf({
       if (mopKind[mop] !== mopKinds.read || mopLength[mop] === 0) continue;
       // The writer of the value that this read returned, or -1.
       const other = writer[found[mopAt[mop]!]!]!;
-      if (other < 0 || known[other] === 1 || outcome[other] !== outcomes.info) continue;
+      if (other < 0 || known[other] === 1 || outcome[other] !== outcomeCodes.info) continue;
       known[other] = 1;
       pending.push(other);
     }
   };
-  for (let t = 0; t < count; t++) known[t] = outcome[t] === outcomes.ok ? 1 : 0;
-  for (let t = 0; t < count; t++) if (outcome[t] === outcomes.ok) markWritersReadBy(t);
+  for (let t = 0; t < count; t++) known[t] = outcome[t] === outcomeCodes.ok ? 1 : 0;
+  for (let t = 0; t < count; t++) if (outcome[t] === outcomeCodes.ok) markWritersReadBy(t);
   for (let t = pending.pop(); t !== undefined; t = pending.pop()) markWritersReadBy(t);
   return known;
 }

@@ -1,4 +1,4 @@
 /** Transactions on registers: a write is `["w", key, value]`; null means no value. */
-import type { Kind } from '../read-transactions.ts';
+import type { TransactionKind } from '../read-transactions.ts';
 
-export const registers: Kind = { write: 'w', isList: false };
+export const registerTransactions: TransactionKind = { write: 'w', isList: false };

@@ -23,17 +23,17 @@ import { dataError } from '../../../src/core/errors.ts';
 import { indexAt } from '../../../src/core/history/entry-columns.ts';
 import type { Meter } from '../../meter.ts';
 import type { EdgeList } from '../cycles/graph.ts';
-import { mopKinds, outcomes, type Transactions } from '../transactions.ts';
+import { mopKinds, outcomeCodes, type Transactions } from '../transactions.ts';
 import type { Touches } from './touches.ts';
 
 /** Bits: why one version comes before another. */
 export const reasons = { wfr: 1, sequential: 2, linearizable: 4, order: 8, initial: 16 } as const;
 
-export type Claim = 'wfr' | 'sequential' | 'linearizable';
-export const claims: readonly Claim[] = ['wfr', 'sequential', 'linearizable'];
+export type KeyClaim = 'wfr' | 'sequential' | 'linearizable';
+export const claims: readonly KeyClaim[] = ['wfr', 'sequential', 'linearizable'];
 
 export interface Claims {
-  readonly keys: readonly Claim[];
+  readonly keys: readonly KeyClaim[];
   /** Indexes of invocations, in the order in which their transactions were committed. */
   readonly transactionOrder: readonly number[] | undefined;
   /** All transactions, in the assumed order of their versions. */
@@ -60,7 +60,7 @@ export function addVersionEdges(
       const clientAndKey = txns.process[t]! * txns.keyNames.length + touches.key[i]!;
       const before = last.get(clientAndKey);
       if (before !== undefined) add(touches.left[before]!, touches.met[i]!, reasons.sequential);
-      if (txns.outcome[t] === outcomes.ok) last.set(clientAndKey, i);
+      if (txns.outcome[t] === outcomeCodes.ok) last.set(clientAndKey, i);
       meter.step(8);
     }
   }
@@ -107,7 +107,7 @@ function addFrontiers(txns: Transactions, touches: Touches, add: Add, meter: Met
     for (const earlier of frontier[key]!)
       add(touches.left[earlier]!, touches.met[i]!, reasons.linearizable);
     meter.step(1 + running[key]!.length + frontier[key]!.length);
-    if (outcome[t] === outcomes.ok) running[key]!.push(i);
+    if (outcome[t] === outcomeCodes.ok) running[key]!.push(i);
   }
 }
 

@@ -17,14 +17,14 @@ import type { Budget } from '../../../src/core/seams/checker.ts';
 import { type CheckResult, unknown } from '../../../src/core/findings/verdict.ts';
 import type { NamedChecker } from '../../spec.ts';
 import { findBadReads, writesInTurn } from '../bad-reads.ts';
-import { simpleAnomalyList, wordsOf } from '../findings.ts';
+import { simpleAnomalyList, transactionFormatter } from '../findings.ts';
 import { BudgetEnded, meterOf } from '../../meter.ts';
 import { readTransactions } from '../read-transactions.ts';
-import { earlierMops, readsOf, somethingWasRead } from '../transactions.ts';
-import { vacuous } from '../verdicts.ts';
-import { findInternal } from '../rw-register/internal.ts';
+import { earlierMops, knownReadsOf, somethingWasRead } from '../transactions.ts';
+import { vacuousIsolationResult } from '../verdicts.ts';
+import { findInternalRegisterAnomalies } from '../rw-register/internal.ts';
 import { knownOf } from '../rw-register/known.ts';
-import { registers } from '../rw-register/registers.ts';
+import { registerTransactions } from '../rw-register/registers.ts';
 import { type CommitCycle, commitCyclesOf } from './commits.ts';
 import { type WeakLevel, weakLevels } from './levels.ts';
 import { weakResult } from './results.ts';
@@ -86,18 +86,18 @@ function judge(level: WeakLevel, history: History, budget: Budget): CheckResult 
   const anomalies = simpleAnomalyList();
   const cyclesByLevel = new Map<WeakLevel, readonly CommitCycle[]>();
   try {
-    const txns = readTransactions(history, registers, meter);
-    if (!somethingWasRead(txns)) return vacuous(checker, txns.count);
-    const words = wordsOf(txns, registers);
+    const txns = readTransactions(history, registerTransactions, meter);
+    if (!somethingWasRead(txns)) return vacuousIsolationResult(checker, txns.count);
+    const words = transactionFormatter(txns, registerTransactions);
     const found = { checker, level, txns, words, anomalies, circles: cyclesByLevel };
     try {
       meter.stage('looking at reads');
       const known = knownOf(txns);
-      const reads = readsOf(txns, known, meter);
+      const reads = knownReadsOf(txns, known, meter);
       const earlierMop = earlierMops(txns, meter);
       const { later } = writesInTurn(txns, earlierMop);
       findBadReads(txns, reads, later, words, anomalies, meter);
-      findInternal(txns, reads, earlierMop, words, anomalies, 'own-write-unseen');
+      findInternalRegisterAnomalies(txns, reads, earlierMop, words, anomalies, 'own-write-unseen');
       const sessions = sessionsOf(txns, known, meter);
       for (const each of weakLevels) {
         meter.stage(`looking for the order of commits that ${each} demands`);

@@ -8,8 +8,15 @@
  * and bytes of memory, and throws when the check's budget is spent.
  */
 import { componentsOf, cyclicOnes } from '../cycles/components.ts';
-import { edgeList, type EdgeList, type Graph, inferred, kinds, partOf } from '../cycles/graph.ts';
-import { shortestWalk, type Start, type Walk } from '../cycles/walks.ts';
+import {
+  edgeList,
+  type EdgeList,
+  type Graph,
+  inferred,
+  kinds,
+  subgraphOf,
+} from '../cycles/graph.ts';
+import { shortestWalk, type Start, type ClosedWalk } from '../cycles/walks.ts';
 import type { Meter } from '../../meter.ts';
 import { inferCausal } from './causal.ts';
 import type { WeakLevel } from './levels.ts';
@@ -18,7 +25,7 @@ import { inferReadCommitted } from './read-committed.ts';
 import type { Infer, Sessions } from './sessions.ts';
 
 /** A cycle of commits, with the reasons for its inferred edges. */
-export interface CommitCycle extends Walk {
+export interface CommitCycle extends ClosedWalk {
   readonly because: readonly (Inference | undefined)[];
 }
 
@@ -98,12 +105,12 @@ function addKnown({ count, sessions, readFirst, readFrom }: Sessions, edges: Edg
 }
 
 /** Returns a short cycle from each of the first few strongly connected components. */
-function shortCycles(graph: Graph, meter: Meter): Walk[] {
+function shortCycles(graph: Graph, meter: Meter): ClosedWalk[] {
   const localIndex = new Int32Array(graph.nodes).fill(-1);
   return cyclicOnes(componentsOf(graph, anyKind, meter))
     .slice(0, cyclesMax)
     .flatMap((nodes) => {
-      const part = partOf(graph, nodes, localIndex, meter);
+      const part = subgraphOf(graph, nodes, localIndex, meter);
       const starts: Start[] = [];
       for (let from = 0; from < part.nodes && starts.length < startsMax; from++)
         for (let edge = part.offsets[from]!; edge < part.offsets[from + 1]!; edge++)

@@ -22,4 +22,4 @@ export const excludes = {
 
 export type WeakAnomaly = keyof typeof excludes;
 
-export const cycleOf = (level: WeakLevel): WeakAnomaly => `${level}-cycle`;
+export const cycleAnomalyOf = (level: WeakLevel): WeakAnomaly => `${level}-cycle`;

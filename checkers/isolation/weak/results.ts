@@ -23,7 +23,13 @@ import { simpleMeanings } from '../levels/anomalies.ts';
 import type { BudgetEnded } from '../../meter.ts';
 import { invocationOf, lastItem, mopKinds, type Transactions } from '../transactions.ts';
 import type { CommitCycle } from './commits.ts';
-import { cycleOf, excludes, type WeakAnomaly, type WeakLevel, weakLevels } from './levels.ts';
+import {
+  cycleAnomalyOf,
+  excludes,
+  type WeakAnomaly,
+  type WeakLevel,
+  weakLevels,
+} from './levels.ts';
 
 export interface WeakFound {
   readonly checker: string;
@@ -41,7 +47,7 @@ export function weakResult(found: WeakFound): CheckResult {
   const { checker, level, txns, anomalies, cycles: circles, spent } = found;
   const present = new Set<string>([
     ...anomalies.counts.keys(),
-    ...Array.from(circles.keys(), cycleOf),
+    ...Array.from(circles.keys(), cycleAnomalyOf),
   ]);
   const anomalyTypes = (Object.keys(excludes) as WeakAnomaly[]).filter((name) => present.has(name));
   const rankOf = (each: WeakLevel) => weakLevels.indexOf(each);
@@ -89,8 +95,8 @@ function findingsOf({ level, txns, words, anomalies, cycles: circles }: WeakFoun
       );
       const nodes = cycle.nodes.filter((node) => node < txns.count);
       return {
-        type: cycleOf(cycleLevel),
-        kind: kindOf(cycleOf(cycleLevel)),
+        type: cycleAnomalyOf(cycleLevel),
+        kind: kindOf(cycleAnomalyOf(cycleLevel)),
         ...cycleWording(
           'contradictory reads',
           'no order of commits explains what was read',

@@ -9,7 +9,7 @@
  */
 import { firstWhere } from '../../../src/core/data/sorted.ts';
 import type { Meter } from '../../meter.ts';
-import { lastItem, mopKinds, outcomes, type Transactions } from '../transactions.ts';
+import { lastItem, mopKinds, outcomeCodes, type Transactions } from '../transactions.ts';
 
 export interface Sessions {
   /** The number of transactions, including those that did not happen. */
@@ -73,7 +73,7 @@ function groupIntoSessions(txns: Transactions, known: Uint8Array): number[][] {
   const byProcess: number[][] = txns.processNames.map(() => []);
   for (let t = 0; t < txns.count; t++) if (known[t] === 1) byProcess[txns.process[t]!]!.push(t);
   return byProcess.flatMap((session) => {
-    const isSeparate = (t: number) => txns.outcome[t] !== outcomes.ok && t !== session.at(-1);
+    const isSeparate = (t: number) => txns.outcome[t] !== outcomeCodes.ok && t !== session.at(-1);
     const separate = session.filter(isSeparate);
     return [session.filter((t) => !isSeparate(t))].concat(separate.map((t) => [t]));
   });

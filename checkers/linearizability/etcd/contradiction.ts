@@ -8,7 +8,7 @@
  * response. In `events`, an operation's number stands for its call, and `~number` for its return.
  */
 import { addTo } from '../../claims/groups.ts';
-import { type EtcdCall, noValue, type Row } from '../models/etcd-calls.ts';
+import { type EtcdCall, keysOnlyValue, type EtcdRow } from '../models/etcd-calls.ts';
 import { isInRange, stepsTaken } from '../models/etcd.ts';
 import type { Problem } from '../problem.ts';
 import { certainlyWrites } from './sightings.ts';
@@ -23,7 +23,12 @@ export type Contradiction = {
   (
     | { readonly kind: 'went-back' | 'twice'; readonly other: number }
     /** `other` made the last change of the key before the read, or the revision that it names. */
-    | { readonly kind: 'row'; readonly other: number; readonly key: string; readonly read?: Row }
+    | {
+        readonly kind: 'row';
+        readonly other: number;
+        readonly key: string;
+        readonly read?: EtcdRow;
+      }
   );
 
 export const contradictionIn = (problem: Problem): Contradiction | undefined =>
@@ -129,7 +134,7 @@ function wrongRow(call: EtcdCall, { changes, writerOf, uncertain }: KnownChanges
     } else if (
       last.revision > modified ||
       last.value === undefined ||
-      (range.keysOnly ? noValue : last.value) !== value
+      (range.keysOnly ? keysOnlyValue : last.value) !== value
     )
       return { other: last.number, key, read };
   }

@@ -9,14 +9,14 @@
  */
 import type { Finding } from '../../../src/core/findings/verdict.ts';
 import { findingOfSome } from '../counterexample.ts';
-import type { Limits } from '../engine.ts';
-import type { EtcdCall, Row } from '../models/etcd-calls.ts';
+import type { SearchLimits } from '../engine.ts';
+import type { EtcdCall, EtcdRow } from '../models/etcd-calls.ts';
 import {
   emptyStore,
   isEtcd,
   isSameRow,
   rangeIn,
-  type Store,
+  type EtcdStore,
   stepsTaken,
   storeAfter,
 } from '../models/etcd.ts';
@@ -28,7 +28,7 @@ import { certainlyWrites } from './sightings.ts';
 /** Undefined for another model, and if the limits end first. */
 export function etcdFinding(
   problem: Problem,
-  limits: Omit<Limits, 'stepsMax'>,
+  limits: Omit<SearchLimits, 'stepsMax'>,
 ): Finding | undefined {
   if (!isEtcd(problem.model)) return undefined;
   const contradiction = contradictionIn(problem);
@@ -99,7 +99,7 @@ function findingAt(problem: Problem, { position, order }: DeadEnd): Finding {
  * Returns the first key of a range read that differs from the store, with the row that was `read`
  * and the one that the store has (`due`).
  */
-function differenceOf(call: EtcdCall, store: Store) {
+function differenceOf(call: EtcdCall, store: EtcdStore) {
   for (const [i, step] of stepsTaken(call).entries()) {
     if (step.kind !== 'range') return undefined;
     const recorded = call.results?.[i]?.rows ?? [];
@@ -126,7 +126,7 @@ function writerOf(
   });
 }
 
-const describeRow = (row: Row | undefined): string =>
+const describeRow = (row: EtcdRow | undefined): string =>
   row === undefined
     ? 'nothing'
     : `${row.value} of revision ${row.modified}${row.version === 0 ? '' : `, version ${row.version}`}`;

@@ -12,9 +12,9 @@
  * append it to the order (`walk.ts`).
  */
 import { addTo } from '../../claims/groups.ts';
-import { type Limits, type SearchOutcome, stepCounter } from '../engine.ts';
+import { type SearchLimits, type SearchOutcome, stepCounter } from '../engine.ts';
 import { type EtcdCall, isWatched } from '../models/etcd-calls.ts';
-import { isEtcd, type Store, storeAfter } from '../models/etcd.ts';
+import { isEtcd, type EtcdStore, storeAfter } from '../models/etcd.ts';
 import type { Problem } from '../problem.ts';
 import { contradictionIn } from './contradiction.ts';
 import { sightingsOf } from './sightings.ts';
@@ -29,13 +29,13 @@ export interface DeadEnd {
 /** A request that can come next, and the store after it. */
 interface Move {
   readonly number: number;
-  readonly store: Store;
+  readonly store: EtcdStore;
 }
 
 /** Returns undefined for another model. `onDeadEnd` is called for each new furthest dead end. */
 export function searchByRevisions(
   problem: Problem,
-  limits: Limits,
+  limits: SearchLimits,
   onDeadEnd?: (deadEnd: DeadEnd) => void,
 ): SearchOutcome | undefined {
   if (!isEtcd(problem.model)) return undefined;

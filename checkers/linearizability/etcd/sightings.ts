@@ -7,20 +7,20 @@
  * have taken effect.
  */
 import { addTo } from '../../claims/groups.ts';
-import { type EtcdCall, noLease, noValue, type Row } from '../models/etcd-calls.ts';
-import { isInRange, type Store, stepsTaken } from '../models/etcd.ts';
+import { type EtcdCall, noLease, keysOnlyValue, type EtcdRow } from '../models/etcd-calls.ts';
+import { isInRange, type EtcdStore, stepsTaken } from '../models/etcd.ts';
 
 export interface Sightings {
   /** Whether a request with a response certainly made the revision. */
   isTaken(revision: number): boolean;
   /** False if a failed request cannot have made this change, because some read contradicts it. */
-  allow(before: Store, after: Store): boolean;
+  allow(before: EtcdStore, after: EtcdStore): boolean;
 }
 
 /** `calls` are those of a problem, of which the first `required` have a response. */
 export function sightingsOf(calls: readonly EtcdCall[], required: number): Sightings {
   const taken = new Set<number>();
-  const rowsByRevision = new Map<number, Row[]>();
+  const rowsByRevision = new Map<number, EtcdRow[]>();
   /** By key and the revision that changed it: the latest revision at which it was unchanged. */
   const unchangedUntil = new Map<string, number>();
   /** By key and value: the revision that wrote it. */
@@ -36,13 +36,13 @@ export function sightingsOf(calls: readonly EtcdCall[], required: number): Sight
       const name = versionOf(row);
       if (!unchangedUntil.has(name)) addTo(rowsByRevision, row.modified, row);
       unchangedUntil.set(name, Math.max(unchangedUntil.get(name) ?? 0, readAt));
-      if (row.value !== noValue) writtenAt.set(contentOf(row), row.modified);
+      if (row.value !== keysOnlyValue) writtenAt.set(contentOf(row), row.modified);
     }
   }
   const writers = writersIn(calls);
   const absentUntil = absenceIn(calls, required);
   // Whether only one request puts this value, and a read shows it at a later revision.
-  const wasWrittenLater = (row: Row): boolean =>
+  const wasWrittenLater = (row: EtcdRow): boolean =>
     writers.get(contentOf(row)) === 1 && (writtenAt.get(contentOf(row)) ?? 0) > row.modified;
   return {
     isTaken: (revision) => taken.has(revision),
@@ -74,10 +74,10 @@ export const certainlyWrites = (call: EtcdCall): boolean =>
  * The rows that a successful transaction proves by its conditions on a key's revision. Their values
  * are unknown.
  */
-const comparedRows = ({ succeeded, conditions }: EtcdCall): Row[] =>
+const comparedRows = ({ succeeded, conditions }: EtcdCall): EtcdRow[] =>
   conditions
     .filter(({ modified, version }) => succeeded === true && modified > 0 && version === 0)
-    .map(({ key, modified }) => ({ key, modified, value: noValue, version: 0 }));
+    .map(({ key, modified }) => ({ key, modified, value: keysOnlyValue, version: 0 }));
 
 /** For a key that nothing can remove: the last revision at which a read shows it absent, or 0. */
 function absenceIn(calls: readonly EtcdCall[], required: number): (key: string) => number {
@@ -121,10 +121,10 @@ function writersIn(calls: readonly EtcdCall[]): ReadonlyMap<string, number> {
   return writers;
 }
 
-const fits = (seen: Row, row: Row): boolean =>
+const fits = (seen: EtcdRow, row: EtcdRow): boolean =>
   seen.key === row.key &&
-  (seen.value === noValue || seen.value === row.value) &&
+  (seen.value === keysOnlyValue || seen.value === row.value) &&
   (seen.version === 0 || seen.version === row.version);
 
-const versionOf = ({ key, modified }: Row): string => `${modified} ${key}`;
-const contentOf = ({ key, value }: Pick<Row, 'key' | 'value'>): string => `${value} ${key}`;
+const versionOf = ({ key, modified }: EtcdRow): string => `${modified} ${key}`;
+const contentOf = ({ key, value }: Pick<EtcdRow, 'key' | 'value'>): string => `${value} ${key}`;

@@ -7,12 +7,12 @@
  * `~number` for its return. Each change of etcd's keys takes the next revision.
  */
 import type { EtcdCall } from '../models/etcd-calls.ts';
-import { emptyStore, type Store, storeAfter } from '../models/etcd.ts';
+import { emptyStore, type EtcdStore, storeAfter } from '../models/etcd.ts';
 import type { Problem } from '../problem.ts';
 import { momentsOf } from '../witness.ts';
 
 export interface Position {
-  readonly store: Store;
+  readonly store: EtcdStore;
   /** The first return of a request that is not placed. Only those called before it can be next. */
   readonly event: number;
   /** The unplaced requests that were called before `event` and have a response. */
@@ -30,7 +30,7 @@ export interface RevisionWalk {
   readonly order: readonly number[];
   start(): Position;
   /** Backtracks to `from`, places the request, and then places all that need no choice. */
-  take(from: Position, number: number, store: Store): Position;
+  take(from: Position, number: number, store: EtcdStore): Position;
   isPlaced(number: number): boolean;
   /** A memoisation key, equal for positions with the same future. Valid only for the latest one. */
   nameOf(position: Position): string;
@@ -46,7 +46,7 @@ export function revisionWalk(problem: Problem): RevisionWalk {
   // 1 for a placed request. It is a Buffer so that `nameOf` can turn it into a string.
   const placed = Buffer.alloc(size);
   const order: number[] = [];
-  const append = (from: Position, number: number, store: Store): Position => {
+  const append = (from: Position, number: number, store: EtcdStore): Position => {
     placed[number] = 1;
     const isNew = store.revision > from.store.revision;
     const atRevision = isNew ? (responsesByRevision.get(store.revision) ?? 0) : from.leftAtRevision;

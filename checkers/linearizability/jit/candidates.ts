@@ -24,10 +24,10 @@
  * that write and only read, and `optionals`. `rules.step` gives the state after an operation, or
  * -1 if it is illegal.
  */
-import type { Effects } from '../effects.ts';
+import type { CallEffects } from '../effects.ts';
 import type { Problem } from '../problem.ts';
-import type { Rules } from './rules.ts';
-import type { Walk } from './walk.ts';
+import type { CompiledModel } from './rules.ts';
+import type { JitWalk } from './walk.ts';
 
 /** The orders in which candidates are tried. */
 export const orders = ['helpers first', 'unknown first', 'unknown before others'] as const;
@@ -43,18 +43,18 @@ const ranks: Readonly<Record<Order, readonly [number, number, number, number]>> 
   'unknown before others': [0, 1, 3, 2],
 };
 
-export interface Candidates {
+export interface CandidateFinder {
   /** Writes the candidates into `list` starting at `first`, and returns the end position. */
   collect(list: number[], first: number, order: Order): number;
 }
 
 /** Finds candidates for a walk of this problem. `returnOf` has the position of each return. */
-export function candidatesOf(
+export function candidateFinder(
   problem: Problem,
-  rules: Rules,
-  walk: Walk,
+  rules: CompiledModel,
+  walk: JitWalk,
   returnOf: Int32Array,
-): Candidates {
+): CandidateFinder {
   const { events } = problem;
   const { pending } = walk;
   const firstOfClass = clearableMap(rules.classes);
@@ -152,7 +152,7 @@ interface Enables {
  * For models with effects: the operation must write a value that a pending one needs, or a pending
  * one must forbid the current value.
  */
-function enablesValue({ needs, forbids, leaves, values }: Effects, walk: Walk): Enables {
+function enablesValue({ needs, forbids, leaves, values }: CallEffects, walk: JitWalk): Enables {
   const { pending } = walk;
   const needed = clearableMap(values);
   /** Values that a pending compare-and-set can produce from the current one. */
@@ -184,7 +184,7 @@ function enablesValue({ needs, forbids, leaves, values }: Effects, walk: Walk): 
 }
 
 /** Without effects: the operation must change the outcome of a pending one. */
-function enablesStep(rules: Rules, walk: Walk, required: number): Enables {
+function enablesStep(rules: CompiledModel, walk: JitWalk, required: number): Enables {
   const { pending } = walk;
   const changesOutcomeIn = (ring: number, operation: number, after: number): boolean => {
     for (let each = pending.next[ring]!; each !== ring; each = pending.next[each]!) {

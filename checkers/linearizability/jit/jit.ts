@@ -32,10 +32,10 @@ import { configurations } from '../configurations.ts';
 import { type Engine, type SearchOutcome, stepCounter } from '../engine.ts';
 import type { Problem } from '../problem.ts';
 import { firstClash } from '../zones.ts';
-import { candidatesOf, orders } from './candidates.ts';
-import { reachOf } from './reach.ts';
-import { rulesOf } from './rules.ts';
-import { walkOf } from './walk.ts';
+import { candidateFinder, orders } from './candidates.ts';
+import { reachabilityOf } from './reach.ts';
+import { compileModel } from './rules.ts';
+import { jitWalkOf } from './walk.ts';
 
 /**
  * The outcome's `furthestEvent` is where the search stopped. It backtracks early when a later
@@ -69,14 +69,14 @@ const linear = (order: Int32Array, steps: number): SearchOutcome => ({
 });
 
 function searchOf(problem: Problem) {
-  const rules = rulesOf(problem);
-  const walk = walkOf(problem, rules);
+  const rules = compileModel(problem);
+  const walk = jitWalkOf(problem, rules);
   const returnOf = returnsOf(problem);
-  const candidates = candidatesOf(problem, rules, walk, returnOf);
+  const candidates = candidateFinder(problem, rules, walk, returnOf);
   // Look-ahead for dead ends in models without effects. Those with effects use `walk.values`.
   const reach =
     rules.effects === undefined && problem.model.canReach !== undefined
-      ? reachOf(problem, rules, walk, returnOf)
+      ? reachabilityOf(problem, rules, walk, returnOf)
       : undefined;
   const failed = configurations();
   // The stack of frames, as parallel arrays: the trail length to undo to, the end of the frame's

@@ -21,8 +21,8 @@
  */
 import { has } from '../operation-set.ts';
 import type { Problem } from '../problem.ts';
-import type { Rules } from './rules.ts';
-import type { Walk } from './walk.ts';
+import type { CompiledModel } from './rules.ts';
+import type { JitWalk } from './walk.ts';
 
 export interface Reach {
   /** Whether the blocked operation, or a waiting reader, can never return. */
@@ -34,7 +34,12 @@ export interface Reach {
 }
 
 /** `returnOf` has the position of each return. */
-export function reachOf(problem: Problem, rules: Rules, walk: Walk, returnOf: Int32Array): Reach {
+export function reachabilityOf(
+  problem: Problem,
+  rules: CompiledModel,
+  walk: JitWalk,
+  returnOf: Int32Array,
+): Reach {
   const { events, required, model } = problem;
   const { pending } = walk;
   const { readers, firstAt } = readersByReturn(problem);

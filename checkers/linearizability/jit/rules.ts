@@ -8,13 +8,13 @@
  * the result is cached.
  */
 import { usageError } from '../../../src/core/errors.ts';
-import type { Effects } from '../effects.ts';
+import type { CallEffects } from '../effects.ts';
 import type { Model } from '../model.ts';
 import type { Problem } from '../problem.ts';
 import { stateTable } from '../state-table.ts';
 import { transitions, untried } from './transitions.ts';
 
-export interface Rules {
+export interface CompiledModel {
   /** Operations of one class have the same effect in every state. */
   readonly classOf: Int32Array;
   readonly classes: number;
@@ -34,16 +34,16 @@ export interface Rules {
   leadsTo(state: number, operation: number, target: number): boolean;
   /** An estimate of the states' memory. */
   bytes(): number;
-  readonly effects: Effects | undefined;
+  readonly effects: CallEffects | undefined;
 }
 
 /** Uses effects if all calls have them, otherwise the model's steps. */
-export function rulesOf(problem: Problem): Rules {
+export function compileModel(problem: Problem): CompiledModel {
   const { effects } = problem;
   return effects === undefined || effects.anyUnsaid ? steppedRules(problem) : effectRules(effects);
 }
 
-function effectRules(effects: Effects): Rules {
+function effectRules(effects: CallEffects): CompiledModel {
   const { needs, forbids, leaves, values } = effects;
   const numbers = new Map<number, number>();
   const classOf = new Int32Array(needs.length);
@@ -77,7 +77,7 @@ function effectRules(effects: Effects): Rules {
 }
 
 /** Rules that call the model's `step`, and cache each result by state and class. */
-function steppedRules({ model, calls, readOnly }: Problem): Rules {
+function steppedRules({ model, calls, readOnly }: Problem): CompiledModel {
   const { classOf, classes } = classesOf(model, calls, readOnly);
   const states = stateTable(model);
   const cache = transitions();

@@ -20,10 +20,10 @@
  * `needs` to find, the one that it `forbids`, and the one that it `leaves`. Values are numbered,
  * and -1 means none.
  */
-import type { Effects } from '../effects.ts';
+import type { CallEffects } from '../effects.ts';
 import type { Problem } from '../problem.ts';
 
-export interface Values extends Effects {
+export interface ValueCounts extends CallEffects {
   /** Records that the operation took effect. */
   taken(operation: number): void;
   /** The inverse of `taken`. */
@@ -37,7 +37,7 @@ export interface Values extends Effects {
 }
 
 /** The counts before any operation has taken effect. */
-export function valuesOf({ required, size }: Problem, effects: Effects): Values {
+export function valueCountsOf({ required, size }: Problem, effects: CallEffects): ValueCounts {
   const { needs, forbids, leaves, values } = effects;
   // By value: how many operations that have not taken effect need it, and how many write it.
   const neededByRequired = new Int32Array(values);

@@ -15,16 +15,16 @@
  * not taken effect, in three circular lists.
  * operation that took effect, or the complement (`~`) of the position of a passed return.
  */
-import { add, has, operationSet, type OperationSet, remove } from '../operation-set.ts';
+import { add, has, operationSet, type OperationSet, removeFromSet } from '../operation-set.ts';
 import type { Problem } from '../problem.ts';
 import { type Pending, pendingRings } from './pending.ts';
-import type { Rules } from './rules.ts';
-import { type Values, valuesOf } from './values.ts';
+import type { CompiledModel } from './rules.ts';
+import { type ValueCounts, valueCountsOf } from './values.ts';
 
-export interface Walk {
+export interface JitWalk {
   readonly pending: Pending;
   /** Counts of who still needs and writes each value; only for models with declared effects. */
-  readonly values: Values | undefined;
+  readonly values: ValueCounts | undefined;
   /** The required operations (those that returned `ok`) that have taken effect. */
   readonly required: OperationSet;
   /** The optional operations (those of unknown outcome) that have taken effect. */
@@ -49,10 +49,10 @@ export interface Walk {
 }
 
 /** A walk before the first event. */
-export function walkOf(problem: Problem, rules: Rules): Walk {
+export function jitWalkOf(problem: Problem, rules: CompiledModel): JitWalk {
   const { events, size, required: requiredCount, readOnly, twin } = problem;
   const pending = pendingRings(size);
-  const values = rules.effects && valuesOf(problem, rules.effects);
+  const values = rules.effects && valueCountsOf(problem, rules.effects);
   const required = operationSet(requiredCount);
   const spent = operationSet(size - requiredCount);
   // Twins are optional operations with the same effect. Only the first unspent one is pending.
@@ -87,10 +87,10 @@ export function walkOf(problem: Problem, rules: Rules): Walk {
     state = before[depth]!;
     values?.putBack(operation);
     if (operation < requiredCount) {
-      remove(required, operation);
+      removeFromSet(required, operation);
       requiredLeft++;
     } else {
-      remove(spent, operation - requiredCount);
+      removeFromSet(spent, operation - requiredCount);
       const other = nextTwin[operation]!;
       if (other >= 0 && called[other] === 1) pending.takeOut(other);
     }

@@ -7,7 +7,7 @@ import { type Watched, watchedField } from '../../../src/core/history/etcd-watch
 import type { Operation } from '../../../src/core/history/operation.ts';
 
 /** A key as a read returns it. `modified` is the revision of its last change. */
-export interface Row {
+export interface EtcdRow {
   readonly key: string;
   readonly value: string;
   readonly modified: number;
@@ -26,8 +26,8 @@ export type EtcdStep =
   | { readonly kind: 'put'; readonly key: string; readonly value: string; readonly lease: string }
   | { readonly kind: 'delete' | 'grant' | 'revoke'; readonly key: string };
 
-export interface StepResult {
-  readonly rows: readonly Row[];
+export interface EtcdStepResult {
+  readonly rows: readonly EtcdRow[];
   /** Keys in the range, or deleted. */
   readonly count: number;
 }
@@ -35,12 +35,12 @@ export interface StepResult {
 /** Any request, normalised to a transaction. Fields that were not observed are undefined. */
 export interface EtcdCall {
   readonly f: string;
-  readonly conditions: readonly Omit<Row, 'value'>[];
+  readonly conditions: readonly Omit<EtcdRow, 'value'>[];
   readonly onSuccess: readonly EtcdStep[];
   readonly onFailure: readonly EtcdStep[];
   readonly revision?: number;
   readonly succeeded?: boolean;
-  readonly results?: readonly StepResult[];
+  readonly results?: readonly EtcdStepResult[];
   /**
    * What the watches saw: the ranges of `revisions` that they cover, and the `fitting` ones, whose
    * changes match this request. Only for a failed request, in a report with watches.
@@ -188,7 +188,7 @@ function rangeOf(range: unknown): EtcdStep {
   };
 }
 
-const resultOf = (result: unknown): StepResult => ({
+const resultOf = (result: unknown): EtcdStepResult => ({
   rows: listField(result, 'KVs').map((row) => ({
     key: stringField(row, 'Key'),
     value: valueOf(row),
@@ -199,7 +199,7 @@ const resultOf = (result: unknown): StepResult => ({
 });
 
 /** The value of a row in the response to a request for keys only. */
-export const noValue = '""';
+export const keysOnlyValue = '""';
 
 /** The value as JSON, or as `#hash` for a long one, which etcd's tests record only by its hash. */
 function valueOf(record: unknown): string {

@@ -10,21 +10,21 @@ import {
   type EtcdStep,
   mayMake,
   noLease,
-  noValue,
-  type Row,
-  type StepResult,
+  keysOnlyValue,
+  type EtcdRow,
+  type EtcdStepResult,
 } from './etcd-calls.ts';
 import { unknownFunction } from './register.ts';
 import { outcomeSuffix } from './values.ts';
 
 /** Rows and leases are sorted, so that equal stores have equal JSON. */
-export interface Store {
+export interface EtcdStore {
   readonly revision: number;
-  readonly rows: readonly (Row & { readonly lease: string })[];
+  readonly rows: readonly (EtcdRow & { readonly lease: string })[];
   readonly leases: readonly string[];
 }
 
-export const emptyStore: Store = { revision: 1, rows: [], leases: [] };
+export const emptyStore: EtcdStore = { revision: 1, rows: [], leases: [] };
 
 const functions = ['range', 'txn', 'leasegrant', 'leaserevoke', 'compact', 'defragment'];
 
@@ -38,7 +38,7 @@ export const etcd = (): Model<string, EtcdCall> => ({
     throw unknownFunction({ name: 'etcd', functions }, operation.f);
   },
   step(state, call) {
-    const store = storeAfter(JSON.parse(state) as Store, call);
+    const store = storeAfter(JSON.parse(state) as EtcdStore, call);
     return store === undefined ? illegal : JSON.stringify(store);
   },
   readOnly: ({ onSuccess, onFailure }) =>
@@ -54,7 +54,7 @@ export const etcd = (): Model<string, EtcdCall> => ({
     return `${steps.join(', ') || f}${when}${outcomeSuffix(outcome)}`;
   },
   describeState(state) {
-    const { rows, revision } = JSON.parse(state) as Store;
+    const { rows, revision } = JSON.parse(state) as EtcdStore;
     return `${describeRows(rows)} at revision ${revision}`;
   },
 });
@@ -66,7 +66,7 @@ export const stepsTaken = ({ succeeded, onSuccess, onFailure }: EtcdCall): reado
   succeeded === false ? onFailure : onSuccess;
 
 /** Applies the call. Returns undefined if it cannot have had its response in this store. */
-export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
+export function storeAfter(before: EtcdStore, call: EtcdCall): EtcdStore | undefined {
   // A condition compares the key's version if it names one, else the revision of its last change.
   const succeeded = call.conditions.every(({ key, modified, version }) => {
     const row = before.rows.find((each) => each.key === key);
@@ -91,7 +91,7 @@ export function storeAfter(before: Store, call: EtcdCall): Store | undefined {
 }
 
 /** Undefined for a put with a lease that does not exist, which fails the whole request. */
-function applyStep(store: Store, step: EtcdStep, next: number): Store | undefined {
+function applyStep(store: EtcdStore, step: EtcdStep, next: number): EtcdStore | undefined {
   const { revision, rows, leases } = store;
   const { key } = step;
   if (step.kind === 'range') return store;
@@ -116,12 +116,12 @@ function applyStep(store: Store, step: EtcdStep, next: number): Store | undefine
   };
 }
 
-function resultOf(step: EtcdStep, before: Store, after: Store): StepResult {
+function resultOf(step: EtcdStep, before: EtcdStore, after: EtcdStore): EtcdStepResult {
   if (step.kind === 'range') return rangeIn(before, step);
   return { rows: [], count: Math.max(0, before.rows.length - after.rows.length) };
 }
 
-export function rangeIn({ rows }: Store, step: EtcdStep & { kind: 'range' }): StepResult {
+export function rangeIn({ rows }: EtcdStore, step: EtcdStep & { kind: 'range' }): EtcdStepResult {
   const { limit, keysOnly } = step;
   const found = rows.filter(({ key }) => isInRange(key, step));
   const returned = limit > 0 ? found.slice(0, limit) : found;
@@ -134,18 +134,18 @@ export const isInRange = (
   { key: start, end }: EtcdStep & { kind: 'range' },
 ): boolean => (end === '' ? key === start : key >= start && (end === '\0' || key < end));
 
-const withoutValue = (row: Row): Row => ({ ...row, value: noValue });
+const withoutValue = (row: EtcdRow): EtcdRow => ({ ...row, value: keysOnlyValue });
 
-const matches = (recorded: StepResult, expected: StepResult): boolean =>
+const matches = (recorded: EtcdStepResult, expected: EtcdStepResult): boolean =>
   recorded.count === expected.count &&
   recorded.rows.length === expected.rows.length &&
   recorded.rows.every((row, i) => isSameRow(row, expected.rows[i]));
 
-export const isSameRow = (recorded: Row, expected: Row | undefined): boolean =>
+export const isSameRow = (recorded: EtcdRow, expected: EtcdRow | undefined): boolean =>
   recorded.key === expected?.key &&
   recorded.value === expected.value &&
   recorded.modified === expected.modified &&
   (recorded.version === 0 || recorded.version === expected.version);
 
-const describeRows = (rows: readonly Row[]): string =>
+const describeRows = (rows: readonly EtcdRow[]): string =>
   `{${rows.map(({ key, value, modified }) => `${key}: ${value} @${modified}`).join(', ')}}`;

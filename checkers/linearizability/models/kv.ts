@@ -8,7 +8,7 @@
 import { dataError } from '../../../src/core/errors.ts';
 import type { Operation } from '../../../src/core/history/operation.ts';
 import { illegal, type Model } from '../model.ts';
-import { compareAndSet, isCompareAndSet, isRefusal, unknownFunction } from './register.ts';
+import { compareAndSet, isCompareAndSet, foundOtherValue, unknownFunction } from './register.ts';
 import { atom, type Atom, describeAtom, outcomeSuffix, plainText } from './values.ts';
 
 /**
@@ -46,7 +46,7 @@ export const kv = (): Model<Atom, KvCall> => ({
     }
   },
   refusal: (operation) =>
-    isCompareAndSet(operation.f) && isRefusal(operation)
+    isCompareAndSet(operation.f) && foundOtherValue(operation)
       ? { ...pairOf(operation), kind: 'is-not' }
       : undefined,
   step(state, call) {

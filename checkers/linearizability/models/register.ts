@@ -50,7 +50,7 @@ const registerModel = (named: Named): Model<Atom, RegisterCall> => ({
     return registerCall(operation);
   },
   refusal: (operation) =>
-    isCompareAndSet(operation.f) && isRefusal(operation)
+    isCompareAndSet(operation.f) && foundOtherValue(operation)
       ? { ...compareAndSet(operation), kind: 'is-not' }
       : undefined,
   step: stepRegister,
@@ -136,7 +136,7 @@ export const isCompareAndSet = (f: string): boolean => f === 'compare-and-set' |
  * Whether a failed compare-and-set found another value. Any other error means that the call may not
  * have reached the object.
  */
-export const isRefusal = (operation: Operation): boolean =>
+export const foundOtherValue = (operation: Operation): boolean =>
   operation.error === undefined || refusalCodes.has(operation.error);
 
 const refusalCodes: ReadonlySet<string> = new Set(['other-value', 'other value']);

@@ -7,7 +7,7 @@ import { sampled, scaled } from '../../../test/support/size.ts';
 import { engineNames, engines } from '../engines.ts';
 import { allHistories, historyFrom, type Kind, operationsOf } from '../histories.fixture.ts';
 import { explicable, type Rules } from '../oracle.fixture.ts';
-import { candidatesOf, problemOf } from '../problem.ts';
+import { candidateOperationsOf, problemOf } from '../problem.ts';
 import { isWitness } from '../witness.fixture.ts';
 import { type ModelName, models } from './registry.ts';
 
@@ -172,7 +172,7 @@ describe('every small history', () => {
         const operations = operationsOf(history);
         const right = explicable(rules, operations) ? 'linearizable' : 'not-linearizable';
         seen[right]++;
-        const problem = problemOf(model, candidatesOf(model, operations, false));
+        const problem = problemOf(model, candidateOperationsOf(model, operations, false));
         for (const engine of engineNames) {
           const outcome = engines[engine](problem, limits);
           if (outcome.kind !== right)
@@ -192,7 +192,8 @@ test('a decree whose reads may be stale may seem open again, and never another',
   const judged = (read: string, staleReads: boolean) => {
     const operations = operationsOf(historyFrom([...chosen, `1 ok read ${read}`]));
     const model = models.decree({ staleReads });
-    return engines.dsp(problemOf(model, candidatesOf(model, operations, false)), limits).kind;
+    return engines.dsp(problemOf(model, candidateOperationsOf(model, operations, false)), limits)
+      .kind;
   };
   expect(judged('null', true)).toBe('linearizable');
   expect(judged('null', false)).toBe('not-linearizable');

@@ -23,7 +23,7 @@ export interface VersionedCall {
 
 const functions = ['versioned-get', 'versioned-put'];
 
-export const isVersioned = (history: HistoryEntries): boolean =>
+export const hasVersionedCalls = (history: HistoryEntries): boolean =>
   history.columns?.functions.some((f) => functions.includes(f)) ??
   history.entries.some(({ f }) => functions.includes(f));
 

@@ -10,7 +10,7 @@
  */
 import type { Problem } from '../problem.ts';
 import { forgotten, kept, relax } from '../relax.ts';
-import { type Group, queueHistoryOf } from './elements.ts';
+import { type ElementGroup, queueHistoryOf } from './elements.ts';
 import { orderOf } from './order.ts';
 
 /**
@@ -24,13 +24,13 @@ export function queueCoreOf(problem: Problem, deadlineMs: number): Problem | und
   const received = history.groups.filter(({ dequeues }) => dequeues.length > 0);
   // Received groups go first, so that they are adjacent and can be removed in large chunks: the
   // proof of a lost element needs few of them.
-  let groups: readonly Group[] = [
+  let groups: readonly ElementGroup[] = [
     ...received,
     ...history.groups.filter(({ dequeues }) => dequeues.length === 0),
   ];
   let workLeft = workMin + workPerGroup * groups.length;
   // Keeps the smaller list if it still has no legal order.
-  const tryReduceTo = (fewer: readonly Group[]): void => {
+  const tryReduceTo = (fewer: readonly ElementGroup[]): void => {
     workLeft -= fewer.length;
     if (orderOf({ groups: fewer, unknownDequeues: unanswered }) === undefined) groups = fewer;
   };

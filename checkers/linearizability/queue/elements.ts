@@ -11,7 +11,7 @@ import type { Problem } from '../problem.ts';
 import { momentsOf } from '../witness.ts';
 
 /** An operation of the problem, with the positions of its events. */
-export interface Span {
+export interface OperationSpan {
   readonly number: number;
   readonly call: number;
   /** Infinite if the outcome is unknown. */
@@ -19,16 +19,16 @@ export interface Span {
 }
 
 /** All operations on one value, or a single dequeue that found the queue empty. */
-export interface Group {
+export interface ElementGroup {
   readonly isEmpty: boolean;
-  enqueue: Span | undefined;
-  readonly dequeues: Span[];
+  enqueue: OperationSpan | undefined;
+  readonly dequeues: OperationSpan[];
 }
 
 export interface QueueHistory {
-  readonly groups: readonly Group[];
+  readonly groups: readonly ElementGroup[];
   /** Dequeues of unknown outcome, in the order of their calls. */
-  readonly unknownDequeues: readonly Span[];
+  readonly unknownDequeues: readonly OperationSpan[];
 }
 
 /**
@@ -38,9 +38,9 @@ export interface QueueHistory {
 export function queueHistoryOf(problem: Problem): QueueHistory | undefined {
   if (!isQueue(problem.model)) return undefined;
   const { returnedAt } = momentsOf(problem.events, problem.size);
-  const byValue = new Map<Atom, Group>();
-  const groups: Group[] = [];
-  const unanswered: Span[] = [];
+  const byValue = new Map<Atom, ElementGroup>();
+  const groups: ElementGroup[] = [];
+  const unanswered: OperationSpan[] = [];
   for (const [call, number] of problem.events.entries()) {
     if (number < 0) continue;
     const span = { number, call, end: number < problem.required ? returnedAt[number]! : Infinity };
@@ -66,5 +66,5 @@ export function queueHistoryOf(problem: Problem): QueueHistory | undefined {
  * False for an enqueue of unknown outcome whose element was never dequeued. It helps no order, so
  * it is assumed not to have happened.
  */
-const isCertain = ({ enqueue, dequeues }: Group): boolean =>
+const isCertain = ({ enqueue, dequeues }: ElementGroup): boolean =>
   dequeues.length > 0 || enqueue!.end !== Infinity;

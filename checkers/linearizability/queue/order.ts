@@ -16,7 +16,7 @@
  */
 import type { SearchOutcome } from '../engine.ts';
 import type { Problem } from '../problem.ts';
-import { type QueueHistory, queueHistoryOf, type Span } from './elements.ts';
+import { type QueueHistory, queueHistoryOf, type OperationSpan } from './elements.ts';
 
 /** Undefined if the problem is not of this kind. `core.ts` locates a violation. */
 export function decideQueue(problem: Problem): SearchOutcome | undefined {
@@ -47,8 +47,8 @@ export function orderOf(history: QueueHistory): Int32Array | undefined {
 }
 
 interface Element {
-  readonly enqueue: Span;
-  readonly dequeue: Span;
+  readonly enqueue: OperationSpan;
+  readonly dequeue: OperationSpan;
 }
 
 /** An operation that takes effect just after the event at this position. */
@@ -58,12 +58,12 @@ interface Placed {
 }
 
 /** The dequeue of an element that stays in the queue: it begins after all events. */
-const never: Span = { number: -1, call: 2 ** 31, end: Infinity };
+const never: OperationSpan = { number: -1, call: 2 ** 31, end: Infinity };
 
 /** Undefined if rule 1 is broken. */
 function elementsOf({ groups, unknownDequeues: unanswered }: QueueHistory): Element[] | undefined {
   const elements: Element[] = [];
-  const unreceived: Span[] = [];
+  const unreceived: OperationSpan[] = [];
   for (const { isEmpty, enqueue, dequeues } of groups) {
     if (isEmpty) continue;
     if (enqueue === undefined || dequeues.length > 1) return undefined;
@@ -78,7 +78,7 @@ function elementsOf({ groups, unknownDequeues: unanswered }: QueueHistory): Elem
 }
 
 /** An element is enqueued before it is dequeued, which limits both spans. */
-const narrowed = (enqueue: Span, dequeue: Span): Element => ({
+const narrowed = (enqueue: OperationSpan, dequeue: OperationSpan): Element => ({
   enqueue: { ...enqueue, end: Math.min(enqueue.end, dequeue.end) },
   dequeue: { ...dequeue, call: Math.max(enqueue.call, dequeue.call) },
 });
@@ -122,7 +122,7 @@ function firstInFirstOut(elements: readonly Element[]): Element[] | undefined {
 /** The first possible moment of each empty dequeue, ascending. Undefined if rule 3 is broken. */
 function emptyMoments(
   elements: readonly Element[],
-  empties: readonly Span[],
+  empties: readonly OperationSpan[],
 ): Placed[] | undefined {
   const arrivals = sortedBy(elements, ({ enqueue }) => enqueue.end);
   const moments: Placed[] = [];

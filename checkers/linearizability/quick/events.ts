@@ -3,18 +3,18 @@
  * and the complement (`~`) of that for its return. Operations that constrain nothing have no
  * events, and those of unknown outcome have only the call.
  */
-import { rowOf, type Table } from './table.ts';
+import { rowIndexOf, type OperationTable } from './table.ts';
 
-export function eventsIn({
+export function eventsByObject({
   begins,
   count,
   eventAt,
   numbers,
   objects,
-}: Table): (object: number) => Int32Array {
+}: OperationTable): (object: number) => Int32Array {
   const events = new Int32Array(eventsMax * count);
   // By object: where its events begin, with room for two per operation, and where the next goes.
-  const first = begins.map((number) => eventsMax * rowOf(number));
+  const first = begins.map((number) => eventsMax * rowIndexOf(number));
   const end = first.slice();
   // In the order of the history, so that neighbours in memory are read one after the other.
   for (let entry = 0; entry < eventAt.length; entry++) {

@@ -17,20 +17,28 @@
  * (witness.ts), so a bug here can cost time, but never cause a wrong verdict.
  *
  * An operation's number is the offset of its row in `rows`, and `atNeeds` and the like are the
- * columns (`table.ts`). `rowOf` turns that number into the row's index. In `events`, an
+ * columns (`table.ts`). `rowIndexOf` turns that number into the row's index. In `events`, an
  * operation's number stands for its call, and `~number` for its return. An operation's effect is
  * the value that it `needs` to find, the one that it `forbids`, and the one that it `leaves`.
  * Values are numbered, and -1 means none. Required operations must take effect; optional ones have
  * an unknown outcome. An operation is "waiting" from its call until it takes effect.
  */
 import type { Meter } from '../../meter.ts';
-import { atEnd, atInvoked, atLeaves, atNeeds, isRequired, rowOf, type Table } from './table.ts';
+import {
+  endColumn,
+  atInvoked,
+  atLeaves,
+  atNeeds,
+  isRequired,
+  rowIndexOf,
+  type OperationTable,
+} from './table.ts';
 
 /**
  * The state of a pass, reused for all objects. It is data, not a closure, so that the functions are
  * compiled once for all histories.
  */
-export interface Pass {
+export interface GreedyPass {
   readonly rows: Int32Array;
   readonly forbids: Int32Array;
   /** By value: 1 + the next required operation that needs it, or `none`. */
@@ -59,7 +67,7 @@ export interface Pass {
 /** In `nextNeed`: no operation needs the value. All elements are `none` between two objects. */
 const none = 0;
 
-export const passOver = (table: Table): Pass => ({
+export const passOver = (table: OperationTable): GreedyPass => ({
   rows: table.rows,
   forbids: table.forbids,
   nextNeed: new Int32Array(table.values),
@@ -76,14 +84,15 @@ export const passOver = (table: Table): Pass => ({
 });
 
 /** An order of an object's operations, or undefined. Valid until the next call. */
-export function greedy(pass: Pass, events: Int32Array, meter: Meter): Int32Array | undefined {
+export function greedy(pass: GreedyPass, events: Int32Array, meter: Meter): Int32Array | undefined {
   begin(pass);
   let hasLookedAhead = false;
   for (let position = 0; position < events.length; position++) {
     meter.step();
     const event = events[position]!;
     if (event < 0) {
-      if (pass.isWaiting[rowOf(~event)] === 1 && !force(pass, ~event)) return giveUp(pass, events);
+      if (pass.isWaiting[rowIndexOf(~event)] === 1 && !force(pass, ~event))
+        return giveUp(pass, events);
     } else if (events[position + 1] === ~event && isNoneWaiting(pass)) {
       if (!isLegal(pass, event)) return giveUp(pass, events);
       applyAlone(pass, event);
@@ -97,26 +106,30 @@ export function greedy(pass: Pass, events: Int32Array, meter: Meter): Int32Array
   return pass.order.subarray(0, pass.length);
 }
 
-function begin(pass: Pass): void {
+function begin(pass: GreedyPass): void {
   pass.length = 0;
   pass.state = 0;
   pass.changers.length = pass.readers.length = pass.optionals.length = 0;
 }
 
 /** Collects the needs from a position on; not needed before the first concurrent operations. */
-function lookAhead({ nextNeed, needAfter, rows }: Pass, events: Int32Array, from: number): void {
+function lookAhead(
+  { nextNeed, needAfter, rows }: GreedyPass,
+  events: Int32Array,
+  from: number,
+): void {
   for (let position = events.length - 1; position >= from; position--) {
     const event = events[position]!;
     if (event < 0) continue;
     const needed = rows[event + atNeeds]!;
     if (needed < 0 || !isRequired(rows, event)) continue;
-    needAfter[rowOf(event)] = nextNeed[needed]!;
+    needAfter[rowIndexOf(event)] = nextNeed[needed]!;
     nextNeed[needed] = event + 1;
   }
 }
 
 /** Clears the per-value state for the next object. */
-function giveUp({ rows, nextNeed, waiting }: Pass, events: Int32Array): undefined {
+function giveUp({ rows, nextNeed, waiting }: GreedyPass, events: Int32Array): undefined {
   for (let position = 0; position < events.length; position++) {
     const event = events[position]!;
     const needed = event < 0 ? -1 : rows[event + atNeeds]!;
@@ -124,16 +137,16 @@ function giveUp({ rows, nextNeed, waiting }: Pass, events: Int32Array): undefine
   }
 }
 
-const isNoneWaiting = ({ changers, readers, optionals }: Pass): boolean =>
+const isNoneWaiting = ({ changers, readers, optionals }: GreedyPass): boolean =>
   changers.length === 0 && readers.length === 0 && optionals.length === 0;
 
 /** Applies a required operation that has no concurrent ones. */
-function applyAlone(pass: Pass, operation: number): void {
+function applyAlone(pass: GreedyPass, operation: number): void {
   const { rows, nextNeed, needAfter } = pass;
   const needed = rows[operation + atNeeds]!;
   const written = rows[operation + atLeaves]!;
   pass.order[pass.length++] = operation;
-  if (needed >= 0) nextNeed[needed] = needAfter[rowOf(operation)]!;
+  if (needed >= 0) nextNeed[needed] = needAfter[rowIndexOf(operation)]!;
   if (written >= 0) pass.state = written;
 }
 
@@ -141,12 +154,12 @@ function applyAlone(pass: Pass, operation: number): void {
  * A legal read takes effect at once, and any other operation waits. An optional write whose value
  * nothing needs is dropped.
  */
-function onCall(pass: Pass, operation: number): void {
+function onCall(pass: GreedyPass, operation: number): void {
   const { rows, nextNeed, needAfter, waiting } = pass;
   const mustHappen = isRequired(rows, operation);
   const needed = rows[operation + atNeeds]!;
   const written = rows[operation + atLeaves]!;
-  if (mustHappen && needed >= 0) nextNeed[needed] = needAfter[rowOf(operation)]!;
+  if (mustHappen && needed >= 0) nextNeed[needed] = needAfter[rowIndexOf(operation)]!;
   if (written < 0 && isLegal(pass, operation)) pass.order[pass.length++] = operation;
   else if (written < 0) wait(pass, pass.readers, operation);
   else if (mustHappen) wait(pass, pass.changers, operation);
@@ -154,37 +167,38 @@ function onCall(pass: Pass, operation: number): void {
     wait(pass, pass.optionals, operation);
 }
 
-const isLegal = (pass: Pass, operation: number): boolean => isLegalIn(pass, pass.state, operation);
+const isLegal = (pass: GreedyPass, operation: number): boolean =>
+  isLegalIn(pass, pass.state, operation);
 
-function isLegalIn({ rows, forbids }: Pass, value: number, operation: number): boolean {
+function isLegalIn({ rows, forbids }: GreedyPass, value: number, operation: number): boolean {
   const needed = rows[operation + atNeeds]!;
   // `forbids` stores the value plus one, so that 0 means none.
-  return (needed < 0 || needed === value) && forbids[rowOf(operation)] !== value + 1;
+  return (needed < 0 || needed === value) && forbids[rowIndexOf(operation)] !== value + 1;
 }
 
-function wait(pass: Pass, list: number[], operation: number): void {
+function wait(pass: GreedyPass, list: number[], operation: number): void {
   list.push(operation);
-  pass.isWaiting[rowOf(operation)] = 1;
+  pass.isWaiting[rowIndexOf(operation)] = 1;
   countWaiting(pass, operation, 1);
 }
 
-function takeEffect(pass: Pass, operation: number): void {
+function takeEffect(pass: GreedyPass, operation: number): void {
   pass.order[pass.length++] = operation;
-  pass.isWaiting[rowOf(operation)] = 0;
+  pass.isWaiting[rowIndexOf(operation)] = 0;
   countWaiting(pass, operation, -1);
 }
 
-function countWaiting({ rows, waiting }: Pass, operation: number, by: 1 | -1): void {
+function countWaiting({ rows, waiting }: GreedyPass, operation: number, by: 1 | -1): void {
   const needed = rows[operation + atNeeds]!;
   if (needed >= 0 && isRequired(rows, operation)) waiting[needed]! += by;
 }
 
 /** Makes a returning operation take effect; false if it cannot. */
-function force(pass: Pass, operation: number): boolean {
+function force(pass: GreedyPass, operation: number): boolean {
   pass.tries = 0;
   for (let links = 0; !enable(pass, operation, links); links++)
     if (links === linksMax) return false;
-  if (pass.isWaiting[rowOf(operation)] === 1) change(pass, operation);
+  if (pass.isWaiting[rowIndexOf(operation)] === 1) change(pass, operation);
   return true;
 }
 
@@ -198,7 +212,7 @@ const triesMax = 1000;
 const optionalsMax = 64;
 
 /** Makes an operation legal by a chain of `links` others; changes nothing if there is none. */
-function enable(pass: Pass, operation: number, links: number): boolean {
+function enable(pass: GreedyPass, operation: number, links: number): boolean {
   if (isLegal(pass, operation)) return true;
   if (links === 0) return false;
   return (
@@ -211,7 +225,7 @@ function enable(pass: Pass, operation: number, links: number): boolean {
  * Tries each operation of `list` as the last link of the chain, and enables that one recursively.
  */
 function enableFrom(
-  pass: Pass,
+  pass: GreedyPass,
   list: readonly number[],
   operation: number,
   links: number,
@@ -222,21 +236,21 @@ function enableFrom(
     pass.tries++;
     if (helper === operation || !isLegalIn(pass, rows[helper + atLeaves]!, operation)) continue;
     if (!enable(pass, helper, links - 1)) continue;
-    if (pass.isWaiting[rowOf(helper)] === 1) change(pass, helper);
-    return pass.isWaiting[rowOf(operation)] === 0 || isLegal(pass, operation);
+    if (pass.isWaiting[rowIndexOf(helper)] === 1) change(pass, helper);
+    return pass.isWaiting[rowIndexOf(operation)] === 0 || isLegal(pass, operation);
   }
   return false;
 }
 
 /** Applies a legal waiting operation, after those that should not follow it. */
-function change(pass: Pass, operation: number): void {
+function change(pass: GreedyPass, operation: number): void {
   for (let other = goesBefore(pass, operation); other >= 0; other = goesBefore(pass, operation))
     step(pass, other);
   step(pass, operation);
 }
 
 /** Applies the operation, then the reads that waited for its value. */
-function step(pass: Pass, operation: number): void {
+function step(pass: GreedyPass, operation: number): void {
   const { rows } = pass;
   remove(isRequired(rows, operation) ? pass.changers : pass.optionals, operation);
   takeEffect(pass, operation);
@@ -257,7 +271,7 @@ function remove(list: number[], operation: number): void {
 }
 
 /** Some waiting operation that should not follow this one; -1 for none. */
-function goesBefore(pass: Pass, operation: number): number {
+function goesBefore(pass: GreedyPass, operation: number): number {
   const { changers, state, rows } = pass;
   const isWrite = rows[operation + atNeeds]! < 0;
   // First, a compare-and-set that needs the value which this write is about to destroy.
@@ -279,7 +293,7 @@ function goesBefore(pass: Pass, operation: number): number {
 }
 
 /** An operation that needs the value, if no waiting one writes it again; -1 for none. */
-function strandedIn({ changers, rows }: Pass, value: number): number {
+function strandedIn({ changers, rows }: GreedyPass, value: number): number {
   let stranded = -1;
   for (let i = 0; i < changers.length; i++) {
     const other = changers[i]!;
@@ -293,7 +307,7 @@ function strandedIn({ changers, rows }: Pass, value: number): number {
  * An optional operation that must take effect now, because only waiting operations need its value;
  * -1 for none.
  */
-function lastChanceOf(pass: Pass, operation: number): number {
+function lastChanceOf(pass: GreedyPass, operation: number): number {
   const { optionals, waiting, rows } = pass;
   for (let i = 0; i < optionals.length && i < optionalsMax; i++) {
     const other = optionals[i]!;
@@ -305,7 +319,7 @@ function lastChanceOf(pass: Pass, operation: number): number {
 }
 
 /** Whether all operations that need the value, or a value made from it, are already waiting. */
-function hasNoLaterNeed(pass: Pass, value: number, links: number): boolean {
+function hasNoLaterNeed(pass: GreedyPass, value: number, links: number): boolean {
   const { changers, nextNeed, waiting, rows } = pass;
   if (nextNeed[value] !== none) return false;
   if (waiting[value] === 0) return true;
@@ -321,10 +335,10 @@ function hasNoLaterNeed(pass: Pass, value: number, links: number): boolean {
  * Whether `write`, if it came after the operation, would replace the operation's value before the
  * next read of it, while `write`'s own value is not needed sooner.
  */
-function hidesEarly({ rows, nextNeed }: Pass, write: number, operation: number): boolean {
+function hidesEarly({ rows, nextNeed }: GreedyPass, write: number, operation: number): boolean {
   const need = nextNeed[rows[operation + atLeaves]!]!;
   const later = nextNeed[rows[write + atLeaves]!]!;
   if (need === none || (later !== none && later < need)) return false;
   // `write` returns before that read is called, so it could not be postponed past it.
-  return rows[write + atEnd]! < rows[need - 1 + atInvoked]!;
+  return rows[write + endColumn]! < rows[need - 1 + atInvoked]!;
 }

@@ -6,7 +6,7 @@
  * position.
  *
  * `table.ts` describes the fields. An operation's number is the offset of its row in `rows`, and
- * `atNeeds` and the like are the columns (`table.ts`). `rowOf` turns that number into the row's
+ * `atNeeds` and the like are the columns (`table.ts`). `rowIndexOf` turns that number into the row's
  * index. An operation's effect is the value that it `needs` to find, the one that it `forbids`,
  * and the one that it `leaves`. Values are numbered, and -1 means none. `meter` counts work and
  * bytes of memory, and throws when the check's budget is spent.
@@ -20,26 +20,26 @@ import type { Meter } from '../../meter.ts';
 import type { Model } from '../model.ts';
 import { effectReader } from './effect-reader.ts';
 import {
-  atEnd,
+  endColumn,
   atInvoked,
   atLeaves,
   atNeeds,
   optionalEnd,
   rowLength,
-  rowOf,
+  rowIndexOf,
   silent,
-  type Table,
+  type OperationTable,
 } from './table.ts';
 
 /**
  * Undefined for a history that does not fit. Throws `BudgetEnded`, and the errors of `pairEntries`.
  */
-export function tableOf(
+export function operationTableOf(
   entries: EntryColumns,
   model: Model,
   failedIsEvidence: boolean,
   meter: Meter,
-): Table | undefined {
+): OperationTable | undefined {
   if (!model.effect || model.equal || model.partition) return undefined;
   const paired = pairEntries(entries);
   meter.room(bytesPerOperation * paired.invoked.length);
@@ -60,7 +60,7 @@ function fillTable(
   model: Model,
   failedIsEvidence: boolean,
   meter: Meter,
-): Table | undefined {
+): OperationTable | undefined {
   const count = invoked.length;
   const { objects, keys, begins } = objectsIn(entries, invoked);
   // By object, the offset of its next free row.
@@ -89,12 +89,12 @@ function fillTable(
     rows[number + atLeaves] = effect.leaves;
     rows[number + atInvoked] = invokedAt;
     // The end column also encodes the kind: constrains nothing, of unknown outcome, or required.
-    rows[number + atEnd] = !effect.isEvent
+    rows[number + endColumn] = !effect.isEvent
       ? silent
       : isUnknown
         ? optionalEnd(completedAt)
         : completedAt;
-    if (effect.forbids >= 0) forbids[rowOf(number)] = effect.forbids + 1;
+    if (effect.forbids >= 0) forbids[rowIndexOf(number)] = effect.forbids + 1;
     if (!effect.isEvent) continue;
     // Plus one, so that 0 means no event; negative for the return.
     eventAt[invokedAt] = i + 1;

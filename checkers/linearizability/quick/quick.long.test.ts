@@ -20,24 +20,24 @@ import {
 import { casRegister } from '../models/register.ts';
 import { kv } from '../models/kv.ts';
 import { explicable, registerRules } from '../oracle.fixture.ts';
-import { candidatesOf, problemOf } from '../problem.ts';
+import { candidateOperationsOf, problemOf } from '../problem.ts';
 import { wgl } from '../wgl.ts';
-import { tableOf } from './make-table.ts';
-import { eventsIn } from './events.ts';
-import type { Table } from './table.ts';
+import { operationTableOf } from './make-table.ts';
+import { eventsByObject } from './events.ts';
+import type { OperationTable } from './table.ts';
 import { greedy, passOver } from './greedy.ts';
 import { undecidedIn } from './quick.ts';
 import { ordersIn } from './witness.ts';
 
 const limits = { stepsMax: 1e7, memoryBytesMax: 2 ** 30, deadlineMs: Number.POSITIVE_INFINITY };
 const endless = { step() {}, take() {}, room() {}, stage() {} };
-const table = (history: History, reading = false): Table =>
-  tableOf(columnsOfEntries(history.entries), casRegister(), reading, endless)!;
+const table = (history: History, reading = false): OperationTable =>
+  operationTableOf(columnsOfEntries(history.entries), casRegister(), reading, endless)!;
 
 /** Whether one pass finds an order of a history of one object. */
 function isSolved(history: History, reading = false): boolean {
   const own = table(history, reading);
-  const order = greedy(passOver(own), eventsIn(own)(0), endless);
+  const order = greedy(passOver(own), eventsByObject(own)(0), endless);
   if (order !== undefined) expect(ordersIn(own)(0, order)).toBe(true);
   return order !== undefined;
 }
@@ -73,7 +73,7 @@ describe('random histories', () => {
         const history = historyFromTape(family, tape, { ...shape, unique });
         if (history.entries.length === 0 || !isSolved(history, reading)) return;
         solved++;
-        const candidates = candidatesOf(casRegister(), operationsOf(history), reading);
+        const candidates = candidateOperationsOf(casRegister(), operationsOf(history), reading);
         const outcome = wgl(problemOf(casRegister(), candidates), limits);
         expect(outcome.kind).toBe('linearizable');
       }),
@@ -115,7 +115,7 @@ describe('the pass that never goes back', () => {
     ]).flat();
     const own = table(historyFrom([...lost, '999 invoke read', '999 ok read 2']));
     const pass = passOver(own);
-    expect(greedy(pass, eventsIn(own)(0), endless)).toBeUndefined();
+    expect(greedy(pass, eventsByObject(own)(0), endless)).toBeUndefined();
     expect(pass.tries).toBe(1000);
   });
 
@@ -134,7 +134,7 @@ describe('the pass that never goes back', () => {
         const own = table(sideBySide(histories));
         const pass = passOver(own);
         for (const [object, key] of own.keys.entries()) {
-          expect(greedy(pass, eventsIn(own)(object), endless) !== undefined).toBe(
+          expect(greedy(pass, eventsByObject(own)(object), endless) !== undefined).toBe(
             isSolved(histories[key as number]!),
           );
           expect(pass.nextNeed).toEqual(new Int32Array(own.values));
@@ -156,7 +156,7 @@ describe('a witness in a table', () => {
       '1 ok write 2',
     ]),
   );
-  const numbers = [...eventsIn(own)(0).filter((event) => event >= 0), -1];
+  const numbers = [...eventsByObject(own)(0).filter((event) => event >= 0), -1];
   const accepts = (...order: number[]) =>
     ordersIn(own)(
       0,
@@ -181,7 +181,9 @@ describe('a witness in a table', () => {
 describe('a table', () => {
   test('is not for what has no effect', () => {
     const appended = historyFrom(['0 invoke append "x"', '0 ok append "x"']);
-    expect(tableOf(columnsOfEntries(appended.entries), kv(), false, endless)).toBeUndefined();
+    expect(
+      operationTableOf(columnsOfEntries(appended.entries), kv(), false, endless),
+    ).toBeUndefined();
   });
 
   test('keeps keys apart, whatever is decided of each', () => {
@@ -221,10 +223,10 @@ describe('a budget that ends in a linear pass', () => {
     const operations = entries.length / 2;
     for (let ticks = 0; ticks < operations; ticks++)
       expect(() =>
-        tableOf(columnsOfEntries(entries), casRegister(), false, ending(ticks)),
+        operationTableOf(columnsOfEntries(entries), casRegister(), false, ending(ticks)),
       ).toThrowError(BudgetEnded);
     expect(
-      tableOf(columnsOfEntries(entries), casRegister(), false, ending(operations)),
+      operationTableOf(columnsOfEntries(entries), casRegister(), false, ending(operations)),
     ).toBeDefined();
   });
 });

@@ -3,12 +3,19 @@
  * for which that fails are left to a search.
  *
  * An object is one key of the history. In the table (`table.ts`), an operation's number is the
- * offset of its row, and `atInvoked` and `atEnd` are the columns with the positions of its
+ * offset of its row, and `atInvoked` and `endColumn` are the columns with the positions of its
  * invocation and completion.
  */
 import { BudgetEnded, type Meter } from '../../meter.ts';
-import { eventsIn } from './events.ts';
-import { atEnd, atInvoked, rowLength, silent, sizeOf, type Table } from './table.ts';
+import { eventsByObject } from './events.ts';
+import {
+  endColumn,
+  atInvoked,
+  rowLength,
+  silent,
+  objectSizeOf,
+  type OperationTable,
+} from './table.ts';
 import { greedy, passOver } from './greedy.ts';
 import type { IsOrder } from './witness.ts';
 
@@ -16,18 +23,18 @@ import type { IsOrder } from './witness.ts';
  * Returns the objects for which no order was found that `isOrder` accepts. If the budget ends, that
  * includes the objects not yet examined.
  */
-export function undecidedIn(table: Table, isOrder: IsOrder, meter: Meter): number[] {
+export function undecidedIn(table: OperationTable, isOrder: IsOrder, meter: Meter): number[] {
   const undecided: number[] = [];
   // Built on first use, because objects without overlaps do not need it.
-  let eventsOf: ReturnType<typeof eventsIn> | undefined;
+  let eventsOf: ReturnType<typeof eventsByObject> | undefined;
   const pass = passOver(table);
   let object = 0;
   try {
     for (; object < table.keys.length; object++) {
-      meter.step(sizeOf(table, object));
+      meter.step(objectSizeOf(table, object));
       const order =
         withoutOverlaps(table, object, pass.order) ??
-        greedy(pass, (eventsOf ??= eventsIn(table))(object), meter);
+        greedy(pass, (eventsOf ??= eventsByObject(table))(object), meter);
       if (order === undefined || !isOrder(object, order)) undecided.push(object);
     }
   } catch (thrown) {
@@ -42,7 +49,7 @@ export function undecidedIn(table: Table, isOrder: IsOrder, meter: Meter): numbe
  * before the next was called. That is common if a history has many more keys than clients.
  */
 function withoutOverlaps(
-  { rows, begins }: Table,
+  { rows, begins }: OperationTable,
   object: number,
   buffer: Int32Array,
 ): Int32Array | undefined {
@@ -50,7 +57,7 @@ function withoutOverlaps(
   let length = 0;
   let returned = -1;
   for (let operation = begins[object]!; operation < last; operation += rowLength) {
-    const end = rows[operation + atEnd]!;
+    const end = rows[operation + endColumn]!;
     // A `silent` operation constrains nothing. Any other negative end means an unknown outcome.
     if (end === silent) continue;
     if (end < 0 || rows[operation + atInvoked]! < returned) return undefined;

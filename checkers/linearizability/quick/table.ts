@@ -11,7 +11,7 @@ import type { Key } from '../../../src/core/history/entry.ts';
  * Rows are grouped by object, in the order of invocations, so that neighbours share cache lines. An
  * operation's number is the offset of its row.
  */
-export interface Table {
+export interface OperationTable {
   /** The number of operations. */
   readonly count: number;
   /** The keys, by the numbers of their objects. */
@@ -39,7 +39,7 @@ export interface Table {
 }
 
 /** The index of an operation's row: its number divided by `rowLength`. */
-export const rowOf = (operation: number): number => operation >> 2;
+export const rowIndexOf = (operation: number): number => operation >> 2;
 
 /** The length of a row, and its columns. Four rows fill a cache line. */
 export const rowLength = 4;
@@ -51,7 +51,7 @@ export const atLeaves = 1;
 /** The position of its invocation in the list of entries. */
 export const atInvoked = 2;
 /** The position of its completion if it is required; `optionalEnd` or `silent` for others. */
-export const atEnd = 3;
+export const endColumn = 3;
 
 /** Marks an operation without constraints: it failed, or is a read without a result. */
 export const silent = -(2 ** 31);
@@ -62,13 +62,13 @@ export const silent = -(2 ** 31);
 export const optionalEnd = (completed: number): number => (completed < 0 ? -1 : ~completed);
 
 export const isRequired = (rows: Int32Array, operation: number): boolean =>
-  rows[operation + atEnd]! >= 0;
+  rows[operation + endColumn]! >= 0;
 
 /** The position of the completion of an operation that is not silent; -1 for none. */
-export function completionOf({ rows }: Table, operation: number): number {
-  const end = rows[operation + atEnd]!;
+export function completionPositionOf({ rows }: OperationTable, operation: number): number {
+  const end = rows[operation + endColumn]!;
   return end === -1 || end >= 0 ? end : ~end;
 }
 
-export const sizeOf = ({ begins }: Table, object: number): number =>
-  rowOf(begins[object + 1]! - begins[object]!);
+export const objectSizeOf = ({ begins }: OperationTable, object: number): number =>
+  rowIndexOf(begins[object + 1]! - begins[object]!);

@@ -4,25 +4,33 @@
  * called after it had returned.
  *
  * An operation's number is the offset of its row in `rows`, and `atNeeds` and the like are the
- * columns (`table.ts`). `rowOf` turns that number into the row's index. State 0 is the initial
+ * columns (`table.ts`). `rowIndexOf` turns that number into the row's index. State 0 is the initial
  * value, and -1 in a column means no value.
  */
-import { atEnd, atInvoked, atLeaves, atNeeds, isRequired, rowOf, type Table } from './table.ts';
+import {
+  endColumn,
+  atInvoked,
+  atLeaves,
+  atNeeds,
+  isRequired,
+  rowIndexOf,
+  type OperationTable,
+} from './table.ts';
 
 export type IsOrder = (object: number, order: Int32Array) => boolean;
 
 /** Returns the check for this table. Its scratch array is reused for all objects. */
-export function ordersIn(table: Table): IsOrder {
+export function ordersIn(table: OperationTable): IsOrder {
   const seen = new Uint8Array(table.count);
   return (object, order) => {
     const isValid = isOrder(table, object, order, seen);
-    for (let i = 0; i < order.length; i++) seen[rowOf(order[i]!)] = 0;
+    for (let i = 0; i < order.length; i++) seen[rowIndexOf(order[i]!)] = 0;
     return isValid;
   };
 }
 
 function isOrder(
-  { rows, forbids, begins, required: requiredCounts }: Table,
+  { rows, forbids, begins, required: requiredCounts }: OperationTable,
   object: number,
   order: Int32Array,
   seen: Uint8Array,
@@ -33,18 +41,18 @@ function isOrder(
   for (let i = 0; i < order.length; i++) {
     const operation = order[i]!;
     if (operation < begins[object]! || operation >= begins[object + 1]!) return false;
-    if (seen[rowOf(operation)] !== 0) return false;
-    seen[rowOf(operation)] = 1;
+    if (seen[rowIndexOf(operation)] !== 0) return false;
+    seen[rowIndexOf(operation)] = 1;
     const invokedAt = rows[operation + atInvoked]!;
     if (invokedAt > latestCall) latestCall = invokedAt;
     if (isRequired(rows, operation)) {
       missing--;
-      if (rows[operation + atEnd]! < latestCall) return false;
+      if (rows[operation + endColumn]! < latestCall) return false;
     }
     const needed = rows[operation + atNeeds]!;
     if (needed >= 0 && needed !== state) return false;
     // `forbids` stores the one value in which the operation is illegal, plus one.
-    if (forbids[rowOf(operation)] === state + 1) return false;
+    if (forbids[rowIndexOf(operation)] === state + 1) return false;
     const leaves = rows[operation + atLeaves]!;
     if (leaves >= 0) state = leaves;
   }

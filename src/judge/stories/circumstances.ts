@@ -3,7 +3,7 @@
  * `(at n4, during partition n2 n4 | n1 n3 n5)`.
  */
 import { headlineLengthMax } from '../../core/text/sentences.ts';
-import { type Disturbance, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
+import { type FaultImpact, disturbancesIn } from '../../../checkers/availability/disturbances.ts';
 import { actionFindings } from '../../core/findings/sequence.ts';
 import { sidesText } from '../../core/faults/fault-aim.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../../core/history/entry-columns.ts';
@@ -82,7 +82,7 @@ export function completionOfInvocation(invoke: Entry, history: HistoryEntries): 
  * own name. A history that is checked without its run's folder has no nodes.
  */
 export function faultInWords(
-  { what, touched, sides }: Disturbance,
+  { what, touched, sides }: FaultImpact,
   nodes: readonly string[],
 ): string {
   if (!what.startsWith('partition') || touched === undefined) return what;

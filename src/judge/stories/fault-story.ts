@@ -2,7 +2,7 @@
  * Writes the sentence about the faults that were active during a finding, or else about the last
  * one before it.
  */
-import type { Disturbance } from '../../../checkers/availability/disturbances.ts';
+import type { FaultImpact } from '../../../checkers/availability/disturbances.ts';
 import { offsetText } from '../../core/text/duration.ts';
 import { effectsIn, effectText, lossText } from '../../core/faults/fault-effect.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
@@ -19,7 +19,7 @@ const faultsMax = 3;
  */
 export function faultStory(
   occurrence: Occurrence,
-  faults: readonly Disturbance[],
+  faults: readonly FaultImpact[],
   input: CheckInput,
 ): string[] {
   if (faults.length === 0) return [];
@@ -30,7 +30,7 @@ export function faultStory(
     fromNs,
     toNs,
   } = occurrence;
-  const name = (fault: Disturbance) => faultName(fault, nodes, input.nodes);
+  const name = (fault: FaultImpact) => faultName(fault, nodes, input.nodes);
   const started = faults.filter((fault) => fault.fromNs < toNs);
   if (started.length === 0)
     return faults.some(({ what }) => what !== 'exit')
@@ -77,7 +77,7 @@ export function faultStory(
  * Describes the fault's state at a time. It mentions the start of healing, which is a change too (a
  * clock jumps back), and is confirmed only later.
  */
-function progressAt(timeNs: number, fault: Disturbance): string {
+function progressAt(timeNs: number, fault: FaultImpact): string {
   if (fault.toNs < timeNs) return `ended ${offsetText(fault.toNs, timeNs)}`;
   const started = `started ${offsetText(fault.fromNs, timeNs)}`;
   const stop = fault.source?.stop?.invoke;
@@ -87,14 +87,14 @@ function progressAt(timeNs: number, fault: Disturbance): string {
 }
 
 /** Picks the first fault of each family, so that many partitions do not hide one power loss. */
-function mostVaried(faults: readonly Disturbance[]): Disturbance[] {
+function mostVaried(faults: readonly FaultImpact[]): FaultImpact[] {
   const families = [...Map.groupBy(faults, familyOf).values()];
   return families.length === 1
     ? faults.slice(0, 2)
     : families.slice(0, faultsMax).map(([first]) => first!);
 }
 
-const familyOf = ({ what }: Disturbance): string => what.split(' ', 1)[0]!;
+const familyOf = ({ what }: FaultImpact): string => what.split(' ', 1)[0]!;
 
 const callName = ({ invoke, completion: answer }: Call): string =>
   `client ${invoke.process}'s ${invoke.f}${answer.node === undefined ? '' : ` at ${answer.node}`}`;
@@ -104,7 +104,7 @@ const callName = ({ invoke, completion: answer }: Call): string =>
  * has the losses of all its nodes.
  */
 function faultName(
-  fault: Disturbance,
+  fault: FaultImpact,
   involved: readonly string[],
   nodes: readonly string[],
 ): string {

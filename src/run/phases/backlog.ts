@@ -3,7 +3,7 @@
  * client has timed out. It assumes that they do so one at a time, at the best speed seen.
  */
 import { isAbandoned } from '../../../checkers/availability/answers.ts';
-import { kindOf } from '../../../checkers/availability/kinds.ts';
+import { operationKindOf } from '../../../checkers/availability/kinds.ts';
 import type { Entry, ProcessId } from '../../core/history/entry.ts';
 
 export class Backlog {
@@ -18,7 +18,7 @@ export class Backlog {
   note(entry: Entry): void {
     const { process, type, timeNs } = entry;
     if (type === 'invoke') return void this.#invokedNs.set(process, timeNs);
-    const kind = kindOf(entry);
+    const kind = operationKindOf(entry);
     const tookNs = timeNs - this.#invokedNs.get(process)!;
     this.#invokedNs.delete(process);
     if (type === 'ok')

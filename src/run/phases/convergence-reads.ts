@@ -4,7 +4,7 @@
  * the bound has passed. One round proves nothing, because a write of unknown outcome may take
  * effect between two reads.
  */
-import { compare } from '../../../checkers/converged/compare.ts';
+import { compareNodeResults } from '../../../checkers/converged/compare.ts';
 import { lastResults, type ReadObject } from '../../../checkers/converged/last-answers.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { pair } from '../../core/history/operation.ts';
@@ -94,7 +94,7 @@ function divergentObjects(entries: readonly Entry[], anyOrder?: boolean): readon
     objects.flatMap(({ results: answers }) => answers.map(({ node }) => node)),
   );
   return objects.filter(({ results: answers }) => {
-    const comparison = compare(answers, anyOrder);
+    const comparison = compareNodeResults(answers, anyOrder);
     const isDifferent = comparison === 'contradicting' || comparison === 'changing';
     return isDifferent || answers.length < responding.size;
   });

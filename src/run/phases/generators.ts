@@ -2,7 +2,7 @@
  * The operations of each phase of a run: the generators of the workload and the nemeses, combined
  * as the plan says.
  */
-import { isRead, kindOf } from '../../../checkers/availability/kinds.ts';
+import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
 import type { Key } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { seededRandom } from '../../core/random.ts';
@@ -61,7 +61,7 @@ function randomLoad(
   const all = resolved.workload.generator(workloadContext(plan, resolved, 'load'));
   const operations =
     plan.options[readOnlyPhases] === 'true'
-      ? withReadOnlyPhases(random.fork('read-only'), (each) => isRead(kindOf(each)), all)
+      ? withReadOnlyPhases(random.fork('read-only'), (each) => isRead(operationKindOf(each)), all)
       : all;
   const paced =
     plan.rateOpsPerSec === 0

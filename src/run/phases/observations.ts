@@ -3,7 +3,7 @@
  * clients' earlier operations: the keys they used, which threads succeeded, and what worked before
  * the faults. Its size is bounded by the number of keys and threads.
  */
-import { Baseline } from '../../../checkers/availability/baseline.ts';
+import { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { type Entry, isClient, type Key } from '../../core/history/entry.ts';
 import type { Workload } from '../../core/seams/workload.ts';
@@ -29,7 +29,7 @@ export function trackObservations(workload: Workload): Observations {
   const keys = new Set<Key>();
   let processesWithOk = new Set<number>();
   let collected: Entry[] | undefined;
-  const baseline = new Baseline();
+  const baseline = new RecoveryBaseline();
   let recovery: RecoveryProgress | undefined;
   let invoked = 0;
   let timedOut = 0;

@@ -7,7 +7,7 @@
  * session that its thread later uses under load, which can then release what the trial acquired.
  */
 import { isRefusal, isTimeout } from '../../../checkers/availability/answers.ts';
-import { isRead, kindOf } from '../../../checkers/availability/kinds.ts';
+import { isRead, operationKindOf } from '../../../checkers/availability/kinds.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { type Clock, nsPerSecond, sleep } from '../../core/time.ts';
 import { topologyOf, clientNodes } from '../../core/model/topology.ts';
@@ -62,7 +62,7 @@ export async function warmUp(
  * fail every time.
  */
 function isWarm(results: readonly Entry[]): boolean {
-  const kinds = [...Map.groupBy(results, kindOf)];
+  const kinds = [...Map.groupBy(results, operationKindOf)];
   const writes = kinds.filter(([kind]) => !isRead(kind));
   const succeeded = ([, completions]: (typeof kinds)[number]) =>
     completions.some(({ type }) => type === 'ok');

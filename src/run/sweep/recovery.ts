@@ -7,7 +7,7 @@
  * out: it responds, but refuses. That counts as recovered.
  */
 import { isRefusal } from '../../../checkers/availability/answers.ts';
-import type { Baseline } from '../../../checkers/availability/baseline.ts';
+import type { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
 import { RecoveryProgress } from '../../../checkers/availability/recovery-progress.ts';
 import { isSoldOut } from '../../../checkers/availability/sold-out.ts';
 import type { Entry } from '../../core/history/entry.ts';
@@ -28,7 +28,7 @@ const trialsBeforeSoldOut = 3;
  */
 export async function awaitRecovery(
   run: ActiveRun,
-  baseline: Baseline,
+  baseline: RecoveryBaseline,
   healedNs: number,
   shouldGiveUp: () => boolean,
 ): Promise<number | undefined> {

@@ -10,7 +10,7 @@
  * A sweep always has a workload of actions (the user's requests to a service), so `run.actions` is
  * present.
  */
-import { Baseline } from '../../../checkers/availability/baseline.ts';
+import { RecoveryBaseline } from '../../../checkers/availability/baseline.ts';
 import { present } from '../../core/data/present.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
 import { onThreads } from '../../core/generator/on-threads.ts';
@@ -52,7 +52,7 @@ export class Sweep {
   readonly #userSettings: NonNullable<ActiveRun['resolved']['sweep']>;
   readonly #load: SweepLoad;
   /** What has worked so far, with which recovery is compared. */
-  readonly #baseline = new Baseline();
+  readonly #baseline = new RecoveryBaseline();
   /** The kinds of problem seen so far. `undefined` stands for entries that show none. */
   readonly #problems = new Set<Problem | undefined>();
   /** The end of the user's time limit, or Infinity. */

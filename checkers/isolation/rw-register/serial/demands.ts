@@ -13,7 +13,7 @@
 import { variants } from '../../levels/anomalies.ts';
 import type { Meter } from '../../../meter.ts';
 import { earliestCommitsOf, inCommitOrder, latestCommitsOf } from '../../latest-commits.ts';
-import { mopKinds, outcomes, type Reads, type Transactions } from '../../transactions.ts';
+import { mopKinds, outcomeCodes, type Reads, type Transactions } from '../../transactions.ts';
 
 export interface SerialQuestion {
   readonly txns: Transactions;
@@ -25,7 +25,7 @@ export interface SerialQuestion {
 }
 
 /** Several lists of numbers in one array. List i runs from `offsets[i]` to `offsets[i + 1]`. */
-export interface Lists {
+export interface PackedLists {
   readonly offsets: Int32Array;
   readonly members: Int32Array;
 }
@@ -44,7 +44,7 @@ export interface Demands {
    * By version, the other transactions that read it. `placeOfRead` maps the mop of a read to its
    * index in `members`.
    */
-  readonly readers: Lists;
+  readonly readers: PackedLists;
   readonly readerSlot: Int32Array;
   /** By transaction, the entry after which it committed. */
   readonly earliest: Int32Array;
@@ -57,7 +57,7 @@ export interface Demands {
    * By key, the transactions that wrote a version, in the order of `line`. `placeOf` is each
    * version's index in `members`.
    */
-  readonly writers: Lists;
+  readonly writers: PackedLists;
   readonly writerSlot: Int32Array;
 }
 
@@ -112,7 +112,7 @@ function previousOf({ count, process, outcome, processNames }: Transactions, kno
   for (let t = 0; t < count; t++) {
     if (known[t] === 0) continue;
     previous[t] = last[process[t]!]!;
-    if (outcome[t] === outcomes.ok) last[process[t]!] = t;
+    if (outcome[t] === outcomeCodes.ok) last[process[t]!] = t;
   }
   return previous;
 }

@@ -13,7 +13,7 @@
  */
 import type { Meter } from '../../../meter.ts';
 import { lastItem, mopKinds, type Transactions } from '../../transactions.ts';
-import type { Demands, Lists, SerialQuestion } from './demands.ts';
+import type { Demands, PackedLists, SerialQuestion } from './demands.ts';
 
 export interface Placement {
   readonly order: Int32Array;
@@ -37,7 +37,7 @@ export interface Placement {
   takeBack(size: number): void;
 }
 
-export const none = -1;
+export const noTransaction = -1;
 
 export function placement(
   { txns, isVersion }: SerialQuestion,
@@ -60,7 +60,7 @@ export function placement(
   const keys = keyNames.length;
   meter.room((line.length + txns.count + 2 * (itemCount + keys)) * 4);
   const order = new Int32Array(line.length);
-  const positions = new Int32Array(txns.count).fill(none);
+  const positions = new Int32Array(txns.count).fill(noTransaction);
   const current = new Int32Array(keys);
   for (let key = 0; key < keys; key++) current[key] = itemCount + key;
   /** By version, the one that it replaced. */
@@ -72,13 +72,13 @@ export function placement(
   let size = 0;
 
   const isPlaced = (t: number) => positions[t]! >= 0;
-  const skipPlaced = ({ offsets, members }: Lists, next: Int32Array, list: number): void => {
+  const skipPlaced = ({ offsets, members }: PackedLists, next: Int32Array, list: number): void => {
     const end = offsets[list + 1]!;
     while (next[list]! < end && isPlaced(members[next[list]!]!)) next[list]!++;
   };
   // Undoes `place`: restores the versions that `t` replaced, and moves the cursors back to `t`.
   const remove = (t: number): void => {
-    positions[t] = none;
+    positions[t] = noTransaction;
     atFront = Math.min(atFront, rank[t]!);
     for (let mop = first[t]!; mop < first[t + 1]!; mop++) {
       const key = mopKey[mop]!;
@@ -109,17 +109,17 @@ export function placement(
         const reader = readers.members[i]!;
         if (reader !== t && !isPlaced(reader)) return reader;
       }
-      return none;
+      return noTransaction;
     },
     writerLeft(key, before, t) {
       skipPlaced(writers, nextWriter, key);
       for (let i = nextWriter[key]!; i < writers.offsets[key + 1]!; i++) {
         meter.step();
         const writer = writers.members[i]!;
-        if (latest[writer]! >= before) return none;
+        if (latest[writer]! >= before) return noTransaction;
         if (writer !== t && !isPlaced(writer)) return writer;
       }
-      return none;
+      return noTransaction;
     },
     place(t) {
       positions[t] = size;

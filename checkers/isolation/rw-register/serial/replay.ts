@@ -7,7 +7,7 @@
  * into `variants`: 0 for none, 1 for each client's order, 2 for real time too.
  */
 import { variants } from '../../levels/anomalies.ts';
-import { lastItem, mopKinds, outcomes, type Transactions } from '../../transactions.ts';
+import { lastItem, mopKinds, outcomeCodes, type Transactions } from '../../transactions.ts';
 
 /**
  * `order` must have all transactions that are `known` to have happened, and respect the order of
@@ -55,7 +55,7 @@ function respectsClientOrder({ process, processNames, outcome }: Transactions, o
   const latest = new Int32Array(processNames.length).fill(-1);
   for (const t of order) {
     const client = process[t]!;
-    if (outcome[t] === outcomes.ok && latest[client]! > t) return false;
+    if (outcome[t] === outcomeCodes.ok && latest[client]! > t) return false;
     if (latest[client]! < t) latest[client] = t;
   }
   return true;
@@ -65,7 +65,7 @@ function respectsClientOrder({ process, processNames, outcome }: Transactions, o
 function respectsRealtime({ invoke, complete, outcome }: Transactions, order: Int32Array): boolean {
   let latestInvocation = -1;
   for (const t of order) {
-    if (outcome[t] === outcomes.ok && complete[t]! < latestInvocation) return false;
+    if (outcome[t] === outcomeCodes.ok && complete[t]! < latestInvocation) return false;
     latestInvocation = Math.max(latestInvocation, invoke[t]!);
   }
   return true;

@@ -5,7 +5,7 @@ import { simulate } from '../../database.fixture.ts';
 import { rwRegisterFrom } from '../checker.ts';
 import { isSerial } from './replay.ts';
 import { readTransactions } from '../../read-transactions.ts';
-import { registers } from '../registers.ts';
+import { registerTransactions } from '../registers.ts';
 
 const budget = { timeMsMax: 60_000, memoryBytesMax: 2 ** 30 };
 const database = {
@@ -31,7 +31,7 @@ test.each([false, true])(
 );
 
 test('an order counts only if every read fits it', () => {
-  const txns = readTransactions(historyOf(false), registers, meterOf(budget));
+  const txns = readTransactions(historyOf(false), registerTransactions, meterOf(budget));
   const known = new Uint8Array(txns.count).fill(1);
   const backwards = Int32Array.from({ length: txns.count }, (_, i) => txns.count - 1 - i);
   expect(isSerial(txns, known, backwards, 0)).toBe(false);

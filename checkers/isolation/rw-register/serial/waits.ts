@@ -10,7 +10,7 @@
 import { lastItem, mopKinds } from '../../transactions.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Demands, SerialQuestion } from './demands.ts';
-import { none, type Placement } from './placement.ts';
+import { noTransaction, type Placement } from './placement.ts';
 import type { Wait } from './wait-reason.ts';
 
 /** The returned function takes an unplaced transaction, and gives undefined if it can be placed. */
@@ -27,7 +27,7 @@ export function waits(
   const waitToRead = (t: number, mop: number): Wait | undefined => {
     const key = mopKey[mop]!;
     const item = lastItem(txns, mop);
-    const from = item < 0 ? none : writer[item]!;
+    const from = item < 0 ? noTransaction : writer[item]!;
     if (from === t) return undefined;
     if (from >= 0 && isUnplaced(from)) return { on: from, because: 'fact' };
     return partial.current(key) === (item < 0 ? itemCount + key : item) ? undefined : 'never';
@@ -38,10 +38,10 @@ export function waits(
     // A writer that had committed before some reader of `item` can have must come before `t`.
     // Otherwise that reader would see its version instead.
     const earlier = partial.writerLeft(key, lastEarliest[item]!, t);
-    if (earlier !== none) return { on: earlier, because: 'fact' };
+    if (earlier !== noTransaction) return { on: earlier, because: 'fact' };
     const version = partial.current(key);
     const on = partial.readerLeft(version, t);
-    if (on === none) return undefined;
+    if (on === noTransaction) return undefined;
     return version < itemCount
       ? { on, because: 'unread', writer: writer[version]! }
       : { on, because: 'fact' };

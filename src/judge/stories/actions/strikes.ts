@@ -3,7 +3,7 @@
  * lost replies, restarts and failpoints, and the simulator's connection resets.
  */
 import {
-  type Disturbance,
+  type FaultImpact,
   disturbancesIn,
 } from '../../../../checkers/availability/disturbances.ts';
 import { type Firing, firingsIn } from '../../../core/model/assertions.ts';
@@ -110,12 +110,12 @@ const instant = (atNs: number) => ({ fromNs: atNs, toNs: atNs, touched: undefine
  * anyway: duplicates, lost replies, failpoints and restarts. The hits of lost replies and
  * failpoints are recorded only if the fault has ended.
  */
-const isReportedInDetail = ({ what, toNs, touched }: Disturbance): boolean =>
+const isReportedInDetail = ({ what, toNs, touched }: FaultImpact): boolean =>
   what.startsWith('duplicate-request') ||
   (/^(lost-reply|failpoint)/.test(what) && toNs < Infinity) ||
   (what.startsWith('restart') && touched !== undefined);
 
-function nameOf(fault: Disturbance, nodes: readonly string[]): string {
+function nameOf(fault: FaultImpact, nodes: readonly string[]): string {
   const targets = nodes.filter((node) => fault.touched?.has(node));
   if (targets.length === 0 || fault.what.startsWith('partition')) return faultInWords(fault, nodes);
   return `${fault.what.split(' ', 1)[0]} of ${targets.join(' ')}`;
