@@ -15,7 +15,13 @@ import type { NodeId } from '../src/core/model/ids.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 import type { Random } from '../src/core/random.ts';
 import type { RoleNodes } from '../src/core/model/topology.ts';
-import { allScopes, type Layout, requireScope, type Scope, scopeNames } from './scopes.ts';
+import {
+  allScopes,
+  type ClusterLayout,
+  requireScope,
+  type TargetScope,
+  scopeNames,
+} from './scopes.ts';
 
 /** The target of a fault as the seed determines it. It is part of the `start` operation's value. */
 export interface Aim<Keyword extends string> {
@@ -42,21 +48,21 @@ export interface Vocabulary<Keyword extends string> {
 }
 
 /** A target that may be drawn: a keyword, and the role or node (the scope) that it applies to. */
-export interface Candidate<Keyword extends string> {
+export interface AimCandidate<Keyword extends string> {
   readonly target: Keyword;
-  readonly scope: Scope;
+  readonly scope: TargetScope;
 }
 
 /**
  * Lists the targets that the option named `option` allows, or all that make sense if it is absent.
  * Throws a usage error if it is invalid.
  */
-export function candidatesOf<Keyword extends string>(
+export function aimCandidatesOf<Keyword extends string>(
   option: string,
   options: Readonly<Record<string, string>>,
-  layout: Layout,
+  layout: ClusterLayout,
   vocabulary: Vocabulary<Keyword>,
-): readonly Candidate<Keyword>[] {
+): readonly AimCandidate<Keyword>[] {
   const scopes = allScopes(option, layout);
   const words = options[option]?.split(',');
   if (words === undefined) return scopes.flatMap((scope) => candidatesInScope(scope, vocabulary));
@@ -90,7 +96,7 @@ export function candidatesOf<Keyword extends string>(
  * and keywords it has.
  */
 export function rankAims<Keyword extends string>(
-  candidates: readonly Candidate<Keyword>[],
+  candidates: readonly AimCandidate<Keyword>[],
   random: Random,
 ): readonly Aim<Keyword>[] {
   const byRole = [...Map.groupBy(candidates, ({ scope }) => scope.role?.name)];
@@ -106,7 +112,10 @@ export function rankAims<Keyword extends string>(
 }
 
 /** Turns a non-empty list into its first item, with the remaining items as `fallbacks`. */
-export const ranked = <Choice>([first, ...fallbacks]: readonly Choice[]): Ranked<Choice> => ({
+export const withFallbacks = <Choice>([
+  first,
+  ...fallbacks
+]: readonly Choice[]): Ranked<Choice> => ({
   ...first!,
   ...(fallbacks.length > 0 && { fallbacks }),
 });
@@ -127,9 +136,9 @@ export const aimEvidence = (drawn: Ranked<Aim<string>>, { target, role }: Aim<st
 
 /** The candidates for a role: every keyword that suits it. For a node, only that node. */
 function candidatesInScope<Keyword extends string>(
-  scope: Scope,
+  scope: TargetScope,
   vocabulary: Vocabulary<Keyword>,
-): readonly Candidate<Keyword>[] {
+): readonly AimCandidate<Keyword>[] {
   if (scope.isNode) return [{ target: 'one' as Keyword, scope }];
   return vocabulary.keywords
     .filter((keyword) => vocabulary.suits(keyword, scope.nodes, scope.role))
@@ -140,9 +149,9 @@ function candidatesInScope<Keyword extends string>(
 function candidatesInAllRoles<Keyword extends string>(
   option: string,
   target: Keyword,
-  layout: Layout,
+  layout: ClusterLayout,
   vocabulary: Vocabulary<Keyword>,
-): readonly Candidate<Keyword>[] {
+): readonly AimCandidate<Keyword>[] {
   if (scopeNames(layout).includes(target))
     throw usageError(`option ${option}: ${target} is both a keyword and a name`, `${target}:all`);
   if (layout.topology === undefined || vocabulary.spanning.includes(target))

@@ -8,7 +8,7 @@
  */
 import type { FaultEffect } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
-import { hostFaultNemesis, type Injected } from './host-fault.ts';
+import { hostFaultNemesis, type InstalledHostFault } from './host-fault.ts';
 import {
   clockBounds,
   type ClockFault,
@@ -43,7 +43,7 @@ export const clock = hostFaultNemesis<ClockFault, ObservedClock>({
 /** Whether a running target saw the skew. A node that is dead or paused never reads its clock. */
 async function clockEffect(
   cluster: Cluster,
-  { fault, targets, after }: Injected<ClockFault, ObservedClock>,
+  { fault, targets, after }: InstalledHostFault<ClockFault, ObservedClock>,
 ): Promise<FaultEffect> {
   const running = (await runningNodes(cluster.nodes)).filter((node) => targets.includes(node));
   if (running.length === 0)

@@ -6,14 +6,14 @@ import { ok } from '../src/core/seams/client.ts';
 import { nsPerMs, nsPerSecond } from '../src/core/time.ts';
 import { onNemesis } from '../src/core/generator/on-threads.ts';
 import { simulate } from '../src/core/generator/simulate.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 
 const stability = { faultSeconds: [2, 5], calmSeconds: [1, 3] } as const;
 
 /** The nemesis's entries of a minute in which applying a fault takes `latencyMs`. */
 function minute(seed: string, latencyMs: number): readonly Entry[] {
   const random = seededRandom(seed);
-  const rhythm = cycle({ random, stability, draw: (drawn) => drawn.integer(0, 999) });
+  const rhythm = faultCycle({ random, stability, draw: (drawn) => drawn.integer(0, 999) });
   return simulate({
     generator: onNemesis('storm', rhythm),
     clientThreads: 1,

@@ -8,7 +8,7 @@ import type { Generator } from '../src/core/seams/generator.ts';
 import type { Stability } from '../src/core/seams/stability.ts';
 import { nsPerSecond } from '../src/core/time.ts';
 
-export interface Cycle {
+export interface FaultCycleOptions {
   readonly random: Random;
   /** The ranges, in seconds, from which the lengths of calm and fault periods are drawn. */
   readonly stability: Stability;
@@ -19,7 +19,8 @@ export interface Cycle {
 }
 
 /** Emits `start` with the drawn fault, later `stop`, and so on. */
-export const cycle = (options: Cycle): Generator => inPeriod(options, 0, 'calm', undefined);
+export const faultCycle = (options: FaultCycleOptions): Generator =>
+  inPeriod(options, 0, 'calm', undefined);
 
 type Period = 'calm' | 'fault';
 
@@ -29,7 +30,7 @@ type Period = 'calm' | 'fault';
  * `sinceNs` is when the period began; it is undefined until the generator is first called.
  */
 function inPeriod(
-  options: Cycle,
+  options: FaultCycleOptions,
   ordinal: number,
   period: Period,
   sinceNs: number | undefined,

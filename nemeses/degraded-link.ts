@@ -18,7 +18,7 @@ import type {
   ProbeResult,
 } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { linkEffect } from './link-effect.ts';
 import { healLinks, linksOfLiveNodes, summarize } from './link-fault.ts';
 import {
@@ -67,7 +67,7 @@ export function degradedLinkNemesis<Fault extends LinkFault>(
         ...degradation.drawFault(drawn),
         ...drawTarget(drawn),
       });
-      return cycle({ random, stability, draw });
+      return faultCycle({ random, stability, draw });
     },
     async apply({ value }, cluster) {
       const drawn = value as Fault & TargetedLinks;

@@ -9,7 +9,7 @@ import type { Nemesis } from '../src/core/seams/nemesis.ts';
 import { nsPerMs } from '../src/core/time.ts';
 import { onNemesis } from '../src/core/generator/on-threads.ts';
 import { simulate } from '../src/core/generator/simulate.ts';
-import type { Layout } from './scopes.ts';
+import type { ClusterLayout } from './scopes.ts';
 
 /** In chronological order. */
 export function firstFaults(
@@ -17,7 +17,7 @@ export function firstFaults(
   seed: string | number,
   options: Readonly<Record<string, string>> = {},
   leaderFirst = false,
-  layout: Layout = { nodes: nodeIds(5) },
+  layout: ClusterLayout = { nodes: nodeIds(5) },
 ): readonly unknown[] {
   const rhythm = nemesis.generator({
     ...layout,

@@ -4,7 +4,7 @@
  * is kept in the memory of one instance.
  */
 import type { DuplicateMode, FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { choice } from './options.ts';
 
 const allModes: readonly DuplicateMode[] = ['together', 'elsewhere', 'later'];
@@ -25,7 +25,7 @@ export const duplicateRequest: Nemesis = {
 
   generator({ random, stability, options }) {
     const fault: Duplication = { modes: choice(options, 'duplicate-request.mode', allModes) };
-    return cycle({ random, stability, draw: () => fault });
+    return faultCycle({ random, stability, draw: () => fault });
   },
 
   async apply({ value }, _, clients) {

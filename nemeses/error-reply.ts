@@ -7,7 +7,7 @@ import { usageError } from '../src/core/errors.ts';
 import type { Random } from '../src/core/random.ts';
 import { type ErrorFault, errorMoments, errorStatuses } from '../src/core/seams/errors.ts';
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { dependencyOption, drawDependencies, injectErrors } from './injected-errors.ts';
 import type { TargetedLinks } from './link-targets.ts';
 import { choice } from './options.ts';
@@ -42,7 +42,7 @@ export const errorReply: Nemesis = {
       moments,
       ...drawTarget(drawn),
     });
-    return cycle({ random, stability, draw });
+    return faultCycle({ random, stability, draw });
   },
   apply({ value }, cluster) {
     const drawn = value as ErrorFault & TargetedLinks;

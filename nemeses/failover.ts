@@ -4,7 +4,7 @@
  * service must replace them.
  */
 import type { Nemesis } from '../src/core/seams/nemesis.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { dependencyOption, drawDependencies, injectErrors } from './injected-errors.ts';
 import type { TargetedLinks } from './link-targets.ts';
 import { asksForLeader } from './targets.ts';
@@ -19,7 +19,7 @@ export const failover: Nemesis = {
   isOnlyByName: true,
   options: dependencyOption(family),
   asksForLeader: (options) => asksForLeader(family, options),
-  generator: (context) => cycle({ ...context, draw: drawDependencies(family, context) }),
+  generator: (context) => faultCycle({ ...context, draw: drawDependencies(family, context) }),
   apply: ({ value }, cluster) =>
     injectErrors(
       family,

@@ -9,7 +9,7 @@ import { usageError } from '../src/core/errors.ts';
 import type { Random } from '../src/core/random.ts';
 import type { ActiveFailpoints } from '../src/core/seams/assertions.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 
 /** The shares of calls that fire, one of which is drawn for each fault. */
 const shares = [0.05, 0.2, 0.5];
@@ -35,7 +35,7 @@ export const failpoint: Nemesis = {
       names: names ?? (isFirst || drawn.fork('names').chance(0.5) ? 'all' : 'half'),
       draw: drawn.fork('draw').integer(0, 2 ** 30),
     });
-    return cycle({ random, stability, draw });
+    return faultCycle({ random, stability, draw });
   },
   async apply({ value }, { assertions }) {
     const fault = value as ActiveFailpoints;

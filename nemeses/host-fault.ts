@@ -13,7 +13,7 @@ import type {
 } from '../src/core/seams/nemesis.ts';
 import type { Capability, Cluster } from '../src/core/seams/runtime.ts';
 import { attemptAll } from './attempt.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { faultableNodes } from './roles.ts';
 import {
   asksForLeader,
@@ -42,11 +42,11 @@ export interface HostFault<Fault extends object, Reading> {
   isInstalled(reading: Reading, fault: Fault): boolean;
   isHealthy(reading: Reading): boolean;
   /** Whether the fault has hit anything so far. */
-  effect(cluster: Cluster, injected: Injected<Fault, Reading>): Promise<FaultEffect>;
+  effect(cluster: Cluster, injected: InstalledHostFault<Fault, Reading>): Promise<FaultEffect>;
 }
 
 /** A fault with the evidence of its installation, by node. */
-export interface Injected<Fault, Reading> extends Evidence<Reading> {
+export interface InstalledHostFault<Fault, Reading> extends Evidence<Reading> {
   readonly fault: Fault;
   readonly targets: readonly NodeId[];
 }
@@ -81,7 +81,7 @@ export function hostFaultNemesis<Fault extends object, Reading>(
         ...drawFault(drawn),
         ...drawTarget(drawn),
       });
-      return cycle({ random, stability, draw });
+      return faultCycle({ random, stability, draw });
     },
     async apply({ value }, cluster) {
       const fault = value as Fault & TargetedFault;

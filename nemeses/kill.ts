@@ -11,7 +11,7 @@ import { unusedDisks } from './disk-effect.ts';
 import { nodeFaultNemesis } from './node-fault.ts';
 import { choice } from './options.ts';
 import { isReplicated } from './roles.ts';
-import { faultRoles, type Layout, requireScope } from './scopes.ts';
+import { faultRoles, type ClusterLayout, requireScope } from './scopes.ts';
 import { targetNames } from './targets.ts';
 
 const disks = ['kept', 'empty'] as const;
@@ -57,7 +57,7 @@ export const kill = nodeFaultNemesis({
  * A role without replicas loses its data for good, so it is emptied only if the user names it, as
  * one may for a cache. `layout.topology` is absent in a system without roles.
  */
-function expandToSingleNodes(word: string, layout: Layout): readonly string[] {
+function expandToSingleNodes(word: string, layout: ClusterLayout): readonly string[] {
   const [name = '', keyword = name] = word.split(':');
   const hasNoColon = word === name;
   const isRoleOrNode = hasNoColon && !targetNames.some((each) => each === word);

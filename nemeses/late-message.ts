@@ -6,7 +6,7 @@ import { type HostPair, linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import {
   bothDirections,
   drawLinkTargets,
@@ -40,7 +40,7 @@ export const lateMessage: Nemesis = {
       direction: drawn.fork('direction').pick(['from', 'to'] as const),
       ...drawTarget(drawn),
     });
-    return cycle({ random, stability, draw });
+    return faultCycle({ random, stability, draw });
   },
   async apply({ value }, cluster) {
     const drawn = value as LateMessageFault;

@@ -10,7 +10,7 @@ import type { NodeId } from '../src/core/model/ids.ts';
 import type { Nodes } from '../src/core/seams/runtime.ts';
 import type { NodeStatus } from '../src/core/seams/system.ts';
 
-export interface Leadership {
+export interface LeaderLookup {
   /** The presumed leader; undefined if none was ever known, or it is not running. */
   readonly leader: NodeId | undefined;
   /** Whether the nodes named it just now. */
@@ -18,7 +18,7 @@ export interface Leadership {
 }
 
 /** Asks the nodes for the leader, and falls back on the last known one. */
-export async function findLeader(nodes: Nodes): Promise<Leadership> {
+export async function findLeader(nodes: Nodes): Promise<LeaderLookup> {
   const running = await runningNodes(nodes);
   const leader = leaderAmong(running, await statusesOf(nodes, running));
   if (leader !== undefined) return { leader, isKnown: true };
@@ -63,7 +63,7 @@ export function leaderAmong(
 
 /** What the history records about the leader: part of the evidence of a fault. */
 export const leaderEvidence = (
-  { leader, isKnown }: Leadership,
+  { leader, isKnown }: LeaderLookup,
   isMeantForLeader: boolean,
 ): FaultEvidence => ({
   leader: isKnown ? leader! : 'unknown',

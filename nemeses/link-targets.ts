@@ -6,17 +6,17 @@ import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 import {
   type Aim,
   aimEvidence,
-  candidatesOf,
+  aimCandidatesOf,
   firstThatHits,
   rankAims,
-  ranked,
+  withFallbacks,
   type Ranked,
   type Vocabulary,
 } from './aim.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
-import { isReplicated, linksInUse, restrict, faultableLinks } from './roles.ts';
-import type { Layout } from './scopes.ts';
-import { type Candidates, leaderFirst } from './targets.ts';
+import { isReplicated, linksInUse, restrictToRole, faultableLinks } from './roles.ts';
+import type { ClusterLayout } from './scopes.ts';
+import { type TargetCandidates, leaderFirst } from './targets.ts';
 
 /** A keyword of the option `FAMILY.target`. */
 interface LinkTarget {
@@ -24,7 +24,7 @@ interface LinkTarget {
   /**
    * Whether it selects the link. `candidates` has the nodes in their drawn order, and the leader.
    */
-  hits(link: Link, candidates: Candidates): boolean;
+  hits(link: Link, candidates: TargetCandidates): boolean;
 }
 
 const isClientLink = ({ from }: Link): boolean => from === clientsHost;
@@ -87,10 +87,10 @@ const vocabulary: Vocabulary<LinkTargetName> = {
 export function drawLinkTargets(
   family: string,
   options: Readonly<Record<string, string>>,
-  layout: Layout,
+  layout: ClusterLayout,
 ): (random: Random) => TargetedLinks {
-  const allowed = candidatesOf(`${family}.target`, options, layout, vocabulary);
-  return (random) => ranked(rankAims(allowed, random));
+  const allowed = aimCandidatesOf(`${family}.target`, options, layout, vocabulary);
+  return (random) => withFallbacks(rankAims(allowed, random));
 }
 
 /**
@@ -119,7 +119,7 @@ export async function resolveLinks(
   );
   const leadership =
     findsLeader === 'always' || aim.target === 'leader'
-      ? await findLeader(restrict(cluster, aim.role).nodes)
+      ? await findLeader(restrictToRole(cluster, aim.role).nodes)
       : undefined;
   const all = linksOf(aim, leadership?.leader);
   const used = cluster.topology.roles.length > 1 ? await linksInUse(cluster, all, kind) : [];

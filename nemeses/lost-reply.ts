@@ -10,7 +10,7 @@ import { linkName } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { Replies, ReplyFault } from '../src/core/seams/runtime.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import {
   drawLinkTargets,
   linkTargetOption,
@@ -67,7 +67,7 @@ export const lostReply: Nemesis = {
     };
     // Only a responsive system can lose replies. So the first calm lasts half of the usual minimum,
     // which puts the first fault before those of other nemeses.
-    return cycle({ random, stability, draw, firstCalmSeconds: stability.calmSeconds[0] / 2 });
+    return faultCycle({ random, stability, draw, firstCalmSeconds: stability.calmSeconds[0] / 2 });
   },
   async apply({ value }, cluster) {
     const drawn = value as ReplyFault & TargetedLinks;

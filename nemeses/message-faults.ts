@@ -6,7 +6,7 @@ import { clientsHost } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { FaultEffect, Nemesis } from '../src/core/seams/nemesis.ts';
 import type { MessageFault } from '../src/core/seams/stdio.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import {
   bothDirections,
   drawLinkTargets,
@@ -46,7 +46,7 @@ const messageNemesis = (
       share: drawn.integer(percentMin, percentMax) / 100,
       ...drawTarget(drawn),
     });
-    return cycle({ random, stability, draw });
+    return faultCycle({ random, stability, draw });
   },
   async apply({ value }, cluster) {
     const drawn = value as MessageFaultStart;

@@ -15,9 +15,9 @@ import type {
 import type { Capability, Cluster, Nodes, NodeState } from '../src/core/seams/runtime.ts';
 import type { RoleNodes } from '../src/core/model/topology.ts';
 import { attemptAll } from './attempt.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { faultableNodes } from './roles.ts';
-import type { Layout } from './scopes.ts';
+import type { ClusterLayout } from './scopes.ts';
 import {
   asksForLeader,
   drawTargets,
@@ -64,7 +64,7 @@ export interface FaultKinds {
    */
   choose(
     options: Readonly<Record<string, string>>,
-    layout: Layout,
+    layout: ClusterLayout,
   ): {
     readonly fields: object;
     readonly options: Readonly<Record<string, string>>;
@@ -95,7 +95,7 @@ export function nodeFaultNemesis(fault: NodeFault): Nemesis {
         ...drawTarget(drawn, isFirst),
         ...fields,
       });
-      return cycle({ random, stability, draw });
+      return faultCycle({ random, stability, draw });
     },
     async apply({ value }, cluster) {
       const start = value as TargetedFault;

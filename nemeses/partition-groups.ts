@@ -7,12 +7,12 @@ import { usageError } from '../src/core/errors.ts';
 import { type Link, linkName, type NodeId } from '../src/core/model/ids.ts';
 import { nearestHint } from '../src/core/text/nearest.ts';
 import { bothWays } from './partition-shapes.ts';
-import { type Layout, scopeNamed, scopeNames } from './scopes.ts';
+import { type ClusterLayout, scopeNamed, scopeNames } from './scopes.ts';
 
-export type Groups = readonly (readonly NodeId[])[];
+export type PartitionGroups = readonly (readonly NodeId[])[];
 
 /** Parses the option. Throws if the groups are invalid or no link joins them. */
-export function readGroups(text: string, layout: Layout): Groups {
+export function readGroups(text: string, layout: ClusterLayout): PartitionGroups {
   const named = text.split('/').map((group) => group.split(',').map((name) => name.trim()));
   if (named.length === 1)
     throw invalidGroups(`${text} is one group only`, 'separate groups by a slash: n1,n2/n3');
@@ -49,7 +49,7 @@ const invalidGroups = (why: string, hint?: string) =>
  * Every link between two different groups. Each of `nodes` that is in no group forms a group of its
  * own.
  */
-export function linksBetween(groups: Groups, nodes: readonly NodeId[]): Link[] {
+export function linksBetween(groups: PartitionGroups, nodes: readonly NodeId[]): Link[] {
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)));
   const all = [...groups, ...others.map((node) => [node])];
   return all.flatMap((group, i) => all.slice(i + 1).flatMap((other) => bothWays(group, other)));

@@ -8,7 +8,7 @@ import type { NodeId } from '../src/core/model/ids.ts';
 import type { Random } from '../src/core/random.ts';
 import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 import { roleOf } from '../src/core/model/topology.ts';
-import { type Candidate, firstThatHits, rankAims, ranked, type Ranked } from './aim.ts';
+import { type AimCandidate, firstThatHits, rankAims, withFallbacks, type Ranked } from './aim.ts';
 import { choice } from './options.ts';
 import {
   bothWays,
@@ -17,8 +17,14 @@ import {
   partitionShapeNames,
   partitionShapes,
 } from './partition-shapes.ts';
-import { isReplicated, linksInUse, restrict, faultableLinks, faultableNodes } from './roles.ts';
-import { faultRoles, type Layout, type Scope, scopesOf } from './scopes.ts';
+import {
+  isReplicated,
+  linksInUse,
+  restrictToRole,
+  faultableLinks,
+  faultableNodes,
+} from './roles.ts';
+import { faultRoles, type ClusterLayout, type TargetScope, scopesOf } from './scopes.ts';
 
 /**
  * `role-alone`: all nodes of a role are cut from all other roles. `node-from-role`: one node is cut
@@ -51,7 +57,7 @@ export type Sides = readonly [readonly NodeId[], readonly NodeId[]];
  */
 export function drawSplits(
   options: Readonly<Record<string, string>>,
-  layout: Layout,
+  layout: ClusterLayout,
   leaderFirst: boolean,
 ): (random: Random, isFirst: boolean) => DrawnSplit {
   // The candidates are all pairs of an allowed shape and a role or node that it suits.
@@ -59,7 +65,7 @@ export function drawSplits(
   const candidates = scopesOf('partition.target', options, layout).flatMap((scope) =>
     shapes
       .filter((shape) => suits(shape, scope, 'partition.shape' in options))
-      .map((target): Candidate<ShapeName> => ({ target, scope })),
+      .map((target): AimCandidate<ShapeName> => ({ target, scope })),
   );
   if (candidates.length === 0)
     throw usageError(
@@ -76,7 +82,7 @@ export function drawSplits(
     );
     const needsOthers = splits.some(({ shape }) => shape === 'node-from-role');
     return {
-      ...ranked(splits),
+      ...withFallbacks(splits),
       ...(needsOthers && { others: random.fork('others').shuffle(roles) }),
     };
   };
@@ -86,7 +92,7 @@ export function drawSplits(
  * Whether a shape can be drawn for a scope. A role that has peer ports but is not replicated is
  * divided only if the user named the shape (`isNamed`).
  */
-function suits(shape: ShapeName, { role, nodes, isNode }: Scope, isNamed: boolean): boolean {
+function suits(shape: ShapeName, { role, nodes, isNode }: TargetScope, isNamed: boolean): boolean {
   if (shape === 'one') return true;
   if (shape === 'node-from-role') return role !== undefined;
   if (role === undefined || isNode) return false;
@@ -127,7 +133,7 @@ export async function resolveSplit(
     // from the first other role, or else from all nodes.
     const choices = (drawn.others ?? [])
       .filter((other) => other !== role)
-      .map((other): Sides => [order.slice(0, 1), restrict(cluster, other).nodes.ids])
+      .map((other): Sides => [order.slice(0, 1), restrictToRole(cluster, other).nodes.ids])
       .filter(([[node], [other]]) => mayCut(node!, other!));
     for (const sides of choices) if (await cutsTraffic(sides)) return sides;
     return choices[0] ?? isolate(order.slice(0, 1));

@@ -3,12 +3,12 @@
  * probes and heals any of them.
  */
 import { type Link, majorityOf, type NodeId } from '../src/core/model/ids.ts';
-import { type Candidates, leaderFirst } from './targets.ts';
+import { type TargetCandidates, leaderFirst } from './targets.ts';
 
 export interface PartitionShape {
   readonly description: string;
   /** The links to cut, given the nodes in their drawn order and the current leader. */
-  links(candidates: Candidates): Link[];
+  links(candidates: TargetCandidates): Link[];
 }
 
 export const partitionShapes = {

@@ -13,10 +13,10 @@ import type { Random } from '../src/core/random.ts';
 import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { Cluster } from '../src/core/seams/runtime.ts';
 import { cutLinks, healCuts } from './link-fault.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
 import { choice, effectiveChoice } from './options.ts';
-import { type Groups, linksBetween, readGroups } from './partition-groups.ts';
+import { type PartitionGroups, linksBetween, readGroups } from './partition-groups.ts';
 import {
   type DrawnSplit,
   drawSplits,
@@ -32,7 +32,7 @@ import {
   partitionShapeNames,
   partitionShapes,
 } from './partition-shapes.ts';
-import { restrict } from './roles.ts';
+import { restrictToRole } from './roles.ts';
 
 const modes = ['blackhole', 'disconnect'] as const;
 
@@ -41,7 +41,7 @@ type PartitionFault = { readonly mode: Mode } & (DrawnSplit | GroupSplit);
 type Mode = (typeof modes)[number];
 
 interface GroupSplit {
-  readonly groups: Groups;
+  readonly groups: PartitionGroups;
   /** The nodes that take part: those in no group are isolated. */
   readonly order: readonly NodeId[];
 }
@@ -70,7 +70,7 @@ export const partition = {
       const { order, ...split } = drawSplit(drawn, isFirst);
       return { ...split, mode: drawn.fork('mode').pick(chosenModes), order };
     };
-    return cycle({ random, stability, draw });
+    return faultCycle({ random, stability, draw });
   },
 
   apply({ value }, cluster) {
@@ -95,7 +95,7 @@ async function cutShape(
   kind: Mode,
   role?: string,
 ): Promise<FaultReport<FaultEvidence>> {
-  const leadership = await findLeader(restrict(cluster, role).nodes);
+  const leadership = await findLeader(restrictToRole(cluster, role).nodes);
   const links = partitionShapes[shape].links({ order, leader: leadership.leader });
   if (links.length === 0) {
     const why =

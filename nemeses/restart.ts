@@ -15,7 +15,7 @@ import type { FaultReport, Nemesis, NemesisContext } from '../src/core/seams/nem
 import type { Cluster, Nodes, Termination } from '../src/core/seams/runtime.ts';
 import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
 import { attemptAll } from './attempt.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { scopesOf } from './scopes.ts';
 import { unlessUnused } from './unused-role.ts';
 
@@ -56,7 +56,7 @@ export const restart = {
       order: drawn.fork('order').shuffle(nodes),
       ...grace,
     });
-    return cycle({ random, stability, draw });
+    return faultCycle({ random, stability, draw });
   },
   apply: ({ value }, cluster) => roll(cluster, value as Roll),
   async heal({ nodes }) {

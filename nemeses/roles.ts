@@ -7,7 +7,7 @@ import type { Cluster, LinkFaultKind } from '../src/core/seams/runtime.ts';
 import { faultNodes, roleOf, type RoleNodes } from '../src/core/model/topology.ts';
 
 /** The cluster with only the nodes of this role, or the whole cluster if `role` is undefined. */
-export function restrict(cluster: Cluster, role: string | undefined): Cluster {
+export function restrictToRole(cluster: Cluster, role: string | undefined): Cluster {
   if (role === undefined) return cluster;
   const ids = cluster.nodes.ids.filter((node) => roleOf(cluster.topology, node)?.name === role);
   return { ...cluster, nodes: { ...cluster.nodes, ids } };

@@ -10,10 +10,10 @@ import type { NemesisContext } from '../src/core/seams/nemesis.ts';
 import type { RoleNodes } from '../src/core/model/topology.ts';
 
 /** What the generator of a nemesis knows about the cluster. `topology` is absent without roles. */
-export type Layout = Pick<NemesisContext, 'nodes' | 'topology'>;
+export type ClusterLayout = Pick<NemesisContext, 'nodes' | 'topology'>;
 
 /** The nodes that a name stands for. */
-export interface Scope {
+export interface TargetScope {
   /** Absent in a system without roles. */
   readonly role?: RoleNodes;
   readonly nodes: readonly NodeId[];
@@ -22,7 +22,11 @@ export interface Scope {
 }
 
 /** Returns undefined for an unknown name. Throws if the role or node allows no faults. */
-export function scopeNamed(option: string, name: string, layout: Layout): Scope | undefined {
+export function scopeNamed(
+  option: string,
+  name: string,
+  layout: ClusterLayout,
+): TargetScope | undefined {
   const node = name as NodeId;
   if (layout.topology === undefined)
     return layout.nodes.includes(node) ? { nodes: [node], isNode: true } : undefined;
@@ -45,9 +49,9 @@ export function scopeNamed(option: string, name: string, layout: Layout): Scope 
 export function requireScope(
   option: string,
   name: string,
-  layout: Layout,
+  layout: ClusterLayout,
   alsoValid: readonly string[] = [],
-): Scope {
+): TargetScope {
   const scope = scopeNamed(option, name, layout);
   if (scope !== undefined) return scope;
   throw usageError(
@@ -57,26 +61,26 @@ export function requireScope(
 }
 
 /** The roles that allow faults, then their nodes. */
-export const scopeNames = (layout: Layout): readonly string[] => [
+export const scopeNames = (layout: ClusterLayout): readonly string[] => [
   ...new Set([...faultRoles(layout).map(({ name }) => name), ...layout.nodes]),
 ];
 
 /** The roles that allow faults. The list is empty in a system without roles. */
-export const faultRoles = ({ topology }: Layout): readonly RoleNodes[] =>
+export const faultRoles = ({ topology }: ClusterLayout): readonly RoleNodes[] =>
   topology?.roles.filter(({ faults, job }) => faults && !job) ?? [];
 
 /** The scopes that the option names, or else every role that allows faults. */
 export function scopesOf(
   option: string,
   options: Readonly<Record<string, string>>,
-  layout: Layout,
-): readonly Scope[] {
+  layout: ClusterLayout,
+): readonly TargetScope[] {
   const named = options[option]?.split(',').map((name) => requireScope(option, name, layout));
   return named ?? allScopes(option, layout);
 }
 
 /** One scope for each role that allows faults, or all nodes in a system without roles. */
-export function allScopes(option: string, layout: Layout): readonly Scope[] {
+export function allScopes(option: string, layout: ClusterLayout): readonly TargetScope[] {
   if (layout.topology === undefined) return [{ nodes: layout.nodes, isNode: false }];
   const roles = faultRoles(layout);
   if (roles.length === 0)

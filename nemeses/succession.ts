@@ -14,12 +14,12 @@ import type { Cluster } from '../src/core/seams/runtime.ts';
 import type { NodeStatus } from '../src/core/seams/system.ts';
 import { nsPerMs, sleep } from '../src/core/time.ts';
 import { cutLinks, healCuts } from './link-fault.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { runningStatuses } from './leader.ts';
 import { linkEffect } from './link-effect.ts';
 import { bothWays } from './partition-shapes.ts';
-import { isReplicated, restrict } from './roles.ts';
-import { type Scope, scopesOf } from './scopes.ts';
+import { isReplicated, restrictToRole } from './roles.ts';
+import { type TargetScope, scopesOf } from './scopes.ts';
 
 /** The fields of a `start`. */
 interface SuccessionFault {
@@ -52,7 +52,7 @@ export const succession = {
   generator(context) {
     const { random, stability } = context;
     const scopes = groupsOf(context);
-    return cycle({
+    return faultCycle({
       random,
       stability,
       draw: (drawn): SuccessionFault => {
@@ -71,7 +71,7 @@ export const succession = {
 
   async apply({ value }, whole) {
     const { termsMs, withFollower, role, order } = value as SuccessionFault;
-    const cluster = restrict(whole, role);
+    const cluster = restrictToRole(whole, role);
     if (whole.topology.roles.some((each) => each.name === role && !isReplicated(each)))
       return { outcome: 'skipped', evidence: { why: `${role} is not a replicated role` } };
     const terms: LeaderTerm[] = [];
@@ -93,9 +93,10 @@ export const succession = {
  * The groups of nodes that elect leaders. If none does, returns all scopes, so that the run reports
  * why the fault was skipped.
  */
-function groupsOf(context: NemesisContext): readonly Scope[] {
+function groupsOf(context: NemesisContext): readonly TargetScope[] {
   const scopes = scopesOf('succession.target', context.options, context);
-  const elects = ({ role, isNode }: Scope) => !isNode && role !== undefined && isReplicated(role);
+  const elects = ({ role, isNode }: TargetScope) =>
+    !isNode && role !== undefined && isReplicated(role);
   const named = context.options['succession.target'];
   if (named !== undefined && !scopes.every(elects))
     throw usageError(

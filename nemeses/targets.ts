@@ -10,20 +10,20 @@ import type { RoleNodes } from '../src/core/model/topology.ts';
 import {
   type Aim,
   aimEvidence,
-  candidatesOf,
+  aimCandidatesOf,
   firstThatHits,
   rankAims,
-  ranked,
+  withFallbacks,
   type Ranked,
   type Vocabulary,
 } from './aim.ts';
 import { disksOf } from './clocks-and-disks.ts';
 import { findLeader, leaderEvidence } from './leader.ts';
-import { isReplicated, restrict } from './roles.ts';
-import type { Layout } from './scopes.ts';
+import { isReplicated, restrictToRole } from './roles.ts';
+import type { ClusterLayout } from './scopes.ts';
 
 /** The input for choosing targets. */
-export interface Candidates {
+export interface TargetCandidates {
   /** The nodes to choose from, in an order drawn from the seed. */
   readonly order: readonly NodeId[];
   readonly leader: NodeId | undefined;
@@ -46,7 +46,7 @@ export const targets = {
   all: { description: 'every node', pick: ({ order }) => order },
 } satisfies Record<
   string,
-  { description: string; pick(candidates: Candidates): readonly NodeId[] }
+  { description: string; pick(candidates: TargetCandidates): readonly NodeId[] }
 >;
 
 export type TargetName = keyof typeof targets;
@@ -93,11 +93,11 @@ export interface TargetRules {
 export function drawTargets(
   family: string,
   options: Readonly<Record<string, string>>,
-  layout: Layout,
+  layout: ClusterLayout,
   { leaderFirst = false, needsData = false, prefers }: TargetRules = {},
 ): (random: Random, isFirst?: boolean) => TargetedFault {
   const option = `${family}.target`;
-  const all = candidatesOf(option, options, layout, vocabulary);
+  const all = aimCandidatesOf(option, options, layout, vocabulary);
   const preferred = all.filter(({ scope: { role } }) => role && prefers?.(role));
   const allowed = option in options || preferred.length === 0 ? all : preferred;
   const leaders = allowed.filter(({ target }) => leaderFirst && target === 'leader');
@@ -105,7 +105,7 @@ export function drawTargets(
     const aims = rankAims(isFirst && leaders.length > 0 ? leaders : allowed, random);
     // A disk fault keeps the other roles as fallbacks, in case the first stores nothing. But a role
     // that the user has named is hit even then, and the run reports that.
-    return needsData && !namesRoleOrNode(options[option]) ? ranked(aims) : aims[0]!;
+    return needsData && !namesRoleOrNode(options[option]) ? withFallbacks(aims) : aims[0]!;
   };
 }
 
@@ -136,7 +136,7 @@ export async function resolveTarget(
     return activities.some(({ isUsed }) => isUsed);
   });
   const { target, role, order } = aim;
-  const within = restrict(cluster, role);
+  const within = restrictToRole(cluster, role);
   const leadership = await findLeader(within.nodes);
   return {
     targets: targets[target].pick({ order, leader: leadership.leader }),
@@ -146,5 +146,5 @@ export async function resolveTarget(
 }
 
 /** The leader, if there is one, then the others in order. */
-export const leaderFirst = ({ order, leader }: Candidates): readonly NodeId[] =>
+export const leaderFirst = ({ order, leader }: TargetCandidates): readonly NodeId[] =>
   leader === undefined ? order : [leader, ...order.filter((node) => node !== leader)];

@@ -18,7 +18,7 @@ import type { Cluster, Nodes, Version, Versions } from '../src/core/seams/runtim
 import { nsPerMs, nsPerSecond, sleep } from '../src/core/time.ts';
 import { limit } from '../src/core/generator/limit.ts';
 import { attemptAll } from './attempt.ts';
-import { cycle } from './cycle.ts';
+import { faultCycle } from './cycle.ts';
 import { runningNodes } from './leader.ts';
 import { choice } from './options.ts';
 import { faultableNodes } from './roles.ts';
@@ -54,7 +54,7 @@ export const upgrade = {
       order: drawn.fork('order').shuffle(nodes),
       back,
     });
-    const rolling = cycle({ random, stability, draw });
+    const rolling = faultCycle({ random, stability, draw });
     return back ? rolling : limit(1, rolling);
   },
   async apply({ value }, cluster) {

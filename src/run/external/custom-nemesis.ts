@@ -3,7 +3,7 @@
  * ledger, which records each before it begins, so that it can be undone however the run ends.
  */
 import { attemptAll } from '../../../nemeses/attempt.ts';
-import { cycle } from '../../../nemeses/cycle.ts';
+import { faultCycle } from '../../../nemeses/cycle.ts';
 import { faultableNodes } from '../../../nemeses/roles.ts';
 import {
   asksForLeader,
@@ -52,7 +52,7 @@ export function customNemesis(defined: DefinedNemesis): Nemesis {
         ...drawTarget(drawn, isFirst),
         seed: String(drawn.fork('seed').integer(0, 2 ** 30)),
       });
-      return cycle({ random, stability, draw });
+      return faultCycle({ random, stability, draw });
     },
     apply: ({ value }, cluster) => apply(defined, value as DrawnFault, cluster),
     heal: (cluster) => heal(family, cluster),
