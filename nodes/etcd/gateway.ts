@@ -14,15 +14,15 @@ import type { HttpTextResponse, HttpConnection } from '../sdk/host/http-connecti
  * A JSON object of the gateway. 64-bit numbers are strings, and fields that are zero, false or
  * empty are omitted.
  */
-export type Fields = Readonly<Record<string, unknown>>;
+export type GatewayJson = Readonly<Record<string, unknown>>;
 
 /** Resolves with the gateway's response; rejects with a SessionError. */
 export async function callGateway(
   connection: HttpConnection,
   path: string,
-  body: Fields,
+  body: GatewayJson,
   signal: AbortSignal,
-): Promise<Fields> {
+): Promise<GatewayJson> {
   const response = await connection.ask({ method: 'POST', path: `/v3/${path}`, body }, signal);
   const fields = fieldsOf(response);
   if (response.status !== 200) throw errorOf(response, fields);
@@ -32,7 +32,7 @@ export async function callGateway(
 }
 
 /** Whether it is a JSON object. */
-export const isFields = (value: unknown): value is Fields =>
+export const isFields = (value: unknown): value is GatewayJson =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** etcd's error messages by their beginning, and the code for each. */
@@ -43,7 +43,7 @@ const errorCodes: readonly (readonly [description: string, code: SessionErrorCod
 ];
 
 /** etcd 3.4 and 3.5 send `error` and `message`, later versions only `message`. */
-function errorOf(response: HttpTextResponse, fields: Fields | undefined): SessionError {
+function errorOf(response: HttpTextResponse, fields: GatewayJson | undefined): SessionError {
   const description = fields?.['message'] ?? fields?.['error'];
   if (typeof description !== 'string')
     return new SessionError('node-failed', `status ${response.status}: ${excerpt(response)}`);
@@ -51,7 +51,7 @@ function errorOf(response: HttpTextResponse, fields: Fields | undefined): Sessio
   return new SessionError(known?.[1] ?? 'node-failed', description);
 }
 
-function fieldsOf({ text }: HttpTextResponse): Fields | undefined {
+function fieldsOf({ text }: HttpTextResponse): GatewayJson | undefined {
   try {
     const value: unknown = JSON.parse(text);
     return isFields(value) ? value : undefined;

@@ -8,16 +8,16 @@
  */
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { Value } from '../../src/core/seams/system.ts';
-import { isFields, type Fields } from './gateway.ts';
+import { isFields, type GatewayJson } from './gateway.ts';
 
 /** A call of the gateway: its path below `/v3/`, and its body. */
 export interface GatewayRequest {
   readonly path: string;
-  readonly body: Fields;
+  readonly body: GatewayJson;
 }
 
 /** Reads one key; null if it does not exist. */
-export const rangeOf = (key: string, serializable: boolean): GatewayRequest => ({
+export const rangeRequestOf = (key: string, serializable: boolean): GatewayRequest => ({
   path: 'kv/range',
   body: { key: base64(key), ...(serializable ? { serializable } : {}) },
 });
@@ -45,7 +45,7 @@ export function compareAndSetOf(key: string, from: Value, to: Value): GatewayReq
 }
 
 /** The value in the response to a range request for one key. */
-export function valueIn({ kvs }: Fields): Value {
+export function valueIn({ kvs }: GatewayJson): Value {
   if (kvs === undefined) return null;
   const first: unknown = Array.isArray(kvs) ? kvs[0] : undefined;
   const text = isFields(first) ? first['value'] : undefined;

@@ -10,9 +10,15 @@ import { messageOf } from '../../src/core/errors.ts';
 import type { Address } from '../../src/core/seams/system.ts';
 import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { HttpConnection } from '../sdk/host/http-connection.ts';
-import { callGateway, type Fields } from './gateway.ts';
+import { callGateway, type GatewayJson } from './gateway.ts';
 import type { EtcdOptions } from './options.ts';
-import { compareAndSetOf, putOf, rangeOf, valueIn, type GatewayRequest } from './requests.ts';
+import {
+  compareAndSetOf,
+  putOf,
+  rangeRequestOf,
+  valueIn,
+  type GatewayRequest,
+} from './requests.ts';
 
 const openMsMax = 2000;
 
@@ -22,12 +28,12 @@ export async function openSession(
   { serializableReads }: Pick<EtcdOptions, 'serializableReads'>,
 ): Promise<RegisterSession> {
   const connection = await openConnection(address, AbortSignal.timeout(openMsMax));
-  const ask = ({ path, body }: GatewayRequest, signal: AbortSignal): Promise<Fields> =>
+  const ask = ({ path, body }: GatewayRequest, signal: AbortSignal): Promise<GatewayJson> =>
     callGateway(connection, path, body, signal);
   return {
     async get(key, signal) {
       try {
-        return valueIn(await ask(rangeOf(key, serializableReads), signal));
+        return valueIn(await ask(rangeRequestOf(key, serializableReads), signal));
       } catch (error) {
         throw asRead(error);
       }

@@ -7,7 +7,7 @@ import { callGateway, isFields } from './gateway.ts';
 /**
  * The node serves both requests without asking the others. Rejects if it does not respond in time.
  */
-export async function askStatus(
+export async function askEtcdStatus(
   address: Address,
   timeoutMs: number,
   node: NodeId,

@@ -9,7 +9,7 @@ import type { RegisterSession } from '../../workloads/register-calls.ts';
 import { allKnowOneLeader } from '../kit/one-leader.ts';
 import { optionSamples, optionsHelp, readOptions } from './options.ts';
 import { openSession } from './session.ts';
-import { askStatus } from './status.ts';
+import { askEtcdStatus } from './status.ts';
 
 const clientPort = 2379;
 const peerPort = 2380;
@@ -26,7 +26,7 @@ const server: Role = {
       'GET /version HTTP/1.1\r\nHost: dsp\r\nConnection: close\r\n\r\n',
     ),
   },
-  status: askStatus,
+  status: askEtcdStatus,
 };
 
 export const etcd: System<RegisterSession> = {

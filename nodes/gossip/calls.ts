@@ -1,6 +1,6 @@
 /** The calls of a gossiping node, and how they are parsed from a client's frame. */
 import type { Value } from '../../src/core/seams/system.ts';
-import type { Fields } from '../kit/request-server.ts';
+import type { FrameFields } from '../kit/request-server.ts';
 import { isValue, keyLengthMax } from '../kit/values.ts';
 
 export type GossipCall =
@@ -13,7 +13,7 @@ export type GossipCall =
   | { readonly call: 'leave-cluster' };
 
 /** Parses a client's call; returns undefined for an invalid one. */
-export function readCall(fields: Fields): GossipCall | undefined {
+export function readCall(fields: FrameFields): GossipCall | undefined {
   const { call, key, value, set, element } = fields;
   if (call === 'members' || call === 'suspected-nodes' || call === 'leave-cluster') return { call };
   if (isName(set)) {

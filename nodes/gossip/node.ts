@@ -13,15 +13,15 @@
 import type { NodeStatus } from '../../src/core/seams/system.ts';
 import { acceptedConnections } from '../kit/accepted-connections.ts';
 import { receiverLimits } from '../kit/channel-limits.ts';
-import { giveUp } from '../kit/give-up.ts';
-import { listen } from '../kit/listen.ts';
+import { exitAfterError } from '../kit/give-up.ts';
+import { listenOnNodePort } from '../kit/listen.ts';
 import { logEntriesMax } from '../kit/log-bound.ts';
 import type { Serve } from '../kit/request-server.ts';
-import { done } from '../kit/requests.ts';
-import { startNode } from '../kit/start-node.ts';
-import { gossip } from '../patterns/gossip-dissemination/gossip-dissemination.ts';
+import { okReply } from '../kit/requests.ts';
+import { startDemoNode } from '../kit/start-node.ts';
+import { gossipDissemination } from '../patterns/gossip-dissemination/gossip-dissemination.ts';
 import { incarnationOfStart } from '../patterns/gossip-dissemination/member.ts';
-import { membership, type Membership } from '../patterns/gossip-dissemination/membership.ts';
+import { membershipView, type Membership } from '../patterns/gossip-dissemination/membership.ts';
 import { probing } from '../patterns/gossip-dissemination/probing.ts';
 import { tracedEntries, tracedGossip } from '../patterns/gossip-dissemination/traced-gossip.ts';
 import { sendHeartbeats } from '../patterns/heartbeat/heartbeat.ts';
@@ -37,7 +37,7 @@ import { gossipStore } from './store.ts';
 
 /** The node program. It refuses to start from a damaged disk. */
 export const gossipNode: NodeProgram = (env, settings) =>
-  startNode(env, (incarnation) => start(env, settings, incarnation));
+  startDemoNode(env, (incarnation) => start(env, settings, incarnation));
 
 /** `incarnation` counts the starts of this node on its disk. */
 async function start(env: Env, settings: NodeSettings, incarnation: number): Promise<void> {
@@ -45,9 +45,9 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const parts = nodeParts.with(settings.bugs);
   const entries = tracedEntries(env, parts.versionedEntries());
   const ownEntries = await openOwnEntries(env, parts, options, entries, (error) =>
-    giveUp(env, error),
+    exitAfterError(env, error),
   );
-  const members = membership(env, {
+  const members = membershipView(env, {
     nodes: settings.members,
     incarnation: incarnationOfStart(incarnation),
     suspicionRounds: options['suspicion-rounds'],
@@ -62,7 +62,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     send,
   });
   const gossiper = tracedGossip(env, options['fan-out'], send, (countingSend) =>
-    gossip(env, {
+    gossipDissemination(env, {
       membership: members,
       entries,
       partners: parts.partners(env.random.fork('partners'), options['fan-out']),
@@ -83,7 +83,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     else if (request.call === 'leave-cluster') {
       members.leave();
       // Reply once the node has had time to gossip its departure to some others.
-      env.after(leaveRounds * options['round-ms'], () => reply(done));
+      env.after(leaveRounds * options['round-ms'], () => reply(okReply));
     } else store(ownEntries, request, reply);
   };
   const receiver = channelReceiver<PeerMessage>(env, receiverLimits, (from, message) => {
@@ -96,7 +96,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     'connections from peers': { count: fromPeers.count(), max: others.length },
     'log entries': { count: ownEntries.log.size, max: logEntriesMax(options, 0) },
   });
-  await listen(env, incarnation, {
+  await listenOnNodePort(env, incarnation, {
     status: () => ({ ...statusOf(env, members), held: held() }),
     accept,
   });

@@ -7,14 +7,14 @@
  */
 import { openOwnLog, type OwnLog } from '../kit/own-log.ts';
 import type {
-  Entry,
+  GossipEntry,
   VersionedEntries,
 } from '../patterns/gossip-dissemination/versioned-entries.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
 
-type Write = Omit<Entry, 'version'>;
+type Write = Omit<GossipEntry, 'version'>;
 
 export interface OwnEntries {
   /**
@@ -34,13 +34,13 @@ export async function openOwnEntries(
   failed: (error: unknown) => void,
 ): Promise<OwnEntries> {
   /** This node's latest durable write of each key. */
-  const byKey = new Map<string, Entry>();
+  const byKey = new Map<string, GossipEntry>();
   const log = await openOwnLog<Write>(env, {
     bounds: options,
     state: {
       save: () => [...byKey.values()],
       load(saved) {
-        for (const entry of saved as readonly Entry[]) byKey.set(entry.key, entry);
+        for (const entry of saved as readonly GossipEntry[]) byKey.set(entry.key, entry);
       },
     },
     apply: (write, version) => void byKey.set(write.key, { ...write, version }),
@@ -49,7 +49,7 @@ export async function openOwnEntries(
     failed,
   });
   /** Adds durable writes to `entries`, from where gossip spreads them. */
-  const publish = (newer: readonly Entry[]): void =>
+  const publish = (newer: readonly GossipEntry[]): void =>
     entries.apply({ owner: env.node, since: 0, entries: newer });
   publish([...byKey.values()]);
   return {

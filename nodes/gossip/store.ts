@@ -8,7 +8,7 @@
  */
 import type { Value } from '../../src/core/seams/system.ts';
 import type { Env } from '../sdk/env.ts';
-import { done, type Reply } from '../kit/requests.ts';
+import { okReply, type ClientReply } from '../kit/requests.ts';
 import type { VersionedEntries } from '../patterns/gossip-dissemination/versioned-entries.ts';
 import type { GossipCall } from './calls.ts';
 import type { OwnEntries } from './own-entries.ts';
@@ -36,9 +36,13 @@ export function gossipStore({ node }: Pick<Env, 'node'>, entries: VersionedEntri
       .map((each) => each as Register)
       .reduce((last, each) => (isLater(each, last) ? each : last));
 
-  return (ownEntries: OwnEntries, request: StoreCall, reply: (reply: Reply) => void): void => {
+  return (
+    ownEntries: OwnEntries,
+    request: StoreCall,
+    reply: (reply: ClientReply) => void,
+  ): void => {
     const write = (key: string, change: (before: unknown) => unknown): void => {
-      if (!ownEntries.write(key, change, () => reply(done)))
+      if (!ownEntries.write(key, change, () => reply(okReply)))
         reply({ ok: false, code: 'queue-full' });
     };
     switch (request.call) {

@@ -4,10 +4,10 @@ import type { ChannelReceiver } from '../patterns/single-socket-channel/receiver
 import type { ListenHandlers } from './listen.ts';
 import { openConnections, type OpenConnections } from './open-connections.ts';
 import { serveRequests, type ReadCall, type Serve } from './request-server.ts';
-import type { Call } from './requests.ts';
+import type { ClientCall } from './requests.ts';
 
 /** The handlers that a connection can be routed to. */
-export interface ConnectionOwners<C extends Call> {
+export interface ConnectionOwners<C extends ClientCall> {
   /** The other members of the cluster. */
   readonly others: readonly NodeId[];
   /** Takes the connections of members, which begin with a `hello` frame. */
@@ -26,7 +26,7 @@ export interface AcceptedConnections {
 }
 
 /** Routes each connection by its first frame, and counts those of members. */
-export function acceptedConnections<C extends Call>({
+export function acceptedConnections<C extends ClientCall>({
   others,
   receiver,
   readCall,

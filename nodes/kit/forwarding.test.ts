@@ -4,16 +4,16 @@ import { simulatedNode } from '../../src/simulator/simulated-node.fixture.ts';
 import { requestBatch } from '../patterns/request-batch/request-batch.ts';
 import { requestPipeline } from '../patterns/request-pipeline/request-pipeline.ts';
 import { forwarder, serveForwarded, type Forward, type Forwarder } from './forwarding.ts';
-import type { Caller } from './leader-service.ts';
-import type { Call } from './requests.ts';
+import type { ReplyCallbacks } from './leader-service.ts';
+import type { ClientCall } from './requests.ts';
 
 /** A follower that forwards requests to a leader, which replies to them when the test says so. */
 function followerAndLeader() {
   const { env } = simulatedNode();
-  const asked: Caller[] = [];
+  const asked: ReplyCallbacks[] = [];
   const replies: unknown[] = [];
-  const start = (incarnation: number): Forwarder<Call> =>
-    forwarder<Call>(
+  const start = (incarnation: number): Forwarder<ClientCall> =>
+    forwarder<ClientCall>(
       env(),
       { requestBatch, requestPipeline },
       {
@@ -21,8 +21,10 @@ function followerAndLeader() {
         incarnation,
         batch: { itemsMax: 1, lingerMs: 0 },
         pipeline: { inFlightMax: 1, answerMsMax: 1000 },
-        send(message: Forward<Call>) {
-          const service = { serve: (_: unknown, caller: Caller) => void asked.push(caller) };
+        send(message: Forward<ClientCall>) {
+          const service = {
+            serve: (_: unknown, caller: ReplyCallbacks) => void asked.push(caller),
+          };
           serveForwarded(service, message, (answer) => running.receive(answer));
           return true;
         },

@@ -23,15 +23,15 @@ import type {
 import { tracedPipeline } from '../patterns/request-pipeline/traced-pipeline.ts';
 import type { Env } from '../sdk/env.ts';
 import type { LeaderService } from './leader-service.ts';
-import type { Call, Reply, Request } from './requests.ts';
+import type { ClientCall, ClientReply, ClientRequest } from './requests.ts';
 
-export interface Forward<C extends Call> {
+export interface Forward<C extends ClientCall> {
   readonly kind: 'forward';
   /** The sender's incarnation. The reply repeats it. */
   readonly incarnation: number;
   /** Numbers the batches of this incarnation. The reply repeats it. */
   readonly batch: number;
-  readonly requests: readonly Request<C>[];
+  readonly requests: readonly ClientRequest<C>[];
 }
 
 export interface Forwarded {
@@ -39,20 +39,20 @@ export interface Forwarded {
   readonly incarnation: number;
   readonly batch: number;
   /** One result per request, in the same order. */
-  readonly results: readonly ItemResult<Reply>[];
+  readonly results: readonly ItemResult<ClientReply>[];
 }
 
-export type ForwardingMessage<C extends Call> = Forward<C> | Forwarded;
+export type ForwardingMessage<C extends ClientCall> = Forward<C> | Forwarded;
 
 /** Serves requests by forwarding them to a peer. */
-export interface Forwarder<C extends Call> extends LeaderService<C> {
+export interface Forwarder<C extends ClientCall> extends LeaderService<C> {
   /** Receives the peer's reply to a batch. */
   receive(message: Forwarded): void;
   /** Called for a new connection to the peer: messages sent on the previous one may be lost. */
   reconnected(): void;
 }
 
-export interface ForwarderOptions<C extends Call> {
+export interface ForwarderOptions<C extends ClientCall> {
   readonly peer: NodeId;
   readonly incarnation: number;
   /** A batch is sent when it has `itemsMax` requests, or its first has waited for `lingerMs`. */
@@ -73,7 +73,7 @@ export interface ForwarderParts {
  * The follower's side: collects requests into batches, and sends these through a pipeline, which
  * numbers them and matches the replies. The `traced…` wrappers only add trace events.
  */
-export function forwarder<C extends Call>(
+export function forwarder<C extends ClientCall>(
   env: Env,
   parts: ForwarderParts,
   {
@@ -89,18 +89,23 @@ export function forwarder<C extends Call>(
     parts.requestPipeline,
     { peer, inFlightMax, answerMsMax },
   );
-  const batches: RequestBatch<Request<C>, Reply> = tracedBatch(env, parts.requestBatch, peer, {
-    ...limits,
-    hasRoom: () => pipeline.hasRoom(),
-    send: (requests, { receive, lost }) =>
-      pipeline.send((batch) => send({ kind: 'forward', incarnation, batch, requests }), {
-        receive,
-        overdue(number) {
-          pipeline.cancel(number);
-          lost();
-        },
-      }),
-  });
+  const batches: RequestBatch<ClientRequest<C>, ClientReply> = tracedBatch(
+    env,
+    parts.requestBatch,
+    peer,
+    {
+      ...limits,
+      hasRoom: () => pipeline.hasRoom(),
+      send: (requests, { receive, lost }) =>
+        pipeline.send((batch) => send({ kind: 'forward', incarnation, batch, requests }), {
+          receive,
+          overdue(number) {
+            pipeline.cancel(number);
+            lost();
+          },
+        }),
+    },
+  );
   return {
     serve: (request, { respond, refuse }) =>
       batches.add(request, (result) =>
@@ -120,15 +125,15 @@ export function forwarder<C extends Call>(
  * On the leader: serves each request of a batch, and replies when all are done. If the leader is
  * deposed first, the batch gets no reply, and its sender retries with the next leader.
  */
-export function serveForwarded<C extends Call>(
+export function serveForwarded<C extends ClientCall>(
   service: LeaderService<C>,
   { incarnation, batch, requests }: Forward<C>,
   sendBack: (reply: Forwarded) => void,
 ): void {
-  const results: ItemResult<Reply>[] = [];
+  const results: ItemResult<ClientReply>[] = [];
   let unfinishedCount = requests.length;
   requests.forEach((request, index) => {
-    const done = (result: ItemResult<Reply>): void => {
+    const done = (result: ItemResult<ClientReply>): void => {
       results[index] = result;
       unfinishedCount--;
       if (unfinishedCount === 0) sendBack({ kind: 'forwarded', incarnation, batch, results });

@@ -20,37 +20,37 @@ import type { RequestWaitingList } from '../patterns/request-waiting-list/reques
 import type { Env } from '../sdk/env.ts';
 import type { LeaderService } from './leader-service.ts';
 import type { Serve } from './request-server.ts';
-import type { Call, Reply, Request } from './requests.ts';
+import type { ClientCall, ClientReply, ClientRequest } from './requests.ts';
 
-export interface Gateway<C extends Call> {
+export interface RequestGateway<C extends ClientCall> {
   /** Receives a client's request. */
   readonly receive: Serve<C>;
   /** Called when the leader has replied to the request, or its entry was applied here. */
-  receiveReply(request: RequestId, reply: Reply): void;
+  receiveReply(request: RequestId, reply: ClientReply): void;
   /** Called for a new leader, or for a new connection to the same one. */
   leaderReached(): void;
 }
 
-export interface GatewayOptions<C extends Call> {
+export interface GatewayOptions<C extends ClientCall> {
   readonly env: Pick<Env, 'node' | 'trace'>;
   leader(): NodeId | undefined;
   /** Serves requests while this node leads. */
   readonly service: LeaderService<C>;
   /** Holds each request by its id until it is completed or expires, and then responds. */
-  readonly waiting: RequestWaitingList<string, Reply>;
+  readonly waiting: RequestWaitingList<string, ClientReply>;
   /** Serves requests by forwarding them to this leader. */
   forwarder(leader: NodeId): LeaderService<C>;
 }
 
-interface Pending<C extends Call> {
-  readonly request: Request<C>;
+interface Pending<C extends ClientCall> {
+  readonly request: ClientRequest<C>;
   /** How many attempts were made. They are numbered from 1. */
   attempts: number;
   /** The numbers of the attempts that may have taken effect, or still may. */
   readonly uncertain: Set<number>;
 }
 
-export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> {
+export function gateway<C extends ClientCall>(options: GatewayOptions<C>): RequestGateway<C> {
   const { env, service, waiting } = options;
   /** The attempts of each request in `waiting`, by the request's id. */
   const pending = new Map<string, Pending<C>>();
@@ -87,7 +87,7 @@ export function gateway<C extends Call>(options: GatewayOptions<C>): Gateway<C> 
   return {
     receive(request, respond) {
       const id = correlationId(request);
-      const end = (reply: Reply): void => {
+      const end = (reply: ClientReply): void => {
         pending.delete(id);
         respond(reply);
       };

@@ -13,38 +13,40 @@ import type { Correlation } from '../patterns/request-waiting-list/correlation.t
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { LogIndex } from '../patterns/write-ahead-log/entry.ts';
 import type { Env } from '../sdk/env.ts';
-import type { Call, Reply, Request } from './requests.ts';
+import type { ClientCall, ClientReply, ClientRequest } from './requests.ts';
 
-export interface Caller {
-  readonly respond: (reply: Reply) => void;
+export interface ReplyCallbacks {
+  readonly respond: (reply: ClientReply) => void;
   /** The request was not executed, and never will be. */
   readonly refuse: (code: SessionErrorCode) => void;
 }
 
-export interface LeaderService<C extends Call> {
+export interface LeaderService<C extends ClientCall> {
   /**
    * Calls the caller at most once; not at all if the leader is deposed after the change was
    * appended.
    */
-  serve(request: Request<C>, caller: Caller): void;
+  serve(request: ClientRequest<C>, caller: ReplyCallbacks): void;
 }
 
-export interface LeaderServiceOptions<Read extends Call, Change extends Call> {
+export interface LeaderServiceOptions<Read extends ClientCall, Change extends ClientCall> {
   readonly env: Pick<Env, 'trace'>;
   /** This node's member of the replicated log: appends changes, and confirms reads. */
-  readonly replica: Pick<Replica<Request<Change>>, 'propose' | 'read'>;
+  readonly replica: Pick<Replica<ClientRequest<Change>>, 'propose' | 'read'>;
   /** Changes that wait for a quorum. */
-  readonly proposals: RequestWaitingList<string, Reply>;
+  readonly proposals: RequestWaitingList<string, ClientReply>;
   /** Computes the key under which a change waits in `proposals` until its entry is applied. */
   readonly correlation: Correlation;
-  readonly isRead: (request: Request<Read> | Request<Change>) => request is Request<Read>;
+  readonly isRead: (
+    request: ClientRequest<Read> | ClientRequest<Change>,
+  ) => request is ClientRequest<Read>;
   /** Serves a read from the current state. */
-  readonly read: (request: Request<Read>) => Reply;
+  readonly read: (request: ClientRequest<Read>) => ClientReply;
   /** The stored reply if the change has already been applied, which makes this request a retry. */
-  readonly repliedTo: (request: RequestId) => Reply | undefined;
+  readonly repliedTo: (request: RequestId) => ClientReply | undefined;
 }
 
-export const leaderService = <Read extends Call, Change extends Call>({
+export const leaderService = <Read extends ClientCall, Change extends ClientCall>({
   env,
   replica,
   proposals,
@@ -62,7 +64,7 @@ export const leaderService = <Read extends Call, Change extends Call>({
     const reply = repliedTo(request);
     if (reply !== undefined) return respond(reply);
     /** Returns the callback that responds when the entry at `index` has been applied. */
-    const replyAt = (index: LogIndex) => (reply: Reply) => {
+    const replyAt = (index: LogIndex) => (reply: ClientReply) => {
       env.trace('request-answered', { request: correlationId(request), index });
       respond(reply);
     };

@@ -25,7 +25,7 @@ export interface ListenHandlers {
  * node. The welcome includes it and the connection's number, which together identify the
  * connection.
  */
-export async function listen(
+export async function listenOnNodePort(
   env: Env,
   incarnation: number,
   handlers: ListenHandlers,

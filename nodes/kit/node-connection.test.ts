@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import { NodeConnection } from './node-connection.ts';
 import type { Env } from '../sdk/env.ts';
-import { listen } from './listen.ts';
+import { listenOnNodePort } from './listen.ts';
 import { Simulation } from '../../src/simulator/simulation.ts';
 import type { Frame } from '../sdk/network.ts';
 
@@ -12,7 +12,7 @@ const never = new AbortController().signal;
 /** A node that replies to every request except `silence`, and disconnects at `leave`. */
 function nodeThatAnswers() {
   const program = (env: Env): Promise<void> =>
-    listen(env, 7, {
+    listenOnNodePort(env, 7, {
       status: () => ({ node: n1, role: 'member', leader: undefined, generation: 3 }),
       accept(connection, first) {
         const frame = (one: Frame): void => {

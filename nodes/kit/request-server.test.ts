@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Connection, Frame } from '../sdk/network.ts';
-import { readRequest, serveRequests, type Fields } from './request-server.ts';
-import type { Reply, Request } from './requests.ts';
+import { readRequest, serveRequests, type FrameFields } from './request-server.ts';
+import type { ClientReply, ClientRequest } from './requests.ts';
 
 /** The only call of this system. */
-const readEcho = ({ call, text }: Fields) =>
+const readEcho = ({ call, text }: FrameFields) =>
   call === 'echo' && typeof text === 'string' ? { call, text } : undefined;
 
 const frame = (fields: object): Frame =>
@@ -34,13 +34,14 @@ describe('a request', () => {
 describe("a client's connection", () => {
   function served() {
     const sent: Frame[] = [];
-    const replies: ((reply: Reply) => void)[] = [];
+    const replies: ((reply: ClientReply) => void)[] = [];
     let isOpen = true;
     const connection: Connection = {
       send: (one) => sent.push(one) > 0,
       close: () => void (isOpen = false),
     };
-    const serve = (_: Request, reply: (reply: Reply) => void): void => void replies.push(reply);
+    const serve = (_: ClientRequest, reply: (reply: ClientReply) => void): void =>
+      void replies.push(reply);
     const events = serveRequests(connection, frame({ id: 1 }), readEcho, serve);
     return { sent, replies, events, isOpen: () => isOpen };
   }

@@ -6,17 +6,20 @@
  */
 import { failpoint } from '../../src/assert/index.ts';
 import type { Connection, ConnectionEvents, Frame } from '../sdk/network.ts';
-import type { Call, Reply, ReplyFrame, Request } from './requests.ts';
+import type { ClientCall, ClientReply, ReplyFrame, ClientRequest } from './requests.ts';
 
 /** Parses the call in a client's frame; undefined for an unknown call or a missing argument. */
-export type ReadCall<C extends Call> = (fields: Fields) => C | undefined;
-export type Fields = Readonly<Record<string, unknown>>;
+export type ReadCall<C extends ClientCall> = (fields: FrameFields) => C | undefined;
+export type FrameFields = Readonly<Record<string, unknown>>;
 
 /** Starts a request; `reply` is called once. */
-export type Serve<C extends Call> = (request: Request<C>, reply: (reply: Reply) => void) => void;
+export type Serve<C extends ClientCall> = (
+  request: ClientRequest<C>,
+  reply: (reply: ClientReply) => void,
+) => void;
 
 /** Accepts a connection that began with a request. */
-export function serveRequests<C extends Call>(
+export function serveRequests<C extends ClientCall>(
   connection: Connection,
   first: Frame,
   readCall: ReadCall<C>,
@@ -40,11 +43,11 @@ export function serveRequests<C extends Call>(
 const clientNameLengthMax = 1024;
 
 /** Undefined for a frame that is not a request. */
-export function readRequest<C extends Call>(
+export function readRequest<C extends ClientCall>(
   frame: Frame,
   readCall: ReadCall<C>,
-): Request<C> | undefined {
-  const fields = frame as unknown as Fields;
+): ClientRequest<C> | undefined {
+  const fields = frame as unknown as FrameFields;
   const { client, id } = fields;
   const call = readCall(fields);
   const hasValidName = typeof client === 'string' && client.length <= clientNameLengthMax;

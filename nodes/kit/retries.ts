@@ -23,14 +23,14 @@ export interface Retries {
 export const neverRetried: Retries = { countMax: 0, afterMs: 0, others: [] };
 
 /** Makes one attempt, at another node or, with `undefined`, at the session's own. */
-export type Attempt<T> = (other: ClientEnv | undefined, signal: AbortSignal) => Promise<T>;
+export type RetryAttempt<T> = (other: ClientEnv | undefined, signal: AbortSignal) => Promise<T>;
 
 /** Resolves with the first response; rejects with a SessionError that holds for all attempts. */
 export async function withRetries<T>(
   env: Pick<ClientEnv, 'after'>,
   { countMax, afterMs, others }: Retries,
   signal: AbortSignal,
-  attempt: Attempt<T>,
+  attempt: RetryAttempt<T>,
 ): Promise<T> {
   /** The nodes that are tried in turn. `undefined` stands for the session's own. */
   const nodes = [undefined, ...others];

@@ -10,13 +10,13 @@ import {
   type SessionErrorCode,
 } from '../../src/core/model/error-registry.ts';
 import { NodeConnection, type ResponseFrame, type ClientEnv } from './node-connection.ts';
-import type { Call, RequestFrame } from './requests.ts';
+import type { ClientCall, RequestFrame } from './requests.ts';
 import { neverRetried, withRetries, type Retries } from './retries.ts';
 
 /** How long to wait for the node's welcome. */
 const welcomeMsMax = 2000;
 
-export interface RequestSession<C extends Call> {
+export interface RequestSession<C extends ClientCall> {
   /** Resolves with the value of the reply; rejects with a SessionError. */
   readonly request: (call: C, signal: AbortSignal) => Promise<unknown>;
   /** The newest log index in any reply; 0 if none had one. */
@@ -28,7 +28,7 @@ export interface RequestSession<C extends Call> {
 }
 
 /** Resolves when the node has sent its welcome; rejects with `not-connected`. */
-export async function openRequestSession<C extends Call>(
+export async function openRequestSession<C extends ClientCall>(
   env: ClientEnv,
   client: string,
   retries: Retries = neverRetried,

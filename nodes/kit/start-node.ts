@@ -5,7 +5,7 @@ import { DiskDamaged } from '../sdk/small-file.ts';
 import { nextIncarnation } from './incarnation.ts';
 
 /** Exits if `start` throws `DiskDamaged`. */
-export async function startNode(
+export async function startDemoNode(
   env: Env,
   start: (incarnation: number) => Promise<void>,
 ): Promise<void> {

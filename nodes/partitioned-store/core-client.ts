@@ -7,7 +7,7 @@
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { ClientEnv } from '../kit/node-connection.ts';
 import { openRequestSession, type RequestSession } from '../kit/session.ts';
-import { valuesOf, type Reassignment } from '../patterns/fixed-partitions/assigned.ts';
+import { casValuesOf, type Reassignment } from '../patterns/fixed-partitions/assigned.ts';
 import type { StoreCall } from '../replicated-log/messages.ts';
 import type { Env } from '../sdk/env.ts';
 
@@ -61,7 +61,7 @@ export function coreClient(env: Env, core: readonly NodeId[], name: string): Cor
     request,
     async reassign(reassignment) {
       const key = partitionPrefix + reassignment.from.start;
-      await request({ call: 'compare-and-set', key, ...valuesOf(reassignment) });
+      await request({ call: 'compare-and-set', key, ...casValuesOf(reassignment) });
     },
   };
 }

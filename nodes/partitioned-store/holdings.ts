@@ -19,7 +19,7 @@ import {
 import type { ReplicatedState } from '../patterns/low-water-mark/replicated-state.ts';
 import type { Arriving } from './messages.ts';
 import type { PositionIn } from './places.ts';
-import type { Values } from './values.ts';
+import type { VersionedStore } from './values.ts';
 
 export type HoldingRecord =
   | { readonly kind: 'assigned'; readonly partition: Assigned }
@@ -55,7 +55,7 @@ export interface Holdings extends ReplicatedState<Saved> {
 
 export function holdings(
   self: NodeId,
-  values: Pick<Values, 'replace' | 'discard'>,
+  values: Pick<VersionedStore, 'replace' | 'discard'>,
   placeIn: PositionIn,
 ): Holdings {
   let map: PartitionMap<Assigned> = [];

@@ -1,10 +1,10 @@
 /** The messages between the store's nodes, and the calls of its clients. */
-import type { Fields } from '../kit/request-server.ts';
+import type { FrameFields } from '../kit/request-server.ts';
 import { keyLengthMax } from '../kit/values.ts';
 import type { ToCoordinator, ToParticipant } from '../patterns/two-phase-commit/transaction.ts';
-import type { Span } from '../patterns/key-range-partitions/scan-pieces.ts';
-import type { Version } from '../patterns/versioned-value/versioned-value.ts';
-import { isStep, type Step, type Stored } from './steps.ts';
+import type { KeySpan } from '../patterns/key-range-partitions/scan-pieces.ts';
+import type { TimedVersion } from '../patterns/versioned-value/versioned-value.ts';
+import { isStep, type TransactionStep, type Stored } from './steps.ts';
 
 /** The value of a key, and the time of its last write; 0 for a key that was never written. */
 export interface Seen {
@@ -13,7 +13,7 @@ export interface Seen {
 }
 
 /** Asks the owner of these keys for their values at a time, or for the newest ones. */
-export interface Question {
+export interface ReadRequest {
   readonly kind: 'read';
   /** Identifies the request among those of the sender. */
   readonly question: string;
@@ -29,16 +29,16 @@ export interface ReadReply {
   readonly seen: readonly Seen[] | 'discarded' | 'not mine';
 }
 
-export type Row = readonly [key: string, value: Stored];
+export type KeyValueRow = readonly [key: string, value: Stored];
 
 /** Asks an owner for its keys in a range at a time; without a time, only for its current time. */
 export interface ScanQuestion {
   readonly kind: 'scan';
   /** Identifies the request among those of all nodes. */
   readonly question: string;
-  readonly keys: Span;
+  readonly keys: KeySpan;
   /** The ranges of the partition map that the receiver is expected to own. */
-  readonly pieces: readonly Span[];
+  readonly pieces: readonly KeySpan[];
   readonly at?: number;
 }
 
@@ -51,13 +51,13 @@ export interface ScanReply {
 
 export interface Scanned {
   readonly time: number;
-  readonly rows: readonly Row[];
+  readonly rows: readonly KeyValueRow[];
 }
 
 /** Why a scan has no result, as an error code of the client's session. */
 export type Refusal = 'partition-moving' | 'snapshot-discarded' | 'too-many-rows';
 
-export type KeyVersion = readonly [key: string, version: Version<Stored>];
+export type KeyVersion = readonly [key: string, version: TimedVersion<Stored>];
 
 /** A part of a partition on its way to another node. */
 export interface Arriving {
@@ -90,16 +90,16 @@ export interface HandedOver {
 }
 
 export type TransactionMessage =
-  | ToParticipant<readonly Step[]>
+  | ToParticipant<readonly TransactionStep[]>
   | ToCoordinator<readonly Seen[]>
-  | Question
+  | ReadRequest
   | ReadReply;
 
 export type PeerMessage = TransactionMessage | ScanQuestion | ScanReply | HandOver | HandedOver;
 
 export type StoreCall =
   /** Returns the time of the transaction, and the state before each step. */
-  | { readonly call: 'transact'; readonly steps: readonly Step[] }
+  | { readonly call: 'transact'; readonly steps: readonly TransactionStep[] }
   /** Returns the time, and the keys' state at that time; the current state if `at` is null. */
   | {
       readonly call: 'read-snapshot';
@@ -121,7 +121,7 @@ export interface TransactionResult {
 const stepsMax = 100;
 
 /** Undefined for anything that is not a call of the store. */
-export function readCall({ call, steps, keys, at, from, to }: Fields): StoreCall | undefined {
+export function readCall({ call, steps, keys, at, from, to }: FrameFields): StoreCall | undefined {
   if (call === 'leave-cluster') return { call };
   if (call === 'scan' && isKey(from) && isKey(to)) return { call, from, to };
   if (call === 'transact' && isListOf(steps, isStep)) return { call, steps };

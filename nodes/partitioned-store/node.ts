@@ -8,10 +8,10 @@
  *             assignment ── the core's map, lease and watch
  */
 import { acceptedConnections } from '../kit/accepted-connections.ts';
-import { giveUp } from '../kit/give-up.ts';
-import { listen } from '../kit/listen.ts';
+import { exitAfterError } from '../kit/give-up.ts';
+import { listenOnNodePort } from '../kit/listen.ts';
 import { logEntriesMax } from '../kit/log-bound.ts';
-import { startNode } from '../kit/start-node.ts';
+import { startDemoNode } from '../kit/start-node.ts';
 import { timedPeers } from '../kit/timed-peers.ts';
 import { replicatedLogNode } from '../replicated-log/node.ts';
 import type { Env } from '../sdk/env.ts';
@@ -32,14 +32,14 @@ import { untilOwned } from './until-owned.ts';
 export const partitionedStoreNode: NodeProgram = (env, settings) =>
   isCoreNode(env.node)
     ? replicatedLogNode(env, { ...settings, members: coreNodes, bugs: [] })
-    : startNode(env, (incarnation) => start(env, settings, incarnation));
+    : startDemoNode(env, (incarnation) => start(env, settings, incarnation));
 
 /** Starts a data node. `incarnation` counts the starts of this node on its disk. */
 async function start(env: Env, settings: NodeSettings, incarnation: number): Promise<void> {
   const dataNodes = dataNodesOf(settings.members);
   const options = readOptions(settings.options);
   const parts = nodeParts.with(settings.bugs);
-  const failed = (error: unknown): void => giveUp(env, error);
+  const failed = (error: unknown): void => exitAfterError(env, error);
   const storage = await openStorage(env, options, parts, failed);
   const others = dataNodes.filter((id) => id !== env.node);
   const storeClock = await openStoreClock(env, { members: settings.members, options, parts });
@@ -84,7 +84,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     'connections from peers': { count: fromPeers.count(), max: others.length },
     'log entries': { count: storage.log.size, max: logEntriesMax(options, 0) },
   });
-  await listen(env, incarnation, {
+  await listenOnNodePort(env, incarnation, {
     status: () => ({
       node: env.node,
       role: 'member',

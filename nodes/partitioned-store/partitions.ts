@@ -10,7 +10,7 @@ import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Assigned } from '../patterns/fixed-partitions/assigned.ts';
 import type { GivingState } from '../patterns/fixed-partitions/fixed-partitions.ts';
 import type { PartitionMap } from '../patterns/fixed-partitions/partition-map.ts';
-import { cutScan, type Span } from '../patterns/key-range-partitions/scan-pieces.ts';
+import { cutScan, type KeySpan } from '../patterns/key-range-partitions/scan-pieces.ts';
 import type { Env } from '../sdk/env.ts';
 import type { CoreLease } from './core-lease.ts';
 import type { Holdings } from './holdings.ts';
@@ -29,7 +29,7 @@ export interface Partitions {
   /** Whether the node accepts work on these keys. */
   takesWorkOn(keys: readonly string[]): boolean;
   /** Whether the node accepts work on all keys whose positions in the map are in these spans. */
-  takesWorkIn(spans: readonly Span[]): boolean;
+  takesWorkIn(spans: readonly KeySpan[]): boolean;
   /** The key's position in the map: its hash, or the key itself if partitions are ranges. */
   positionOf(key: string): string;
   /**

@@ -11,20 +11,20 @@ import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';
-import type { ReadReply, Question, Seen } from './messages.ts';
-import type { Values } from './values.ts';
+import type { ReadReply, ReadRequest, Seen } from './messages.ts';
+import type { VersionedStore } from './values.ts';
 
-export interface Owner {
+export interface ReadSource {
   readonly locks: Locks;
-  readonly values: Pick<Values, 'at'>;
+  readonly values: Pick<VersionedStore, 'at'>;
   /** The earliest time whose versions are kept. */
   readonly keptFrom: () => number;
 }
 
 /** On the owner: replies to a read once no transaction holds its keys. */
 export function serveRead(
-  { locks, values, keptFrom }: Owner,
-  { question: requestId, keys, at = Infinity }: Question,
+  { locks, values, keptFrom }: ReadSource,
+  { question: requestId, keys, at = Infinity }: ReadRequest,
   respond: (reply: ReadReply) => void,
 ): void {
   // The lock is taken only to wait for the transactions that hold these keys.
@@ -35,7 +35,7 @@ export function serveRead(
   });
 }
 
-export interface Reading {
+export interface OwnerReads {
   /** Reads keys of one owner; rejects with a SessionError if there is no reply in time. */
   ask(owner: NodeId, keys: readonly string[], at?: number): Promise<readonly Seen[]>;
   receive(reply: ReadReply): void;
@@ -47,11 +47,11 @@ export interface ReadingOptions {
   /** The requests that wait for their replies. */
   readonly waiting: RequestWaitingList<string, ReadReply['seen']>;
   /** False if nothing was sent. */
-  readonly send: (to: NodeId, request: Question) => boolean;
+  readonly send: (to: NodeId, request: ReadRequest) => boolean;
 }
 
 /** On the requesting node: asks owners for values, without retries. */
-export const reading = ({ nextId, waiting, send }: ReadingOptions): Reading => ({
+export const reading = ({ nextId, waiting, send }: ReadingOptions): OwnerReads => ({
   async ask(owner, keys, at) {
     const requestId = nextId();
     const seen = await ask(waiting, requestId, () =>

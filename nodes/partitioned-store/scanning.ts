@@ -12,11 +12,11 @@ import type { NodeId } from '../../src/core/model/ids.ts';
 import { ask } from '../kit/ask.ts';
 import { timesPerMs } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
-import { isWithin } from '../patterns/key-range-partitions/scan-pieces.ts';
+import { isInSpan } from '../patterns/key-range-partitions/scan-pieces.ts';
 import { requestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import type { Locks } from '../patterns/two-phase-commit/locks.ts';
 import type { Env } from '../sdk/env.ts';
-import type { Refusal, Row, ScanReply, Scanned, ScanQuestion } from './messages.ts';
+import type { Refusal, KeyValueRow, ScanReply, Scanned, ScanQuestion } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Partitions } from './partitions.ts';
 import type { Parts } from './parts.ts';
@@ -97,7 +97,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
     if (!partitions.takesWorkIn(pieces)) return reply('partition-moving');
     const spansToRead = pieces.map((piece) => parts.spanToRead(holdings.map, piece));
     const isInScan = (key: string): boolean =>
-      isWithin(keys, key) && spansToRead.some((span) => isWithin(span, partitions.positionOf(key)));
+      isInSpan(keys, key) && spansToRead.some((span) => isInSpan(span, partitions.positionOf(key)));
     // The locks are taken only to wait for the transactions that hold or await keys of the range.
     locks.acquire(requestId, [...locks.wanted()].filter(isInScan), () => {
       locks.release(requestId);
@@ -108,7 +108,7 @@ export function scanning(env: Env, context: ScanningOptions): Scanning {
     if (at < clock.now - options['history-ms'] * timesPerMs) return 'snapshot-discarded';
     const rows = values
       .keys(isInScan)
-      .map((key): Row => [key, values.at(key, at).value])
+      .map((key): KeyValueRow => [key, values.at(key, at).value])
       .filter(([, value]) => value !== null);
     return rows.length > rowsMax ? 'too-many-rows' : { time: at, rows };
   };

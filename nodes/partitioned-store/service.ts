@@ -6,9 +6,9 @@ import type { ClockBoundWait } from '../patterns/clock-bound-wait/clock-bound-wa
 import type { HybridClock, ReceiveClientTime } from '../patterns/hybrid-clock/hybrid-clock.ts';
 import type { Coordinator, CommitOutcome } from '../patterns/two-phase-commit/two-phase-commit.ts';
 import type { Scanned, Seen, StoreCall, TransactionResult } from './messages.ts';
-import type { Reading } from './reading.ts';
+import type { OwnerReads } from './reading.ts';
 import type { Scanning } from './scanning.ts';
-import type { Step } from './steps.ts';
+import type { TransactionStep } from './steps.ts';
 import type { OwnerOf } from './partitions.ts';
 import type { UntilOwned } from './until-owned.ts';
 
@@ -25,8 +25,8 @@ export interface ServiceOptions {
    * With `clock=bounded`, these wait out the clock's uncertainty. Otherwise they return at once.
    */
   readonly waits: ClockBoundWait;
-  readonly reading: Reading;
-  readonly coordinator: Coordinator<readonly Step[], readonly Seen[]>;
+  readonly reading: OwnerReads;
+  readonly coordinator: Coordinator<readonly TransactionStep[], readonly Seen[]>;
   readonly transactionsMax: number;
   /** Called for a bug in the program. */
   readonly failed: (error: unknown) => void;
@@ -38,8 +38,11 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
   const { reading, coordinator, transactionsMax, failed } = service;
 
   /** Runs a two-phase commit, unless the steps only read keys of a single owner. */
-  const transact = async (steps: readonly Step[], ownerOf: OwnerOf): Promise<TransactionResult> => {
-    const ownerOfStep = ([, key]: Step): NodeId => ownerOf(key);
+  const transact = async (
+    steps: readonly TransactionStep[],
+    ownerOf: OwnerOf,
+  ): Promise<TransactionResult> => {
+    const ownerOfStep = ([, key]: TransactionStep): NodeId => ownerOf(key);
     const stepsByOwner = Map.groupBy(steps, ownerOfStep);
     const [owner, ...others] = stepsByOwner.keys();
     if (others.length === 0 && steps.every(([kind]) => kind === 'r')) {

@@ -12,7 +12,7 @@ import type { ClientEnv } from '../kit/node-connection.ts';
 import { openRequestSession } from '../kit/session.ts';
 import { servingNode } from './layout.ts';
 import type { Scanned, Seen, StoreCall, TransactionResult } from './messages.ts';
-import type { Step } from './steps.ts';
+import type { TransactionStep } from './steps.ts';
 
 export type PartitionedStoreSession = RegisterCalls &
   CausalCalls &
@@ -62,7 +62,10 @@ export async function openSession(
     throw new SessionError('bad-answer', `a transaction is ${JSON.stringify(result)}`);
   };
   /** Returns the key's value and write time before the step, and in `at` the transaction's time. */
-  const transactOne = async (step: Step, signal: AbortSignal): Promise<Seen & { at: number }> => {
+  const transactOne = async (
+    step: TransactionStep,
+    signal: AbortSignal,
+  ): Promise<Seen & { at: number }> => {
     const { time, seen } = await resultOf({ call: 'transact', steps: [step] }, signal);
     return { ...seen[0]!, at: time };
   };
@@ -81,7 +84,7 @@ export async function openSession(
       (await transactOne(['w', key, value], signal)).at,
     async transact(steps, signal) {
       const { seen } = await resultOf(
-        { call: 'transact', steps: steps as readonly Step[] },
+        { call: 'transact', steps: steps as readonly TransactionStep[] },
         signal,
       );
       return withReads(steps, seen);
@@ -91,7 +94,7 @@ export async function openSession(
       const { time, seen } = await resultOf(
         isRead
           ? { call: 'read-snapshot', keys: steps.map(([, key]) => key), at: null }
-          : { call: 'transact', steps: steps as readonly Step[] },
+          : { call: 'transact', steps: steps as readonly TransactionStep[] },
         signal,
       );
       return { time, steps: withReads(steps, seen) };

@@ -2,7 +2,7 @@
 import type { Value } from '../../src/core/seams/system.ts';
 import { isValue, keyLengthMax } from '../kit/values.ts';
 
-export type Step =
+export type TransactionStep =
   | readonly ['r', key: string]
   | readonly ['w', key: string, value: Value]
   /** Adds to a number; a missing value counts as 0. */
@@ -13,7 +13,7 @@ export type Step =
 
 export type Stored = Value | readonly number[];
 
-export function valueAfter(step: Step, before: Stored): Stored {
+export function valueAfter(step: TransactionStep, before: Stored): Stored {
   switch (step[0]) {
     case 'r':
       return before;
@@ -29,7 +29,7 @@ export function valueAfter(step: Step, before: Stored): Stored {
 }
 
 /** Whether a client's input is a valid step. */
-export function isStep(step: unknown): step is Step {
+export function isStep(step: unknown): step is TransactionStep {
   if (!Array.isArray(step)) return false;
   const [kind, key, value, other] = step as readonly unknown[];
   if (typeof key !== 'string' || key.length > keyLengthMax) return false;

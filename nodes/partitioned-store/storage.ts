@@ -15,20 +15,20 @@ import type { Options } from './options.ts';
 import { positionsBy } from './places.ts';
 import { holdings as makeHoldings, type HoldingRecord, type Holdings } from './holdings.ts';
 import type { Parts } from './parts.ts';
-import { versionedStore, type Change, type Values } from './values.ts';
+import { versionedStore, type WriteSet, type VersionedStore } from './values.ts';
 
 type Saved = readonly [
-  ReturnType<Values['save']>,
+  ReturnType<VersionedStore['save']>,
   ReturnType<Table['save']>,
   ReturnType<Holdings['save']>,
 ];
-type Table = TransactionTable<readonly Seen[], Change>;
+type Table = TransactionTable<readonly Seen[], WriteSet>;
 
 export interface Storage {
-  readonly values: Values;
+  readonly values: VersionedStore;
   readonly table: Table;
   readonly holdings: Holdings;
-  readonly log: OwnLog<TransactionRecord<readonly Seen[], Change> | HoldingRecord>;
+  readonly log: OwnLog<TransactionRecord<readonly Seen[], WriteSet> | HoldingRecord>;
 }
 
 /** Throws `DiskDamaged` if the files are damaged. */
@@ -41,7 +41,7 @@ export async function openStorage(
   const values = versionedStore(parts.versioning, options['history-ms'] * timesPerMs);
   const table: Table = transactionTable((change, at) => values.install(change, at));
   const holdings = makeHoldings(env.node, values, positionsBy(options, parts));
-  const log = await openOwnLog<TransactionRecord<readonly Seen[], Change> | HoldingRecord>(env, {
+  const log = await openOwnLog<TransactionRecord<readonly Seen[], WriteSet> | HoldingRecord>(env, {
     bounds: options,
     state: {
       save: (): Saved => [values.save(), table.save(), holdings.save()],

@@ -11,14 +11,14 @@ import type { ReadReply, Seen, TransactionMessage } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
 import type { Partitions } from './partitions.ts';
-import { serveRead, reading as makeReading, type Reading } from './reading.ts';
-import type { Step } from './steps.ts';
+import { serveRead, reading as makeReading, type OwnerReads } from './reading.ts';
+import type { TransactionStep } from './steps.ts';
 import type { Storage } from './storage.ts';
 import type { StoreClock } from './store-clock.ts';
 
 export interface TransactionRoles {
-  readonly coordinator: Coordinator<readonly Step[], readonly Seen[]>;
-  readonly reading: Reading;
+  readonly coordinator: Coordinator<readonly TransactionStep[], readonly Seen[]>;
+  readonly reading: OwnerReads;
   readonly locks: Locks;
   /** Passes a member's message to the role that handles it. */
   receive(from: NodeId, message: TransactionMessage): void;
@@ -54,7 +54,7 @@ export function transactionRoles(
   const common = { table, write: log.append, send, retryMs: options['retry-ms'] };
   const reading = makeReading({ nextId, waiting, send });
   const participant = parts.participant(env, { ...common, resource: values, locks });
-  const coordinator = parts.coordinator<readonly Step[], readonly Seen[]>(env, {
+  const coordinator = parts.coordinator<readonly TransactionStep[], readonly Seen[]>(env, {
     ...common,
     nextId,
     tick: () => clock.tick(),

@@ -1,19 +1,19 @@
 /** The versioned values of the keys that a node owns, and how transactions read and change them. */
 import type { ReplicatedState } from '../patterns/low-water-mark/replicated-state.ts';
 import type { Resource } from '../patterns/two-phase-commit/participant.ts';
-import type { Versioning, Versions } from '../patterns/versioned-value/versioned-value.ts';
+import type { Versioning, TimedVersions } from '../patterns/versioned-value/versioned-value.ts';
 import type { KeyVersion, Seen } from './messages.ts';
-import { valueAfter, type Step, type Stored } from './steps.ts';
+import { valueAfter, type TransactionStep, type Stored } from './steps.ts';
 
 /** The keys' values after the transaction is committed. */
-export type Change = readonly (readonly [key: string, value: Stored])[];
+export type WriteSet = readonly (readonly [key: string, value: Stored])[];
 
-export interface Values
-  extends Resource<readonly Step[], readonly Seen[], Change>, ReplicatedState<Saved> {
+export interface VersionedStore
+  extends Resource<readonly TransactionStep[], readonly Seen[], WriteSet>, ReplicatedState<Saved> {
   /** The state of the key at this time. */
   at(key: string, time: number): Seen;
   /** Applies the changes of a transaction that was committed at this time. */
-  install(change: Change, time: number): void;
+  install(change: WriteSet, time: number): void;
   /** All versions of the matching keys, oldest first for each key. */
   versionsOf(matches: (key: string) => boolean): readonly KeyVersion[];
   /** Replaces all versions of these keys. */
@@ -23,13 +23,13 @@ export interface Values
   keys(matches: (key: string) => boolean): readonly string[];
 }
 
-type Saved = readonly (readonly [string, Versions<Stored>])[];
+type Saved = readonly (readonly [string, TimedVersions<Stored>])[];
 
 const unwritten: Seen = { value: null, time: 0 };
 
 /** `history` is how far back reads may go, in the clock's unit. Older versions are dropped. */
-export function versionedStore(versioning: Versioning, history: number): Values {
-  const versionsByKey = new Map<string, Versions<Stored>>();
+export function versionedStore(versioning: Versioning, history: number): VersionedStore {
+  const versionsByKey = new Map<string, TimedVersions<Stored>>();
   const at = (key: string, time: number): Seen =>
     versioning.at(versionsByKey.get(key) ?? [], time) ?? unwritten;
   return {

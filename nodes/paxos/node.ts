@@ -10,12 +10,12 @@ import { receiverLimits } from '../kit/channel-limits.ts';
 import { longestTimeoutMs } from '../kit/election-timeout.ts';
 import { serveForwarded } from '../kit/forwarding.ts';
 import { gateway } from '../kit/gateway.ts';
-import { giveUp } from '../kit/give-up.ts';
+import { exitAfterError } from '../kit/give-up.ts';
 import { leaderService } from '../kit/leader-service.ts';
-import { listen } from '../kit/listen.ts';
+import { listenOnNodePort } from '../kit/listen.ts';
 import { replicatedState } from '../kit/replicated-state.ts';
-import { done, type Reply } from '../kit/requests.ts';
-import { startNode } from '../kit/start-node.ts';
+import { okReply, type ClientReply } from '../kit/requests.ts';
+import { startDemoNode } from '../kit/start-node.ts';
 import {
   correlationId,
   idempotentReceiver,
@@ -35,24 +35,24 @@ import { nodeParts, type Parts } from './parts.ts';
 import { connectPeers, type PeerMessage } from './peers.ts';
 import {
   readCall,
-  registers,
+  registerStore,
   type Change,
   type Command,
   type Get,
   type RegisterCall,
 } from './registers.ts';
-import { nameOf, openStorage } from './storage.ts';
+import { commandNameOf, openStorage } from './storage.ts';
 
 /** The node program. It refuses to start from a damaged disk. */
 export const paxosNode: NodeProgram = (env, settings) =>
-  startNode(env, (incarnation) => start(env, settings, incarnation));
+  startDemoNode(env, (incarnation) => start(env, settings, incarnation));
 
 async function start(env: Env, settings: NodeSettings, incarnation: number): Promise<void> {
   const options = readOptions(settings.options);
   const parts = nodeParts.with(settings.bugs);
   const others = settings.members.filter((id) => id !== env.node);
   const state = stateOf(env, options);
-  const failed = (error: unknown): void => giveUp(env, error);
+  const failed = (error: unknown): void => exitAfterError(env, error);
   const storage = await openStorage(env, parts, options, { ...state, failed });
   const peers = connectPeers(env, others, {
     incarnation,
@@ -97,7 +97,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     readCall,
     serve: clients.receive,
   });
-  await listen(env, incarnation, {
+  await listenOnNodePort(env, incarnation, {
     status: () => ({
       node: env.node,
       role: log.role,
@@ -115,7 +115,7 @@ const protocolOf = (env: Env, parts: Parts, options: Options, members: readonly 
   nextBallot: parts.ballots(members, env.node),
   proposer: parts.proposer(),
   noOp: { call: 'no-op' } as const,
-  nameOf,
+  nameOf: commandNameOf,
   heartbeatMs: options['heartbeat-ms'],
   election: {
     timeoutMsMin: options['election-timeout-ms-min'],
@@ -140,17 +140,17 @@ function stateOf(env: Env, options: Options) {
   const lists = {
     expiryMs: options['request-expiry-ms'],
     sizeMax: options['waiting-requests-max'],
-    done,
+    done: okReply,
   };
-  const values = registers();
-  const replies = idempotentReceiver<Reply>({
+  const values = registerStore();
+  const replies = idempotentReceiver<ClientReply>({
     keptForEntries: options['reply-kept-for-slots'],
     forgotten: { ok: false, code: 'reply-forgotten' },
   });
   /** On the leader: changes that wait until they are chosen. */
-  const proposals = requestWaitingList<string, Reply>(env, lists);
+  const proposals = requestWaitingList<string, ClientReply>(env, lists);
   /** Requests of this node's clients that wait for the leader. */
-  const waiting = requestWaitingList<string, Reply>(env, lists);
+  const waiting = requestWaitingList<string, ClientReply>(env, lists);
   return {
     registers: values,
     replies,

@@ -9,7 +9,7 @@ import { requestBatch } from '../patterns/request-batch/request-batch.ts';
 import { requestPipeline } from '../patterns/request-pipeline/request-pipeline.ts';
 import {
   singleSocketChannel,
-  type Channel,
+  type PeerChannel,
 } from '../patterns/single-socket-channel/single-socket-channel.ts';
 import type { Env } from '../sdk/env.ts';
 import type { Command, RegisterCall } from './registers.ts';
@@ -17,7 +17,7 @@ import type { Command, RegisterCall } from './registers.ts';
 export type PeerMessage = PaxosMessage<Command> | ForwardingMessage<RegisterCall>;
 
 export interface Peer {
-  readonly channel: Channel<PeerMessage>;
+  readonly channel: PeerChannel<PeerMessage>;
   readonly forwarder: Forwarder<RegisterCall>;
 }
 

@@ -1,7 +1,7 @@
 /** The registers: the state produced by the log's commands, the same on every node. */
 import type { Value } from '../../src/core/seams/system.ts';
-import type { Reply, Request } from '../kit/requests.ts';
-import type { Fields } from '../kit/request-server.ts';
+import type { ClientReply, ClientRequest } from '../kit/requests.ts';
+import type { FrameFields } from '../kit/request-server.ts';
 import type { ReplicatedState } from '../patterns/low-water-mark/replicated-state.ts';
 import { isValue, keyLengthMax } from '../kit/values.ts';
 
@@ -23,15 +23,15 @@ export type Change =
 export type RegisterCall = Get | Change;
 
 /** The content of a slot of the log. */
-export type Command = Request<Change> | { readonly call: 'no-op' };
+export type Command = ClientRequest<Change> | { readonly call: 'no-op' };
 
-export interface Registers extends ReplicatedState<readonly (readonly [string, Value])[]> {
+export interface RegisterStore extends ReplicatedState<readonly (readonly [string, Value])[]> {
   get(key: string): Value;
-  execute(change: Change): Reply;
+  execute(change: Change): ClientReply;
 }
 
 /** A register that was never written is null. */
-export function registers(): Registers {
+export function registerStore(): RegisterStore {
   const values = new Map<string, Value>();
   const get = (key: string): Value => values.get(key) ?? null;
   return {
@@ -50,7 +50,7 @@ export function registers(): Registers {
 }
 
 /** Parses a client's call; undefined for anything else. */
-export function readCall({ call, key, value, from, to }: Fields): RegisterCall | undefined {
+export function readCall({ call, key, value, from, to }: FrameFields): RegisterCall | undefined {
   if (typeof key !== 'string' || key.length > keyLengthMax) return undefined;
   if (call === 'get') return { call, key };
   if (call === 'put' && isValue(value)) return { call, key, value };

@@ -23,7 +23,7 @@ export interface StorageOptions {
 }
 
 /** Identifies a command in traces. Unique per request. */
-export const nameOf = (command: Command): string =>
+export const commandNameOf = (command: Command): string =>
   command.call === 'no-op' ? command.call : correlationId(command);
 
 /** Throws `LogDamaged` if the files are damaged. */
@@ -60,7 +60,7 @@ export async function openStorage(
     acceptor,
     mark: kept.state?.slot ?? noEntry,
     valuesKept: options['values-kept'],
-    nameOf,
+    nameOf: commandNameOf,
     apply(value) {
       apply(value);
       // No snapshot is taken during the replay below: it would replace the journal's last records,

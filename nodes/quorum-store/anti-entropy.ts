@@ -11,21 +11,21 @@
 import { crc32 } from 'node:zlib';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import type { Env } from '../sdk/env.ts';
-import type { Comparison } from './messages.ts';
-import type { Replica } from './replica.ts';
+import type { AntiEntropyMessage } from './messages.ts';
+import type { LocalReplica } from './replica.ts';
 import type { VersionsOf } from './versions.ts';
 
 export interface AntiEntropyOptions {
   readonly others: readonly NodeId[];
-  readonly replica: Pick<Replica, 'get' | 'merge' | 'names'>;
+  readonly replica: Pick<LocalReplica, 'get' | 'merge' | 'names'>;
   readonly versionsOf: VersionsOf;
-  readonly send: (to: NodeId, message: Comparison) => void;
+  readonly send: (to: NodeId, message: AntiEntropyMessage) => void;
 }
 
 export interface AntiEntropy {
   /** Sends digests to one node after the other, until the node exits. */
   start(everyMs: number): void;
-  receive(from: NodeId, message: Comparison): void;
+  receive(from: NodeId, message: AntiEntropyMessage): void;
 }
 
 /** How many keys are compared at once. */

@@ -2,10 +2,10 @@
 import type { Value } from '../../src/core/seams/system.ts';
 import { isValue, keyLengthMax } from '../kit/values.ts';
 import type { VersionVector } from '../patterns/version-vector/version-vector.ts';
-import type { Fields } from '../kit/request-server.ts';
+import type { FrameFields } from '../kit/request-server.ts';
 
 /** Asks a replica for its state, or to merge a state into it. */
-export type Question =
+export type ReplicaRequest =
   | { readonly kind: 'ask'; readonly name: string }
   | { readonly kind: 'merge'; readonly name: string; readonly state: unknown };
 
@@ -20,12 +20,14 @@ export interface ReplicaReply {
 /**
  * The digests that replicas compare, and the states that one of them lacks; see `anti-entropy.ts`.
  */
-export type Comparison =
+export type AntiEntropyMessage =
   | { readonly kind: 'digests'; readonly digests: readonly (readonly [string, number])[] }
   | { readonly kind: 'state'; readonly name: string; readonly state: unknown };
 
 /** Each message has its sender's Lamport time. */
-export type PeerMessage = (Question | ReplicaReply | Comparison) & { readonly time: number };
+export type PeerMessage = (ReplicaRequest | ReplicaReply | AntiEntropyMessage) & {
+  readonly time: number;
+};
 
 export type StoreCall =
   /** Returns the result that the key's `Versions` derive from its state. */
@@ -43,7 +45,7 @@ export interface SiblingWrite {
 }
 
 /** Undefined for anything that is not a call of the store. */
-export function readCall({ call, key, value, seen }: Fields): StoreCall | undefined {
+export function readCall({ call, key, value, seen }: FrameFields): StoreCall | undefined {
   if (typeof key !== 'string' || key.length > keyLengthMax) return undefined;
   if (call === 'get' || call === 'read-set' || call === 'read-siblings') return { call, key };
   if (call === 'write-sibling')

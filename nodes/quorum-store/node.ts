@@ -7,10 +7,10 @@
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { acceptedConnections } from '../kit/accepted-connections.ts';
 import { channelLimits, receiverLimits } from '../kit/channel-limits.ts';
-import { giveUp } from '../kit/give-up.ts';
-import { listen } from '../kit/listen.ts';
+import { exitAfterError } from '../kit/give-up.ts';
+import { listenOnNodePort } from '../kit/listen.ts';
 import { logEntriesMax } from '../kit/log-bound.ts';
-import { startNode } from '../kit/start-node.ts';
+import { startDemoNode } from '../kit/start-node.ts';
 import { tracedClock } from '../patterns/lamport-clock/traced-clock.ts';
 import { requestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
 import { channelReceiver } from '../patterns/single-socket-channel/receiver.ts';
@@ -18,7 +18,12 @@ import { singleSocketChannel } from '../patterns/single-socket-channel/single-so
 import type { Env } from '../sdk/env.ts';
 import type { NodeProgram, NodeSettings } from '../sdk/program.ts';
 import { antiEntropy } from './anti-entropy.ts';
-import { readCall, type ReplicaReply, type Comparison, type PeerMessage } from './messages.ts';
+import {
+  readCall,
+  type ReplicaReply,
+  type AntiEntropyMessage,
+  type PeerMessage,
+} from './messages.ts';
 import { readOptions, type Options } from './options.ts';
 import { nodeParts } from './parts.ts';
 import { openReplica } from './replica.ts';
@@ -28,7 +33,7 @@ import { versionsWith } from './versions.ts';
 
 /** The node program. It refuses to start from a damaged disk. */
 export const quorumStoreNode: NodeProgram = (env, settings) =>
-  startNode(env, (incarnation) => start(env, settings, incarnation));
+  startDemoNode(env, (incarnation) => start(env, settings, incarnation));
 
 /**
  * The most entries that the log may have on an idle node. It allows for a full queue of requests,
@@ -43,7 +48,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const { members } = settings;
   const options = readOptions(settings.options);
   const parts = nodeParts.with(settings.bugs);
-  const failed = (error: unknown): void => giveUp(env, error);
+  const failed = (error: unknown): void => exitAfterError(env, error);
   const versionsOf = versionsWith(parts.versionVectors(env));
   const replica = await openReplica(env, options, versionsOf, failed);
   const clock = tracedClock(env, await parts.openLamportClock(env));
@@ -71,7 +76,8 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const replicas = askedReplicas({ members, clock, waiting, send });
 
   const others = members.filter((id) => id !== env.node);
-  const compare = (to: NodeId, message: Comparison) => send(to, { ...message, time: clock.now });
+  const compare = (to: NodeId, message: AntiEntropyMessage) =>
+    send(to, { ...message, time: clock.now });
   const comparing = antiEntropy(env, { others, replica, versionsOf, send: compare });
   if (options.versions === 'vector') comparing.start(options['anti-entropy-ms']);
   const channels = new Map(
@@ -105,7 +111,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     'connections from peers': { count: fromPeers.count(), max: others.length },
     'log entries': { count: replica.log.size, max: logMax(options) },
   });
-  await listen(env, incarnation, {
+  await listenOnNodePort(env, incarnation, {
     status: () => ({ ...withoutLeader, node: env.node, held: held() }),
     accept,
   });

@@ -16,7 +16,7 @@ interface Merge {
   readonly state: unknown;
 }
 
-export interface Replica {
+export interface LocalReplica {
   /** The state on this node's disk. */
   get(name: string): unknown;
   /** Merges the state into the existing one; `stored` is called when the result is on disk. */
@@ -41,7 +41,7 @@ export async function openReplica(
   options: Options,
   versionsOf: VersionsOf,
   failed: (error: unknown) => void,
-): Promise<Replica> {
+): Promise<LocalReplica> {
   const states = new Map<string, unknown>();
   const get = (name: string): unknown => states.get(name) ?? versionsOf(name).empty;
   const log = await openOwnLog<Merge>(env, {

@@ -16,7 +16,7 @@ import { ask } from '../kit/ask.ts';
 import type { LamportClock } from '../patterns/lamport-clock/lamport-clock.ts';
 import type { Replicas } from '../patterns/leaderless-quorum/leaderless-quorum.ts';
 import type { RequestWaitingList } from '../patterns/request-waiting-list/request-waiting-list.ts';
-import type { ReplicaReply, PeerMessage, Question } from './messages.ts';
+import type { ReplicaReply, PeerMessage, ReplicaRequest } from './messages.ts';
 
 export interface AskedReplicas extends Replicas<unknown> {
   receive(from: NodeId, reply: ReplicaReply): void;
@@ -44,7 +44,7 @@ export function askedReplicas({ members, clock, waiting, send }: ReplicasOptions
 
   /** Sends the request to all members, and resolves with the first `repliesNeeded` replies. */
   const broadcast = async (
-    request: Question,
+    request: ReplicaRequest,
     repliesNeeded: number,
     timeoutCode: SessionErrorCode,
   ): Promise<readonly ReplicaReply[]> => {

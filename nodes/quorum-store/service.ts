@@ -7,9 +7,9 @@ import { quorumWrite, type Replicas } from '../patterns/leaderless-quorum/leader
 import type { StoreCall } from './messages.ts';
 import type { Options } from './options.ts';
 import type { Parts } from './parts.ts';
-import type { Replica } from './replica.ts';
+import type { LocalReplica } from './replica.ts';
 import { readSiblings, writeSibling } from './sibling-calls.ts';
-import { nameOf, type Kind, type VersionsOf } from './versions.ts';
+import { replicaObjectName, type ObjectKind, type VersionsOf } from './versions.ts';
 import type { Env } from '../sdk/env.ts';
 
 export interface ServiceOptions {
@@ -19,14 +19,14 @@ export interface ServiceOptions {
   readonly parts: Parts;
   readonly clock: LamportClock;
   /** This node's own replica; `replicas` reaches all of them. */
-  readonly own: Replica;
+  readonly own: LocalReplica;
   readonly replicas: Replicas<unknown>;
   readonly versionsOf: VersionsOf;
   /** Called for a failed disk or a bug in the program. */
   readonly failed: (error: unknown) => void;
 }
 
-const kinds: Readonly<Record<StoreCall['call'], Kind>> = {
+const kinds: Readonly<Record<StoreCall['call'], ObjectKind>> = {
   get: 'register',
   put: 'register',
   'read-set': 'set',
@@ -52,7 +52,7 @@ export function serveClients(service: ServiceOptions): Serve<StoreCall> {
 
   const perform = async (request: StoreCall): Promise<unknown> => {
     const kind = kinds[request.call];
-    const name = nameOf(kind, request.key);
+    const name = replicaObjectName(kind, request.key);
     const versions = versionsOf(name);
     const { read, write } = kind === 'siblings' ? available : consistent;
     // Only writes have a `value`.

@@ -10,10 +10,10 @@
 import { SessionError } from '../../src/core/model/error-registry.ts';
 import type { QuorumOptions } from '../patterns/leaderless-quorum/leaderless-quorum.ts';
 import type { Siblings } from '../patterns/version-vector/version-vector.ts';
-import type { Replica } from './replica.ts';
+import type { LocalReplica } from './replica.ts';
 
 export type SiblingPhases = QuorumOptions<unknown> & {
-  readonly own: Pick<Replica, 'get' | 'change'>;
+  readonly own: Pick<LocalReplica, 'get' | 'change'>;
 };
 
 /**

@@ -2,17 +2,23 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { versionVectors } from '../patterns/version-vector/version-vector.ts';
-import { growingSets, lastWrites, nameOf, versionsWith, type Versions } from './versions.ts';
+import {
+  growingSets,
+  lastWrites,
+  replicaObjectName,
+  versionsWith,
+  type VersionRules,
+} from './versions.ts';
 
 /** The state after writes of these values, each at its node and time. */
-const stateOf = <State>(versions: Versions<State>, writes: readonly number[]): State =>
+const stateOf = <State>(versions: VersionRules<State>, writes: readonly number[]): State =>
   writes.reduce(
     (state, n) => versions.write(state, n, { node: `n${n % 3}` as NodeId, time: n }),
     versions.empty,
   );
 
 /** The part of a state that does not depend on the order of the merges. */
-const toldOf = <State>(versions: Versions<State>, state: State): unknown => {
+const toldOf = <State>(versions: VersionRules<State>, state: State): unknown => {
   const answer = versions.answer(state);
   return Array.isArray(answer) ? new Set(answer) : answer;
 };
@@ -20,8 +26,8 @@ const toldOf = <State>(versions: Versions<State>, state: State): unknown => {
 const writes = fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 4 });
 
 describe.each([
-  ['last writes', lastWrites as Versions<unknown>],
-  ['growing sets', growingSets as Versions<unknown>],
+  ['last writes', lastWrites as VersionRules<unknown>],
+  ['growing sets', growingSets as VersionRules<unknown>],
 ])('%s', (_, versions) => {
   const merge = (one: unknown, other: unknown) => versions.merge(one, other);
   const same = (one: unknown, other: unknown) =>
@@ -56,8 +62,8 @@ test('of two writes at the same time, all replicas keep that of the same node', 
 });
 
 test('a register and a set of the same key have nothing in common', () => {
-  expect(nameOf('set', 'a/b')).not.toBe(nameOf('register', 'a/b'));
+  expect(replicaObjectName('set', 'a/b')).not.toBe(replicaObjectName('register', 'a/b'));
   const versionsOf = versionsWith(versionVectors);
-  expect(versionsOf(nameOf('set', 'a/b'))).toBe(growingSets);
-  expect(versionsOf(nameOf('register', 'a/b'))).toBe(lastWrites);
+  expect(versionsOf(replicaObjectName('set', 'a/b'))).toBe(growingSets);
+  expect(versionsOf(replicaObjectName('register', 'a/b'))).toBe(lastWrites);
 });

@@ -9,7 +9,7 @@ import type { Value } from '../../src/core/seams/system.ts';
 import type { Merging } from '../patterns/leaderless-quorum/leaderless-quorum.ts';
 import type { VersionVector, VersionVectors } from '../patterns/version-vector/version-vector.ts';
 
-export interface Versions<State> extends Merging<State> {
+export interface VersionRules<State> extends Merging<State> {
   /** The state of a key that was never written. */
   readonly empty: State;
   /** The state after a client's write that replaces everything in `state`. */
@@ -38,7 +38,7 @@ const isOlder = (one: Stamped, other: Stamped): boolean =>
   one.time < other.time || (one.time === other.time && one.node < other.node);
 
 /** Keeps the last write of each key. Of two concurrent writes, one is lost silently. */
-export const lastWrites: Versions<Stamped> = {
+export const lastWrites: VersionRules<Stamped> = {
   empty: { time: 0, node: '', value: null },
   merge: (one, other) => (isOlder(one, other) ? other : one),
   covers: (one, other) => !isOlder(one, other),
@@ -47,7 +47,7 @@ export const lastWrites: Versions<Stamped> = {
 };
 
 /** Elements of a set that only grows: no time is needed to merge them. */
-export const growingSets: Versions<readonly Value[]> = {
+export const growingSets: VersionRules<readonly Value[]> = {
   empty: [],
   merge: (one, other) => [...new Set([...one, ...other])],
   covers: (one, other) => new Set(other).isSubsetOf(new Set(one)),
@@ -56,16 +56,16 @@ export const growingSets: Versions<readonly Value[]> = {
 };
 
 /** The kind of object that a key refers to. A register, a set and siblings may share a key. */
-export type Kind = 'register' | 'set' | 'siblings';
+export type ObjectKind = 'register' | 'set' | 'siblings';
 
 /** The name of this object on all replicas. */
-export const nameOf = (kind: Kind, key: string): string => `${kind}/${key}`;
+export const replicaObjectName = (kind: ObjectKind, key: string): string => `${kind}/${key}`;
 
 /** The versions of the object with this name. */
-export type VersionsOf = (name: string) => Versions<unknown>;
+export type VersionsOf = (name: string) => VersionRules<unknown>;
 
 /** Selects the versioning by the kind in an object's name. `siblings` may be a planted bug. */
 export function versionsWith(siblings: VersionVectors): VersionsOf {
   const versions = { register: lastWrites, set: growingSets, siblings };
-  return (name) => versions[name.slice(0, name.indexOf('/')) as Kind];
+  return (name) => versions[name.slice(0, name.indexOf('/')) as ObjectKind];
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { done, type Reply } from '../kit/requests.ts';
+import { okReply, type ClientReply } from '../kit/requests.ts';
 import { generation } from '../patterns/generation-clock/generation.ts';
 import { idempotentReceiver } from '../patterns/idempotent-receiver/idempotent-receiver.ts';
 import { logIndex } from '../patterns/write-ahead-log/entry.ts';
@@ -8,12 +8,12 @@ import { keyValueStore } from './key-value.ts';
 import type { Change, Command } from './messages.ts';
 
 function storeWithClient() {
-  const forgotten: Reply = { ok: false, code: 'reply-forgotten' };
-  const replies = idempotentReceiver<Reply>({ keptForEntries: 100, forgotten });
+  const forgotten: ClientReply = { ok: false, code: 'reply-forgotten' };
+  const replies = idempotentReceiver<ClientReply>({ keptForEntries: 100, forgotten });
   const changes: ChangeEvent[] = [];
   const store = keyValueStore(
     replies,
-    () => done,
+    () => okReply,
     (event) => void changes.push(event),
   );
   let index = 0;

@@ -6,7 +6,7 @@
  * succeeds is decided when its entry is applied, because only then is the value known.
  */
 import type { Value } from '../../src/core/seams/system.ts';
-import type { Reply } from '../kit/requests.ts';
+import type { ClientReply } from '../kit/requests.ts';
 import type {
   IdempotentReceiver,
   RequestId,
@@ -22,15 +22,15 @@ export interface KeyValueStore extends ReplicatedState<SavedValues> {
   /** All keys with this prefix, and their values. */
   getAll(prefix: string): SavedValues;
   /** The reply to the command's request; undefined for a command without a client. */
-  apply(entry: LogEntry<Command>): Reply | undefined;
+  apply(entry: LogEntry<Command>): ClientReply | undefined;
   /** The reply to a request that has been applied, if it is still kept. */
-  replyTo(request: RequestId): Reply | undefined;
+  replyTo(request: RequestId): ClientReply | undefined;
 }
 
 export type SavedValues = readonly (readonly [key: string, Value])[];
 
 export function keyValueStore(
-  receiver: IdempotentReceiver<Reply>,
+  receiver: IdempotentReceiver<ClientReply>,
   performLeaseCall: PerformLeaseCall,
   changed: (event: ChangeEvent) => void,
 ): KeyValueStore {
@@ -41,7 +41,7 @@ export function keyValueStore(
     changed([at, key, value]);
   };
 
-  const execute = (at: LogIndex, change: Change): Reply => {
+  const execute = (at: LogIndex, change: Change): ClientReply => {
     switch (change.call) {
       case 'put':
         set(at, change.key, change.value);

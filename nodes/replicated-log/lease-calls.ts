@@ -1,6 +1,6 @@
 /** The store's calls for leases, and for writes that require the newest lease. */
-import type { Fields } from '../kit/request-server.ts';
-import type { Reply, Request } from '../kit/requests.ts';
+import type { FrameFields } from '../kit/request-server.ts';
+import type { ClientReply, ClientRequest } from '../kit/requests.ts';
 import type { Fencing } from '../patterns/lease/fencing.ts';
 import type { GrantedLease } from '../patterns/lease/lease-holder.ts';
 import type { Revocation } from '../patterns/lease/lease-table.ts';
@@ -27,7 +27,7 @@ export interface LeaseLimits {
   readonly leasesMax: number;
 }
 
-export type PerformLeaseCall = (at: LogIndex, call: LeaseCall) => Reply;
+export type PerformLeaseCall = (at: LogIndex, call: LeaseCall) => ClientReply;
 
 export function performLeaseCalls(
   leases: Leases,
@@ -57,7 +57,7 @@ export function performLeaseCalls(
  * The leader's request to revoke a lease. Its number is the log index of the renewal, so that every
  * leader sends the same request.
  */
-export const requestOf = (revocation: Revocation): Request<LeaseCall> => ({
+export const revocationRequestOf = (revocation: Revocation): ClientRequest<LeaseCall> => ({
   client: `revocations of ${revocation.key}`,
   number: revocation.renewedAt,
   call: 'revoke-lease',
@@ -65,7 +65,7 @@ export const requestOf = (revocation: Revocation): Request<LeaseCall> => ({
 });
 
 /** Undefined for anything that is not a client's call. Clients cannot revoke leases. */
-export function readLeaseCall(key: string, { call, token }: Fields): LeaseCall | undefined {
+export function readLeaseCall(key: string, { call, token }: FrameFields): LeaseCall | undefined {
   if (call === 'acquire-lease') return { call, key };
   if (!Number.isSafeInteger(token)) return undefined;
   if (call !== 'renew-lease' && call !== 'release-lease' && call !== 'write-with-token')

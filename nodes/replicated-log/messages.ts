@@ -1,7 +1,7 @@
 /** The calls of the store, and the messages between its nodes. */
 import type { Value } from '../../src/core/seams/system.ts';
 import type { ForwardingMessage } from '../kit/forwarding.ts';
-import type { Request } from '../kit/requests.ts';
+import type { ClientRequest } from '../kit/requests.ts';
 import type { LogMessage } from '../patterns/leader-and-followers/messages.ts';
 import type { LeaseCall } from './lease-calls.ts';
 
@@ -47,7 +47,7 @@ export type Change =
 export type StoreCall = Read | Change;
 
 /** The content of a log entry. */
-export type Command = Request<Change> | { readonly call: 'no-op' };
+export type Command = ClientRequest<Change> | { readonly call: 'no-op' };
 
 /** A node's heartbeat to all others. */
 export interface Alive {

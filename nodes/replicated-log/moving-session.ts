@@ -3,13 +3,13 @@
  * newest log index that it has seen) along. It also moves after an error, so it is always open.
  */
 import type { ClientEnv } from '../kit/node-connection.ts';
-import type { Call } from '../kit/requests.ts';
+import type { ClientCall } from '../kit/requests.ts';
 import { openRequestSession, type RequestSession } from '../kit/session.ts';
 
 const requestsPerNode = 3;
 
 /** `nodes` are connections to all nodes, in the order in which the client uses them. */
-export function movingSession<C extends Call>(
+export function movingSession<C extends ClientCall>(
   nodes: readonly ClientEnv[],
   client: string,
 ): RequestSession<C> {

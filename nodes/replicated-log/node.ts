@@ -14,12 +14,12 @@ import type { NodeId } from '../../src/core/model/ids.ts';
 import type { NodeStatus } from '../../src/core/seams/system.ts';
 import { serveForwarded } from '../kit/forwarding.ts';
 import { gateway } from '../kit/gateway.ts';
-import { giveUp } from '../kit/give-up.ts';
+import { exitAfterError } from '../kit/give-up.ts';
 import { leaderService } from '../kit/leader-service.ts';
-import { listen } from '../kit/listen.ts';
+import { listenOnNodePort } from '../kit/listen.ts';
 import { replicatedState } from '../kit/replicated-state.ts';
-import { done, type Reply, type Request } from '../kit/requests.ts';
-import { startNode } from '../kit/start-node.ts';
+import { okReply, type ClientReply, type ClientRequest } from '../kit/requests.ts';
+import { startDemoNode } from '../kit/start-node.ts';
 import type { GenerationClock } from '../patterns/generation-clock/generation-clock.ts';
 import { Replica } from '../patterns/leader-and-followers/leader-and-followers.ts';
 import type { Revocation } from '../patterns/lease/lease-table.ts';
@@ -32,7 +32,7 @@ import { storeConnections } from './connections.ts';
 import { heldBy } from './held.ts';
 import { keyValueStore } from './key-value.ts';
 import { localReads } from './local-reads.ts';
-import { performLeaseCalls, requestOf } from './lease-calls.ts';
+import { performLeaseCalls, revocationRequestOf } from './lease-calls.ts';
 import type { AllValues, Change, Command, Read } from './messages.ts';
 import { readOptions, type Options } from './options.ts';
 import { nodeParts, type Parts } from './parts.ts';
@@ -45,7 +45,7 @@ import { tracedReceiver } from '../patterns/idempotent-receiver/traced-receiver.
 
 /** The node program. It refuses to start from a damaged disk. */
 export const replicatedLogNode: NodeProgram = (env, settings) =>
-  startNode(env, (incarnation) => start(env, settings, incarnation));
+  startDemoNode(env, (incarnation) => start(env, settings, incarnation));
 
 /**
  * `incarnation` counts the starts of this node on its disk. Callbacks refer to `replica` and
@@ -58,7 +58,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
   const others = settings.members.filter((id) => id !== env.node);
   const quorum = parts.quorum(settings.members);
   const state = stateOf(env, parts, options, (revocation) =>
-    clients.receive(requestOf(revocation), () => {}),
+    clients.receive(revocationRequestOf(revocation), () => {}),
   );
   const machine = stateMachine(env, parts, options, storage, {
     state: state.replicated,
@@ -71,7 +71,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
       clients.receiveReply(request, reply);
     },
     reached: (mark) => state.followerReads.applied(mark),
-    failed: (error) => giveUp(env, error),
+    failed: (error) => exitAfterError(env, error),
   });
   const peers = connectPeers(env, others, {
     incarnation,
@@ -95,7 +95,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
         state.leases.leads(leader === env.node);
         clients.leaderReached();
       },
-      failed: (error) => giveUp(env, error),
+      failed: (error) => exitAfterError(env, error),
     },
   );
   const service = serviceOf(env, parts, replica, { ...state, ...machine });
@@ -117,7 +117,7 @@ async function start(env: Env, settings: NodeSettings, incarnation: number): Pro
     else replica.receive(from, message);
   });
   const connections = storeConnections({ ...state, others, receiver, serve });
-  await listen(env, incarnation, {
+  await listenOnNodePort(env, incarnation, {
     status: () => ({
       ...statusOf(env.node, replica, storage.generations),
       held: heldBy(options, { ...state, ...storage, ...connections, others }),
@@ -160,7 +160,7 @@ const serviceOf = (
   }: Pick<ReturnType<typeof stateOf>, 'store' | 'stateWatch' | 'proposals'> &
     Pick<StateMachine, 'committed'>,
 ) => {
-  const valueOf = (request: Request<Read>): unknown => {
+  const valueOf = (request: ClientRequest<Read>): unknown => {
     if (request.call === 'newest-entry') return committed.mark;
     if (request.call === 'get') return store.get(request.key);
     return { revision: stateWatch.newest(), values: store.getAll(request.key) } satisfies AllValues;
@@ -190,15 +190,15 @@ function stateOf(
   const lists = {
     expiryMs: options['request-expiry-ms'],
     sizeMax: options['waiting-requests-max'],
-    done,
+    done: okReply,
   };
-  const replies = parts.idempotentReceiver<Reply>({
+  const replies = parts.idempotentReceiver<ClientReply>({
     keptForEntries: options['reply-kept-for-entries'],
     forgotten: { ok: false, code: 'reply-forgotten' },
   });
   const fencing = parts.fencing();
-  const proposals = parts.requestWaitingList<string, Reply>(env, lists);
-  const waiting = requestWaitingList<string, Reply>(env, lists);
+  const proposals = parts.requestWaitingList<string, ClientReply>(env, lists);
+  const waiting = requestWaitingList<string, ClientReply>(env, lists);
   const stateWatch = parts.stateWatch(env, { eventsMax: options['watch-events-max'] });
   const store = keyValueStore(
     tracedReceiver(env, replies),

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../src/core/model/ids.ts';
 import { channelLimits, receiverLimits } from '../kit/channel-limits.ts';
 import { forwarder, type Forwarder } from '../kit/forwarding.ts';
-import type { Channel } from '../patterns/single-socket-channel/single-socket-channel.ts';
+import type { PeerChannel } from '../patterns/single-socket-channel/single-socket-channel.ts';
 import {
   channelReceiver,
   type ChannelReceiver,
@@ -23,7 +23,7 @@ import type { Parts } from './parts.ts';
 import { appendPipeline, forwardingLimits } from './tuning.ts';
 
 export interface Peer {
-  readonly channel: Channel<PeerMessage>;
+  readonly channel: PeerChannel<PeerMessage>;
   readonly forwarder: Forwarder<StoreCall>;
 }
 
@@ -48,7 +48,7 @@ function connectPeer(
   to: NodeId,
   { incarnation, options, parts, connected, lost }: PeerSettings,
 ): Peer {
-  const channel: Channel<PeerMessage> = parts.singleSocketChannel(
+  const channel: PeerChannel<PeerMessage> = parts.singleSocketChannel(
     tracedConnections(env),
     to,
     incarnation,

@@ -1,11 +1,11 @@
 /** Parses the store's calls from a client's frame. */
-import type { Fields } from '../kit/request-server.ts';
+import type { FrameFields } from '../kit/request-server.ts';
 import { isValue, keyLengthMax } from '../kit/values.ts';
 import { readLeaseCall } from './lease-calls.ts';
 import type { StoreCall, SuspectedNodes } from './messages.ts';
 
 /** Undefined for anything that is not a call of the store. */
-export function readCall(fields: Fields): StoreCall | SuspectedNodes | undefined {
+export function readCall(fields: FrameFields): StoreCall | SuspectedNodes | undefined {
   const { call, key, value, from, to, amount, seen } = fields;
   if (call === 'suspected-nodes') return { call };
   if (typeof key !== 'string' || key.length > keyLengthMax) return undefined;

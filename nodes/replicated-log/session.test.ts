@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../src/core/model/ids.ts';
 import { roleIn } from '../../test/support/sole-role.ts';
 import type { Env } from '../sdk/env.ts';
-import { listen } from '../kit/listen.ts';
+import { listenOnNodePort } from '../kit/listen.ts';
 import { Simulation } from '../../src/simulator/simulation.ts';
 import type { Frame } from '../sdk/network.ts';
 import { openSession } from './session.ts';
@@ -15,7 +15,7 @@ const never = new AbortController().signal;
 async function sessionAnswered(answer: object) {
   const asked: Frame[] = [];
   const program = (env: Env): Promise<void> =>
-    listen(env, 1, {
+    listenOnNodePort(env, 1, {
       status: () => ({ node: n1, role: 'member', leader: undefined, generation: 0 }),
       accept(connection, first) {
         const frame = (one: Frame): void => {

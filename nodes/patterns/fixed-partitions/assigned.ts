@@ -32,7 +32,7 @@ export interface Unassigned {
 }
 
 /** The expected and the new value for the compare-and-set; null if there is no entry yet. */
-export const valuesOf = ({ from, owner, to }: Reassignment) => ({
+export const casValuesOf = ({ from, owner, to }: Reassignment) => ({
   from: from.change === 0 ? null : assignedText(from as Assigned),
   to: assignedText({ change: from.change + 1, owner, to }),
 });

@@ -17,7 +17,7 @@ import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Writable } from '../../../src/core/data/writable.ts';
 import type { Env } from '../../sdk/env.ts';
 import { DiskDamaged } from '../../sdk/small-file.ts';
-import { readBallot, writeBallot, type Ballot } from './ballot-file.ts';
+import { readBallot, writeBallot, type VoteRecord } from './ballot-file.ts';
 import type { Generation } from './generation.ts';
 
 /** How the generation of a message compares with this node's own. */
@@ -61,11 +61,11 @@ export async function openGenerationClock(
 /** Starts from `initial`, and writes every change with `persist` before using it. */
 export function generationClock(
   env: Pick<Env, 'trace'>,
-  initial: Ballot,
-  persist: (ballot: Ballot) => Promise<void>,
+  initial: VoteRecord,
+  persist: (ballot: VoteRecord) => Promise<void>,
   check: CheckGeneration = checkWhenUsed,
 ): GenerationClock {
-  const change = async (next: Ballot): Promise<void> => {
+  const change = async (next: VoteRecord): Promise<void> => {
     await persist(next);
     const entered = next.generation !== clock.current;
     const { generation, votedFor } = next;

@@ -13,10 +13,10 @@
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
-import type { Member } from './member.ts';
+import type { MemberBelief } from './member.ts';
 import type { Membership } from './membership.ts';
 import type { Partners } from './partners.ts';
-import type { Update, VersionedEntries } from './versioned-entries.ts';
+import type { EntryUpdate, VersionedEntries } from './versioned-entries.ts';
 
 /**
  * What a node knows of a member, and its newest version of that member's entries. A tuple keeps
@@ -25,7 +25,7 @@ import type { Update, VersionedEntries } from './versioned-entries.ts';
 type DigestItem = readonly [
   node: NodeId,
   incarnation: number,
-  state: Member['state'],
+  state: MemberBelief['state'],
   version: number,
 ];
 
@@ -33,8 +33,8 @@ export type GossipMessage =
   | { readonly kind: 'digest'; readonly known: readonly DigestItem[] }
   | {
       readonly kind: 'news';
-      readonly members: readonly Member[];
-      readonly updates: readonly Update[];
+      readonly members: readonly MemberBelief[];
+      readonly updates: readonly EntryUpdate[];
       /**
        * For each owner whose entries the sender lacks, the newest version that it has. Empty in the
        * last message.
@@ -62,7 +62,7 @@ export interface GossipOptions {
 const senderIsAhead = 1;
 const senderIsBehind = -1;
 
-export function gossip(
+export function gossipDissemination(
   { node }: Pick<Env, 'node'>,
   { membership, entries, partners, entriesMax, send }: GossipOptions,
 ): Gossip {
@@ -73,7 +73,7 @@ export function gossip(
       each.state,
       entries.versionOf(each.node),
     ]);
-  const updatesFor = (lacks: readonly (readonly [NodeId, number])[]): readonly Update[] =>
+  const updatesFor = (lacks: readonly (readonly [NodeId, number])[]): readonly EntryUpdate[] =>
     lacks.map(([owner, since]) => entries.updateSince(owner, since, entriesMax));
 
   return {

@@ -9,14 +9,14 @@ import type { NodeId } from '../../../src/core/model/ids.ts';
 /** In ascending order: within one incarnation, the later state in this list wins. */
 const states = ['alive', 'suspect', 'dead', 'left'] as const;
 
-export interface Member {
+export interface MemberBelief {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly state: (typeof states)[number];
 }
 
 /** Whether the first belief replaces the second. */
-export const prevailsOver = (one: Member, other: Member): boolean =>
+export const prevailsOver = (one: MemberBelief, other: MemberBelief): boolean =>
   one.incarnation === other.incarnation
     ? states.indexOf(one.state) > states.indexOf(other.state)
     : one.incarnation > other.incarnation;

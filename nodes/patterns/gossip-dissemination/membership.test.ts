@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { nodeIds, type NodeId } from '../../../src/core/model/ids.ts';
 import { incarnationOfStart, prevailsOver } from './member.ts';
-import { membership } from './membership.ts';
+import { membershipView } from './membership.ts';
 
 const [n1, n2, n3] = nodeIds(3) as [NodeId, NodeId, NodeId];
 
 /** The beliefs of n1, which has received the first incarnation of the others. */
 function believedByN1() {
-  const members = membership(
+  const members = membershipView(
     { node: n1, trace: () => {} },
     { nodes: [n1, n2, n3], incarnation: incarnationOfStart(1), suspicionRounds: 3 },
   );

@@ -11,13 +11,13 @@
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
-import { prevailsOver, type Member } from './member.ts';
+import { prevailsOver, type MemberBelief } from './member.ts';
 
 export interface Membership {
-  readonly members: readonly Member[];
-  of(node: NodeId): Member;
+  readonly members: readonly MemberBelief[];
+  of(node: NodeId): MemberBelief;
   /** Receives another node's belief. Refutes it if it says that this node is suspected or gone. */
-  receive(belief: Member): void;
+  receive(belief: MemberBelief): void;
   suspect(node: NodeId): void;
   /** Starts a round: members that were suspected for long enough are considered dead. */
   nextRound(): void;
@@ -32,17 +32,17 @@ export interface MembershipOptions {
   readonly suspicionRounds: number;
 }
 
-export function membership(
+export function membershipView(
   env: Pick<Env, 'node' | 'trace'>,
   { nodes, incarnation, suspicionRounds }: MembershipOptions,
 ): Membership {
-  const beliefs = new Map<NodeId, Member>(
+  const beliefs = new Map<NodeId, MemberBelief>(
     nodes.map((node) => [node, { node, incarnation: 0, state: 'alive' }]),
   );
   /** By suspected member, the rounds until it is considered dead. */
   const roundsLeft = new Map<NodeId, number>();
 
-  const believe = (belief: Member): void => {
+  const believe = (belief: MemberBelief): void => {
     const { node, state } = belief;
     const before = beliefs.get(node)!.state;
     beliefs.set(node, belief);
@@ -52,7 +52,7 @@ export function membership(
   };
   believe({ node: env.node, incarnation, state: 'alive' });
 
-  const receive = (belief: Member): void => {
+  const receive = (belief: MemberBelief): void => {
     const known = beliefs.get(belief.node);
     if (known === undefined || !prevailsOver(belief, known)) return;
     // A belief about another member is adopted. One about this node is refuted.

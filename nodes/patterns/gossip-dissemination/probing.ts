@@ -10,7 +10,7 @@
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Random } from '../../../src/core/random.ts';
-import type { Member } from './member.ts';
+import type { MemberBelief } from './member.ts';
 import type { Membership } from './membership.ts';
 
 export type ProbeMessage =
@@ -19,14 +19,14 @@ export type ProbeMessage =
       readonly kind: 'ping';
       readonly prober: NodeId;
       readonly probe: number;
-      readonly belief: Member;
+      readonly belief: MemberBelief;
     }
-  | { readonly kind: 'ping-for-me'; readonly probe: number; readonly belief: Member }
+  | { readonly kind: 'ping-for-me'; readonly probe: number; readonly belief: MemberBelief }
   | {
       readonly kind: 'alive';
       readonly prober: NodeId;
       readonly probe: number;
-      readonly belief: Member;
+      readonly belief: MemberBelief;
     };
 
 export interface Probing {

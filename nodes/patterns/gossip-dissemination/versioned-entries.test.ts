@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nodeId } from '../../../src/core/model/ids.ts';
 import { scaled } from '../../../test/support/size.ts';
-import { versionedEntries, type Update } from './versioned-entries.ts';
+import { versionedEntries, type EntryUpdate } from './versioned-entries.ts';
 
 const owner = nodeId(1);
 const entry = (key: string, version: number) => ({ key, version, value: version });
-const update = (since: number, ...entries: Update['entries']): Update => ({
+const update = (since: number, ...entries: EntryUpdate['entries']): EntryUpdate => ({
   owner,
   since,
   entries,

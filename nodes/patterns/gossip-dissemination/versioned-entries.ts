@@ -14,7 +14,7 @@
  */
 import type { NodeId } from '../../../src/core/model/ids.ts';
 
-export interface Entry {
+export interface GossipEntry {
   readonly key: string;
   /** The number of the owner's write. */
   readonly version: number;
@@ -23,20 +23,20 @@ export interface Entry {
 }
 
 /** The owner's entries that are newer than `since`, oldest first. */
-export interface Update {
+export interface EntryUpdate {
   readonly owner: NodeId;
   readonly since: number;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly GossipEntry[];
 }
 
 export interface VersionedEntries {
   /** The owner's newest write that this node has; 0 for none. */
   versionOf(owner: NodeId): number;
-  entryOf(owner: NodeId, key: string): Entry | undefined;
+  entryOf(owner: NodeId, key: string): GossipEntry | undefined;
   /** The entries of all owners with this key. */
-  withKey(key: string): readonly Entry[];
-  updateSince(owner: NodeId, since: number, entriesMax: number): Update;
-  apply(update: Update): void;
+  withKey(key: string): readonly GossipEntry[];
+  updateSince(owner: NodeId, since: number, entriesMax: number): EntryUpdate;
+  apply(update: EntryUpdate): void;
 }
 
 export type MakeVersionedEntries = typeof versionedEntries;
@@ -46,9 +46,9 @@ export const versionedEntries = (): VersionedEntries =>
 
 /** Entries with this rule for whether a received entry replaces the stored one. */
 export function entriesBy(
-  replaces: (entry: Entry, known: Entry | undefined) => boolean,
+  replaces: (entry: GossipEntry, known: GossipEntry | undefined) => boolean,
 ): VersionedEntries {
-  const owners = new Map<NodeId, { version: number; readonly entries: Map<string, Entry> }>();
+  const owners = new Map<NodeId, { version: number; readonly entries: Map<string, GossipEntry> }>();
   const versionOf = (owner: NodeId): number => owners.get(owner)?.version ?? 0;
   return {
     versionOf,
@@ -62,7 +62,7 @@ export function entriesBy(
     },
     apply({ owner, since, entries }) {
       if (since > versionOf(owner)) return;
-      const known = owners.get(owner) ?? { version: 0, entries: new Map<string, Entry>() };
+      const known = owners.get(owner) ?? { version: 0, entries: new Map<string, GossipEntry>() };
       owners.set(owner, known);
       for (const entry of entries)
         if (replaces(entry, known.entries.get(entry.key))) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Assigned } from '../fixed-partitions/assigned.ts';
 import { cutScanBugs, spanToReadBugs } from './bugs.ts';
-import { cutScan, isWithin, spanToRead, type CutScan, type Span } from './scan-pieces.ts';
+import { cutScan, isInSpan, spanToRead, type CutScan, type KeySpan } from './scan-pieces.ts';
 
 const map = ['', 'g', 'p'].map((start): Assigned => ({ start, change: 1, owner: 'n4' as NodeId }));
 
@@ -29,9 +29,9 @@ describe('a scan', () => {
   });
 
   test('has the first key of a span, and not its end', () => {
-    const span: Span = { from: 'c', until: 'g' };
-    expect(['b', 'c', 'f', 'g'].filter((key) => isWithin(span, key))).toEqual(['c', 'f']);
-    expect(isWithin({ from: 'c', until: null }, 'z')).toBe(true);
+    const span: KeySpan = { from: 'c', until: 'g' };
+    expect(['b', 'c', 'f', 'g'].filter((key) => isInSpan(span, key))).toEqual(['c', 'f']);
+    expect(isInSpan({ from: 'c', until: null }, 'z')).toBe(true);
   });
 
   test('reads all of a span that was split since', () => {
@@ -43,8 +43,8 @@ describe('planted bugs', () => {
   test('lose-split-key passes over the first key of a new range', () => {
     const { part } = cutScanBugs['lose-split-key'];
     const spans = part(map, { from: 'c', until: 'r' });
-    expect(spans.some((span) => isWithin(span, 'g'))).toBe(false);
-    expect(['c', 'f', 'h'].every((key) => spans.some((span) => isWithin(span, key)))).toBe(true);
+    expect(spans.some((span) => isInSpan(span, 'g'))).toBe(false);
+    expect(['c', 'f', 'h'].every((key) => spans.some((span) => isInSpan(span, key)))).toBe(true);
   });
 
   test('scan-skips-new-range ends at the first start within the span', () => {

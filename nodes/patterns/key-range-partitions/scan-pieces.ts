@@ -9,38 +9,38 @@ import type { Assigned } from '../fixed-partitions/assigned.ts';
 import type { PartitionMap } from '../fixed-partitions/partition-map.ts';
 
 /** From one position in the map up to but excluding another. `until` is null for no upper bound. */
-export interface Span {
+export interface KeySpan {
   readonly from: string;
   readonly until: string | null;
 }
 
 /** The part of a span that is in one partition. */
-export interface Piece extends Span {
+export interface ScanPiece extends KeySpan {
   readonly partition: Assigned;
 }
 
 /** Divides a span by the partitions of the map. */
-export type CutScan = (map: PartitionMap<Assigned>, span: Span) => readonly Piece[];
+export type CutScan = (map: PartitionMap<Assigned>, span: KeySpan) => readonly ScanPiece[];
 
 export const cutScan: CutScan = (map, span) =>
   map
-    .map((partition, index): Piece => {
+    .map((partition, index): ScanPiece => {
       const from = partition.start < span.from ? span.from : partition.start;
       return { from, until: earlier(map[index + 1]?.start ?? null, span.until), partition };
     })
     .filter(isNonEmpty);
 
 /** What an owner with this map reads for a piece. */
-export type SpanToRead = (map: PartitionMap, piece: Span) => Span;
+export type SpanToRead = (map: PartitionMap, piece: KeySpan) => KeySpan;
 
 /** The whole piece, whatever the owner's map says. A planted bug reads less. */
 export const spanToRead: SpanToRead = (_, piece) => piece;
 
-export const isWithin = ({ from, until }: Span, position: string): boolean =>
+export const isInSpan = ({ from, until }: KeySpan, position: string): boolean =>
   position >= from && (until === null || position < until);
 
 /** The lower of two upper bounds, where null means unbounded. */
 const earlier = (a: string | null, b: string | null): string | null =>
   a === null || (b !== null && b < a) ? b : a;
 
-const isNonEmpty = ({ from, until }: Span): boolean => until === null || from < until;
+const isNonEmpty = ({ from, until }: KeySpan): boolean => until === null || from < until;

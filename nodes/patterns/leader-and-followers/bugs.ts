@@ -6,7 +6,7 @@ import type { MakeElections } from './member.ts';
 import {
   hasNotVotedForAnother,
   isUpToDate,
-  type Candidate,
+  type VoteCandidate,
   type MakeVoting,
   type Voter,
 } from './voting.ts';
@@ -44,7 +44,7 @@ export const votingBugs = {
   },
 } satisfies PlantedBugs<MakeVoting>;
 
-const isOfNewestGeneration = (candidate: Candidate, voter: Pick<Voter, 'last'>): boolean =>
+const isOfNewestGeneration = (candidate: VoteCandidate, voter: Pick<Voter, 'last'>): boolean =>
   candidate.last.generation >= voter.last.generation;
 
 /** Candidates without a pre-vote. */

@@ -18,7 +18,7 @@ import type { LogIndex } from '../write-ahead-log/entry.ts';
 import type { Member } from './member.ts';
 import type { Heartbeat, LogMessage } from './messages.ts';
 import type { AppendReply } from './replication.ts';
-import { LeaderTerm, type Read } from './leader-term.ts';
+import { LeaderTerm, type PendingRead } from './leader-term.ts';
 import type { Candidacy, Elections, Following } from './role-interfaces.ts';
 import { sendDatagram } from './send.ts';
 
@@ -118,7 +118,7 @@ export class Replica<Command> {
   }
 
   /** Calls back when the state may be read, if this member leads. */
-  read(read: Read): void {
+  read(read: PendingRead): void {
     if (this.#role.kind === 'leader') this.#role.read(read);
     else read.abandoned();
   }

@@ -18,7 +18,7 @@ import type { Leadership } from './leadership.ts';
 import type { Member } from './member.ts';
 import { replication, type AppendReply, type Replication } from './replication.ts';
 
-export interface Read {
+export interface PendingRead {
   /** The state may be read now. */
   readonly confirmed: () => void;
   /** The leader stepped down before it could confirm the read. */
@@ -36,9 +36,9 @@ export class LeaderTerm<Command> {
   /** The term's own first entry. */
   readonly #first: LogIndex;
   /** All reads that are not confirmed yet. They are abandoned when the term ends. */
-  readonly #reads = new Set<Read>();
+  readonly #reads = new Set<PendingRead>();
   /** The reads among them that wait until the first entry is committed. */
-  #readsBeforeFirst: Read[] = [];
+  #readsBeforeFirst: PendingRead[] = [];
 
   /** Appends the first entry, so it must run in the update queue. */
   constructor(member: Member<Command>) {
@@ -125,7 +125,7 @@ export class LeaderTerm<Command> {
     this.#leadership.receive(follower, round);
   }
 
-  read(read: Read): void {
+  read(read: PendingRead): void {
     this.#reads.add(read);
     if (this.#member.committed.mark < this.#first) this.#readsBeforeFirst.push(read);
     else this.#confirm(read);
@@ -138,7 +138,7 @@ export class LeaderTerm<Command> {
     for (const read of reads) read.abandoned();
   }
 
-  #confirm(read: Read): void {
+  #confirm(read: PendingRead): void {
     this.#leadership.confirm(() => {
       if (this.#reads.delete(read)) read.confirmed();
     });

@@ -4,7 +4,7 @@ import type { Member } from './member.ts';
 import type { HeartbeatReply, Outdated, VoteReply, VoteRequest } from './messages.ts';
 
 /** The message without its generation. */
-export type Datagram =
+export type MemberDatagram =
   | Omit<VoteRequest, 'generation'>
   | Omit<VoteReply, 'generation'>
   | Omit<HeartbeatReply, 'generation'>
@@ -13,7 +13,7 @@ export type Datagram =
 export function sendDatagram<Command>(
   member: Member<Command>,
   to: NodeId,
-  message: Datagram,
+  message: MemberDatagram,
 ): void {
   member.send(to, { ...message, generation: member.generations.current }, 'datagram');
 }

@@ -13,7 +13,7 @@
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { LogPosition } from '../write-ahead-log/entry.ts';
 
-export interface Candidate {
+export interface VoteCandidate {
   readonly node: NodeId;
   readonly last: LogPosition;
 }
@@ -26,11 +26,11 @@ export interface Voter {
 
 export interface Voting {
   /** Whether to vote for the candidate in its generation; the voter has already entered it. */
-  grants(candidate: Candidate, voter: Voter): boolean;
+  grants(candidate: VoteCandidate, voter: Voter): boolean;
   /**
    * Whether it would vote for the candidate in the next generation, in which it has not voted yet.
    */
-  wouldGrant(candidate: Candidate, voter: Pick<Voter, 'last'>): boolean;
+  wouldGrant(candidate: VoteCandidate, voter: Pick<Voter, 'last'>): boolean;
 }
 
 export type MakeVoting = typeof voting;
@@ -44,7 +44,7 @@ export function voting(): Voting {
 }
 
 /** Voting again for the same candidate is allowed: the first reply may have been lost. */
-export const hasNotVotedForAnother = (candidate: Candidate, voter: Voter): boolean =>
+export const hasNotVotedForAnother = (candidate: VoteCandidate, voter: Voter): boolean =>
   voter.votedFor === undefined || voter.votedFor === candidate.node;
 
 /** Whether a log that ends at `log` is at least as new as one that ends at `other`. */

@@ -12,7 +12,7 @@ import type { LogIndex } from '../write-ahead-log/entry.ts';
 import type { WriteAheadLog } from '../write-ahead-log/write-ahead-log.ts';
 import type { SnapshotChunk } from './messages.ts';
 import type { ReplicatedState } from './replicated-state.ts';
-import type { Snapshot, Snapshots } from './snapshots.ts';
+import type { StateSnapshot, Snapshots } from './snapshots.ts';
 
 export interface SnapshotInstaller {
   /**
@@ -33,7 +33,7 @@ export function snapshotInstaller(
   env: Pick<Env, 'trace'>,
   { log, committed, snapshots, state }: SnapshotInstallerOptions,
 ): SnapshotInstaller {
-  const install = async (snapshot: Snapshot): Promise<void> => {
+  const install = async (snapshot: StateSnapshot): Promise<void> => {
     const { at } = snapshot;
     await snapshots.keep(snapshot);
     // Unless the log has the snapshot's last entry, empty it so that it continues after that.
@@ -52,13 +52,13 @@ export function snapshotInstaller(
 export interface SnapshotReceiverOptions {
   /** Whether the state already includes the entry at this index. */
   readonly has: (index: LogIndex) => boolean;
-  readonly install: (snapshot: Snapshot) => Promise<void>;
+  readonly install: (snapshot: StateSnapshot) => Promise<void>;
 }
 
 /** Assembles snapshots from their chunks, and installs those that are newer than the state. */
 export function snapshotReceiver({ has, install }: SnapshotReceiverOptions): SnapshotInstaller {
   /** The incomplete snapshot, with the text that has arrived so far. */
-  let receiving: Snapshot | undefined;
+  let receiving: StateSnapshot | undefined;
   return {
     async receive({ at, from, text, isLast }) {
       if (has(at.index)) return 'installed';

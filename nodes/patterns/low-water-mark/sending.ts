@@ -9,7 +9,7 @@
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Env, MonotonicTimeMs } from '../../sdk/env.ts';
 import type { SnapshotChunk, SnapshotReceived } from './messages.ts';
-import type { Snapshot, Snapshots } from './snapshots.ts';
+import type { StateSnapshot, Snapshots } from './snapshots.ts';
 
 /** In characters: a chunk fits into a frame however much of it is escaped. */
 const chunkLength = 128 * 1024;
@@ -33,7 +33,7 @@ export interface SnapshotSenderOptions {
 }
 
 interface Transfer {
-  readonly snapshot: Snapshot;
+  readonly snapshot: StateSnapshot;
   /** The number of the append that the snapshot replaces. */
   number: number;
   /** The offset in the snapshot's text of the chunk in flight. */

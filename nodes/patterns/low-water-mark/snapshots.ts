@@ -12,7 +12,7 @@ import type { Env } from '../../sdk/env.ts';
 import { beforeFirst, type LogPosition } from '../write-ahead-log/entry.ts';
 import { LogDamaged } from '../write-ahead-log/log-damaged.ts';
 
-export interface Snapshot {
+export interface StateSnapshot {
   /** The last entry that the state includes. */
   readonly at: LogPosition;
   /** As JSON. */
@@ -21,11 +21,11 @@ export interface Snapshot {
 
 export interface Snapshots {
   /** The newest durable snapshot. */
-  readonly newest: Snapshot | undefined;
+  readonly newest: StateSnapshot | undefined;
   /**
    * Replaces an older snapshot; resolves when it is durable. A snapshot never replaces a newer one.
    */
-  keep(snapshot: Snapshot): Promise<void>;
+  keep(snapshot: StateSnapshot): Promise<void>;
 }
 
 export type OpenSnapshots = typeof openSnapshots;
@@ -39,23 +39,23 @@ export const openSnapshots = async (env: Pick<Env, 'files' | 'trace'>): Promise<
   );
 
 /** Undefined if the node never wrote one; throws `LogDamaged` for a damaged file. */
-export async function readSnapshot(files: Files): Promise<Snapshot | undefined> {
+export async function readSnapshot(files: Files): Promise<StateSnapshot | undefined> {
   const bytes = await files.read(fileName);
   return bytes && decode(bytes);
 }
 
 /** Resolves when the snapshot is durable. */
-export const writeSnapshot = (files: Files, snapshot: Snapshot): Promise<void> =>
+export const writeSnapshot = (files: Files, snapshot: StateSnapshot): Promise<void> =>
   replaceFile(files, fileName, encode(snapshot));
 
 /** Starts with the snapshot `newest`, and makes later ones durable with `write`. */
 export function keptSnapshots(
   env: Pick<Env, 'trace'>,
-  newest: Snapshot | undefined,
-  write: (snapshot: Snapshot) => Promise<void>,
+  newest: StateSnapshot | undefined,
+  write: (snapshot: StateSnapshot) => Promise<void>,
 ): Snapshots {
   let lastWrite = Promise.resolve();
-  const replace = async (snapshot: Snapshot): Promise<void> => {
+  const replace = async (snapshot: StateSnapshot): Promise<void> => {
     if (snapshot.at.index <= indexOf(snapshots.newest)) return;
     await write(snapshot);
     snapshots.newest = snapshot;
@@ -70,20 +70,21 @@ export function keptSnapshots(
   return snapshots;
 }
 
-const indexOf = (snapshot: Snapshot | undefined): number => (snapshot?.at ?? beforeFirst).index;
+const indexOf = (snapshot: StateSnapshot | undefined): number =>
+  (snapshot?.at ?? beforeFirst).index;
 
-function traceDurable(env: Pick<Env, 'trace'>, { at, state }: Snapshot): void {
+function traceDurable(env: Pick<Env, 'trace'>, { at, state }: StateSnapshot): void {
   const digest = crc32(state).toString(16).padStart(8, '0');
   env.trace('snapshot-durable', { index: at.index, generation: at.generation, digest });
 }
 
 /** The file is a line with the checksum of the rest, a line `index generation`, and the state. */
-const encode = ({ at, state }: Snapshot): Uint8Array => {
+const encode = ({ at, state }: StateSnapshot): Uint8Array => {
   const text = `${at.index} ${at.generation}\n${state}`;
   return Buffer.from(`${crc32(text)}\n${text}`);
 };
 
-function decode(bytes: Uint8Array): Snapshot {
+function decode(bytes: Uint8Array): StateSnapshot {
   const text = Buffer.from(bytes).toString('utf8');
   const afterChecksum = text.indexOf('\n') + 1;
   const afterPosition = text.indexOf('\n', afterChecksum) + 1;

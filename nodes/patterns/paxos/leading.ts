@@ -9,7 +9,7 @@
 import type { NodeId } from '../../../src/core/model/ids.ts';
 import { leadership, type Leadership } from '../leader-and-followers/leadership.ts';
 import type { Proposal } from '../leader-and-followers/leader-and-followers.ts';
-import type { Read } from '../leader-and-followers/leader-term.ts';
+import type { PendingRead } from '../leader-and-followers/leader-term.ts';
 import { logIndex, type LogIndex } from '../write-ahead-log/entry.ts';
 import type { Ballot } from './ballot.ts';
 import { slotsOpenMax, type PaxosMember } from './member.ts';
@@ -45,8 +45,8 @@ export class Leading<Command> {
   /** Reads are deferred until this slot is applied. */
   readonly #readableFrom: LogIndex;
   /** All reads that are not confirmed yet. They are abandoned when the leadership ends. */
-  readonly #reads = new Set<Read>();
-  #deferredReads: Read[] = [];
+  readonly #reads = new Set<PendingRead>();
+  #deferredReads: PendingRead[] = [];
 
   /** `found`: all values that a majority has accepted after the mark. */
   constructor(member: PaxosMember<Command>, ballot: Ballot, found: readonly Accepted<Command>[]) {
@@ -122,7 +122,7 @@ export class Leading<Command> {
     for (const read of ready) this.#confirm(read);
   }
 
-  read(read: Read): void {
+  read(read: PendingRead): void {
     this.#reads.add(read);
     if (this.#member.chosen.mark < this.#readableFrom) this.#deferredReads.push(read);
     else this.#confirm(read);
@@ -141,7 +141,7 @@ export class Leading<Command> {
     for (const read of reads) read.abandoned();
   }
 
-  #confirm(read: Read): void {
+  #confirm(read: PendingRead): void {
     this.#leadership.confirm(() => {
       if (this.#reads.delete(read)) read.confirmed();
     });

@@ -23,7 +23,7 @@ import {
   type FailureDetector,
 } from '../heartbeat/failure-detector.ts';
 import type { Proposal } from '../leader-and-followers/leader-and-followers.ts';
-import type { Read } from '../leader-and-followers/leader-term.ts';
+import type { PendingRead } from '../leader-and-followers/leader-term.ts';
 import type { SnapshotChunk } from '../low-water-mark/messages.ts';
 import {
   updateQueue,
@@ -126,7 +126,7 @@ export class PaxosLog<Command> {
   }
 
   /** Calls back when the state may be read, if this member leads. */
-  read(read: Read): void {
+  read(read: PendingRead): void {
     if (this.#role.kind === 'leader') this.#role.read(read);
     else read.abandoned();
   }

@@ -1,6 +1,6 @@
 /** Wrong on purpose: channels that lose the order of messages. */
 import type { PlantedBugs } from '../../../src/core/seams/pattern.ts';
-import type { Datagram, Hello, Streamed } from './frames.ts';
+import type { DatagramFrame, Hello, Streamed } from './frames.ts';
 import { singleSocketChannel, type MakeChannel } from './single-socket-channel.ts';
 
 export const singleSocketChannelBugs = {
@@ -12,7 +12,7 @@ export const singleSocketChannelBugs = {
     },
     part: (env, to, incarnation, { silenceMsMax }) => {
       let messages = 0;
-      const sendAlone = (frame: Streamed<unknown> | Datagram<unknown>): true => {
+      const sendAlone = (frame: Streamed<unknown> | DatagramFrame<unknown>): true => {
         const stream = `${env.node}.${incarnation}/${++messages}`;
         const hello: Hello = { kind: 'hello', from: env.node, stream };
         const connection = env.network.connect(to, {

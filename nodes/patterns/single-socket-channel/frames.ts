@@ -27,15 +27,15 @@ export interface Streamed<Message> {
   readonly message: Message;
 }
 
-export interface Datagram<Message> {
+export interface DatagramFrame<Message> {
   readonly kind: 'datagram';
   readonly message: Message;
 }
 
-export interface Received {
+export interface AckFrame {
   readonly kind: 'received';
   readonly received: number;
 }
 
-export type ToSender = Resume | Received;
-export type ToReceiver<Message> = Hello | Streamed<Message> | Datagram<Message>;
+export type ToSender = Resume | AckFrame;
+export type ToReceiver<Message> = Hello | Streamed<Message> | DatagramFrame<Message>;

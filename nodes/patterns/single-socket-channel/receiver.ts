@@ -9,7 +9,7 @@ import type { NodeId } from '../../../src/core/model/ids.ts';
 import type { Cancel } from '../../../src/core/time.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Connection, ConnectionEvents, Frame } from '../../sdk/network.ts';
-import type { Hello, Received, Resume, ToReceiver } from './frames.ts';
+import type { Hello, AckFrame, Resume, ToReceiver } from './frames.ts';
 
 export type Deliver<Message> = (from: NodeId, message: Message) => void;
 
@@ -111,7 +111,7 @@ class Inbox<Message> {
     this.#cancelAcknowledge?.();
     this.#cancelAcknowledge = undefined;
     this.#acknowledged = this.#received;
-    const frame: Resume | Received = { kind, received: this.#received };
+    const frame: Resume | AckFrame = { kind, received: this.#received };
     this.#connection?.send(frame);
   }
 }

@@ -2,10 +2,14 @@ import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { nodeIds, type NodeId } from '../../../src/core/model/ids.ts';
 import type { Env } from '../../sdk/env.ts';
-import { listen } from '../../kit/listen.ts';
+import { listenOnNodePort } from '../../kit/listen.ts';
 import { Simulation } from '../../../src/simulator/simulation.ts';
 import type { Connection } from '../../sdk/network.ts';
-import { singleSocketChannel, type Channel, type ChannelLimits } from './single-socket-channel.ts';
+import {
+  singleSocketChannel,
+  type PeerChannel,
+  type ChannelLimits,
+} from './single-socket-channel.ts';
 import { channelReceiver } from './receiver.ts';
 
 const [n1, n2] = nodeIds(2) as [NodeId, NodeId];
@@ -22,7 +26,7 @@ const limits: ChannelLimits = {
 class Pair {
   readonly arrived: number[] = [];
   readonly simulation: Simulation;
-  channel!: Channel<number>;
+  channel!: PeerChannel<number>;
   lost = 0;
   opened = 0;
   /** Connections that the receiver accepted and that are still open. */
@@ -52,7 +56,7 @@ class Pair {
     const receiver = channelReceiver<number>(env, acknowledge, (_, message) =>
       this.arrived.push(message),
     );
-    return listen(env, 1, {
+    return listenOnNodePort(env, 1, {
       status: () => ({ node: n2, role: 'member', leader: undefined, generation: 0 }),
       accept: (connection, hello) => {
         const close = connection.close.bind(connection);

@@ -20,10 +20,10 @@ import type { Cancel } from '../../../src/core/time.ts';
 import type { Env } from '../../sdk/env.ts';
 import type { Connection, Frame } from '../../sdk/network.ts';
 import { backoff, type Backoff, type BackoffLimits } from './backoff.ts';
-import type { Datagram, Hello, Streamed, ToSender } from './frames.ts';
+import type { DatagramFrame, Hello, Streamed, ToSender } from './frames.ts';
 import { outbox, type Outbox } from './outbox.ts';
 
-export interface Channel<Message> {
+export interface PeerChannel<Message> {
   /**
    * Delivers the message once and in order, unless the stream is lost; false if the channel is
    * full.
@@ -64,11 +64,11 @@ export function singleSocketChannel<Message>(
   incarnation: number,
   limits: ChannelLimits,
   events: ChannelEvents,
-): Channel<Message> {
+): PeerChannel<Message> {
   return new Sender<Message>(env, to, incarnation, limits, events);
 }
 
-class Sender<Message> implements Channel<Message> {
+class Sender<Message> implements PeerChannel<Message> {
   readonly #env: Env;
   readonly #to: NodeId;
   readonly #incarnation: number;
@@ -111,7 +111,7 @@ class Sender<Message> implements Channel<Message> {
     return this.#resumed && this.#send({ kind: 'datagram', message });
   }
 
-  #send(frame: Streamed<Message> | Datagram<Message> | Hello): boolean {
+  #send(frame: Streamed<Message> | DatagramFrame<Message> | Hello): boolean {
     const sent = this.#connection?.send(frame) ?? false;
     // The only unacknowledged message starts the wait for an acknowledgement.
     if (sent && frame.kind === 'streamed' && this.#outbox.size() === 1) this.#restartTimeout();

@@ -23,7 +23,7 @@ export interface WatchedKeys {
   readonly key: string;
 }
 
-export interface Watcher extends WatchedKeys {
+export interface StateWatcher extends WatchedKeys {
   /** Requests the events from this revision on. */
   readonly from: number;
   /** False if the client does not keep up; this ends the watch. */
@@ -39,7 +39,7 @@ export interface StateWatch extends ReplicatedState<SavedChanges> {
    * Sends the existing events, and then each change. Undefined if some of these events are
    * compacted; otherwise a function that ends the watch.
    */
-  watch(watcher: Watcher): (() => void) | undefined;
+  watch(watcher: StateWatcher): (() => void) | undefined;
   /** The revision of the newest change; 0 before the first. */
   newest(): number;
   watchers(): number;
@@ -70,10 +70,10 @@ export function stateWatchBy(
   { begin, deliver }: WatchRules,
 ): StateWatch {
   const history = changeHistory(eventsMax);
-  const watchers = new Map<Watcher, Progress>();
+  const watchers = new Map<StateWatcher, Progress>();
 
   /** Sends the events that the watcher wants, and drops the watcher if it does not keep up. */
-  const send = (watcher: Watcher, events: readonly ChangeEvent[]): void => {
+  const send = (watcher: StateWatcher, events: readonly ChangeEvent[]): void => {
     const progress = watchers.get(watcher);
     if (progress === undefined) return;
     const { from } = progress;

@@ -13,7 +13,7 @@ import type { Env } from '../../sdk/env.ts';
 import type { Locks } from './locks.ts';
 import type { TransactionTable } from './transaction-table.ts';
 import type {
-  Prepared,
+  PreparedTransaction,
   ToCoordinator,
   ToParticipant,
   TransactionId,
@@ -59,7 +59,7 @@ export function participant<Work, Result, Change>(
       write({ kind: 'prepared', ...prepared }, () => vote(prepared));
     });
   };
-  const vote = ({ transaction, coordinator, result }: Prepared<Result, Change>): void =>
+  const vote = ({ transaction, coordinator, result }: PreparedTransaction<Result, Change>): void =>
     send(coordinator, { kind: 'prepared', transaction, result });
   /**
    * Commits the transaction with the timestamp `committedAt`, or aborts it if that is undefined.

@@ -3,17 +3,22 @@
  * those that it has decided to commit as a coordinator.
  */
 import type { ReplicatedState } from '../low-water-mark/replicated-state.ts';
-import type { Decision, Prepared, TransactionId, TransactionRecord } from './transaction.ts';
+import type {
+  Decision,
+  PreparedTransaction,
+  TransactionId,
+  TransactionRecord,
+} from './transaction.ts';
 
 export interface TransactionTable<Result, Change> extends ReplicatedState<Saved<Result, Change>> {
   /** In doubt: the outcome is not known here. */
-  readonly prepared: ReadonlyMap<TransactionId, Prepared<Result, Change>>;
+  readonly prepared: ReadonlyMap<TransactionId, PreparedTransaction<Result, Change>>;
   readonly decided: ReadonlyMap<TransactionId, Decision>;
   apply(record: TransactionRecord<Result, Change>): void;
 }
 
 interface Saved<Result, Change> {
-  readonly prepared: readonly Prepared<Result, Change>[];
+  readonly prepared: readonly PreparedTransaction<Result, Change>[];
   readonly decided: readonly Decision[];
 }
 
@@ -21,7 +26,7 @@ interface Saved<Result, Change> {
 export function transactionTable<Result, Change>(
   install: (change: Change, at: number) => void,
 ): TransactionTable<Result, Change> {
-  const prepared = new Map<TransactionId, Prepared<Result, Change>>();
+  const prepared = new Map<TransactionId, PreparedTransaction<Result, Change>>();
   const decided = new Map<TransactionId, Decision>();
   return {
     prepared,

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../src/core/model/ids.ts';
 export type TransactionId = string;
 
 /** What a participant promised: it can commit, whatever happens, until it receives the outcome. */
-export interface Prepared<Result, Change> {
+export interface PreparedTransaction<Result, Change> {
   readonly transaction: TransactionId;
   readonly coordinator: NodeId;
   /** The keys that stay locked. */
@@ -42,7 +42,7 @@ export type ToCoordinator<Result> =
 
 /** The records that a node writes to its log: three as a participant, two as a coordinator. */
 export type TransactionRecord<Result, Change> =
-  | ({ readonly kind: 'prepared' } & Prepared<Result, Change>)
+  | ({ readonly kind: 'prepared' } & PreparedTransaction<Result, Change>)
   | { readonly kind: 'committed'; readonly transaction: TransactionId; readonly at: number }
   | { readonly kind: 'aborted'; readonly transaction: TransactionId }
   | ({ readonly kind: 'decided' } & Decision)

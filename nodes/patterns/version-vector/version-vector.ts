@@ -22,7 +22,7 @@ import type { Env } from '../../sdk/env.ts';
 export type VersionVector = Readonly<Record<string, number>>;
 
 /** One value, identified by its dot. */
-export interface Version {
+export interface DottedVersion {
   readonly node: string;
   readonly count: number;
   readonly value: Value;
@@ -36,7 +36,7 @@ export interface Siblings {
    */
   readonly seen: VersionVector;
   /** The values that no write has replaced, ordered by their dots. */
-  readonly versions: readonly Version[];
+  readonly versions: readonly DottedVersion[];
 }
 
 /** The context of a write: what it replaces. */
@@ -98,11 +98,11 @@ export const versionVectors = {
   }),
 };
 
-const hasSeen = (seen: VersionVector, { node, count }: Version): boolean =>
+const hasSeen = (seen: VersionVector, { node, count }: DottedVersion): boolean =>
   count <= (seen[node] ?? 0);
 
 /** Whether a version survives a merge with this state, which has not seen it or still has it. */
-const isKept = (version: Version, { seen, versions }: Siblings): boolean =>
+const isKept = (version: DottedVersion, { seen, versions }: Siblings): boolean =>
   !hasSeen(seen, version) || versions.some((each) => byDot(each, version) === 0);
 
 /** The higher count for each node. Nodes are sorted, so that equal vectors have equal JSON. */
@@ -113,5 +113,5 @@ function newestOf(one: VersionVector, other: VersionVector): VersionVector {
   );
 }
 
-const byDot = (a: Version, b: Version): number =>
+const byDot = (a: DottedVersion, b: DottedVersion): number =>
   a.node === b.node ? a.count - b.count : a.node < b.node ? -1 : 1;

@@ -1,19 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { versionedValueBugs } from './bugs.ts';
-import { versioning, type Versioning, type Versions } from './versioned-value.ts';
+import { versioning, type Versioning, type TimedVersions } from './versioned-value.ts';
 
 /**
  * Versions of these times, with their time as the value; `mark` is the low-water mark of the last.
  */
-const versionsOf = (part: Versioning, times: readonly number[], mark = 0): Versions<number> =>
-  times.reduce<Versions<number>>(
+const versionsOf = (part: Versioning, times: readonly number[], mark = 0): TimedVersions<number> =>
+  times.reduce<TimedVersions<number>>(
     (versions, time, place) =>
       part.add(versions, { time, value: time }, place === times.length - 1 ? mark : 0),
     [],
   );
 
-const read = (part: Versioning, versions: Versions<number>, time: number): number | undefined =>
-  part.at(versions, time)?.value;
+const read = (
+  part: Versioning,
+  versions: TimedVersions<number>,
+  time: number,
+): number | undefined => part.at(versions, time)?.value;
 
 describe('versioned value', () => {
   test('is at each time what was written last before', () => {

@@ -9,23 +9,27 @@
  *   a read at 5 finds nothing, though x had the version of time 3 until 8.
  */
 
-export interface Version<Value> {
+export interface TimedVersion<Value> {
   /** The key has this value from this time until the time of the next version. */
   readonly time: number;
   readonly value: Value;
 }
 
 /** The versions of one key, oldest first. */
-export type Versions<Value> = readonly Version<Value>[];
+export type TimedVersions<Value> = readonly TimedVersion<Value>[];
 
 export interface Versioning {
   /**
    * Adds a version that is later than all others, and discards those that no read at `mark` or
    * later needs.
    */
-  add<Value>(versions: Versions<Value>, version: Version<Value>, mark: number): Versions<Value>;
+  add<Value>(
+    versions: TimedVersions<Value>,
+    version: TimedVersion<Value>,
+    mark: number,
+  ): TimedVersions<Value>;
   /** The newest version that is not later than `time`; undefined if there is none. */
-  at<Value>(versions: Versions<Value>, time: number): Version<Value> | undefined;
+  at<Value>(versions: TimedVersions<Value>, time: number): TimedVersion<Value> | undefined;
 }
 
 export const versioning: Versioning = {

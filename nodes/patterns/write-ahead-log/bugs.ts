@@ -8,7 +8,7 @@ import {
   type OpenSnapshots,
 } from '../low-water-mark/snapshots.ts';
 import type { LogPosition } from './entry.ts';
-import { lengthOfRecord, readRecord, type DecodeRecord } from './record.ts';
+import { lengthOfRecord, parseWalRecord, type DecodeRecord } from './record.ts';
 import { replay, type ReplayFile } from './replay.ts';
 import { openLogBy, openWriteAheadLog, type OpenLog } from './write-ahead-log.ts';
 
@@ -89,7 +89,7 @@ const replayWithoutCut: ReplayFile = (file, first) => {
 const decodeUnchecked: DecodeRecord = (bytes, offset) => {
   const length = lengthOfRecord(bytes, offset);
   try {
-    return length === undefined ? undefined : readRecord(bytes, offset, length);
+    return length === undefined ? undefined : parseWalRecord(bytes, offset, length);
   } catch {
     return undefined;
   }

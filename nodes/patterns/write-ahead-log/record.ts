@@ -16,7 +16,7 @@ import { checksum } from './checksum.ts';
 import { encodedCommand } from './encoded-command.ts';
 import { logIndex, type LogEntry, type LogIndex, type LogPosition } from './entry.ts';
 
-export interface LogRecord {
+export interface WalRecord {
   /** The position of the entry, or of the last one before the mark. */
   readonly at: LogPosition;
   /** Undefined for a mark. */
@@ -62,12 +62,12 @@ function encode(at: LogPosition, command: Uint8Array, durable: LogIndex): Uint8A
 }
 
 /** The record that begins at `offset`; undefined if it is incomplete or damaged. */
-export function decodeRecord(bytes: Buffer, offset: number): LogRecord | undefined {
+export function decodeRecord(bytes: Buffer, offset: number): WalRecord | undefined {
   const length = lengthOfRecord(bytes, offset);
   if (length === undefined) return undefined;
   const sum = checksum(bytes, offset + checksummedFrom, offset + length);
   const storedSum = bytes.readUInt32BE(offset + checksumOffset);
-  return sum === storedSum ? readRecord(bytes, offset, length) : undefined;
+  return sum === storedSum ? parseWalRecord(bytes, offset, length) : undefined;
 }
 
 /** The length in the record's header; undefined if no complete record can begin here. */
@@ -79,7 +79,7 @@ export function lengthOfRecord(bytes: Buffer, offset: number): number | undefine
 }
 
 /** Parses the bytes of a record without checking them; throws if the command is not JSON. */
-export function readRecord(bytes: Buffer, offset: number, length: number): LogRecord {
+export function parseWalRecord(bytes: Buffer, offset: number, length: number): WalRecord {
   const at = {
     index: logIndex(bytes.readUInt32BE(offset + indexOffset)),
     generation: generation(bytes.readUInt32BE(offset + generationOffset)),

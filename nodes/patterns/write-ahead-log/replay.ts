@@ -17,7 +17,7 @@
  * If no other node has the entry, the log syncs the mark as well (its option `isOnlyCopy`).
  */
 import { beforeFirst, type LogEntry, logIndex, type LogIndex, type LogPosition } from './entry.ts';
-import { decodeRecord, type DecodeRecord, type LogRecord } from './record.ts';
+import { decodeRecord, type DecodeRecord, type WalRecord } from './record.ts';
 
 export type ReplayFile = (file: Uint8Array, first: LogIndex) => Replayed;
 
@@ -113,7 +113,7 @@ function* recordsAfter(
   bytes: Buffer,
   offset: number,
   decode: DecodeRecord,
-): Generator<LogRecord, void> {
+): Generator<WalRecord, void> {
   for (let at = bytes.indexOf('WAL1', offset); at >= 0; at = bytes.indexOf('WAL1', at + 1)) {
     const record = decode(bytes, at);
     if (record !== undefined) yield record;

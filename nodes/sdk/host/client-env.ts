@@ -3,11 +3,11 @@ import type { Address, NodeStatus } from '../../../src/core/seams/system.ts';
 import type { MonotonicTimeMs } from '../../../src/core/time.ts';
 import { askStatus } from '../../kit/ask-status.ts';
 import type { ClientEnv } from '../../kit/node-connection.ts';
-import { dial } from './framed-socket.ts';
+import { dialFramed } from './framed-socket.ts';
 
 export function hostClientEnv(address: Address): ClientEnv {
   return {
-    dial: (events) => dial(address, events),
+    dial: (events) => dialFramed(address, events),
     monotonicNow: () => performance.now() as MonotonicTimeMs,
     after(delayMs, callback) {
       const timer = setTimeout(callback, delayMs);

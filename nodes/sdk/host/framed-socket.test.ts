@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Address } from '../../../src/core/seams/system.ts';
 import { encodeFrame, frameBytesMax } from '../frames.ts';
 import type { Connection, Frame } from '../network.ts';
-import { dial, FramedSocket, sendAtEndOfTurn } from './framed-socket.ts';
+import { dialFramed, FramedSocket, sendAtEndOfTurn } from './framed-socket.ts';
 
 /** A listener on loopback for one test. */
 async function listen(accept: (socket: Socket) => void) {
@@ -18,7 +18,7 @@ function dialled(address: Address, opened: (connection: Connection) => void = ()
   const frames: Frame[] = [];
   let connection: Connection;
   const closed = new Promise<string>((resolve) => {
-    connection = dial(address, {
+    connection = dialFramed(address, {
       opened: () => opened(connection),
       frame: (frame) => frames.push(frame),
       closed: resolve,
@@ -66,7 +66,7 @@ describe('a framed socket', () => {
     using server = await listen((socket) => void socket.on('error', () => {}).resume());
     let whenOpen = false;
     const sent = await new Promise<boolean[]>((resolve) => {
-      const connection = dial(server.address, {
+      const connection = dialFramed(server.address, {
         opened() {
           whenOpen = connection.send({ kind: 'a' });
           connection.close();
@@ -85,7 +85,7 @@ describe('a framed socket', () => {
     using server = await listen((socket) => void socket.on('error', () => {}).pause());
     const text = 'x'.repeat(1_000_000);
     const taken = await new Promise<number>((resolve) => {
-      const connection = dial(server.address, {
+      const connection = dialFramed(server.address, {
         opened() {
           let count = 0;
           while (connection.send({ kind: 'large', text } as Frame)) count++;
@@ -107,7 +107,7 @@ describe('a framed socket', () => {
     });
     const heard: string[] = [];
     await new Promise<void>((resolve) => {
-      const connection = dial(server.address, {
+      const connection = dialFramed(server.address, {
         opened: () => {},
         frame({ kind }) {
           heard.push(kind);

@@ -16,7 +16,7 @@ export type SendSoon = (send: () => void) => void;
 export const sendAtEndOfTurn: SendSoon = (send) => setImmediate(send);
 
 /** Connects to an address. No event, not even `opened`, is delivered before this returns. */
-export function dial(
+export function dialFramed(
   address: Address,
   events: DialEvents,
   sendSoon: SendSoon = sendAtEndOfTurn,

@@ -14,7 +14,7 @@ import { messageOf } from '../../../src/core/errors.ts';
 import { Agent, request } from '../../../src/core/host/http.ts';
 import type { Address } from '../../../src/core/seams/system.ts';
 
-export interface HttpRequest {
+export interface JsonHttpRequest {
   readonly method: 'GET' | 'POST';
   readonly path: string;
   /** Sent as JSON. */
@@ -65,7 +65,7 @@ export class HttpConnection {
    * Resolves with the response, whatever its status. Must not be called again before that. Aborting
    * closes the connection.
    */
-  async ask(httpRequest: HttpRequest, signal: AbortSignal): Promise<HttpTextResponse> {
+  async ask(httpRequest: JsonHttpRequest, signal: AbortSignal): Promise<HttpTextResponse> {
     if (signal.aborted || !this.isOpen) throw new SessionError('not-sent');
     try {
       const response = await this.#send(httpRequest, signal);
@@ -83,7 +83,7 @@ export class HttpConnection {
     this.#socket.destroy();
   }
 
-  #send({ method, path, body }: HttpRequest, signal: AbortSignal): Promise<IncomingMessage> {
+  #send({ method, path, body }: JsonHttpRequest, signal: AbortSignal): Promise<IncomingMessage> {
     const text = body === undefined ? '' : JSON.stringify(body);
     const headers = {
       'content-type': 'application/json',

@@ -2,7 +2,7 @@
 import { createServer } from 'node:net';
 import type { NodeConfig } from '../../../src/core/seams/system.ts';
 import type { Network } from '../network.ts';
-import { dial, FramedSocket, type SendSoon } from './framed-socket.ts';
+import { dialFramed, FramedSocket, type SendSoon } from './framed-socket.ts';
 
 export function hostNetwork(
   config: Pick<NodeConfig, 'listen' | 'peers'>,
@@ -21,7 +21,7 @@ export function hostNetwork(
     connect(to, events) {
       const address = config.peers[to];
       if (address === undefined) throw new Error(`there is no link to ${to}`);
-      return dial(address, events, sendSoon);
+      return dialFramed(address, events, sendSoon);
     },
   };
 }
