@@ -4,7 +4,7 @@
  */
 import { appendFileSync, readFileSync } from 'node:fs';
 import {
-  type Channel,
+  type AssertionChannel,
   type FailpointFault,
   failpointsVariable,
   firstTimes,
@@ -13,7 +13,7 @@ import {
 } from './protocol.ts';
 
 /** Returns undefined if the process does not run under dsp. */
-export function fileChannel(): Channel | undefined {
+export function fileChannel(): AssertionChannel | undefined {
   const output = process.env[outputVariable];
   const faultFile = process.env[failpointsVariable];
   if (!output) return undefined;

@@ -16,7 +16,7 @@ const slotName = '__dspAssertions';
  * through a non-enumerable global, so that simulated programs see it too. The slot always exists,
  * because looking up a missing global at every call would be ten times slower.
  */
-export function simulatorSlot(): { channel: Channel | undefined } {
+export function simulatorSlot(): { channel: AssertionChannel | undefined } {
   const existing = Reflect.get(globalThis, slotName) as
     | ReturnType<typeof simulatorSlot>
     | undefined;
@@ -26,7 +26,7 @@ export function simulatorSlot(): { channel: Channel | undefined } {
 }
 
 /** Where assertions are reported: a file in a real process, or the simulator. */
-export interface Channel {
+export interface AssertionChannel {
   /** True once for each assertion and outcome, so that a hot path builds one line only. */
   isNew(kind: AssertionKind, message: string, condition: boolean): boolean;
   write(line: string): void;
@@ -41,7 +41,7 @@ const messagesMax = 2000;
  * Creates an `isNew` function. Each kind and outcome has a separate limit, so that other messages
  * cannot crowd out violations.
  */
-export function firstTimes(): Channel['isNew'] {
+export function firstTimes(): AssertionChannel['isNew'] {
   // Two sets of messages: index 0 for a false condition, 1 for a true one.
   const outcomes = (): Set<string>[] => [new Set(), new Set()];
   const seen = {

@@ -2,10 +2,10 @@
  * Collects the assertions of simulated nodes and decides when their failpoints fire. A failpoint is
  * a named point in a node's code at which dsp may inject a failure.
  *
- * Nodes report through a `Channel`. Simulated nodes run in dsp's process, so `dsp-harness/assert`
+ * Nodes report through a `AssertionChannel`. Simulated nodes run in dsp's process, so `dsp-harness/assert`
  * calls this module directly.
  */
-import { type Channel, firstTimes, isFiring, simulatorSlot } from '../assert/protocol.ts';
+import { type AssertionChannel, firstTimes, isFiring, simulatorSlot } from '../assert/protocol.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import type { ActiveFailpoints, Assertions } from '../core/seams/assertions.ts';
 import { nsPerMs } from '../core/time.ts';
@@ -18,7 +18,7 @@ import { currentProcess } from './process/node-process.ts';
  * The channel of the node that is running. A dead process has none, because its promises still
  * settle and may assert on any state.
  */
-function currentChannel(): Channel | undefined {
+function currentChannel(): AssertionChannel | undefined {
   const process = currentProcess();
   return process?.state === 'dead' ? undefined : process?.assertions;
 }
@@ -32,7 +32,7 @@ simulatorSlot().channel = {
 };
 
 export interface SimulatedAssertions extends Assertions {
-  readonly channelOf: (node: NodeId) => Channel;
+  readonly channelOf: (node: NodeId) => AssertionChannel;
 }
 
 export function simulatedAssertions(time: VirtualTime, topology: Topology): SimulatedAssertions {

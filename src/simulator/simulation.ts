@@ -9,7 +9,7 @@ import { exitMessage, exitStatusFor } from '../../nodes/kit/exit-report.ts';
 import { correctClock, NodeClock } from '../../nodes/sdk/node-clock.ts';
 import type { Env } from '../../nodes/sdk/env.ts';
 import type { NodeProgram, NodeSettings } from '../../nodes/sdk/program.ts';
-import type { Channel } from '../assert/protocol.ts';
+import type { AssertionChannel } from '../assert/protocol.ts';
 import { clientsHost, type HostId, type NodeId } from '../core/model/ids.ts';
 import { seededRandom, type Random } from '../core/random.ts';
 import type { NodeState } from '../core/seams/runtime.ts';
@@ -46,7 +46,7 @@ export interface SimulationOptions {
   /** By default the simulation's own `trace` and `logs`. */
   readonly output?: NodeOutput;
   /** If absent, the nodes' assertions and failpoints do nothing. */
-  readonly assertionsOf?: ((node: NodeId) => Channel) | undefined;
+  readonly assertionsOf?: ((node: NodeId) => AssertionChannel) | undefined;
   /** Called for every node that exits without being killed, with its status: `exit code 70`. */
   readonly onExit?: (node: NodeId, status: string) => void;
 }

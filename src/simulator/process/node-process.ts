@@ -4,7 +4,7 @@
  * exception in a callback ends the process, as an uncaught exception ends a real one.
  */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
-import type { Channel } from '../../assert/protocol.ts';
+import type { AssertionChannel } from '../../assert/protocol.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
 import { toWholeNs, type VirtualTime } from '../clock/virtual-time.ts';
@@ -46,7 +46,7 @@ export class NodeProcess implements NetworkProcess {
   /** Ends the process as killed by a signal. The simulation replaces it, to report the exit. */
   endBySignal: (name: string) => void = () => this.end();
   /** Receives the node's assertions and decides on its failpoints. Undefined if they are off. */
-  assertions: Channel | undefined;
+  assertions: AssertionChannel | undefined;
   readonly host: NodeId;
   readonly #time: VirtualTime;
   /**
