@@ -2,7 +2,7 @@
 import { globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import type { Row } from '../../src/campaign/row.ts';
+import type { CampaignRow } from '../../src/campaign/row.ts';
 import type { Mutant } from './draw.ts';
 
 export interface Result {
@@ -69,10 +69,10 @@ export async function isValid(
 const folderOf = (root: string, target: Mutant['target']): string =>
   'service' in target ? join(root, target.service) : root;
 
-const secondsOf = (rows: readonly Row[]): number =>
+const secondsOf = (rows: readonly CampaignRow[]): number =>
   rows.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
 
-const rowsIn = (out: string): Row[] =>
+const rowsIn = (out: string): CampaignRow[] =>
   globSync(join(out, 'campaigns/*/rows.jsonl'))
     .flatMap((path) => readFileSync(path, 'utf8').split('\n').slice(0, -1))
-    .map((line) => JSON.parse(line) as Row);
+    .map((line) => JSON.parse(line) as CampaignRow);

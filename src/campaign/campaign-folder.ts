@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { usageError } from '../core/errors.ts';
 import { readJson } from '../store/read-json.ts';
 import { createIn, folderName } from '../store/run-folder.ts';
-import type { Campaign } from './campaign.ts';
+import type { CampaignSpec } from './campaign.ts';
 import { campaignSchema } from './campaign-schema.ts';
 
 export const campaignFiles = {
@@ -28,7 +28,7 @@ const campaignsIn = (outFolder: string): string => join(outFolder, 'campaigns');
  */
 export function createCampaignFolder(
   outFolder: string,
-  campaign: Campaign,
+  campaign: CampaignSpec,
   startedAt: Date,
 ): string {
   const folder = join(campaignsIn(outFolder), folderName(startedAt, campaign.seeds.first));
@@ -38,7 +38,7 @@ export function createCampaignFolder(
   return folder;
 }
 
-export const readCampaign = (folder: string): Campaign =>
+export const readCampaign = (folder: string): CampaignSpec =>
   readJson(join(folder, campaignFiles.campaign), campaignSchema);
 
 /**

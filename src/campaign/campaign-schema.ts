@@ -1,6 +1,6 @@
 /**
  * The schemas of `campaign.json` and of the lines of `rows.jsonl`. The fields are documented on the
- * types `Campaign`, `Variation` and `Row`. A string argument says what was expected, for the error
+ * types `CampaignSpec`, `Variation` and `CampaignRow`. A string argument says what was expected, for the error
  * message.
  */
 import { z } from 'zod';
@@ -23,8 +23,8 @@ import {
   goalsSchema,
   verdictFields,
 } from '../store/verdict-schema.ts';
-import { keeps, seedsMax, type Campaign } from './campaign.ts';
-import type { Row } from './row.ts';
+import { keeps, seedsMax, type CampaignSpec } from './campaign.ts';
+import type { CampaignRow } from './row.ts';
 
 const positive = z.int('a whole number above 0').min(1, 'a whole number above 0');
 
@@ -55,7 +55,7 @@ const variationSchema = object({
   place: count.exactOptional(),
 });
 
-export const campaignSchema: z.ZodType<Campaign> = object({
+export const campaignSchema: z.ZodType<CampaignSpec> = object({
   format: z.literal('dsp-campaign', '"dsp-campaign"'),
   version: z.literal(1, '1'),
   dsp: text,
@@ -79,7 +79,7 @@ const failureKindsSchema = z.array(
   'a list of objects',
 );
 
-export const rowSchema: z.ZodType<Row> = object({
+export const rowSchema: z.ZodType<CampaignRow> = object({
   ...verdictFields,
   cell: text,
   seed: text,

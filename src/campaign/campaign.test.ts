@@ -7,11 +7,11 @@ import {
   runNumberOf,
   runNumbers,
   runsPlanned,
-  type Campaign,
+  type CampaignSpec,
 } from './campaign.ts';
 import { openRunSet } from './run-set.ts';
 
-const keysOf = (campaign: Campaign): string[] =>
+const keysOf = (campaign: CampaignSpec): string[] =>
   Array.from(plannedRuns(campaign), ({ cell, plan }) => `${plan.seed} ${cell.name}`);
 
 const sizes = { cells: fc.integer({ min: 1, max: 7 }), seeds: fc.integer({ min: 1, max: 40 }) };

@@ -9,12 +9,12 @@ import { seededRandom } from '../core/random.ts';
 import { seedOfRun } from '../config/settings.ts';
 import { variedPlan, type Variation, withNemeses } from './variation.ts';
 
-export interface Campaign {
+export interface CampaignSpec {
   readonly format: 'dsp-campaign';
   readonly version: 1;
   /** The version of dsp that started the campaign. */
   readonly dsp: string;
-  readonly cells: readonly Cell[];
+  readonly cells: readonly CampaignCell[];
   readonly seeds: Seeds;
   /** Absent if one machine runs the whole campaign. */
   readonly shard?: Shard;
@@ -29,7 +29,7 @@ export interface Campaign {
 }
 
 /** One entry of the matrix: a system with a workload and a nemesis, or a mix of nemeses. */
-export interface Cell {
+export interface CampaignCell {
   /** Unique in its campaign. */
   readonly name: string;
   /** The plan for the first seed. */
@@ -56,12 +56,12 @@ export const keeps = ['failed', 'all', 'none'] as const;
 export type Keep = (typeof keeps)[number];
 
 export interface PlannedRun {
-  readonly cell: Cell;
+  readonly cell: CampaignCell;
   /** The cell's plan with the run's own seed and the settings drawn from it. */
   readonly plan: Plan;
 }
 
-type Matrix = Pick<Campaign, 'cells' | 'seeds' | 'shard'>;
+type Matrix = Pick<CampaignSpec, 'cells' | 'seeds' | 'shard'>;
 
 /** The number of runs in all shards together. Runs are numbered from 0. */
 export const runsInMatrix = ({ cells, seeds }: Matrix): number => cells.length * seeds.count;

@@ -18,8 +18,8 @@ import type { Plan } from '../core/model/plan.ts';
 import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { runName } from '../report/text/judged-run.ts';
 import { kindOf } from '../runtimes/capabilities.ts';
-import type { Cell } from './campaign.ts';
-import { pairsOf, variationOf, type IsFree } from './variation.ts';
+import type { CampaignCell } from './campaign.ts';
+import { familyPairs, variationOf, type IsFree } from './variation.ts';
 import { type Widening, wideVariation } from './wide-variation.ts';
 
 export interface MatrixEntries {
@@ -56,7 +56,7 @@ export function cellsOf(
   entries: MatrixEntries,
   definitions: Definitions,
   isFree?: IsFree,
-): Cell[] {
+): CampaignCell[] {
   const { workloadIs, defaultOptions: usualOptions = {}, without = [] } = entries;
   // Step 1: make each cell's plan, and note the families that its system and workload support.
   const entryPlans = [...entries.systems].flatMap(([system, workloads]) => {
@@ -100,7 +100,7 @@ export function cellsOf(
   });
   // Step 2: add the variations. A mix that the user spelled out is never replaced by a pair.
   const explicitMixes = new Set(entries.nemeses.map((mix) => mix.join()));
-  const cells = entryPlans.map(({ plan, families }, place): Cell => {
+  const cells = entryPlans.map(({ plan, families }, place): CampaignCell => {
     const name = runName(plan);
     // A sweep or an exploration chooses its own load as it goes, so it has nothing to vary.
     if (isFree === undefined || !modeTraitsOf(plan).hasPlannedLoad) return { name, plan };
@@ -134,8 +134,8 @@ function pairsFor(
   all: readonly string[],
 ): readonly (readonly string[])[] {
   if (cellNemeses.length === 1)
-    return pairsOf(all).filter((pair) => pair.includes(cellNemeses[0]!));
-  return cellNemeses.length > 2 ? pairsOf(cellNemeses) : [];
+    return familyPairs(all).filter((pair) => pair.includes(cellNemeses[0]!));
+  return cellNemeses.length > 2 ? familyPairs(cellNemeses) : [];
 }
 
 /**

@@ -12,7 +12,7 @@ import { renderReport } from '../report/render.ts';
 import { recheckCommand } from '../store/run-commands.ts';
 import { readVerdict } from '../store/read-run.ts';
 import { writeVerdict } from '../store/run-folder.ts';
-import type { Row } from './row.ts';
+import type { CampaignRow } from './row.ts';
 
 /**
  * Whether a path, relative to the run's folder, may be copied: a `.json`, `.jsonl`, `.log`,
@@ -37,9 +37,9 @@ const runFolderPattern = /^runs\/[^./\\][^/\\]*\/\w[\w.-]*$/;
  */
 export async function adoptRun(
   campaignFolder: string,
-  row: Row,
+  row: CampaignRow,
   fill: (path: string) => Promise<void> | void,
-): Promise<Row> {
+): Promise<CampaignRow> {
   const requested = row.folder ?? '';
   if (!runFolderPattern.test(requested))
     throw dataError(`${shown(requested)} is not the name of a run's folder`);
@@ -61,7 +61,7 @@ export async function adoptRun(
   return { ...row, folder };
 }
 
-export function withoutFolder(row: Row): Row {
+export function withoutFolder(row: CampaignRow): CampaignRow {
   const { folder: _, ...rest } = row;
   return rest;
 }

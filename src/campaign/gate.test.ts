@@ -12,18 +12,18 @@ import { defaultBudget } from '../core/seams/checker.ts';
 import { type CheckResult, invalid, unknown } from '../core/findings/verdict.ts';
 import { junitXml } from '../report/text/junit.ts';
 import { failedCheck, outOfBudget } from '../judge/run-checks.ts';
-import { failsAs, failureOf } from './shrink/same-failure.ts';
+import { failsAs, targetFailureOf } from './shrink/same-failure.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import { briefly } from './workers/perform.ts';
+import { toBriefVerdict } from './workers/perform.ts';
 import { rowSchema } from './campaign-schema.ts';
 import { failureKindsOf, kindOfFinding } from './fingerprint.ts';
-import { junitGate, readPolicy, type Policy } from './policy.ts';
+import { junitGate, readPolicy, type FailurePolicy } from './policy.ts';
 import { openTally } from './summary.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'dsp-known-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function knowing(...lines: readonly string[]): Policy {
+function knowing(...lines: readonly string[]): FailurePolicy {
   writeFileSync(join(folder, 'known.txt'), lines.join('\r\n'));
   return readPolicy(join(folder, 'known.txt'))!;
 }
@@ -61,8 +61,8 @@ const runOf = (...checks: readonly CheckResult[]): VerdictFile => ({
 const fingerprintsOf = (run: VerdictFile) => failureKindsOf(run).map((kind) => kind.fingerprint);
 
 /** The gate of a campaign. That of `dsp test`, and the run's `junit.xml`, must agree with it. */
-function gateOf(policy: Policy, run: VerdictFile) {
-  const row = rowWith({ verdict: 'invalid', failureKinds: failureKindsOf(briefly(run)) });
+function gateOf(policy: FailurePolicy, run: VerdictFile) {
+  const row = rowWith({ verdict: 'invalid', failureKinds: failureKindsOf(toBriefVerdict(run)) });
   const tally = openTally(campaignOf({ seeds: 1 }), policy);
   tally.add(rowSchema.parse(JSON.parse(JSON.stringify(row))));
   const gate = tally.summary().gate!;
@@ -122,13 +122,15 @@ describe('a known crash', () => {
       summary,
       entries,
     }));
-    expect(failsAs(failureOf({ ...run, findings })!, run)).toBe(true);
+    expect(failsAs(targetFailureOf({ ...run, findings })!, run)).toBe(true);
   });
 
   test('does not replace another failure during shrinking', async () => {
-    const failure = failureOf(runOf(await crash('RangeError: no entry 1')))!;
-    expect(failsAs(failure, briefly(runOf(await crash('RangeError: no entry 2'))))).toBe(true);
-    expect(failsAs(failure, briefly(runOf(await crash('TypeError: x'))))).toBe(false);
+    const failure = targetFailureOf(runOf(await crash('RangeError: no entry 1')))!;
+    expect(failsAs(failure, toBriefVerdict(runOf(await crash('RangeError: no entry 2'))))).toBe(
+      true,
+    );
+    expect(failsAs(failure, toBriefVerdict(runOf(await crash('TypeError: x'))))).toBe(false);
   });
 });
 
@@ -201,7 +203,7 @@ describe('a known log line', () => {
     const fresh = await crash('TypeError: x');
     const run = runOf(old, notRecovered, fresh);
     const { newFinding } = gatedRun(sample.plan, run, knowing(known));
-    const failure = failureOf(run, newFinding)!;
+    const failure = targetFailureOf(run, newFinding)!;
     const stillFails = [run, runOf(fresh), runOf(old)].map((each) => failsAs(failure, each));
     expect(stillFails).toEqual([true, true, false]);
   });

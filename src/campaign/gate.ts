@@ -11,10 +11,10 @@ import { type FailureKind, isError } from './fingerprint.ts';
 import { goalFingerprint } from './goals.ts';
 import { hasUnfinishedSteps, kindsOfRun, type FailureGroup, type GroupedRun } from './groups.ts';
 import type { KnownLine } from './known-file.ts';
-import { fails, linesFor, type Policy } from './policy.ts';
+import { fails, linesFor, type FailurePolicy } from './policy.ts';
 
 /** The gate's result. The lists hold fingerprints. */
-export interface Gate {
+export interface GateResult {
   readonly passed: boolean;
   readonly failing: readonly string[];
   readonly known: readonly string[];
@@ -37,11 +37,15 @@ export interface OpenGate {
    * `isComplete` says that all planned runs finished; without that, the gate fails. `unmet` are the
    * assertions that should hold in some run, but never did.
    */
-  result(groups: readonly FailureGroup[], isComplete: boolean, unmet?: readonly Assertion[]): Gate;
+  result(
+    groups: readonly FailureGroup[],
+    isComplete: boolean,
+    unmet?: readonly Assertion[],
+  ): GateResult;
 }
 
 /** Evaluates each run and not each group, because an alias may match only some runs of a group. */
-export function openGate(policy: Policy): OpenGate {
+export function openGate(policy: FailurePolicy): OpenGate {
   // Fingerprints that fail the command, and those that no line of `--known` matches.
   const failing = new Set<string>();
   const unlisted = new Set<string>();
@@ -96,7 +100,7 @@ const displayLine = ({ fingerprint, readings }: KnownLine): string =>
 /**
  * Formats the result with one fingerprint on each line, ready to be copied into a `--known` file.
  */
-export function gateLines(gate: Gate): string[] {
+export function gateLines(gate: GateResult): string[] {
   const part = (title: string, all: readonly string[] = []): string[] =>
     all.length === 0 ? [] : [`  ${title}:`, ...all.map((each) => `    ${each}`)];
   const unfinished = gate.stoppedEarly

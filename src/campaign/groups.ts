@@ -4,11 +4,14 @@
  */
 import { present } from '../core/data/present.ts';
 import { kindFromWords, titled, verdictIn, type FailureKind } from './fingerprint.ts';
-import type { Row } from './row.ts';
+import type { CampaignRow } from './row.ts';
 
-export type GroupedRun = Omit<Row, 'wallSeconds' | 'cpuSeconds'>;
+export type GroupedRun = Omit<CampaignRow, 'wallSeconds' | 'cpuSeconds'>;
 
-export interface Example extends Pick<Row, 'cell' | 'seed' | 'summary' | 'replay' | 'folder'> {
+export interface Example extends Pick<
+  CampaignRow,
+  'cell' | 'seed' | 'summary' | 'replay' | 'folder'
+> {
   readonly operations?: number;
 }
 
@@ -20,7 +23,7 @@ export interface FailureGroup {
   readonly smallest: Example;
 }
 
-export interface Groups {
+export interface FailureGroups {
   add(run: GroupedRun): void;
   /** Sorted by verdict, violations first, and then by frequency. */
   all(): FailureGroup[];
@@ -47,13 +50,13 @@ function failuresOf(run: GroupedRun): readonly FailureKind[] {
  */
 export const isSweepStop = (
   { fingerprint }: FailureKind,
-  { verdict }: Pick<Row, 'verdict'>,
+  { verdict }: Pick<CampaignRow, 'verdict'>,
 ): boolean => verdict === 'invalid' && fingerprint === 'unknown sweep undecided';
 
 export const hasUnfinishedSteps = (run: GroupedRun): boolean =>
   run.failureKinds?.some((kind) => isSweepStop(kind, run)) === true;
 
-export function openGroups(): Groups {
+export function openGroups(): FailureGroups {
   const groups = new Map<string, FailureGroup>();
   return {
     add(run) {

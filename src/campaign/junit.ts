@@ -7,9 +7,9 @@ import { caseOfWarning } from '../report/text/junit.ts';
 import { suitesXml, type Case, type Suite } from '../report/text/junit-xml.ts';
 import { verdictIn } from './fingerprint.ts';
 import { groupLine, hasUnfinishedSteps, kindsOfRun, type FailureGroup } from './groups.ts';
-import type { Gate } from './gate.ts';
+import type { GateResult } from './gate.ts';
 import type { CampaignSummary, CellSummary } from './summary.ts';
-import type { Row } from './row.ts';
+import type { CampaignRow } from './row.ts';
 
 /** The content of the file; `folder` is the campaign's folder as shown to people. */
 export const campaignJunit = (summary: CampaignSummary, folder: string): string =>
@@ -77,7 +77,11 @@ const caseOfAll = ({ runs, planned, valid, cpuSeconds, confidence }: CellSummary
  * The test case for one kind of failure. It is named by the fingerprint, so that a CI can follow a
  * failure from one campaign to the next.
  */
-function caseOf(group: FailureGroup, failures: readonly Row[], gate: Gate | undefined): Case {
+function caseOf(
+  group: FailureGroup,
+  failures: readonly CampaignRow[],
+  gate: GateResult | undefined,
+): Case {
   const { fingerprint, smallest } = group;
   const rows = failures.filter((row) =>
     kindsOfRun(row).some((kind) => kind.fingerprint === fingerprint),

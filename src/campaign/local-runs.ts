@@ -4,7 +4,7 @@
  */
 import { openWorker, type Worker } from './workers/worker.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
-import { plannedRun, type Campaign } from './campaign.ts';
+import { plannedRun, type CampaignSpec } from './campaign.ts';
 import { makeRun } from './make-run.ts';
 import { workThrough } from './pool.ts';
 import type { RowSource } from './run-campaign.ts';
@@ -28,7 +28,7 @@ export const localRuns =
  * Opens a worker with enough memory for every cell. Only simulated nodes run inside the worker, so
  * only they need it to count coverage.
  */
-export const openWorkerFor = ({ cells, coverage }: Campaign): Worker =>
+export const openWorkerFor = ({ cells, coverage }: CampaignSpec): Worker =>
   openWorker({
     countsCoverage: coverage === true && traitsOf(cells[0]!.plan.runtime).isVirtual,
     memoryMegabytes: Math.max(...cells.map(({ plan }) => memoryMegabytesOf(plan))),

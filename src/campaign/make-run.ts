@@ -12,13 +12,13 @@ import { traitsOf } from '../core/model/runtime-traits.ts';
 import { verdictWords } from '../report/text/judged-run.ts';
 import { writeGateFiles } from '../report/text/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
-import type { Judged, TaskOutcome, Task } from './workers/task.ts';
+import type { JudgedOutcome, TaskOutcome, Task } from './workers/task.ts';
 import type { Worker } from './workers/worker.ts';
-import { type Campaign, easedRun, type PlannedRun } from './campaign.ts';
+import { type CampaignSpec, easedRun, type PlannedRun } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
-import { rounded, rowOf, type Row } from './row.ts';
+import { rounded, campaignRowOf, type CampaignRow } from './row.ts';
 
-export interface MakeRunOptions extends Pick<Campaign, 'keep' | 'runSecondsMax' | 'coverage'> {
+export interface MakeRunOptions extends Pick<CampaignSpec, 'keep' | 'runSecondsMax' | 'coverage'> {
   /** The campaign's folder. */
   readonly folder: string;
   /** When it aborts, the run heals its faults, ends, and is judged on the history so far. */
@@ -35,7 +35,7 @@ export async function makeRun(
   run: PlannedRun,
   worker: Worker,
   options: MakeRunOptions,
-): Promise<Row | undefined> {
+): Promise<CampaignRow | undefined> {
   const row = await runOnce(run, worker, options);
   const eased = row?.reason === 'vacuous' ? easedRun(run) : undefined;
   if (row === undefined || eased === undefined) return row;
@@ -56,7 +56,7 @@ async function runOnce(
   run: PlannedRun,
   worker: Worker,
   options: MakeRunOptions,
-): Promise<Row | undefined> {
+): Promise<CampaignRow | undefined> {
   const { keep, folder, runSecondsMax: secondsMax, coverage = false, signal } = options;
   const { plan } = run;
   const inFolder: Task = {
@@ -68,11 +68,11 @@ async function runOnce(
   // A real run, or one whose folder is kept in any case, executes once, with a folder.
   if (!traitsOf(plan.runtime).isVirtual || keep === 'all') {
     const outcome = await worker.run({ ...inFolder, coverage }, signal, options.onNote);
-    return await applyKeep(rowOf(run, outcome), outcome, options);
+    return await applyKeep(campaignRowOf(run, outcome), outcome, options);
   }
   // Otherwise simulate it in memory, and repeat it with a folder only if it failed.
   const outcome = await worker.run({ mode: 'simulate', plan, secondsMax, coverage }, signal);
-  const row = rowOf(run, outcome);
+  const row = campaignRowOf(run, outcome);
   if (row === undefined || row.verdict === 'valid' || outcome.how !== 'judged') return row;
   if (keep === 'none') return row;
   const rerun = await worker.run(inFolder, signal);
@@ -83,10 +83,10 @@ async function runOnce(
 
 /** Keeps the run's folder and writes its report, or removes the folder, depending on `--keep`. */
 async function applyKeep(
-  row: Row | undefined,
+  row: CampaignRow | undefined,
   outcome: TaskOutcome,
   { folder, keep, onNote }: MakeRunOptions,
-): Promise<Row | undefined> {
+): Promise<CampaignRow | undefined> {
   if (outcome.how !== 'judged' || outcome.folder === undefined) return row;
   if (row === undefined || (row.verdict === 'valid' && keep !== 'all')) {
     rmSync(outcome.folder, { recursive: true, force: true });
@@ -105,7 +105,7 @@ async function applyKeep(
  * Whether two runs of one plan have different verdicts. A check that ran out of time depends on the
  * host, not on the seed, so that does not count as a difference.
  */
-const differs = (a: Judged, b: Judged): boolean =>
+const differs = (a: JudgedOutcome, b: JudgedOutcome): boolean =>
   verdictWords(a.verdict) !== verdictWords(b.verdict) &&
   ![a, b].some(({ verdict }) => verdict.reason === 'budget');
 
@@ -113,7 +113,12 @@ const differs = (a: Judged, b: Judged): boolean =>
  * The row of a run that was not deterministic. This is an error, because the results of other seeds
  * cannot be trusted either.
  */
-function nondeterministicRow(row: Row, first: Judged, rerun: Judged, folder: string): Row {
+function nondeterministicRow(
+  row: CampaignRow,
+  first: JudgedOutcome,
+  rerun: JudgedOutcome,
+  folder: string,
+): CampaignRow {
   const { kind: _, reason: __, failureKinds: ___, ...rest } = row;
   return {
     ...rest,

@@ -6,7 +6,7 @@ import { shortened } from '../core/text/visible-text.ts';
 import { verdictWords } from '../report/text/judged-run.ts';
 import { codeBlock, markdownTable, markdownText } from '../report/text/markdown.ts';
 import { signs } from '../report/text/summary.ts';
-import type { Campaign } from './campaign.ts';
+import type { CampaignSpec } from './campaign.ts';
 import { groupLine } from './groups.ts';
 import { gateLines } from './gate.ts';
 import { reachLines } from './reach-lines.ts';
@@ -14,7 +14,7 @@ import type { CampaignSummary } from './summary.ts';
 
 /** The content of the file; `folder` is the campaign's folder as shown to people. */
 export function campaignMarkdown(
-  { seeds, shard }: Campaign,
+  { seeds, shard }: CampaignSpec,
   summary: CampaignSummary,
   folder: string,
 ): string {

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { campaignOf, rowWith } from '../../test/support/campaign.ts';
 import { temporaryFolder } from '../runtimes/leftovers/temporary-folder.ts';
-import type { Campaign } from './campaign.ts';
+import type { CampaignSpec } from './campaign.ts';
 import { createCampaignFolder } from './campaign-folder.ts';
 import { openMerge } from './merge.ts';
-import type { Row } from './row.ts';
+import type { CampaignRow } from './row.ts';
 import { appendRow } from './row-file.ts';
 import { runCampaign, type RowSource } from './run-campaign.ts';
 
@@ -20,7 +20,7 @@ beforeEach(() => {
 const whole = campaignOf({ seeds: 2 });
 let shards = 0;
 
-function shard(rows: readonly Row[], changes: Partial<Campaign> = {}): void {
+function shard(rows: readonly CampaignRow[], changes: Partial<CampaignSpec> = {}): void {
   const folder = createCampaignFolder(out, { ...whole, ...changes }, new Date((shards += 1)));
   for (const row of rows) appendRow(folder, row);
 }
@@ -34,7 +34,7 @@ function merged() {
   return completed(campaign, folder, source);
 }
 
-function completed(campaign: Campaign, folder: string, source: RowSource) {
+function completed(campaign: CampaignSpec, folder: string, source: RowSource) {
   const { signal } = new AbortController();
   const callbacks = { onRow: ignore, onTally: ignore, onNote: ignore, onActive: ignore };
   const stops = { signal, stopNow: signal, stopAtFirst: false };
@@ -53,7 +53,7 @@ test('a violation counts even if a duplicate of its run passed and its folder is
   expect(await merged()).toMatchObject({ verdict: 'invalid', runs: 2, valid: 1 });
 });
 
-const foreign = (seed: string, verdict: Row['verdict']): Row =>
+const foreign = (seed: string, verdict: CampaignRow['verdict']): CampaignRow =>
   rowWith({ seed, verdict, replay: 'echo foreign' });
 
 function expectOwnCommands(folder: string, files: readonly string[]): void {
@@ -80,7 +80,7 @@ test.each([
   expectOwnCommands(folder, []);
 });
 
-test.each<[string, Partial<Campaign>]>([
+test.each<[string, Partial<CampaignSpec>]>([
   ['--seed', { seeds: { first: '2', count: 2 } }],
   ['the version of dsp', { dsp: '9.0.0' }],
   ['nodes of cell-1', { cells: [{ name: 'cell-1', plan: { ...whole.cells[0]!.plan, nodes: 9 } }] }],

@@ -6,17 +6,17 @@ import { cpSync, existsSync, readdirSync, realpathSync, statSync } from 'node:fs
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { dataError, messageOf, usageError } from '../core/errors.ts';
-import type { Campaign } from './campaign.ts';
+import type { CampaignSpec } from './campaign.ts';
 import { campaignFiles, readCampaign } from './campaign-folder.ts';
 import { adoptRun, dataFilesIn, withoutFolder } from './foreign-run.ts';
-import { withTrustedReplay, type Row } from './row.ts';
+import { withTrustedReplay, type CampaignRow } from './row.ts';
 import { storedRows } from './row-file.ts';
-import type { RowSource, Work } from './run-campaign.ts';
+import type { RowSource, CampaignWork } from './run-campaign.ts';
 import { openRunSet } from './run-set.ts';
 
 export interface Merge {
   /** The whole campaign that the shards belong to. */
-  readonly campaign: Campaign;
+  readonly campaign: CampaignSpec;
   readonly folders: readonly string[];
   readonly source: RowSource;
 }
@@ -78,7 +78,7 @@ function campaignsBelow(folder: string, depth: number): string[] {
 }
 
 /** Names the first aspect in which two campaigns differ; undefined if there is none. */
-function differenceOf(one: Campaign, other: Campaign): string | undefined {
+function differenceOf(one: CampaignSpec, other: CampaignSpec): string | undefined {
   const a = aspectsOf(one);
   const b = aspectsOf(other);
   return Object.keys({ ...a, ...b }).find((name) => !isDeepStrictEqual(a[name], b[name]));
@@ -88,7 +88,7 @@ function differenceOf(one: Campaign, other: Campaign): string | undefined {
  * What all shards must agree on. A plan's `given` is excluded: it records where settings came from,
  * which may differ between machines.
  */
-const aspectsOf = ({ dsp, seeds, cells, coverage }: Campaign): Record<string, unknown> => ({
+const aspectsOf = ({ dsp, seeds, cells, coverage }: CampaignSpec): Record<string, unknown> => ({
   'the version of dsp': dsp,
   '--seed': seeds.first,
   '--seeds': seeds.count,
@@ -108,7 +108,11 @@ const aspectsOf = ({ dsp, seeds, cells, coverage }: Campaign): Record<string, un
  * Copies a run's folder from its shard into the merged campaign. If that fails, the row is returned
  * without a folder.
  */
-async function withCopiedFolder(row: Row, shard: string, work: Work): Promise<Row> {
+async function withCopiedFolder(
+  row: CampaignRow,
+  shard: string,
+  work: CampaignWork,
+): Promise<CampaignRow> {
   if (row.folder === undefined) return row;
   const from = join(realpathSync(shard), row.folder);
   try {

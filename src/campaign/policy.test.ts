@@ -13,32 +13,36 @@ import type { VerdictFile } from '../store/verdict-file.ts';
 import { failureKindsOf, kindFromWords } from './fingerprint.ts';
 import { groupLine } from './groups.ts';
 import { campaignJunit } from './junit.ts';
-import { junitGate, readPolicy, type Policy } from './policy.ts';
-import type { Row } from './row.ts';
+import { junitGate, readPolicy, type FailurePolicy } from './policy.ts';
+import type { CampaignRow } from './row.ts';
 import { openTally } from './summary.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'dsp-known-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function knowing(text: string, encoding: BufferEncoding = 'utf8'): Policy | undefined {
+function knowing(text: string, encoding: BufferEncoding = 'utf8'): FailurePolicy | undefined {
   writeFileSync(join(folder, 'known.txt'), text, encoding);
   return readPolicy(join(folder, 'known.txt'));
 }
-function summaryOf(policy: Policy | undefined, rows: readonly Row[], seeds = rows.length) {
+function summaryOf(
+  policy: FailurePolicy | undefined,
+  rows: readonly CampaignRow[],
+  seeds = rows.length,
+) {
   const tally = openTally(campaignOf({ seeds }), policy);
   for (const row of rows) tally.add(row);
   return tally.summary();
 }
-const status = (policy: Policy | undefined, row: Row, seeds = 1): number =>
+const status = (policy: FailurePolicy | undefined, row: CampaignRow, seeds = 1): number =>
   gateStatus(summaryOf(policy, [row], seeds).gate!);
 const { verdict } = invalidRun('stale read of key 3');
 const anyTitle = 'invalid linearizable not-linearizable';
 const stale = `${anyTitle} stale read`;
-const failed = (changes: Partial<VerdictFile> = {}): Row =>
+const failed = (changes: Partial<VerdictFile> = {}): CampaignRow =>
   rowWith({ verdict: 'invalid', failureKinds: failureKindsOf({ ...verdict, ...changes }) });
 
 test('runs of one kind are one group and one test case', () => {
-  const sized = (seed: string, operations: number): Row => ({
+  const sized = (seed: string, operations: number): CampaignRow => ({
     ...failed(),
     seed,
     counts: { ...verdict.counts, operations },
@@ -78,7 +82,8 @@ test('a row without titles joins the group of its title', () => {
 });
 
 test('the junit.xml of a run fails only for what is not excused', () => {
-  const xml = (policy?: Policy): string => junitXml([invalidRun('stale read')], junitGate(policy));
+  const xml = (policy?: FailurePolicy): string =>
+    junitXml([invalidRun('stale read')], junitGate(policy));
   for (const policy of [knowing(stale), readPolicy(undefined, 'error')]) {
     expect(xml(policy)).not.toContain('<failure');
     expect(xml(policy).match(/excused: \w+/g)).toEqual(['excused: linearizable']);

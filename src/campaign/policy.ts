@@ -18,7 +18,7 @@ import {
 import { hasUnfinishedSteps, isSweepStop, kindsOfRun, type GroupedRun } from './groups.ts';
 import { readKnownFile, type KnownLine } from './known-file.ts';
 
-export interface Policy {
+export interface FailurePolicy {
   readonly known: readonly KnownLine[];
   readonly failOn: readonly string[];
   /** Warnings about failures that the policy lets pass, perhaps unintentionally. */
@@ -26,7 +26,7 @@ export interface Policy {
 }
 
 /** Returns undefined if neither flag is set. Throws a usage error for an invalid value or file. */
-export function readPolicy(path?: string, verdicts?: string): Policy | undefined {
+export function readPolicy(path?: string, verdicts?: string): FailurePolicy | undefined {
   if (path === undefined && verdicts === undefined) return undefined;
   const failOn = (verdicts ?? 'invalid,unknown').split(',').map((word) => word.trim());
   if (
@@ -46,7 +46,7 @@ export function readPolicy(path?: string, verdicts?: string): Policy | undefined
 }
 
 /** The lines of `--known` that excuse this failure. */
-export function linesFor(kind: FailureKind, { known }: Policy): KnownLine[] {
+export function linesFor(kind: FailureKind, { known }: FailurePolicy): KnownLine[] {
   const names = new Set([kind.fingerprint, ...aliasesOf(kind)]);
   return known.filter(({ readings }) => readings.some((reading) => names.has(reading)));
 }
@@ -56,14 +56,14 @@ export function linesFor(kind: FailureKind, { known }: Policy): KnownLine[] {
  * one, an error always does, and another failure does if `--fail-on` has its verdict and `--known`
  * does not list it.
  */
-export const fails = (kind: FailureKind, policy: Policy | undefined): boolean =>
+export const fails = (kind: FailureKind, policy: FailurePolicy | undefined): boolean =>
   policy === undefined
     ? !isWarningKind(kind)
     : isError(kind.fingerprint) ||
       (policy.failOn.includes(verdictIn(kind.fingerprint)) && linesFor(kind, policy).length === 0);
 
 /** Applies the policy to a run's `junit.xml`: which checks pass anyway, and which warnings fail. */
-export const junitGate = (policy: Policy | undefined): JunitGate => ({
+export const junitGate = (policy: FailurePolicy | undefined): JunitGate => ({
   isExcused: (check, run) =>
     policy !== undefined &&
     !kindsOfCheck(check, run).some((kind) => isSweepStop(kind, run) || fails(kind, policy)),
@@ -71,5 +71,5 @@ export const junitGate = (policy: Policy | undefined): JunitGate => ({
 });
 
 /** Whether a run fails the command. A sweep that stopped before its last step always does. */
-export const runFails = (run: GroupedRun, policy: Policy | undefined): boolean =>
+export const runFails = (run: GroupedRun, policy: FailurePolicy | undefined): boolean =>
   hasUnfinishedSteps(run) || kindsOfRun(run).some((kind) => fails(kind, policy));

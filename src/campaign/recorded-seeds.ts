@@ -3,13 +3,13 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { messageOf, usageError } from '../core/errors.ts';
 import { decodeText } from '../core/text/decode-text.ts';
 import type { HuntResult } from './hunt.ts';
-import type { Selftest } from './selftest.ts';
+import type { SelftestPlan } from './selftest.ts';
 
 /**
  * Gives each hunt (the search for one bug under one nemesis) its recorded seed, which it tries
  * first. Among the hunts of one bug, those with a seed move to the front.
  */
-export function withRecordedSeeds(selftest: Selftest, path: string): Selftest {
+export function withRecordedSeeds(selftest: SelftestPlan, path: string): SelftestPlan {
   const seeds = readSeeds(path);
   const hunts = Array.from(selftest.hunts, (hunt) => ({
     ...hunt,

@@ -11,13 +11,13 @@ import { z } from 'zod';
 import { environmentError, messageOf } from '../core/errors.ts';
 import { piecesOfFile } from '../store/lines.ts';
 import { checked, parseJson } from '../store/read-json.ts';
-import { runNumberOf, type Campaign } from './campaign.ts';
+import { runNumberOf, type CampaignSpec } from './campaign.ts';
 import { campaignFiles, readCampaign } from './campaign-folder.ts';
 import { rowSchema } from './campaign-schema.ts';
-import type { Row } from './row.ts';
+import type { CampaignRow } from './row.ts';
 import { openRunSet } from './run-set.ts';
 
-export function appendRow(folder: string, row: Row): void {
+export function appendRow(folder: string, row: CampaignRow): void {
   const path = join(folder, campaignFiles.rows);
   try {
     appendFileSync(path, `${JSON.stringify(row)}\n`);
@@ -40,12 +40,15 @@ export function dropIncompleteRow(folder: string): void {
 }
 
 /** Reads without repairing the file, which a campaign in progress may be writing. */
-export function* readRows(folder: string, campaign = readCampaign(folder)): Generator<Row, void> {
+export function* readRows(
+  folder: string,
+  campaign = readCampaign(folder),
+): Generator<CampaignRow, void> {
   for (const { row } of storedRows(folder, campaign)) yield row;
 }
 
-export interface StoredRow {
-  readonly row: Row;
+export interface StoredCampaignRow {
+  readonly row: CampaignRow;
   readonly run: number;
   /** The line's position and length in the file, including its newline. */
   readonly offset: number;
@@ -56,7 +59,10 @@ export interface StoredRow {
  * The rows of planned runs. If two controllers worked on the same campaign, a run may have two
  * rows: only the first one counts. Throws a data error that names an invalid line.
  */
-export function* storedRows(folder: string, campaign: Campaign): Generator<StoredRow, void> {
+export function* storedRows(
+  folder: string,
+  campaign: CampaignSpec,
+): Generator<StoredCampaignRow, void> {
   const path = join(folder, campaignFiles.rows);
   if (!existsSync(path)) return;
   const seen = openRunSet(campaign);
@@ -83,7 +89,7 @@ const anything = z.unknown();
 /**
  * Validates a row. It keeps the order of the fields, so that the row serialises to the same line.
  */
-export const checkedRow = (value: unknown, location: string): Row => ({
+export const checkedRow = (value: unknown, location: string): CampaignRow => ({
   ...(value as object),
   ...checked(value, rowSchema, location),
 });

@@ -4,7 +4,7 @@ import { invalidRun, judgedRun } from '../../test/support/judged-run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import type { TaskOutcome } from './workers/task.ts';
 import { plannedRuns } from './campaign.ts';
-import { rowOf } from './row.ts';
+import { campaignRowOf } from './row.ts';
 
 const [run] = plannedRuns(campaignOf({ first: '7' }));
 const judged = (verdict: VerdictFile): TaskOutcome => ({
@@ -17,7 +17,7 @@ const judged = (verdict: VerdictFile): TaskOutcome => ({
 
 describe('the row of a run', () => {
   test('has the verdict, the time taken and the replay command', () => {
-    expect(rowOf(run!, judged(judgedRun().verdict))).toEqual({
+    expect(campaignRowOf(run!, judged(judgedRun().verdict))).toEqual({
       cell: 'cell-1',
       seed: '7',
       verdict: 'valid',
@@ -31,7 +31,7 @@ describe('the row of a run', () => {
   });
 
   test('names the checker and the finding of one that is not valid', () => {
-    expect(rowOf(run!, judged(invalidRun('key 3').verdict))).toMatchObject({
+    expect(campaignRowOf(run!, judged(invalidRun('key 3').verdict))).toMatchObject({
       verdict: 'invalid',
       kind: 'safety',
       checker: 'linearizable',
@@ -40,20 +40,20 @@ describe('the row of a run', () => {
   });
 
   test.each(['crashed', 'hung', 'failed'] as const)('is an error where it %s', (how) => {
-    const row = rowOf(run!, { how, message: 'no memory', wallSeconds: 3 });
+    const row = campaignRowOf(run!, { how, message: 'no memory', wallSeconds: 3 });
     expect(row).toMatchObject({ verdict: 'error', errorCode: 'harness', wallSeconds: 3 });
     expect(row?.summary).toBe(`${how}: no memory`);
   });
 
   test('keeps the error code', () => {
     const verdict = judgedRun({ verdict: 'error', errorCode: 'environment' }).verdict;
-    expect(rowOf(run!, judged(verdict))).toMatchObject({ errorCode: 'environment' });
+    expect(campaignRowOf(run!, judged(verdict))).toMatchObject({ errorCode: 'environment' });
   });
 
   test('is undefined for an interrupted run, unless its history is invalid', () => {
     const interrupted = { interrupted: true };
-    expect(rowOf(run!, { how: 'stopped', message: '', wallSeconds: 0 })).toBeUndefined();
-    expect(rowOf(run!, judged(judgedRun(interrupted).verdict))).toBeUndefined();
-    expect(rowOf(run!, judged(invalidRun('key 3', interrupted).verdict))).toBeDefined();
+    expect(campaignRowOf(run!, { how: 'stopped', message: '', wallSeconds: 0 })).toBeUndefined();
+    expect(campaignRowOf(run!, judged(judgedRun(interrupted).verdict))).toBeUndefined();
+    expect(campaignRowOf(run!, judged(invalidRun('key 3', interrupted).verdict))).toBeDefined();
   });
 });

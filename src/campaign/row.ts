@@ -6,10 +6,10 @@ import { verdictWords } from '../report/text/judged-run.ts';
 import { replayCommand } from '../run/plan/replay.ts';
 import type { RunCounts, VerdictFile } from '../store/verdict-file.ts';
 import type { BriefVerdict, TaskOutcome } from './workers/task.ts';
-import { easedRun, plannedRun, type Campaign, type PlannedRun } from './campaign.ts';
+import { easedRun, plannedRun, type CampaignSpec, type PlannedRun } from './campaign.ts';
 import { failureKindsOf, type FailureKind, warningsOf } from './fingerprint.ts';
 
-export interface Row extends Pick<
+export interface CampaignRow extends Pick<
   VerdictFile,
   'verdict' | 'kind' | 'reason' | 'errorCode' | 'goals'
 > {
@@ -51,7 +51,10 @@ export interface Row extends Pick<
  * Builds the row for a worker's outcome. Returns undefined for a run that was stopped early, unless
  * its recorded history is invalid: a violation is always reported.
  */
-export function rowOf({ cell, plan }: PlannedRun, outcome: TaskOutcome): Row | undefined {
+export function campaignRowOf(
+  { cell, plan }: PlannedRun,
+  outcome: TaskOutcome,
+): CampaignRow | undefined {
   const base = {
     cell: cell.name,
     seed: plan.seed,
@@ -86,7 +89,11 @@ export function rowOf({ cell, plan }: PlannedRun, outcome: TaskOutcome): Row | u
 /**
  * Regenerates `replay`. Users paste it into a shell, so it is never trusted from a file or queue.
  */
-export function withTrustedReplay(row: Row, campaign: Campaign, run: number): Row {
+export function withTrustedReplay(
+  row: CampaignRow,
+  campaign: CampaignSpec,
+  run: number,
+): CampaignRow {
   const planned = plannedRun(campaign, run);
   return { ...row, replay: replayCommand(((row.isEased && easedRun(planned)) || planned).plan) };
 }
@@ -101,7 +108,9 @@ function verdictFields({ verdict, kind, reason, errorCode }: BriefVerdict) {
   };
 }
 
-function failureFields(run: BriefVerdict): Pick<Row, 'checker' | 'finding' | 'failureKinds'> {
+function failureFields(
+  run: BriefVerdict,
+): Pick<CampaignRow, 'checker' | 'finding' | 'failureKinds'> {
   if (run.verdict === 'valid') return {};
   // The checks whose verdict is the run's.
   const failed = run.checks.filter(

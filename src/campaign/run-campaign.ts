@@ -7,31 +7,31 @@
  */
 import { readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runNumberOf, type Campaign } from './campaign.ts';
+import { runNumberOf, type CampaignSpec } from './campaign.ts';
 import type { CampaignCoverage } from './campaign-coverage.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { campaignJunit } from './junit.ts';
 import { campaignMarkdown } from './markdown.ts';
-import { runFails, type Policy } from './policy.ts';
-import { withTrustedReplay, type Row } from './row.ts';
-import { appendRow, dropIncompleteRow, storedRows, type StoredRow } from './row-file.ts';
+import { runFails, type FailurePolicy } from './policy.ts';
+import { withTrustedReplay, type CampaignRow } from './row.ts';
+import { appendRow, dropIncompleteRow, storedRows, type StoredCampaignRow } from './row-file.ts';
 import { openRunSet } from './run-set.ts';
 import { sortRows } from './sort-rows.ts';
-import { openTally, type CampaignSummary, type Counts } from './summary.ts';
+import { openTally, type CampaignSummary, type CampaignCounts } from './summary.ts';
 
 /** Records a row for each missing run, as far as it can. */
-export type RowSource = (work: Work) => Promise<void>;
+export type RowSource = (work: CampaignWork) => Promise<void>;
 
-export interface Work extends Pick<
+export interface CampaignWork extends Pick<
   CampaignOptions,
   'folder' | 'onNote' | 'onActive' | 'signal' | 'stopNow'
 > {
-  readonly campaign: Campaign;
+  readonly campaign: CampaignSpec;
   /** The numbers of the runs without a row. */
   readonly missing: Generator<number, void>;
   readonly missingCount: number;
   /** Ignores a second row of the same run. */
-  readonly record: (row: Row) => void;
+  readonly record: (row: CampaignRow) => void;
   /** Present with `--coverage`. */
   readonly totals?: CampaignCoverage | undefined;
   /** Aborts to start no more runs: with `signal`, or after a failure with `stopAtFirst`. */
@@ -42,10 +42,10 @@ export interface CampaignOptions {
   readonly folder: string;
   readonly source: RowSource;
   readonly stopAtFirst: boolean;
-  readonly policy: Policy | undefined;
-  readonly onRow: (row: Row) => void;
+  readonly policy: FailurePolicy | undefined;
+  readonly onRow: (row: CampaignRow) => void;
   /** Called with the total of all rows: first of the existing ones, then after each new one. */
-  readonly onTally: (total: Counts) => void;
+  readonly onTally: (total: CampaignCounts) => void;
   readonly onNote: (line: string) => void;
   /** Called with the number of runs in progress on other machines. */
   readonly onActive: (runs: number) => void;
@@ -57,7 +57,7 @@ export interface CampaignOptions {
 
 /** Resolves with the summary of all runs of this shard, including earlier ones. */
 export async function runCampaign(
-  campaign: Campaign,
+  campaign: CampaignSpec,
   options: CampaignOptions,
 ): Promise<CampaignSummary> {
   const { folder, policy } = options;
@@ -65,7 +65,7 @@ export async function runCampaign(
   let tally = openTally(campaign, policy);
   let lastRun = -1;
   let isSorted = true;
-  const countRow = (run: number, row: Row): void => {
+  const countRow = (run: number, row: CampaignRow): void => {
     tally.add(row);
     isSorted &&= run > lastRun;
     lastRun = run;
@@ -114,7 +114,7 @@ export async function runCampaign(
  * The stored rows, with trusted replay commands. Valid rows are left as they are, because their
  * commands are never shown and there may be millions.
  */
-function* rowsToShow(folder: string, campaign: Campaign): Generator<StoredRow, void> {
+function* rowsToShow(folder: string, campaign: CampaignSpec): Generator<StoredCampaignRow, void> {
   for (const stored of storedRows(folder, campaign)) {
     const { row, run } = stored;
     yield row.verdict === 'valid'
@@ -146,7 +146,7 @@ function namesIn(runs: string): string[] {
   }
 }
 
-function writeSummary(campaign: Campaign, summary: CampaignSummary, folder: string): void {
+function writeSummary(campaign: CampaignSpec, summary: CampaignSummary, folder: string): void {
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
   write(campaignFiles.summaryData, `${JSON.stringify(summary, null, 2)}\n`);
   write(campaignFiles.summary, campaignMarkdown(campaign, summary, folder));

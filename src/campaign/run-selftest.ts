@@ -11,7 +11,7 @@ import { hunt, type HuntResult } from './hunt.ts';
 import { makeRun } from './make-run.ts';
 import { workThrough } from './pool.ts';
 import { memoryMegabytesOf } from './runtime.ts';
-import type { Hunt, LeftOut, Selftest } from './selftest.ts';
+import type { Hunt, LeftOut, SelftestPlan } from './selftest.ts';
 import { openTally, type CampaignSummary } from './summary.ts';
 
 /** The output of `dsp selftest --json`. */
@@ -58,7 +58,7 @@ type Work =
  * Yields the pieces of work. Hunts come first, because each may take long. With `stopAtFirst`, all
  * hunts of one bug are one piece, so that the rest can be skipped once one finds it.
  */
-function* workOf({ hunts, right }: Selftest, stopAtFirst: boolean): Generator<Work> {
+function* workOf({ hunts, right }: SelftestPlan, stopAtFirst: boolean): Generator<Work> {
   const groups = Map.groupBy(hunts, (each) => (stopAtFirst ? bugOf(each) : each));
   for (const group of groups.values()) yield { kind: 'hunt', hunts: group };
   if (right !== undefined) for (const run of plannedRuns(right)) yield { kind: 'right', run };
@@ -68,7 +68,7 @@ const bugOf = ({ system, bug }: Hunt): string => `${system} ${bug.id}`;
 
 /** Resolves when all work is done, or with the results so far when the signal has aborted. */
 export async function runSelftest(
-  selftest: Selftest,
+  selftest: SelftestPlan,
   options: SelftestOptions,
 ): Promise<SelftestSummary> {
   const { signal, stopNow, onProgress, stopAtFirst = false } = options;
@@ -121,13 +121,13 @@ export async function runSelftest(
   );
 }
 
-const plansIn = ({ hunts, right }: Selftest) => [
+const plansIn = ({ hunts, right }: SelftestPlan) => [
   ...hunts.map(({ plan }) => plan),
   ...(right?.cells.map(({ plan }) => plan) ?? []),
 ];
 
 function summaryOf(
-  { hunts: all, leftOut }: Selftest,
+  { hunts: all, leftOut }: SelftestPlan,
   hunts: readonly HuntResult[],
   right: CampaignSummary | undefined,
 ): SelftestSummary {

@@ -1,5 +1,5 @@
 /** A set of a campaign's runs, by their numbers. It takes one bit for each planned run. */
-import { runNumbers, runsInMatrix, type Campaign } from './campaign.ts';
+import { runNumbers, runsInMatrix, type CampaignSpec } from './campaign.ts';
 
 export interface RunSet {
   /** False if the set already had the run. */
@@ -8,7 +8,7 @@ export interface RunSet {
   missing(): Generator<number, void>;
 }
 
-export function openRunSet(campaign: Campaign): RunSet {
+export function openRunSet(campaign: CampaignSpec): RunSet {
   const bits = new Uint8Array(Math.ceil(runsInMatrix(campaign) / 8));
   const has = (run: number): boolean => (bits[Math.floor(run / 8)]! & (1 << (run % 8))) !== 0;
   return {

@@ -13,17 +13,17 @@ import type { BugInfo, System } from '../core/seams/system.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { triggerNemeses, triggerSettings } from '../run/plan/bug-settings.ts';
 import { resolvePlan, makePlan, withDefaultOptions } from '../run/plan/plan.ts';
-import type { Campaign, Cell } from './campaign.ts';
+import type { CampaignSpec, CampaignCell } from './campaign.ts';
 import { allNemeses, cellsOf } from './cells.ts';
 import { runSecondsMaxOf } from './runtime.ts';
 import { variationOf, variedPlan, type IsFree, type Variation } from './variation.ts';
 
-export interface Selftest {
+export interface SelftestPlan {
   readonly hunts: readonly Hunt[];
   /** Bugs that cannot be exposed with these settings, with the reasons. */
   readonly leftOut: readonly LeftOut[];
   /** The runs of correct systems; absent if none is requested. */
-  readonly right: Campaign | undefined;
+  readonly right: CampaignSpec | undefined;
 }
 
 /** The search for one bug under one nemesis, one seed after the other. */
@@ -69,7 +69,7 @@ export function selftestOf(
   settings: Settings,
   size: SelftestSize,
   definitions: Definitions,
-): Selftest {
+): SelftestPlan {
   refuseUnknownBugs(settings, definitions);
   const baseSettings = { ...settings, nemeses: [], bugs: [] };
   const tested = Object.values(definitions.systems).filter((system) =>
@@ -183,11 +183,11 @@ function correctSystemsCampaign(
   tested: readonly System[],
   { rightSeeds, workload, isFree }: SelftestSize,
   definitions: Definitions,
-): Campaign {
+): CampaignSpec {
   const systems = new Set(tested.map(({ name }) => name));
   const isHunted = (pattern: string): boolean =>
     settings.bugs.length === 0 || settings.bugs.some((bug) => bug.startsWith(`${pattern}/`));
-  const cellsOfPattern = (name: string): readonly Cell[] => {
+  const cellsOfPattern = (name: string): readonly CampaignCell[] => {
     const pattern = patternNamed(name)!;
     const { system, options: usualOptions = {} } = pattern;
     if (!systems.has(system) || !isHunted(name)) return [];

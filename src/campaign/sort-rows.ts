@@ -4,12 +4,12 @@
  */
 import * as fs from 'node:fs';
 import { join } from 'node:path';
-import { runNumbers, type Campaign } from './campaign.ts';
+import { runNumbers, type CampaignSpec } from './campaign.ts';
 import { campaignFiles } from './campaign-folder.ts';
 import { storedRows } from './row-file.ts';
 
 /** Replaces the file atomically. A file with duplicate or unplanned rows is left as it is. */
-export function sortRows(folder: string, campaign: Campaign): void {
+export function sortRows(folder: string, campaign: CampaignSpec): void {
   const path = join(folder, campaignFiles.rows);
   using rows = opened(path, 'r');
   using index = temporaryFile(`${path}.${process.pid}.index`);

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { campaignOf, rowWith } from '../../test/support/campaign.ts';
 import { hostileTexts } from '../../test/support/judged-run.ts';
-import type { Campaign } from './campaign.ts';
+import type { CampaignSpec } from './campaign.ts';
 import { campaignAnnotations } from './annotations.ts';
 import { campaignJunit } from './junit.ts';
 import { campaignMarkdown } from './markdown.ts';
-import type { Row } from './row.ts';
+import type { CampaignRow } from './row.ts';
 import { openTally } from './summary.ts';
 
-const summaryOf = (campaign: Campaign, rows: readonly Row[]) => {
+const summaryOf = (campaign: CampaignSpec, rows: readonly CampaignRow[]) => {
   const tally = openTally(campaign);
   for (const row of rows) tally.add(row);
   return tally.summary();
@@ -47,7 +47,8 @@ describe('the summary of a campaign', () => {
   });
 
   test('is unknown while runs are missing', () => {
-    const of = (...rows: readonly Row[]) => summaryOf(campaignOf({ seeds: 2 }), rows).verdict;
+    const of = (...rows: readonly CampaignRow[]) =>
+      summaryOf(campaignOf({ seeds: 2 }), rows).verdict;
     expect(of()).toBe('unknown');
     expect(of(rowWith())).toBe('unknown');
     expect(of(stale)).toBe('invalid');

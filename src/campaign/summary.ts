@@ -5,22 +5,22 @@
  */
 import { confidenceSentence } from '../core/findings/confidence.ts';
 import type { CoverageSummary } from '../runtimes/coverage/summary.ts';
-import { runsPlanned, type Campaign } from './campaign.ts';
+import { runsPlanned, type CampaignSpec } from './campaign.ts';
 import { isWarningKind } from './fingerprint.ts';
-import { openGate, type Gate } from './gate.ts';
+import { openGate, type GateResult } from './gate.ts';
 import { type GoalsSummary, openGoals } from './goals.ts';
 import { openGroups, type FailureGroup } from './groups.ts';
-import type { Policy } from './policy.ts';
-import type { Row } from './row.ts';
+import type { FailurePolicy } from './policy.ts';
+import type { CampaignRow } from './row.ts';
 
 /** The content of `summary.json`. */
-export interface CampaignSummary extends Counts {
+export interface CampaignSummary extends CampaignCounts {
   readonly format: 'dsp-campaign-summary';
   readonly version: 1;
   /** The worst verdict of all runs. Runs that have not finished count as `unknown`. */
-  readonly verdict: Row['verdict'];
+  readonly verdict: CampaignRow['verdict'];
   /** Only with `error`. */
-  readonly errorCode?: NonNullable<Row['errorCode']>;
+  readonly errorCode?: NonNullable<CampaignRow['errorCode']>;
   /** One sentence with the numbers of runs by verdict, and the confidence. */
   readonly summary: string;
   /** True if all planned runs have finished. */
@@ -28,7 +28,7 @@ export interface CampaignSummary extends Counts {
   readonly seed: string;
   readonly cells: readonly CellSummary[];
   /** The first thousand rows that are not valid, in the order of `rows.jsonl`. */
-  readonly failures: readonly Row[];
+  readonly failures: readonly CampaignRow[];
   /** The number of further failures, which are only in `rows.jsonl`. */
   readonly failuresBeyond: number;
   readonly groups: readonly FailureGroup[];
@@ -39,17 +39,17 @@ export interface CampaignSummary extends Counts {
   /** Only with `--coverage`. */
   readonly coverage?: CoverageSummary;
   /** Whether the command passes, and why. Only with `--known` or `--fail-on`. */
-  readonly gate?: Gate;
+  readonly gate?: GateResult;
 }
 
-export interface CellSummary extends Counts {
+export interface CellSummary extends CampaignCounts {
   readonly name: string;
   readonly groups: readonly FailureGroup[];
   /** Only if all runs are valid: the upper bound of the failure rate. */
   readonly confidence?: string;
 }
 
-export interface Counts {
+export interface CampaignCounts {
   readonly planned: number;
   readonly runs: number;
   readonly valid: number;
@@ -59,27 +59,27 @@ export interface Counts {
   readonly cpuSeconds: number;
 }
 
-export interface Tally {
-  add(row: Row): void;
-  total(): Counts;
+export interface CampaignTally {
+  add(row: CampaignRow): void;
+  total(): CampaignCounts;
   summary(): CampaignSummary;
 }
 
 const failuresMax = 1000;
 
 /** Creates empty counts. Rows of cells that the campaign does not have are ignored. */
-export function openTally(campaign: Campaign, policy?: Policy): Tally {
+export function openTally(campaign: CampaignSpec, policy?: FailurePolicy): CampaignTally {
   const cells = new Map(
     [...runsPlanned(campaign)].map(([name, planned]) => [name, { ...zeroCounts, planned }]),
   );
-  const failures: Row[] = [];
+  const failures: CampaignRow[] = [];
   const groups = openGroups();
   const groupsByCell = new Map(campaign.cells.map(({ name }) => [name, openGroups()]));
   const gate = policy && openGate(policy);
   const goals = openGoals(campaign.goals);
   let failed = 0;
-  const total = (): Counts => [...cells.values()].reduce(sum, zeroCounts);
-  let worst: Pick<Row, 'verdict' | 'errorCode'> = { verdict: 'valid' };
+  const total = (): CampaignCounts => [...cells.values()].reduce(sum, zeroCounts);
+  let worst: Pick<CampaignRow, 'verdict' | 'errorCode'> = { verdict: 'valid' };
   return {
     add(row) {
       const counts = cells.get(row.cell);
@@ -145,7 +145,7 @@ const zeroCounts = {
   cpuSeconds: 0,
 };
 
-const sum = (a: Counts, b: Counts): typeof zeroCounts => ({
+const sum = (a: CampaignCounts, b: CampaignCounts): typeof zeroCounts => ({
   planned: a.planned + b.planned,
   runs: a.runs + b.runs,
   valid: a.valid + b.valid,
@@ -159,17 +159,17 @@ const sum = (a: Counts, b: Counts): typeof zeroCounts => ({
  * Ranks a verdict; higher is worse. A violation takes precedence over an error, and an error over
  * an unknown verdict, as for the exit status. Errors are ranked by their code.
  */
-const severity = ({ verdict, errorCode }: Pick<Row, 'verdict' | 'errorCode'>): number =>
+const severity = ({ verdict, errorCode }: Pick<CampaignRow, 'verdict' | 'errorCode'>): number =>
   ['valid', 'unknown', 'usage', 'environment', 'harness', 'invalid'].indexOf(
     verdict === 'error' ? (errorCode ?? 'harness') : verdict,
   );
 
-const confidenceOf = ({ runs, valid }: Counts): Pick<CellSummary, 'confidence'> =>
+const confidenceOf = ({ runs, valid }: CampaignCounts): Pick<CellSummary, 'confidence'> =>
   runs > 0 && valid === runs ? { confidence: confidenceSentence(runs) } : {};
 
 const cellSummary = (
   name: string,
-  counts: Counts,
+  counts: CampaignCounts,
   groups: readonly FailureGroup[],
 ): CellSummary => ({
   name,
@@ -182,7 +182,7 @@ const cellSummary = (
 const rounded = (seconds: number): number => Math.round(seconds * 1000) / 1000;
 
 /** `50 of 100 runs: 49 valid, 1 invalid`. */
-function sentence(counts: Counts): string {
+function sentence(counts: CampaignCounts): string {
   const { planned, runs } = counts;
   const finished = runs === planned ? runs : `${runs} of ${planned}`;
   const each = (['valid', 'invalid', 'unknown', 'error'] as const)

@@ -178,5 +178,5 @@ function isPossible(plan: Plan, nodes: number, definitions: Definitions): boolea
   }
 }
 
-export const pairsOf = (families: readonly string[]): readonly (readonly string[])[] =>
+export const familyPairs = (families: readonly string[]): readonly (readonly string[])[] =>
   families.flatMap((one, index) => families.slice(index + 1).map((other) => [one, other]));

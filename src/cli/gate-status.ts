@@ -2,12 +2,12 @@
  * The exit status under `--known` or `--fail-on`. These flags define a gate, which excuses some
  * failures; the worst of the others decides the status.
  */
-import type { Gate } from '../campaign/gate.ts';
+import type { GateResult } from '../campaign/gate.ts';
 import { exitStatus } from '../core/errors.ts';
 import { worstStatus } from './verdict-status.ts';
 
 /** A gate that did not pass exits with at least the status of `unknown`. */
-export const gateStatus = ({ passed, failing }: Gate): number =>
+export const gateStatus = ({ passed, failing }: GateResult): number =>
   passed ? exitStatus.valid : worstStatus([exitStatus.unknown, ...failing.map(statusOfKind)]);
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Applies `--known` and `--fail-on` to one run of `dsp test`. The two flags make up the `Policy` of
+ * Applies `--known` and `--fail-on` to one run of `dsp test`. The two flags make up the `FailurePolicy` of
  * a gate, which excuses some failures so that they do not fail the command.
  */
 import {
@@ -9,7 +9,7 @@ import {
   warningsOf,
 } from '../campaign/fingerprint.ts';
 import type { GroupedRun } from '../campaign/groups.ts';
-import { fails, runFails, type Policy } from '../campaign/policy.ts';
+import { fails, runFails, type FailurePolicy } from '../campaign/policy.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import { runName } from '../report/text/judged-run.ts';
@@ -21,7 +21,7 @@ export interface GatedRun {
   /** The first violation that fails the gate. It is set only if the run also has excused ones. */
   readonly newFinding: Finding | undefined;
   /** The policy by which `junit.xml` may excuse failures. */
-  readonly junitPolicy: Policy | undefined;
+  readonly junitPolicy: FailurePolicy | undefined;
 }
 
 /**
@@ -34,7 +34,7 @@ export interface GatedRun {
 export function gatedRun(
   plan: Plan,
   verdict: VerdictFile,
-  policy: Policy | undefined,
+  policy: FailurePolicy | undefined,
   stoppedBy?: FailureKind,
 ): GatedRun {
   const run = {

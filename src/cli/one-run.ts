@@ -1,6 +1,6 @@
 /** Executes one run for the command line, with a progress view and signal handling. */
 import { kindOfFinding, type FailureKind } from '../campaign/fingerprint.ts';
-import { fails, type Policy } from '../campaign/policy.ts';
+import { fails, type FailurePolicy } from '../campaign/policy.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { redactor } from '../core/redaction/current.ts';
 import { modeTraitsOf } from '../core/model/mode-traits.ts';
@@ -20,7 +20,7 @@ export interface OneRunOptions {
   readonly snapshots?: string | undefined;
   readonly stopOnViolation: boolean;
   /** `--known` and `--fail-on`: a violation that they excuse does not end the load. */
-  readonly policy?: Policy | undefined;
+  readonly policy?: FailurePolicy | undefined;
   /** Shown above the progress. */
   readonly title: string;
   readonly quiet: boolean;

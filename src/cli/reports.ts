@@ -2,7 +2,7 @@
  * Writes a run's reports for people and CI systems. A report that cannot be written does not change
  * the verdict, but is an error.
  */
-import { junitGate, type Policy } from '../campaign/policy.ts';
+import { junitGate, type FailurePolicy } from '../campaign/policy.ts';
 import { exitStatus } from '../core/errors.ts';
 import { annotations } from '../report/text/annotations.ts';
 import { readJudgedRun, writeGateFiles } from '../report/text/write-gate-files.ts';
@@ -11,7 +11,7 @@ import { failureOf } from './failure.ts';
 import { printCommands, printMessage } from './output.ts';
 
 /** Resolves to 0, or to the exit status of the write error. */
-export async function writeReports(folder: string, policy?: Policy): Promise<number> {
+export async function writeReports(folder: string, policy?: FailurePolicy): Promise<number> {
   try {
     writeGateFiles(folder, junitGate(policy));
     await renderReport(folder);

@@ -8,7 +8,7 @@ import { type CompleteConfig, configSchema } from '../config/schema.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { gateLines, openGate } from '../campaign/gate.ts';
 import { groupLine, openGroups } from '../campaign/groups.ts';
-import type { Policy } from '../campaign/policy.ts';
+import type { FailurePolicy } from '../campaign/policy.ts';
 import { binFlagOf } from '../core/text/bin-flag.ts';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import { describeCluster } from '../core/model/cluster-size.ts';
@@ -46,7 +46,7 @@ export interface RunAllOptions extends Pick<
   readonly quiet: boolean;
   readonly verbose: boolean;
   readonly checkDeterminism: boolean;
-  readonly policy?: Policy | undefined;
+  readonly policy?: FailurePolicy | undefined;
   /** Called after each run is reported. */
   readonly onResult?: (result: RunResult) => void;
 }

@@ -18,7 +18,7 @@ import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { storyOf } from '../report/text/story.ts';
 import { readJudgedRun } from '../report/text/write-gate-files.ts';
 import { readHistory } from '../store/read-history.ts';
-import { sizeOf } from '../campaign/shrink/scheduled-plan.ts';
+import { planSizeOf } from '../campaign/shrink/scheduled-plan.ts';
 import { failedRun, shrinkRun, type FailedRun } from '../campaign/shrink/shrink-run.ts';
 import type { Shrunk } from '../campaign/shrink/shrink.ts';
 import { writeShrunk } from '../campaign/shrink/write-shrunk.ts';
@@ -131,7 +131,7 @@ async function search(
         pass,
         elapsedSeconds: (performance.now() - startMs) / 1000,
         candidates,
-        size: sizeOf(smallest),
+        size: planSizeOf(smallest),
       }),
   });
 }
@@ -161,9 +161,9 @@ async function write(
     const run = readJudgedRun(folder);
     const ending = shrunk?.isSmallest ? 'nothing smaller fails' : 'the search was ended';
     const sizeRows = {
-      before: sizeText(sizeOf(failed.start)),
+      before: sizeText(planSizeOf(failed.start)),
       after: shrunk
-        ? `${sizeText(sizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${ending})`
+        ? `${sizeText(planSizeOf(shrunk.smallest))} (${shrunk.candidates} candidates, ${ending})`
         : 'the failed step of the sweep, since its operations alone did not show the failure',
       test,
     };

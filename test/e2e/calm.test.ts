@@ -1,7 +1,7 @@
 /** The bounds of a calm cluster and the faults of single connections, against a small service. */
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { plannedRuns, type Campaign } from '../../src/campaign/campaign.ts';
+import { plannedRuns, type CampaignSpec } from '../../src/campaign/campaign.ts';
 import { noHostsFile } from '../../src/runtimes/process/hosts-file.ts';
 import { dsp, isolatedFolder } from '../support/dsp.ts';
 import { isAvailable } from '../support/needs.ts';
@@ -105,7 +105,7 @@ test(
   async () => {
     const drawn = async (flags: string) => {
       const { stdout } = await dsp(`campaign --config ${config} --runtime sim --dry-run ${flags}`);
-      const plans = Array.from(plannedRuns(JSON.parse(stdout) as Campaign), ({ plan }) => plan);
+      const plans = Array.from(plannedRuns(JSON.parse(stdout) as CampaignSpec), ({ plan }) => plan);
       return { plans, workloads: new Set(plans.map(({ workload }) => workload)) };
     };
     const { plans, workloads } = await drawn('--nemesis all');

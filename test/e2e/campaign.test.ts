@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Row } from '../../src/campaign/row.ts';
+import type { CampaignRow } from '../../src/campaign/row.ts';
 import type { CampaignSummary } from '../../src/campaign/summary.ts';
 import { groupState } from '../../src/runtimes/supervisor/group.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
@@ -20,13 +20,13 @@ const folder = (): string => {
   const campaigns = join(out, 'campaigns');
   return join(campaigns, existsSync(campaigns) ? (readdirSync(campaigns)[0] ?? '') : '');
 };
-const rows = (): Row[] => {
+const rows = (): CampaignRow[] => {
   const file = join(folder(), 'rows.jsonl');
   const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
   return text
     .split('\n')
     .slice(0, -1)
-    .map((line) => JSON.parse(line) as Row);
+    .map((line) => JSON.parse(line) as CampaignRow);
 };
 const waiting = { timeout: 200_000, interval: 20 };
 const rowsMade = (count: number) => vi.waitUntil(() => rows().length >= count, waiting);

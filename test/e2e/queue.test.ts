@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { readRows } from '../../src/campaign/row-file.ts';
-import { currentOffers, keyOf, queueOptions } from '../../src/campaign/queue/offers.ts';
+import { currentOffers, offerKey, queueOptions } from '../../src/campaign/queue/offers.ts';
 import { builtPackage } from '../support/built.ts';
 import { dsp, freshFolder, launcher } from '../support/dsp.ts';
 import { campaignIn, hasRedis, resultsIn, rowsIn, startRedis, until } from '../support/queue.ts';
@@ -154,8 +154,8 @@ describe.runIf(hasRedis)('a campaign over a queue', () => {
     await campaign.says(/is refused: the recorded plan starts the program/);
     campaign.kill('SIGKILL');
     await campaign;
-    expect(await redis.ttl(keyOf(id, 'offer'))).toBeGreaterThan(0);
-    await redis.expire(keyOf(id, 'offer'), 0);
+    expect(await redis.ttl(offerKey(id, 'offer'))).toBeGreaterThan(0);
+    await redis.expire(offerKey(id, 'offer'), 0);
     await until(async () => (await redis.dbsize()) === 0, worker);
   });
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { simPlan } from '../../src/run/plan/plan.fixture.ts';
-import { limited } from '../../src/campaign/shrink/work-limit.ts';
+import { workLimited } from '../../src/campaign/shrink/work-limit.ts';
 import { unpackSmallRun } from '../../src/store/small-run.ts';
 import { openWorker } from '../../src/campaign/workers/worker.ts';
 import { hasBrowser, launchBrowser } from '../support/browser.ts';
@@ -98,7 +98,7 @@ test.each([
   { unitsMax: Infinity, cpuSecondsMax: 0 },
 ])('no candidate begins beyond the limit %o', async (limit) => {
   await using worker = openWorker({ memoryMegabytes: 512 });
-  const searcher = limited(worker, limit);
+  const searcher = workLimited(worker, limit);
   const plan = { ...simPlan({ nodes: 3 }), schedule: { calm: false, operations: [] } };
   const next = async () => (await searcher.run({ mode: 'simulate', plan, secondsMax: 60 })).how;
   expect([await next(), await next(), searcher.spent.aborted]).toEqual(['judged', 'stopped', true]);

@@ -8,7 +8,7 @@ import { builtIn } from '../../src/run/plan/definitions.ts';
 import { simPlan } from '../../src/run/plan/plan.fixture.ts';
 import { runPlan } from '../../src/run/run.ts';
 import { failsAs } from '../../src/campaign/shrink/same-failure.ts';
-import { sizeOf } from '../../src/campaign/shrink/scheduled-plan.ts';
+import { planSizeOf } from '../../src/campaign/shrink/scheduled-plan.ts';
 import { failedRun, shrinkRun } from '../../src/campaign/shrink/shrink-run.ts';
 import { writeShrunk } from '../../src/campaign/shrink/write-shrunk.ts';
 
@@ -46,7 +46,7 @@ describe('the smallest run', () => {
         stopNow: never,
         onProgress: () => {},
       }))!;
-      const { operations, faults } = sizeOf(shrunk.smallest);
+      const { operations, faults } = planSizeOf(shrunk.smallest);
       expect(operations).toBeLessThanOrEqual(20);
       expect(faults).toBeLessThanOrEqual(3);
       const { verdict, fails } = await writeShrunk(shrunk.smallest, failed.failure, {

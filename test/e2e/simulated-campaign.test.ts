@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Campaign } from '../../src/campaign/campaign.ts';
-import type { Row } from '../../src/campaign/row.ts';
+import type { CampaignSpec } from '../../src/campaign/campaign.ts';
+import type { CampaignRow } from '../../src/campaign/row.ts';
 import type { SelftestSummary } from '../../src/campaign/run-selftest.ts';
 import type { CampaignSummary } from '../../src/campaign/summary.ts';
 import { dsp, freshFolder } from '../support/dsp.ts';
@@ -22,11 +22,11 @@ const newest = (): string => {
   const all = join(out, 'campaigns');
   return join(all, readdirSync(all).toSorted().at(-1)!);
 };
-const rowsIn = (folder: string): Row[] =>
+const rowsIn = (folder: string): CampaignRow[] =>
   readFileSync(join(folder, 'rows.jsonl'), 'utf8')
     .trimEnd()
     .split('\n')
-    .map((line) => JSON.parse(line) as Row);
+    .map((line) => JSON.parse(line) as CampaignRow);
 
 describe('dsp campaign', () => {
   test('--dry-run prints the matrix: each entry a cell, all for each family and their mix', async () => {
@@ -34,7 +34,7 @@ describe('dsp campaign', () => {
       10,
       '--nemesis none --nemesis kill,pause --nemesis all --dry-run',
     );
-    const { cells, seeds } = JSON.parse(stdout) as Campaign;
+    const { cells, seeds } = JSON.parse(stdout) as CampaignSpec;
     expect(exitCode).toBe(0);
     expect(seeds).toEqual({ first: '1', count: 100 });
     const mixes = cells.map(({ plan }) => plan.nemeses);
@@ -47,7 +47,7 @@ describe('dsp campaign', () => {
   test('each system runs under its usual workload where none is asked for', async () => {
     const systems = '--system replicated-log --system gossip';
     const { stdout } = await campaign(10, `${systems} --nemesis kill --dry-run`);
-    const { cells } = JSON.parse(stdout) as Campaign;
+    const { cells } = JSON.parse(stdout) as CampaignSpec;
     expect(cells.map(({ name }) => name)).toEqual([
       'replicated-log-register-kill',
       'gossip-set-kill',
@@ -59,7 +59,7 @@ describe('dsp campaign', () => {
     const args = ['--pattern', 'clock-bound-wait', ...nemeses, '--nodes', '5', '--dry-run'];
     const { stdout, stderr } = await dsp(['campaign', '--runtime', 'sim', ...args]);
     expect(stderr).toBe('');
-    const { cells } = JSON.parse(stdout) as Campaign;
+    const { cells } = JSON.parse(stdout) as CampaignSpec;
     expect(cells.map(({ plan }) => plan.options['clock.target'])).toEqual(['minority', undefined]);
   });
 

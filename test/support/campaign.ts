@@ -2,8 +2,8 @@
  * Campaigns and their rows in memory, for what is pure of them: as many cells and seeds as a test
  * wants, none of them run.
  */
-import type { Campaign } from '../../src/campaign/campaign.ts';
-import type { Row } from '../../src/campaign/row.ts';
+import type { CampaignSpec } from '../../src/campaign/campaign.ts';
+import type { CampaignRow } from '../../src/campaign/row.ts';
 import { judgedRun } from './judged-run.ts';
 
 /** Its cells are named `cell-1` …; its plans are those of a judged run. */
@@ -15,7 +15,7 @@ export function campaignOf({
   cells?: number;
   seeds?: number;
   first?: string;
-}): Campaign {
+}): CampaignSpec {
   const plan = { ...judgedRun().plan, seed: first };
   return {
     format: 'dsp-campaign',
@@ -29,7 +29,7 @@ export function campaignOf({
 }
 
 /** A valid row of `cell-1`, with whatever a test changes. */
-export const rowWith = (changes: Partial<Row> = {}): Row => ({
+export const rowWith = (changes: Partial<CampaignRow> = {}): CampaignRow => ({
   cell: 'cell-1',
   seed: '1',
   verdict: 'valid',

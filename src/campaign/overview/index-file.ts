@@ -5,13 +5,13 @@ import { lstatSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import type { Overview } from './model.ts';
 import { overviewIn, pageOf, pageStart } from './render.ts';
-import { scan } from './scan.ts';
+import { scanResultsFolder } from './scan.ts';
 
 const indexIn = (outFolder: string): string => join(outFolder, 'index.html');
 
 /** Lists the folder's runs and campaigns, with the existing page as a cache. Writes nothing. */
 export const readOverview = (outFolder: string): Overview =>
-  scan(outFolder, overviewIn(existingPage(indexIn(outFolder)) ?? ''));
+  scanResultsFolder(outFolder, overviewIn(existingPage(indexIn(outFolder)) ?? ''));
 
 /**
  * Updates `index.html` atomically. It never overwrites one that dsp did not write, because `--out`
@@ -23,7 +23,9 @@ export function writeIndex(outFolder: string): void {
   if (previous === undefined) return;
   const temporary = join(outFolder, `.index-${process.pid}`);
   try {
-    writeFileSync(temporary, pageOf(scan(outFolder, overviewIn(previous))), { flag: 'wx' });
+    writeFileSync(temporary, pageOf(scanResultsFolder(outFolder, overviewIn(previous))), {
+      flag: 'wx',
+    });
     renameSync(temporary, path);
   } finally {
     rmSync(temporary, { force: true });

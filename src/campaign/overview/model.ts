@@ -12,7 +12,7 @@ export interface Overview {
   readonly campaigns: readonly ListedCampaign[];
 }
 
-export interface Listed {
+export interface OverviewEntry {
   /** Relative to the results folder. */
   readonly folder: string;
   /** The sizes and modification times of the folder's files, for detecting changes. */
@@ -24,7 +24,7 @@ export interface Listed {
   readonly seed: string;
 }
 
-export interface ListedRun extends Listed {
+export interface ListedRun extends OverviewEntry {
   readonly system: string;
   readonly workload: string;
   readonly nemeses: readonly string[];
@@ -34,7 +34,7 @@ export interface ListedRun extends Listed {
   readonly facts: Readonly<Record<string, string | number>>;
 }
 
-export interface ListedCampaign extends Listed {
+export interface ListedCampaign extends OverviewEntry {
   readonly cells: readonly MatrixCell[];
   /** A line for each kind of failure. */
   readonly groups: readonly string[];

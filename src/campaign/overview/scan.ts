@@ -4,16 +4,16 @@ import { basename, join } from 'node:path';
 import { campaignFiles } from '../campaign-folder.ts';
 import { runFiles } from '../../store/run-folder.ts';
 import { campaignEntry, runEntry, type Content } from './entries.ts';
-import type { Listed, Overview } from './model.ts';
+import type { OverviewEntry, Overview } from './model.ts';
 
-export function scan(outFolder: string, cache: Overview | undefined): Overview {
+export function scanResultsFolder(outFolder: string, cache: Overview | undefined): Overview {
   const subfolders = (folder: string): string[] =>
     foldersIn(join(outFolder, folder)).map((name) => join(folder, name));
   /**
    * Makes an entry for each folder that contains the first of `files`. The sizes and times of all
    * `files` are the folder's stamp. If that is unchanged, the entry of `previous` is reused.
    */
-  function listed<T extends Listed>(
+  function listed<T extends OverviewEntry>(
     folders: readonly string[],
     files: readonly string[],
     read: (path: string) => Content<T>,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { campaignOf } from '../../../test/support/campaign.ts';
-import type { Cell } from '../campaign.ts';
+import type { CampaignCell } from '../campaign.ts';
 import { configSchema } from '../../config/schema.ts';
 import { settingsOf } from '../../config/settings.ts';
 import { builtIn } from '../../run/plan/definitions.ts';
@@ -9,7 +9,7 @@ import { admit } from './admission.ts';
 import { buildOfDsp } from './build.ts';
 
 const plan = makePlan(settingsOf(configSchema.parse({ seed: '1' })), builtIn);
-const withCell = (changes: Partial<Cell>) => ({
+const withCell = (changes: Partial<CampaignCell>) => ({
   campaign: { ...campaignOf({}), cells: [{ name: 'cell', plan, ...changes }] },
 });
 const offer = { build: buildOfDsp(), files: {}, lostSeconds: 30, ...withCell({}) };

@@ -2,7 +2,7 @@
  * Decides whether this queue worker may serve an offer (a published campaign). It must have the
  * same code as the coordinator, and the plans must be valid and safe to run here.
  */
-import type { Cell } from '../campaign.ts';
+import type { CampaignCell } from '../campaign.ts';
 import { withNemeses } from '../variation.ts';
 import { usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -26,7 +26,7 @@ export async function admit(json: string, trust: Trust): Promise<Offer> {
   const localBuild = buildOfDsp();
   if (build !== localBuild) throw usageError(`it has dsp ${localBuild}, the campaign has ${build}`);
   const offer = parseJson(json, offerSchema, 'the campaign');
-  const cells: Cell[] = [];
+  const cells: CampaignCell[] = [];
   for (const cell of offer.campaign.cells) {
     const plan = await trust(cell.plan);
     if (traitsOf(plan.runtime).usesImages) requireSame(plan.images, cell.plan.images, 'image for ');
@@ -53,7 +53,7 @@ function requireSame(local: Offer['files'], wanted: Offer['files'], kind: string
 }
 
 /** Validates a cell's plan, and its randomised settings against the plan's limits. */
-async function checkCell({ plan, variation = {} }: Cell): Promise<void> {
+async function checkCell({ plan, variation = {} }: CampaignCell): Promise<void> {
   const definitions = await definitionsFor(plan, process.cwd());
   const { system } = checkPlan(plan, definitions);
   for (const nemeses of variation.nemeses ?? []) resolvePlan({ ...plan, nemeses }, definitions);

@@ -5,7 +5,7 @@
  */
 import { batchRunsMax, type Batch } from './messages.ts';
 
-export interface Backlog {
+export interface RunBacklog {
   /** The number of runs that are not done. */
   left(): number;
   /** The next batch, or undefined if none is left. `openBatches` is how many are open at a time. */
@@ -26,7 +26,7 @@ export interface Backlog {
 const batchSeconds = 2;
 
 /** `missing` yields the numbers of the runs without a row, and `count` is how many there are. */
-export function openBacklog(missing: Iterator<number>, count: number): Backlog {
+export function openBacklog(missing: Iterator<number>, count: number): RunBacklog {
   const requeued: number[] = [];
   // The isolated runs that wait for a batch, and all isolated runs that are not done.
   const requeuedAlone: number[] = [];

@@ -7,7 +7,7 @@ import type { Redis } from 'ioredis';
 import { messageBytesMax, type Batch, type Offer } from './messages.ts';
 import { isOffered, offerSeconds, queueOptions, renew, withdraw, workerOptions } from './offers.ts';
 import type { QueueServer } from './server.ts';
-import { briefly } from './waiting.ts';
+import { awaitCleanup } from './waiting.ts';
 
 export interface BatchQueue extends AsyncDisposable {
   /** The batches that were added and not yet removed, by job id. */
@@ -57,8 +57,8 @@ export function openBatchQueue(server: QueueServer, id: string, offer: Offer): B
     },
     async [Symbol.asyncDispose]() {
       clearInterval(timer);
-      await briefly(Promise.all([stallChecker.close(true), queue.close()]));
-      if (redis.status === 'ready') await briefly(withdraw(redis, id));
+      await awaitCleanup(Promise.all([stallChecker.close(true), queue.close()]));
+      if (redis.status === 'ready') await awaitCleanup(withdraw(redis, id));
     },
   };
 }

@@ -8,9 +8,9 @@
 import { hash, randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
-import type { Work } from '../run-campaign.ts';
+import type { CampaignWork } from '../run-campaign.ts';
 import { environmentError } from '../../core/errors.ts';
-import { openBacklog, type Backlog } from './backlog.ts';
+import { openBacklog, type RunBacklog } from './backlog.ts';
 import { openBatchQueue, type BatchQueue } from './batch-queue.ts';
 import { buildOfDsp } from './build.ts';
 import type { Batch, Offer } from './messages.ts';
@@ -19,9 +19,9 @@ import { openReceiver } from './receiver.ts';
 import type { QueueServer } from './server.ts';
 import { download } from './transfer.ts';
 import { userFiles } from './user-files.ts';
-import { pause, unlessAborted } from './waiting.ts';
+import { sleepUnlessAborted, unlessAborted } from './waiting.ts';
 
-export interface CoordinatorOptions {
+export interface QueueCoordinatorOptions {
   readonly server: QueueServer;
   /** How long a worker may be silent before its batches go to others. */
   readonly lostSeconds: number;
@@ -29,9 +29,9 @@ export interface CoordinatorOptions {
   readonly idleSeconds: number;
 }
 
-interface Coordinator extends CoordinatorOptions {
-  readonly work: Work;
-  readonly backlog: Backlog;
+interface Coordinator extends QueueCoordinatorOptions {
+  readonly work: CampaignWork;
+  readonly backlog: RunBacklog;
   /** Awaits a Redis command, and rejects if the campaign ends or the server fails first. */
   readonly abortable: <T>(command: Promise<T>) => Promise<T>;
 }
@@ -45,7 +45,10 @@ const spareBatches = 16;
  * run is left. Rejects with an environment error if the server is unreachable or no worker joins
  * for too long.
  */
-export async function coordinate(work: Work, options: CoordinatorOptions): Promise<void> {
+export async function coordinate(
+  work: CampaignWork,
+  options: QueueCoordinatorOptions,
+): Promise<void> {
   const { server, lostSeconds } = options;
   const { redis } = server;
   const { campaign } = work;
@@ -73,7 +76,7 @@ export async function coordinate(work: Work, options: CoordinatorOptions): Promi
       if (backlog.left() === 0) return;
       work.onNote('the queue has lost data: the runs without a row are queued again');
       for (const batch of queue.open.values()) backlog.giveBack(batch);
-      await pause(1000, ended);
+      await sleepUnlessAborted(1000, ended);
     }
   } catch (thrown) {
     if (thrown === work.noMore.reason) return;
@@ -109,12 +112,12 @@ async function feed(queue: BatchQueue, id: string, coordinator: Coordinator): Pr
     await abortable(queue.remove([...finished.keys()]));
     for (const line of await abortable(receiveNotes(server.redis, id))) work.onNote(line);
     await watchIdle(active + finished.size === 0);
-    if (finished.size === 0) await pause(pollMs, work.noMore);
+    if (finished.size === 0) await sleepUnlessAborted(pollMs, work.noMore);
   }
 }
 
 /** Takes batches from the backlog until `wanted` are open, or none is left. */
-function nextBatches(backlog: Backlog, open: number, wanted: number): Batch[] {
+function nextBatches(backlog: RunBacklog, open: number, wanted: number): Batch[] {
   const batches: Batch[] = [];
   while (open + batches.length < wanted) {
     const batch = backlog.take(wanted);

@@ -1,11 +1,11 @@
 /** Executes one batch on a queue worker, and uploads the run folders that `--keep` keeps. */
 import { cpSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { plannedRun, type Campaign } from '../campaign.ts';
+import { plannedRun, type CampaignSpec } from '../campaign.ts';
 import { campaignFiles } from '../campaign-folder.ts';
 import { withoutFolder } from '../foreign-run.ts';
 import { makeRun } from '../make-run.ts';
-import type { Row } from '../row.ts';
+import type { CampaignRow } from '../row.ts';
 import { messageOf } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
@@ -14,7 +14,7 @@ import { packFolder } from './archive.ts';
 import type { Batch, MadeRun } from './messages.ts';
 
 export interface BatchOptions {
-  readonly campaign: Campaign;
+  readonly campaign: CampaignSpec;
   /** Where to leave run folders that are too large to upload. */
   readonly outFolder: string;
   readonly upload: (archive: Buffer) => Promise<string>;
@@ -54,7 +54,11 @@ export async function* makeBatch(
  * Uploads the run's folder, if it has one, and removes it from `scratch`. A folder that cannot be
  * packed stays on this machine.
  */
-async function withArchive(row: Row, scratch: string, options: BatchOptions): Promise<MadeRun> {
+async function withArchive(
+  row: CampaignRow,
+  scratch: string,
+  options: BatchOptions,
+): Promise<MadeRun> {
   if (row.folder === undefined) return { row };
   const path = join(scratch, row.folder);
   let archive: Buffer;

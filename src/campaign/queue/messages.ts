@@ -2,9 +2,9 @@
  * The messages between the coordinator and queue workers. Each side validates all that it receives.
  */
 import { z } from 'zod';
-import { runNumberOf, runsInMatrix, type Campaign } from '../campaign.ts';
+import { runNumberOf, runsInMatrix, type CampaignSpec } from '../campaign.ts';
 import { campaignSchema } from '../campaign-schema.ts';
-import { withTrustedReplay, type Row } from '../row.ts';
+import { withTrustedReplay, type CampaignRow } from '../row.ts';
 import { checkedRow } from '../row-file.ts';
 import { dataError } from '../../core/errors.ts';
 import { checked, count, object, parseJson, text, stringsByName } from '../../store/read-json.ts';
@@ -22,7 +22,7 @@ export interface Offer {
   readonly build: string;
   /** The digests of the user's files and the versions of their packages (`userFiles`). */
   readonly files: Readonly<Record<string, string>>;
-  readonly campaign: Campaign;
+  readonly campaign: CampaignSpec;
   /** How long a worker may be silent before its batches go to others. */
   readonly lostSeconds: number;
 }
@@ -37,14 +37,14 @@ export const offerSchema: z.ZodType<Offer> = object({
 /** The data of a job: the numbers of its runs. */
 export type Batch = readonly number[];
 
-export function checkedBatch(data: unknown, campaign: Campaign): Batch {
+export function checkedBatch(data: unknown, campaign: CampaignSpec): Batch {
   const run = count.lt(runsInMatrix(campaign), 'a run of the campaign');
   return checked(data, z.array(run, 'a list').max(batchRunsMax, 'a shorter list'), 'the batch');
 }
 
 /** A run that a worker has finished. */
 export interface MadeRun {
-  readonly row: Row;
+  readonly row: CampaignRow;
   /** The name under which the run's folder was uploaded. */
   readonly archive?: string;
 }
@@ -67,7 +67,7 @@ const jobResultSchema = object({
 export function parseJobResult(
   json: string,
   batch: Batch,
-  campaign: Campaign,
+  campaign: CampaignSpec,
 ): { readonly worker: string; readonly made: ReadonlyMap<number, MadeRun> } {
   const { worker, made: sent } = parseJson(json, jobResultSchema, 'the response of a worker');
   const made = new Map<number, MadeRun>();

@@ -11,7 +11,7 @@ import { messageBytesMax, type Offer } from './messages.ts';
 
 const prefix = 'dsp';
 const offersKey = `${prefix}:offers`;
-export const keyOf = (id: string, name: string): string => `${prefix}:${id}:${name}`;
+export const offerKey = (id: string, name: string): string => `${prefix}:${id}:${name}`;
 
 /** Skips BullMQ's version check, which would warn for each connection; `connect` checks it once. */
 export const queueOptions = (redis: Redis): QueueOptions => ({
@@ -39,19 +39,19 @@ export const offerSeconds = 60;
  * Stores an offer, and adds it to the sorted set of offers. Workers serve the lowest `rank` first.
  */
 export async function publish(redis: Redis, id: string, offer: Offer, rank: number): Promise<void> {
-  await redis.set(keyOf(id, 'offer'), JSON.stringify(offer), 'EX', offerSeconds);
+  await redis.set(offerKey(id, 'offer'), JSON.stringify(offer), 'EX', offerSeconds);
   await redis.zadd(offersKey, rank, id);
 }
 
 export const renew = (redis: Redis, id: string): Promise<number> =>
-  redis.expire(keyOf(id, 'offer'), offerSeconds);
+  redis.expire(offerKey(id, 'offer'), offerSeconds);
 
 export const isOffered = async (redis: Redis, id: string): Promise<boolean> =>
-  (await redis.exists(keyOf(id, 'offer'))) === 1 && (await redis.zscore(offersKey, id)) !== null;
+  (await redis.exists(offerKey(id, 'offer'))) === 1 && (await redis.zscore(offersKey, id)) !== null;
 
 /** The offer's JSON; empty if the offer has ended. */
 export const offerText = (redis: Redis, id: string): Promise<string> =>
-  redis.getrange(keyOf(id, 'offer'), 0, messageBytesMax);
+  redis.getrange(offerKey(id, 'offer'), 0, messageBytesMax);
 
 /** Returns the ids of the live offers by rank, and removes the keys of expired ones. */
 export async function currentOffers(redis: Redis): Promise<string[]> {
@@ -70,18 +70,21 @@ export async function currentOffers(redis: Redis): Promise<string[]> {
  * interrupted removal.
  */
 export async function withdraw(redis: Redis, id: string): Promise<void> {
-  await redis.unlink(keyOf(id, 'offer'));
-  const pages: AsyncIterable<string[]> = redis.scanStream({ match: keyOf(id, '*'), count: 1000 });
+  await redis.unlink(offerKey(id, 'offer'));
+  const pages: AsyncIterable<string[]> = redis.scanStream({
+    match: offerKey(id, '*'),
+    count: 1000,
+  });
   for await (const keys of pages) if (keys.length > 0) await redis.unlink(keys);
   await redis.zrem(offersKey, id);
 }
 
 /** Sends a line for the coordinator to print. */
 export async function sendNote(redis: Redis, id: string, line: string): Promise<void> {
-  const key = keyOf(id, 'notes');
+  const key = offerKey(id, 'notes');
   await redis.rpush(key, line);
   await redis.expire(key, offerSeconds);
 }
 
 export const receiveNotes = async (redis: Redis, id: string): Promise<string[]> =>
-  ((await redis.lpop(keyOf(id, 'notes'), 20)) ?? []).map((line) => shortened(line, 1000));
+  ((await redis.lpop(offerKey(id, 'notes'), 20)) ?? []).map((line) => shortened(line, 1000));

@@ -4,7 +4,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { afterAll, expect, test } from 'vitest';
 import { campaignOf, rowWith } from '../../../test/support/campaign.ts';
 import { runNumbers } from '../campaign.ts';
-import type { Row } from '../row.ts';
+import type { CampaignRow } from '../row.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { openBacklog } from './backlog.ts';
 import type { BatchResult } from './batch-queue.ts';
@@ -18,7 +18,7 @@ afterAll(() => scratch[Symbol.dispose]());
 async function received(seeds: number, resultOf: (batch: Batch) => BatchResult) {
   const campaign = campaignOf({ seeds });
   const backlog = openBacklog(runNumbers(campaign), seeds);
-  const [rows, notes]: [Row[], string[]] = [[], []];
+  const [rows, notes]: [CampaignRow[], string[]] = [[], []];
   const receive = openReceiver(
     {
       campaign,

@@ -4,26 +4,26 @@
  */
 import { plannedRun } from '../campaign.ts';
 import { adoptRun, withoutFolder } from '../foreign-run.ts';
-import { rowOf, type Row } from '../row.ts';
-import type { Work } from '../run-campaign.ts';
+import { campaignRowOf, type CampaignRow } from '../row.ts';
+import type { CampaignWork } from '../run-campaign.ts';
 import { messageOf } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 import { unpackFolder } from './archive.ts';
-import type { Backlog } from './backlog.ts';
+import type { RunBacklog } from './backlog.ts';
 import type { BatchResult } from './batch-queue.ts';
 import { parseJobResult, type Batch, type MadeRun } from './messages.ts';
 
-export type Receiver = (batch: Batch, result: BatchResult) => Promise<void>;
+export type BatchReceiver = (batch: Batch, result: BatchResult) => Promise<void>;
 
 export function openReceiver(
-  work: Pick<Work, 'campaign' | 'folder' | 'record' | 'onNote'>,
-  backlog: Backlog,
+  work: Pick<CampaignWork, 'campaign' | 'folder' | 'record' | 'onNote'>,
+  backlog: RunBacklog,
   download: (archive: string) => Promise<Buffer>,
-): Receiver {
+): BatchReceiver {
   const { campaign, onNote } = work;
   const workersWithErrors = new Set<string>();
-  const record = (run: number, row: Row): void => {
+  const record = (run: number, row: CampaignRow): void => {
     work.record(row);
     backlog.done(run, row.wallSeconds);
   };
@@ -36,10 +36,16 @@ export function openReceiver(
     onNote(`a batch failed: ${message}`);
     for (const run of batch)
       if (!backlog.isolate(run))
-        record(run, rowOf(plannedRun(campaign, run), { how: 'crashed', message, wallSeconds: 0 })!);
+        record(
+          run,
+          campaignRowOf(plannedRun(campaign, run), { how: 'crashed', message, wallSeconds: 0 })!,
+        );
   };
   /** Downloads and imports a run's folder. Returns undefined if the run was requeued instead. */
-  const withFolder = async (run: number, { row, archive }: MadeRun): Promise<Row | undefined> => {
+  const withFolder = async (
+    run: number,
+    { row, archive }: MadeRun,
+  ): Promise<CampaignRow | undefined> => {
     if (archive === undefined) return withoutFolder(row);
     const bytes = await download(archive);
     try {

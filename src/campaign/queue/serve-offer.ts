@@ -15,7 +15,7 @@ import { checkedBatch, type JobResult, type MadeRun, type Offer } from './messag
 import { isOffered, sendNote, withdraw, workerOptions } from './offers.ts';
 import type { QueueServer } from './server.ts';
 import { upload } from './transfer.ts';
-import { briefly, pause, unlessAborted } from './waiting.ts';
+import { awaitCleanup, sleepUnlessAborted, unlessAborted } from './waiting.ts';
 
 export interface ServeOptions extends Omit<BatchOptions, 'campaign' | 'upload'> {
   readonly server: QueueServer;
@@ -72,7 +72,8 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
     concurrency,
   }).on('error', onError);
   try {
-    while (await unlessAborted(isOffered(redis, id), signal)) await pause(offerPollMs, signal);
+    while (await unlessAborted(isOffered(redis, id), signal))
+      await sleepUnlessAborted(offerPollMs, signal);
     offerEnded.abort();
   } catch (thrown) {
     if (!signal.aborted) broken.abort(thrown);
@@ -80,7 +81,7 @@ export async function serveOffer(id: string, offer: Offer, options: ServeOptions
   const isWithdrawn = offerEnded.signal.aborted;
   await closeQueueWorker(jobs, pool, server, () => offerEnded.abort());
   // Delete the offer's keys once more, because BullMQ's last commands may have created some again.
-  if (isWithdrawn) await briefly(withdraw(redis, id));
+  if (isWithdrawn) await awaitCleanup(withdraw(redis, id));
   broken.signal.throwIfAborted();
   return runs;
 }
@@ -102,8 +103,8 @@ async function closeQueueWorker(
   // BullMQ sends the last results in this turn of the event loop. A ping in the next turn follows
   // them on the connection, so its reply shows that they have arrived.
   await nextTurn();
-  if (redis.status === 'ready') await briefly(redis.ping());
-  await briefly(jobs.close(true));
+  if (redis.status === 'ready') await awaitCleanup(redis.ping());
+  await awaitCleanup(jobs.close(true));
 }
 
 interface Pool extends AsyncDisposable {

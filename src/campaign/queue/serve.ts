@@ -4,7 +4,7 @@ import { admit, type Trust } from './admission.ts';
 import type { Offer } from './messages.ts';
 import { currentOffers, offerText, sendNote } from './offers.ts';
 import { offerPollMs, serveOffer, type ServeOptions } from './serve-offer.ts';
-import { pause, unlessAborted } from './waiting.ts';
+import { sleepUnlessAborted, unlessAborted } from './waiting.ts';
 
 export interface QueueWorkerOptions extends ServeOptions {
   readonly trust: Trust;
@@ -25,7 +25,7 @@ export async function serve(options: QueueWorkerOptions): Promise<void> {
       const next = await unlessAborted(nextOffer(refused, options), ended);
       if (next === undefined) {
         if (performance.now() - idleSinceMs >= idleSeconds * 1000) break;
-        await pause(offerPollMs, ended);
+        await sleepUnlessAborted(offerPollMs, ended);
         continue;
       }
       const title = `the campaign from seed ${next.offer.campaign.seeds.first}`;

@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { archiveLimits } from './archive.ts';
-import { keyOf } from './offers.ts';
+import { offerKey } from './offers.ts';
 
 const pieceBytes = 2 ** 19;
 /** The expiry cleans up after a worker that was lost before it returned its result. */
@@ -16,7 +16,7 @@ const keptSeconds = 3600;
 /** Resolves with the archive's name. */
 export async function upload(redis: Redis, id: string, archive: Buffer): Promise<string> {
   const name = randomUUID();
-  const key = keyOf(id, `archive:${name}`);
+  const key = offerKey(id, `archive:${name}`);
   for (let offset = 0; offset < archive.length; offset += pieceBytes) {
     await redis.setrange(key, offset, archive.subarray(offset, offset + pieceBytes));
     await redis.expire(key, keptSeconds);
@@ -29,7 +29,7 @@ export async function upload(redis: Redis, id: string, archive: Buffer): Promise
  * oversized one truncated.
  */
 export async function download(redis: Redis, id: string, name: string): Promise<Buffer> {
-  const key = keyOf(id, `archive:${name}`);
+  const key = offerKey(id, `archive:${name}`);
   const archive = await redis.getrangeBuffer(key, 0, archiveLimits.packedMegabytes * 2 ** 20);
   await redis.unlink(key);
   return archive;

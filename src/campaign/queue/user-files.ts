@@ -7,7 +7,7 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import type { Campaign } from '../campaign.ts';
+import type { CampaignSpec } from '../campaign.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { isDspFile } from '../../core/host/origin.ts';
 import type { Plan } from '../../core/model/plan.ts';
@@ -23,7 +23,7 @@ import { isNodeJs } from '../../simulator/node-command.ts';
 /**
  * Maps paths, relative to the configuration's folder, to digests, and `package NAME` to versions.
  */
-export async function userFiles({ cells }: Campaign): Promise<Record<string, string>> {
+export async function userFiles({ cells }: CampaignSpec): Promise<Record<string, string>> {
   const entryFiles = new Set<string>();
   let configFolder = '';
   for (const { plan } of cells) {

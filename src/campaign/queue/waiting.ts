@@ -13,9 +13,9 @@ export async function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): P
 }
 
 /** Resolves early when the signal aborts. */
-export const pause = (ms: number, signal: AbortSignal): Promise<void> =>
+export const sleepUnlessAborted = (ms: number, signal: AbortSignal): Promise<void> =>
   sleep(ms, undefined, { signal }).catch(() => undefined);
 
 /** For cleaning up: waits a few seconds at most, and ignores failure. */
-export const briefly = (work: Promise<unknown>): Promise<unknown> =>
+export const awaitCleanup = (work: Promise<unknown>): Promise<unknown> =>
   unlessAborted(work, AbortSignal.timeout(5000)).catch(() => undefined);

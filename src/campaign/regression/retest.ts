@@ -9,7 +9,7 @@ import { runPlan } from '../../run/run.ts';
 import { judgeSimulated, simulate } from '../../run/simulate.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { readHistory } from '../../store/read-history.ts';
-import { briefly, type Stops } from '../workers/perform.ts';
+import { toBriefVerdict, type Stops } from '../workers/perform.ts';
 import type { ReplayOptions } from './replay-plan.ts';
 import { type Played, type Retested, search } from './search.ts';
 import { variations } from './variations.ts';
@@ -91,12 +91,15 @@ async function playOnce(
 ): Promise<Played> {
   if (traitsOf(plan.runtime).isVirtual) {
     const run = await simulate(plan, definitions, { signal });
-    return { verdict: briefly(await judgeSimulated(plan, run, definitions)), history: run.history };
+    return {
+      verdict: toBriefVerdict(await judgeSimulated(plan, run, definitions)),
+      history: run.history,
+    };
   }
   using scratch = temporaryFolder();
   const options = { definitions, outFolder: scratch.path, keep: false, signal, stopNow };
   const { verdict, folder } = await runPlan(plan, options);
-  if (verdict.verdict === 'error') return { verdict: briefly(verdict) };
+  if (verdict.verdict === 'error') return { verdict: toBriefVerdict(verdict) };
   const { header, entries } = readHistory(folder);
-  return { verdict: briefly(verdict), history: { header, entries: [...entries] } };
+  return { verdict: toBriefVerdict(verdict), history: { header, entries: [...entries] } };
 }

@@ -7,7 +7,7 @@ import { type Key, phaseProcess, type RecordedHistory } from '../../core/history
 import { actionFindings } from '../../core/findings/sequence.ts';
 import { type Finding, lastEntryOf } from '../../core/findings/verdict.ts';
 
-export interface Evidence {
+export interface FailureEvidence {
   /**
    * The times of the finding's operations and trace events since the load began, ascending. May be
    * empty.
@@ -25,7 +25,10 @@ export interface Evidence {
 const tracedDetailsSchema = z.object({ events: z.array(z.object({ timeNs: z.number() })) });
 
 /** Returns the evidence of one of the findings: the one whose operations end first. */
-export function evidenceOf(findings: readonly Finding[], history: RecordedHistory): Evidence {
+export function locateFailure(
+  findings: readonly Finding[],
+  history: RecordedHistory,
+): FailureEvidence {
   const [finding] = findings.toSorted((a, b) => lastEntryOf(a) - lastEntryOf(b));
   const indexes = new Set(finding?.entries);
   const events = tracedDetailsSchema.safeParse(finding?.details).data?.events ?? [];

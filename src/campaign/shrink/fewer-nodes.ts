@@ -7,17 +7,17 @@
 import { followsNodes } from '../../core/model/cluster-size.ts';
 import type { ScheduledOperation } from '../../core/model/schedule.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
-import { firstOf, type Pass } from './pass.ts';
+import { firstFailing, type ShrinkPass } from './pass.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
 /** The maximum number of node selections tried for each cluster size. */
 const choicesMax = 12;
 
 /** Tries the smallest clusters first. */
-export const fewerNodes = (nodesMin: number): Pass => ({
+export const fewerNodes = (nodesMin: number): ShrinkPass => ({
   name: 'fewer-nodes',
   description: 'leaves out nodes',
-  run: (plan, attempt) => firstOf(plan, smallerClusters(plan, nodesMin), attempt),
+  run: (plan, attempt) => firstFailing(plan, smallerClusters(plan, nodesMin), attempt),
 });
 
 function* smallerClusters(plan: ScheduledPlan, nodesMin: number): Generator<ScheduledPlan> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { simPlan } from '../../run/plan/plan.fixture.ts';
-import { guesses } from './guesses.ts';
+import { guessSmallerRuns } from './guesses.ts';
 
 const fault = (seconds: number, f: string, family = 'kill'): ScheduledOperation => ({
   atNs: seconds * 1e9,
@@ -25,7 +25,7 @@ const operations = [
 ].toSorted((a, b) => a.atNs - b.atNs);
 const plan = { ...simPlan({}), schedule: { calm: true, operations } };
 const around = (...timesNs: number[]) =>
-  guesses(plan, { timesNs, keys: new Set([0]) }).map(({ schedule }) => schedule);
+  guessSmallerRuns(plan, { timesNs, keys: new Set([0]) }).map(({ schedule }) => schedule);
 
 test('the first guess is the evidence with the active faults, moved to the start', () => {
   expect(around(11e9, 12e9)[0]).toMatchObject({
@@ -48,7 +48,7 @@ test('no guess is as large as the run, and without evidence in the load there is
 
 test('guesses keep the phases after the load if `once` or an invariant has found the failure', () => {
   const calmOf = (isInspected: boolean) =>
-    guesses(plan, { timesNs: [11e9], keys: new Set([0]), isInspected }).map(
+    guessSmallerRuns(plan, { timesNs: [11e9], keys: new Set([0]), isInspected }).map(
       (each) => each.schedule.calm,
     );
   expect([new Set(calmOf(true)), new Set(calmOf(false))]).toEqual([
@@ -59,7 +59,7 @@ test('guesses keep the phases after the load if `once` or an invariant has found
 
 test('a later fault gets a separate guess if the failure showed only after the load', () => {
   const hasPauseAlone = (isInspected: boolean): boolean =>
-    guesses(plan, { timesNs: [3e9], keys: new Set([0]), isInspected }).some(
+    guessSmallerRuns(plan, { timesNs: [3e9], keys: new Set([0]), isInspected }).some(
       ({ schedule }) =>
         schedule.operations
           .filter(isFault)

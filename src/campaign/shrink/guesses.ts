@@ -6,7 +6,7 @@
  */
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { nsPerSecond } from '../../core/time.ts';
-import type { Evidence } from './evidence.ts';
+import type { FailureEvidence } from './evidence.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
 /** How much of the load a guess keeps on each side of the evidence. */
@@ -15,7 +15,7 @@ const marginNs = 0.3 * nsPerSecond;
 const aftermathNs = 5 * nsPerSecond;
 
 /** Returns the guesses, smallest and likeliest first. Each has fewer operations than the plan. */
-export function guesses(plan: ScheduledPlan, evidence: Evidence): ScheduledPlan[] {
+export function guessSmallerRuns(plan: ScheduledPlan, evidence: FailureEvidence): ScheduledPlan[] {
   const { timesNs, keys, isInspected = false } = evidence;
   const { operations } = plan.schedule;
   const faults = operations.filter(isFault);

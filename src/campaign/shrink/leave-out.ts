@@ -3,15 +3,15 @@
  * threads and keys, faults, and single operations.
  */
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
-import { fewerGroups, firstOf, type Pass } from './pass.ts';
+import { fewerGroups, firstFailing, type ShrinkPass } from './pass.ts';
 import { withOperations } from './scheduled-plan.ts';
 
-export const noCalm: Pass = {
+export const noCalm: ShrinkPass = {
   name: 'no-calm',
   description: 'leaves out recovery and final reads',
   run: (plan, attempt) => {
     const candidate = { ...plan, schedule: { ...plan.schedule, calm: false } };
-    return firstOf(plan, plan.schedule.calm ? [candidate] : [], attempt);
+    return firstFailing(plan, plan.schedule.calm ? [candidate] : [], attempt);
   },
 };
 
@@ -19,7 +19,7 @@ export const noCalm: Pass = {
  * Bisects the length of the load. Failure is not monotonic in the length, so this may miss a
  * shorter failing run, but it always finds a failing one and needs only a few attempts.
  */
-export const endSooner: Pass = {
+export const endSooner: ShrinkPass = {
   name: 'end-sooner',
   description: 'ends the load sooner',
   async run(plan, attempt) {
@@ -42,14 +42,14 @@ export const endSooner: Pass = {
  * Removes all operations of a client thread or of a nemesis. A removed thread's node stays in the
  * cluster.
  */
-export const fewerThreads: Pass = {
+export const fewerThreads: ShrinkPass = {
   name: 'fewer-threads',
   description: 'leaves out all that a client thread, or a nemesis, does',
   run: (plan, attempt) => fewerGroups(plan, ({ thread }) => thread, attempt),
 };
 
 /** Faults have no key, so they are kept. */
-export const fewerKeys: Pass = {
+export const fewerKeys: ShrinkPass = {
   name: 'fewer-keys',
   description: 'leaves out all operations of a key',
   run: (plan, attempt) => fewerGroups(plan, ({ key }) => key, attempt),
@@ -59,7 +59,7 @@ export const fewerKeys: Pass = {
  * Removes starts and stops in pairs: a stop without its start has nothing to heal, and a start
  * without its stop is a different fault.
  */
-export const fewerFaults: Pass = {
+export const fewerFaults: ShrinkPass = {
   name: 'fewer-faults',
   description: 'leaves out a fault, its start with its stop',
   run(plan, attempt) {
@@ -69,7 +69,7 @@ export const fewerFaults: Pass = {
 };
 
 /** The last and most expensive pass: it takes at least as many runs as there are operations. */
-export const fewerOperations: Pass = {
+export const fewerOperations: ShrinkPass = {
   name: 'fewer-operations',
   description: 'leaves out single operations, and the stops of faults',
   run: (plan, attempt) => fewerGroups(plan, (operation) => operation, attempt),

@@ -11,20 +11,20 @@ import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
  * have another seed, because several are tried. A repeated candidate is not run again. Throws when
  * the search is over.
  */
-export type Attempt = (candidate: ScheduledPlan) => Promise<ScheduledPlan | undefined>;
+export type TryCandidate = (candidate: ScheduledPlan) => Promise<ScheduledPlan | undefined>;
 
-export interface Pass {
+export interface ShrinkPass {
   readonly name: string;
   readonly description: string;
   /** Resolves to the last candidate that failed, or to the original plan. */
-  run(plan: ScheduledPlan, attempt: Attempt): Promise<ScheduledPlan>;
+  run(plan: ScheduledPlan, attempt: TryCandidate): Promise<ScheduledPlan>;
 }
 
 /** The first candidate that still fails, or the original plan. */
-export async function firstOf(
+export async function firstFailing(
   plan: ScheduledPlan,
   candidates: Iterable<ScheduledPlan>,
-  attempt: Attempt,
+  attempt: TryCandidate,
 ): Promise<ScheduledPlan> {
   for (const candidate of candidates) {
     const accepted = await attempt(candidate);
@@ -37,7 +37,7 @@ export async function firstOf(
 export async function fewerGroups(
   plan: ScheduledPlan,
   groupOf: (operation: ScheduledOperation) => unknown,
-  attempt: Attempt,
+  attempt: TryCandidate,
 ): Promise<ScheduledPlan> {
   const { operations } = plan.schedule;
   const groups = [...new Set(operations.map(groupOf).filter((group) => group !== undefined))];

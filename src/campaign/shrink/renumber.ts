@@ -5,16 +5,16 @@
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
 import { secondsOf } from '../../core/generator/scheduled.ts';
-import { firstOf, type Pass } from './pass.ts';
+import { firstFailing, type ShrinkPass } from './pass.ts';
 import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
 
 /** Closes the gaps in the thread numbers, if that lowers the number of clients. */
-export const closeRanks: Pass = {
+export const closeRanks: ShrinkPass = {
   name: 'close-ranks',
   description: 'numbers the client threads anew, each staying with its node',
   run: (plan, attempt) => {
     const candidate = renumbered(plan);
-    return firstOf(plan, candidate.concurrency < plan.concurrency ? [candidate] : [], attempt);
+    return firstFailing(plan, candidate.concurrency < plan.concurrency ? [candidate] : [], attempt);
   },
 };
 
@@ -25,13 +25,13 @@ const spareSeconds = 5;
  * Drops idle nemeses with their options, and lowers the time limit. That should not affect the
  * failure, but the result is verified anyway.
  */
-export const tidyUp: Pass = {
+export const tidyUp: ShrinkPass = {
   name: 'tidy-up',
   description: 'leaves out what the schedule does not need of the plan',
   run: (plan, attempt) => {
     const candidate = tidied(plan);
     const isNew = JSON.stringify(candidate) !== JSON.stringify(plan);
-    return firstOf(plan, isNew ? [candidate] : [], attempt);
+    return firstFailing(plan, isNew ? [candidate] : [], attempt);
   },
 };
 

@@ -7,7 +7,7 @@ import { titleOf, unclassified } from '../../core/findings/finding-title.ts';
 import type { Finding, InvalidKind } from '../../core/findings/verdict.ts';
 import type { BriefVerdict } from '../workers/task.ts';
 
-export interface Failure {
+export interface TargetFailure {
   /** The kind of the original run's verdict. */
   readonly kind: InvalidKind;
   /** The type of the finding. */
@@ -23,10 +23,10 @@ type BriefFinding = Pick<Finding, 'type' | 'title' | 'kind' | 'summary'>;
  * The failure of `chosen`, by default of the most severe finding. Undefined for a run that did not
  * fail.
  */
-export function failureOf(
+export function targetFailureOf(
   { verdict, kind, findings }: Judged,
   chosen?: BriefFinding,
-): Failure | undefined {
+): TargetFailure | undefined {
   const finding = chosen ?? findings[0];
   if (verdict !== 'invalid' || finding === undefined || kind === undefined) return undefined;
   // Older verdicts store no titles. That of `not-linearizable` can be derived from the summary, but
@@ -38,7 +38,7 @@ export function failureOf(
   return { kind, finding: finding.type, ...(matchesAnyTitle ? {} : { title }) };
 }
 
-export const isFindingOf = ({ finding, title }: Failure, found: BriefFinding): boolean =>
+export const isFindingOf = ({ finding, title }: TargetFailure, found: BriefFinding): boolean =>
   found.type === finding && (title === undefined || titleOf(found) === title);
 
 /**
@@ -46,7 +46,7 @@ export const isFindingOf = ({ finding, title }: Failure, found: BriefFinding): b
  * with one exception. If a crash was chosen from a run that also had a safety violation, the
  * smaller run may have only the crash, and so the crash's kind.
  */
-export const failsAs = (failure: Failure, { verdict, kind, findings }: Judged): boolean =>
+export const failsAs = (failure: TargetFailure, { verdict, kind, findings }: Judged): boolean =>
   verdict === 'invalid' &&
   findings.some(
     (found) =>

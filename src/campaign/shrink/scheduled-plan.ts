@@ -16,7 +16,7 @@ export interface Size {
   readonly seconds: number;
 }
 
-export function sizeOf(plan: ScheduledPlan): Size {
+export function planSizeOf(plan: ScheduledPlan): Size {
   const { operations } = plan.schedule;
   return {
     faults: operations.filter((each) => isFault(each) && each.f === 'start').length,

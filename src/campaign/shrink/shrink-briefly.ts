@@ -14,7 +14,7 @@ import { openWorker } from '../workers/worker.ts';
 import { failsAs } from './same-failure.ts';
 import { failedRun, shrinkWith } from './shrink-run.ts';
 import { timeLimited } from './time-limit.ts';
-import { limited, type WorkLimit } from './work-limit.ts';
+import { workLimited, type WorkLimit } from './work-limit.ts';
 
 /** The search's limit of work. A unit is about a millisecond of CPU for a built-in system. */
 const limit: WorkLimit = { unitsMax: 2500, cpuSecondsMax: 6 };
@@ -38,7 +38,7 @@ export async function shrinkBriefly(
   signal.addEventListener('abort', () => void worker[Symbol.asyncDispose](), { once: true });
   // Wrap the worker in both limits. The `spent` signal of each aborts when it is reached.
   using timed = timeLimited(worker, failed, deadlineMs - performance.now());
-  const searcher = limited(timed, limit);
+  const searcher = workLimited(timed, limit);
   const shrunk = await shrinkWith(searcher, failed, {
     definitions,
     trials: 1,

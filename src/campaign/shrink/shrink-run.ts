@@ -21,22 +21,22 @@ import { checkPlan } from '../../run/plan/plan.ts';
 import { readVerdict } from '../../store/read-run.ts';
 import { hasVerdict } from '../../store/run-folder.ts';
 import { openWorker } from '../workers/worker.ts';
-import { evidenceOf, type Evidence } from './evidence.ts';
-import { guesses } from './guesses.ts';
+import { locateFailure, type FailureEvidence } from './evidence.ts';
+import { guessSmallerRuns } from './guesses.ts';
 import { renumbered } from './renumber.ts';
-import { failureOf, isFindingOf, type Failure } from './same-failure.ts';
+import { targetFailureOf, isFindingOf, type TargetFailure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
-import { shrink, type ShrinkProgress, type Shrunk } from './shrink.ts';
+import { shrinkPlan, type ShrinkProgress, type Shrunk } from './shrink.ts';
 import { asOrdinaryRun, withOnlyStep } from './sweep-step.ts';
 import { timeLimited } from './time-limit.ts';
-import { howOften, tryCandidate, type Trials } from './trials.ts';
+import { howOften, tryCandidate, type CandidateTrials } from './trials.ts';
 import { withOnlySubject } from '../../run/exploration/command.ts';
 
 export interface FailedRun {
-  readonly failure: Failure;
+  readonly failure: TargetFailure;
   /** The plan with the recorded load as its schedule. */
   readonly start: ScheduledPlan;
-  readonly evidence: Evidence;
+  readonly evidence: FailureEvidence;
   /** A sweep of only the failed step, or an exploration of only the failed subject. */
   readonly narrowed?: Plan;
 }
@@ -61,7 +61,7 @@ export interface ShrinkRunOptions {
 export async function failedRun(folder: string, plan: Plan, chosen?: Finding): Promise<FailedRun> {
   const history = readHistory(folder);
   const verdict = hasVerdict(folder) ? readVerdict(folder) : await judgeRun(folder);
-  const failure = failureOf(verdict, chosen);
+  const failure = targetFailureOf(verdict, chosen);
   if (failure === undefined)
     throw usageError(
       `there is nothing to shrink: ${folder} is ${verdict.verdict}, and only an invalid run can be made smaller`,
@@ -90,7 +90,7 @@ const startingPoints: Record<ModeName, (failed: RecordedFailure) => StartingPoin
 
 function wholeLoad({ plan, history, findings }: RecordedFailure): StartingPoint {
   const schedule = plan.schedule ?? scheduleOf(history.entries, plan.concurrency);
-  return { start: { ...plan, schedule }, evidence: evidenceOf(findings, history) };
+  return { start: { ...plan, schedule }, evidence: locateFailure(findings, history) };
 }
 
 function failedStep({ plan, history, findings, chosen }: RecordedFailure): StartingPoint {
@@ -99,7 +99,7 @@ function failedStep({ plan, history, findings, chosen }: RecordedFailure): Start
   const findingsOfStep = findings.filter((finding) => finding.step === step);
   return {
     start: { ...ordinary, schedule: scheduleOf(entries, ordinary.concurrency) },
-    evidence: evidenceOf(findingsOfStep, { ...history, entries }),
+    evidence: locateFailure(findingsOfStep, { ...history, entries }),
     narrowed: withOnlyStep(plan, step),
   };
 }
@@ -129,7 +129,7 @@ export async function shrinkRun(
 
 /** Shrinks a failed run on a worker that the caller owns. */
 export async function shrinkWith(
-  worker: Trials['worker'],
+  worker: CandidateTrials['worker'],
   failed: FailedRun,
   { definitions, trials, signal, onProgress }: Omit<ShrinkRunOptions, 'stopNow' | 'budgetMs'>,
 ): Promise<Shrunk | undefined> {
@@ -172,7 +172,7 @@ export async function shrinkWith(
     stillFails,
     onProgress,
   };
-  const shrunk = await shrink(failingGuess ?? start, { ...options, signal });
+  const shrunk = await shrinkPlan(failingGuess ?? start, { ...options, signal });
   const isSmaller = shrunk.smallest !== start;
   return {
     ...shrunk,
@@ -186,9 +186,9 @@ async function firstFailingGuess(
   { start, evidence }: FailedRun,
   toRunnable: (plan: ScheduledPlan) => ScheduledPlan,
   isSlow: boolean,
-  trialOptions: Trials,
+  trialOptions: CandidateTrials,
 ): Promise<ScheduledPlan | undefined> {
-  for (const guess of guesses(start, evidence)) {
+  for (const guess of guessSmallerRuns(start, evidence)) {
     if (trialOptions.signal.aborted) break;
     // A slow system gets eight more seeds for a tiny guess, and one for any other.
     const isTiny = guess.schedule.operations.filter((each) => !isFault(each)).length <= 12;

@@ -9,8 +9,8 @@ import { simPlan } from '../../run/plan/plan.fixture.ts';
 import { role } from '../../../test/support/shop-roles.ts';
 import { fewerNodes, withNodes } from './fewer-nodes.ts';
 import { closeRanks } from './renumber.ts';
-import { sizeOf, type ScheduledPlan } from './scheduled-plan.ts';
-import { shrink } from './shrink.ts';
+import { planSizeOf, type ScheduledPlan } from './scheduled-plan.ts';
+import { shrinkPlan } from './shrink.ts';
 
 /** 600 operations on 12 keys over half a minute, with ten faults. */
 function busyPlan(): ScheduledPlan {
@@ -43,7 +43,7 @@ async function shrunk(
   signal = new AbortController().signal,
 ) {
   const passed: ScheduledPlan[] = [];
-  const result = await shrink(busyPlan(), {
+  const result = await shrinkPlan(busyPlan(), {
     nodesMin: 1,
     signal,
     onProgress: () => {},
@@ -53,7 +53,7 @@ async function shrunk(
       return undefined;
     },
   });
-  return { ...result, size: sizeOf(result.smallest), passed };
+  return { ...result, size: planSizeOf(result.smallest), passed };
 }
 
 const has = ({ schedule }: ScheduledPlan, value: number): boolean =>
@@ -81,7 +81,7 @@ describe('shrinking', () => {
 
   test('keeps what the failure needs: calm, nodes, time', async () => {
     const fails = (plan: ScheduledPlan) =>
-      plan.schedule.calm && plan.nodes >= 3 && sizeOf(plan).seconds > 9;
+      plan.schedule.calm && plan.nodes >= 3 && planSizeOf(plan).seconds > 9;
     const { smallest, size } = await shrunk(fails);
     expect(smallest.schedule.calm).toBe(true);
     expect(size).toMatchObject({ operations: 1, faults: 0, nodes: 3 });
@@ -109,7 +109,7 @@ describe('shrinking', () => {
     expect(candidates).toBe(20);
     expect(isSmallest).toBe(false);
     expect(has(smallest, 3)).toBe(true);
-    expect(sizeOf(smallest).operations).toBeLessThan(600);
+    expect(planSizeOf(smallest).operations).toBeLessThan(600);
   });
 });
 
@@ -176,7 +176,7 @@ describe('a cluster with roles', () => {
         .slice(1)
         .map((thread) => Number(thread) % 2),
     ).toEqual([0, 1, 1]);
-    expect(sizeOf(smaller).nodes).toBe(5);
+    expect(planSizeOf(smaller).nodes).toBe(5);
   });
 
   test('keeps its clients where only workers are removed', () => {
@@ -185,7 +185,7 @@ describe('a cluster with roles', () => {
 
   test('of fixed sizes has no smaller candidate', async () => {
     const sizeAfter = async (plan: ScheduledPlan) =>
-      sizeOf(await fewerNodes(1).run(plan, async (candidate) => candidate)).nodes;
+      planSizeOf(await fewerNodes(1).run(plan, async (candidate) => candidate)).nodes;
     expect(await sizeAfter(planWith(3, 2))).toBe(6);
     expect(await sizeAfter(planWith('nodes', 2))).toBe(4);
   });

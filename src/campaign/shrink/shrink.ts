@@ -15,7 +15,7 @@ import {
   fewerThreads,
   noCalm,
 } from './leave-out.ts';
-import type { Attempt, Pass } from './pass.ts';
+import type { TryCandidate, ShrinkPass } from './pass.ts';
 import { closeRanks, tidyUp } from './renumber.ts';
 import { rounderTimes, shorterGaps } from './sooner.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
@@ -24,7 +24,7 @@ import type { ScheduledPlan } from './scheduled-plan.ts';
  * The passes with the greatest effect come first: a short run with few operations makes all later
  * passes fast.
  */
-export const passes = (nodesMin: number): readonly Pass[] => [
+export const shrinkPasses = (nodesMin: number): readonly ShrinkPass[] => [
   noCalm,
   endSooner,
   fewerKeys,
@@ -49,7 +49,10 @@ export interface ShrinkOptions {
    * Runs a candidate as often as necessary to decide. A candidate that is much smaller than the
    * smallest so far gets more runs.
    */
-  readonly stillFails: (candidate: ScheduledPlan, smallest: ScheduledPlan) => ReturnType<Attempt>;
+  readonly stillFails: (
+    candidate: ScheduledPlan,
+    smallest: ScheduledPlan,
+  ) => ReturnType<TryCandidate>;
   /** Aborts to try no more candidates. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: ShrinkProgress) => void;
@@ -69,7 +72,7 @@ export interface Shrunk extends Omit<ShrinkProgress, 'pass'> {
 }
 
 /** `start` must be known to fail. */
-export async function shrink(start: ScheduledPlan, options: ShrinkOptions): Promise<Shrunk> {
+export async function shrinkPlan(start: ScheduledPlan, options: ShrinkOptions): Promise<Shrunk> {
   const { signal } = options;
   const search = new Search(start, options);
   try {
@@ -100,7 +103,7 @@ class Search {
     let skipped = this.#options.isCut === true ? endSooner : undefined;
     do {
       before = this.smallest;
-      for (const pass of passes(this.#options.nodesMin)) {
+      for (const pass of shrinkPasses(this.#options.nodesMin)) {
         if (pass === skipped) continue;
         this.#reportProgress(pass);
         await pass.run(this.smallest, (candidate) => this.#attempt(pass, candidate));
@@ -109,7 +112,7 @@ class Search {
     } while (this.smallest !== before);
   }
 
-  async #attempt(pass: Pass, candidate: ScheduledPlan): Promise<ScheduledPlan | undefined> {
+  async #attempt(pass: ShrinkPass, candidate: ScheduledPlan): Promise<ScheduledPlan | undefined> {
     const { signal, stillFails } = this.#options;
     signal.throwIfAborted();
     const name = planHash(candidate);
@@ -122,7 +125,7 @@ class Search {
     return accepted;
   }
 
-  #reportProgress({ name }: Pass): void {
+  #reportProgress({ name }: ShrinkPass): void {
     const { smallest, candidates } = this;
     this.#options.onProgress({ smallest, pass: name, candidates });
   }

@@ -3,7 +3,7 @@
  */
 import type { ScheduledOperation } from '../../core/model/schedule.ts';
 import { nsPerMs } from '../../core/time.ts';
-import { firstOf, type Pass } from './pass.ts';
+import { firstFailing, type ShrinkPass } from './pass.ts';
 import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
 
 /** Shortening a smaller gap is not worth a run. */
@@ -15,7 +15,7 @@ const shortenedGapMs = 5;
  * Works from the longest gap to the shortest. Each is first reduced to the minimum, and if the run
  * then passes, to half its length instead.
  */
-export const shorterGaps: Pass = {
+export const shorterGaps: ShrinkPass = {
   name: 'shorter-gaps',
   description: 'lets what follows a pause come sooner',
   async run(plan, attempt) {
@@ -25,13 +25,13 @@ export const shorterGaps: Pass = {
       .filter(({ gapNs }) => gapNs >= worthwhileGapMs * nsPerMs)
       .toSorted((a, b) => b.gapNs - a.gapNs);
     for (const { index } of gaps)
-      smallest = await firstOf(smallest, withShorterGap(smallest, index), attempt);
+      smallest = await firstFailing(smallest, withShorterGap(smallest, index), attempt);
     return smallest;
   },
 };
 
 /** Tries multiples of ten milliseconds, then whole milliseconds. */
-export const rounderTimes: Pass = {
+export const rounderTimes: ShrinkPass = {
   name: 'rounder-times',
   description: 'rounds the times of all operations',
   run: (plan, attempt) => {
@@ -40,7 +40,7 @@ export const rounderTimes: Pass = {
     const candidates = unitsMs.map((ms) =>
       withTimes(plan, ({ atNs }) => Math.round(atNs / (ms * nsPerMs)) * ms * nsPerMs),
     );
-    return firstOf(plan, candidates, attempt);
+    return firstFailing(plan, candidates, attempt);
   },
 };
 

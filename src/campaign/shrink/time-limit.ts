@@ -5,7 +5,7 @@
 import type { Plan } from '../../core/model/plan.ts';
 import { timerMsMax } from '../../judge/child.ts';
 import type { Worker } from '../workers/worker.ts';
-import { failsAs, type Failure } from './same-failure.ts';
+import { failsAs, type TargetFailure } from './same-failure.ts';
 import type { LimitedWorker } from './work-limit.ts';
 
 /**
@@ -26,7 +26,7 @@ const shareMax = 1 / 2;
 /** Wraps a worker so that its `spent` signal aborts when only the reserve is left of `budgetMs`. */
 export function timeLimited(
   worker: Pick<Worker, 'run'>,
-  { failure, start }: { readonly failure: Failure; readonly start: Plan },
+  { failure, start }: { readonly failure: TargetFailure; readonly start: Plan },
   budgetMs: number,
 ): LimitedWorker & Disposable {
   const deadlineMs = performance.now() + budgetMs;

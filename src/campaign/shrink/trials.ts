@@ -12,12 +12,12 @@
 import { drainSecondsMax, slowStartSecondsOf, type Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import type { Worker } from '../workers/worker.ts';
-import { failsAs, type Failure } from './same-failure.ts';
+import { failsAs, type TargetFailure } from './same-failure.ts';
 import type { ScheduledPlan } from './scheduled-plan.ts';
 
-export interface Trials {
+export interface CandidateTrials {
   readonly worker: Pick<Worker, 'run'>;
-  readonly failure: Failure;
+  readonly failure: TargetFailure;
   /** How often a candidate is run in runtimes other than the simulator. Each run is a trial. */
   readonly trials: number;
   readonly signal: AbortSignal;
@@ -35,7 +35,7 @@ export type HowOften = 'mostly' | 'once';
 /** Measures how often the original run fails; undefined if it fails in no trial. */
 export async function howOften(
   start: ScheduledPlan,
-  options: Trials,
+  options: CandidateTrials,
 ): Promise<HowOften | undefined> {
   const failing = async (often: HowOften): Promise<boolean> =>
     (await tryCandidate(start, often, options)) === start;
@@ -47,7 +47,7 @@ export async function howOften(
 export async function tryCandidate(
   candidate: ScheduledPlan,
   often: HowOften,
-  { worker, failure, trials, signal, smallest = candidate, seedsMore = 4 }: Trials,
+  { worker, failure, trials, signal, smallest = candidate, seedsMore = 4 }: CandidateTrials,
 ): Promise<ScheduledPlan | undefined> {
   const simulated = traitsOf(candidate.runtime).isVirtual;
   const mode = simulated ? 'simulate' : 'run';

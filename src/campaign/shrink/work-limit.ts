@@ -23,7 +23,7 @@ export interface LimitedWorker extends Pick<Worker, 'run'> {
 /** Only a candidate that hangs takes so long. */
 const hungSeconds = 60;
 
-export function limited(worker: Pick<Worker, 'run'>, limit: WorkLimit): LimitedWorker {
+export function workLimited(worker: Pick<Worker, 'run'>, limit: WorkLimit): LimitedWorker {
   const spent = new AbortController();
   let units = 0;
   let cpuSeconds = 0;

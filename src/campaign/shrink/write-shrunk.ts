@@ -10,7 +10,7 @@ import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { runPlan, type RunResult } from '../../run/run.ts';
 import { runFiles } from '../../store/run-folder.ts';
-import { failsAs, type Failure } from './same-failure.ts';
+import { failsAs, type TargetFailure } from './same-failure.ts';
 import { testFile } from './test-file.ts';
 
 export interface WriteOptions {
@@ -39,7 +39,7 @@ export interface WrittenRun extends RunResult {
  */
 export async function writeShrunk(
   plan: Plan,
-  failure: Failure,
+  failure: TargetFailure,
   options: WriteOptions,
 ): Promise<WrittenRun> {
   const { trials, deadlineMs = Infinity } = options;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { failureKindsOf } from '../fingerprint.ts';
 import { invalid, unknown } from '../../core/findings/verdict.ts';
 import type { RunVerdict } from '../../run/verdict/verdict-from.ts';
-import { briefly } from './perform.ts';
+import { toBriefVerdict } from './perform.ts';
 
 test.each([
   [{ notApplicable: true }, ['invalid bank safety']],
@@ -13,6 +13,6 @@ test.each([
     { ...said, checker: 'bank', verdict: invalid('safety') },
     { ...said, checker: 'converged', verdict: unknown('vacuous'), ...more },
   ];
-  const brief = briefly({ ...said, ...invalid('safety'), checks } as unknown as RunVerdict);
+  const brief = toBriefVerdict({ ...said, ...invalid('safety'), checks } as unknown as RunVerdict);
   expect(failureKindsOf(brief).map(({ fingerprint }) => fingerprint)).toEqual(fingerprints);
 });

@@ -37,7 +37,7 @@ export async function perform(task: Task, stops: Stops): Promise<Performance> {
   const databaseSeconds =
     task.mode === 'simulate' ? childrenCpuSeconds() - childrenSecondsBefore : 0;
   return {
-    verdict: briefly(verdict),
+    verdict: toBriefVerdict(verdict),
     ...present({ folder, coverage }),
     cpuSeconds: (user + system) / 1e6 + databaseSeconds,
     memoryMegabytes: Math.round(process.memoryUsage.rss() / 2 ** 20),
@@ -86,7 +86,7 @@ const coverageOf = async ({ plan, coverage }: Task, definitions: Definitions, fo
     : undefined;
 
 /** Reduces a verdict to what is sent to the parent process. */
-export function briefly(verdict: RunVerdict): BriefVerdict {
+export function toBriefVerdict(verdict: RunVerdict): BriefVerdict {
   const { kind, reason, error, errorCode, goals } = verdict;
   return {
     verdict: verdict.verdict,

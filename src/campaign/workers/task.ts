@@ -28,9 +28,9 @@ export interface Task {
   readonly secondsMax: number;
 }
 
-export type TaskOutcome = Judged | Unjudged;
+export type TaskOutcome = JudgedOutcome | Unjudged;
 
-export interface Judged {
+export interface JudgedOutcome {
   readonly how: 'judged';
   readonly verdict: BriefVerdict;
   /** Only for a `run` with an `outFolder`. */
@@ -81,7 +81,7 @@ export interface BriefVerdict extends Pick<
 }
 
 /** The part of a result that the worker's process itself can determine. */
-export type Performance = Omit<Judged, 'how' | 'wallSeconds'>;
+export type Performance = Omit<JudgedOutcome, 'how' | 'wallSeconds'>;
 
 export type ToWorker =
   | { readonly kind: 'task'; readonly task: Task }

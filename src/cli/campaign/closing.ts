@@ -8,7 +8,7 @@ import { campaignFiles } from '../../campaign/campaign-folder.ts';
 import { groupLine, type FailureGroup } from '../../campaign/groups.ts';
 import { gateLines } from '../../campaign/gate.ts';
 import { reachLines } from '../../campaign/reach-lines.ts';
-import type { Row } from '../../campaign/row.ts';
+import type { CampaignRow } from '../../campaign/row.ts';
 import type { CampaignSummary, CellSummary } from '../../campaign/summary.ts';
 import { verdictWords } from '../../report/text/judged-run.ts';
 import { resumeCommand } from '../../run/plan/replay.ts';
@@ -49,7 +49,7 @@ export function campaignClosing(
 }
 
 /** One run that is not valid, on one line. */
-export const failureLine = (row: Row): string =>
+export const failureLine = (row: CampaignRow): string =>
   [
     paint(verdictColours[row.verdict], verdictWords(row)),
     row.cell,

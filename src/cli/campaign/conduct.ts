@@ -3,12 +3,12 @@
  * summary.
  */
 import { basename, dirname, resolve } from 'node:path';
-import type { Campaign } from '../../campaign/campaign.ts';
+import type { CampaignSpec } from '../../campaign/campaign.ts';
 import { campaignAnnotations } from '../../campaign/annotations.ts';
 import { kindsOfRun } from '../../campaign/groups.ts';
-import type { Policy } from '../../campaign/policy.ts';
+import type { FailurePolicy } from '../../campaign/policy.ts';
 import { runCampaign } from '../../campaign/run-campaign.ts';
-import type { CampaignSummary, Counts } from '../../campaign/summary.ts';
+import type { CampaignSummary, CampaignCounts } from '../../campaign/summary.ts';
 import { describeCluster } from '../../core/model/cluster-size.ts';
 import { DspError, exitStatus } from '../../core/errors.ts';
 import { modeTraitsOf } from '../../core/model/mode-traits.ts';
@@ -33,7 +33,7 @@ export interface ConductOptions {
   readonly origin: Origin;
   readonly stopAtFirst: boolean;
   /** The rules of the gate, which then decides the exit status instead of the worst verdict. */
-  readonly policy: Policy | undefined;
+  readonly policy: FailurePolicy | undefined;
   readonly json: boolean;
   readonly quiet: boolean;
 }
@@ -41,7 +41,7 @@ export interface ConductOptions {
 const progressMs = 500;
 
 /** Resolves to the exit status of the worst run, including earlier runs of a resumed campaign. */
-export async function conduct(campaign: Campaign, options: ConductOptions): Promise<number> {
+export async function conduct(campaign: CampaignSpec, options: ConductOptions): Promise<number> {
   const warnings = campaign.cells.flatMap(({ plan }) => secretOptionWarnings(plan.options));
   printMessage(Array.from(new Set(warnings), (line) => `warning: ${line}`));
   // Printed separately, because the progress title is truncated on a terminal and then cleared.
@@ -77,7 +77,7 @@ interface CampaignOutcome {
  * Runs the campaign with a progress display, and notes each kind of failure when it first occurs.
  */
 async function runWithProgress(
-  campaign: Campaign,
+  campaign: CampaignSpec,
   options: ConductOptions,
 ): Promise<CampaignOutcome> {
   await using view = progressView(titleOf(campaign, options), options.quiet, manyRunsLine);
@@ -91,7 +91,7 @@ async function runWithProgress(
   let finishedNow = 0;
   let activeRuns: number | undefined;
   let failure: DspError | undefined;
-  let totals: Pick<Counts, 'runs' | 'valid'> = { runs: 0, valid: 0 };
+  let totals: Pick<CampaignCounts, 'runs' | 'valid'> = { runs: 0, valid: 0 };
   const updateView = (): void =>
     view.update({
       step: 'runs',
@@ -135,7 +135,7 @@ const firstSignalMessage = 'interrupted: no new runs will start; press Ctrl-C ag
 const secondSignalMessage = 'stopping at once';
 
 /** Begins with the seed, so that it is visible even if the campaign is interrupted. */
-function titleOf(campaign: Campaign, { origin, folder }: ConductOptions): string {
+function titleOf(campaign: CampaignSpec, { origin, folder }: ConductOptions): string {
   const { cells, seeds } = campaign;
   const { plan } = cells[0]!;
   return [

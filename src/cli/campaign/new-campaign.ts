@@ -1,7 +1,7 @@
 /**
  * Creates a campaign from the command line's flags. All of it is checked before anything starts.
  */
-import { seedsMax, runsPlanned, type Campaign, type Keep } from '../../campaign/campaign.ts';
+import { seedsMax, runsPlanned, type CampaignSpec, type Keep } from '../../campaign/campaign.ts';
 import { cellsOf, type MatrixEntries } from '../../campaign/cells.ts';
 import { runSecondsMaxOf } from '../../campaign/runtime.ts';
 import type { IsFree } from '../../campaign/variation.ts';
@@ -54,7 +54,7 @@ export function newCampaign(
   flags: RawCampaignFlags,
   defaults: CampaignDefaults,
   definitions: Definitions,
-): Campaign {
+): CampaignSpec {
   const settings = settingsOf(config, given);
   const shard = shardFrom(flags.shard);
   if (shard !== undefined && config.seed === undefined)
@@ -76,7 +76,7 @@ export function newCampaign(
   const cells = cellsOf(settings, entries, definitions, flags.isFree);
   const count =
     flags.seeds === undefined ? seedsDefault : wholeNumber('--seeds', flags.seeds, 1, seedsMax);
-  const campaign: Campaign = {
+  const campaign: CampaignSpec = {
     format: 'dsp-campaign',
     version: 1,
     dsp: versions().dsp,
@@ -97,7 +97,7 @@ export function newCampaign(
  * Throws if the shard (this machine's part of the runs) is empty, because it would pass without
  * having tested anything.
  */
-function refuseEmptyShard(campaign: Campaign): void {
+function refuseEmptyShard(campaign: CampaignSpec): void {
   if ([...runsPlanned(campaign).values()].some((runs) => runs > 0)) return;
   const all = campaign.cells.length * campaign.seeds.count;
   throw usageError(

@@ -7,7 +7,7 @@
  */
 import { dirname, resolve } from 'node:path';
 import { patternNamed } from '../../../nodes/patterns/registry.ts';
-import type { Campaign, Cell } from '../../campaign/campaign.ts';
+import type { CampaignSpec, CampaignCell } from '../../campaign/campaign.ts';
 import {
   createCampaignFolder,
   findCampaign,
@@ -47,7 +47,7 @@ import { unavailableFamilies } from './unavailable-families.ts';
 import { originFrom, plainOrigin, type OpenOrigin } from './origin.ts';
 
 export interface OpenedCampaign {
-  readonly campaign: Campaign;
+  readonly campaign: CampaignSpec;
   /** Opens the source of the runs' results: local workers, a queue, or the shards to merge. */
   readonly origin: OpenOrigin;
   /** Creates the folder of a new campaign; returns the existing one of a resumed campaign. */
@@ -106,7 +106,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
   const plans = matrix.cells.map(({ plan }) => plan);
   // Goals are the reachability assertions that are written in the source of the user's systems.
   const goals = await writtenGoals(sourceFolders(plans, definitions));
-  const campaign: Campaign = {
+  const campaign: CampaignSpec = {
     ...matrix,
     ...(flags['coverage'] === true && { coverage: true }),
     ...(goals.length > 0 && { goals }),
@@ -128,7 +128,7 @@ async function beginCampaign(flags: ParsedFlags): Promise<OpenedCampaign> {
  * Prints what the runs will do to external hosts, including by the nemeses that a seed may add to
  * its cell.
  */
-function announceCells({ cells }: Campaign, definitions: Definitions): void {
+function announceCells({ cells }: CampaignSpec, definitions: Definitions): void {
   const plans = cells.map(({ plan, variation }) => ({
     ...plan,
     nemeses: [...plan.nemeses, ...(variation?.nemeses?.flat() ?? [])],
@@ -159,7 +159,7 @@ async function resumeCampaign(flags: ParsedFlags, wanted: string): Promise<Opene
   const { out } = await resolveConfig(sourcesOf(flags));
   const folder = findCampaign(wanted, out);
   const recorded = readCampaign(folder);
-  const cells: Cell[] = [];
+  const cells: CampaignCell[] = [];
   for (const cell of recorded.cells)
     cells.push({ ...cell, plan: await trustedPlan(cell.plan, flags) });
   const campaign = { ...recorded, cells };
@@ -245,7 +245,7 @@ export const variableSettings = (
 const workersMax = 1000;
 
 /** The value of `--workers`, or else the runtime's default. */
-export function workersFrom(flags: ParsedFlags, { cells }: Pick<Campaign, 'cells'>): number {
+export function workersFrom(flags: ParsedFlags, { cells }: Pick<CampaignSpec, 'cells'>): number {
   const workers = requestedWorkers(flags) ?? workersFor(cells[0]!.plan);
   const cellWithExternalNodes = cells.find(({ plan }) =>
     plan.roles?.some(({ external }) => external),

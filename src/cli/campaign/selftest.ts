@@ -11,7 +11,7 @@ import {
   type SelftestSummary,
 } from '../../campaign/run-selftest.ts';
 import { recordSeeds, withRecordedSeeds } from '../../campaign/recorded-seeds.ts';
-import { selftestOf, type Selftest } from '../../campaign/selftest.ts';
+import { selftestOf, type SelftestPlan } from '../../campaign/selftest.ts';
 import { seedsMax } from '../../campaign/campaign.ts';
 import { workersFor } from '../../campaign/runtime.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
@@ -28,7 +28,7 @@ import { variableSettings } from './open.ts';
 import { selftestTable } from './selftest-table.ts';
 
 export interface OpenedSelftest {
-  readonly selftest: Selftest;
+  readonly selftest: SelftestPlan;
   readonly workers: number;
   readonly title: string;
   /** The file with seeds to try first, in which the seeds that find bugs are then recorded. */
@@ -124,7 +124,7 @@ export async function conductSelftest(
 const progressMs = 500;
 
 async function runWithProgress(
-  selftest: Selftest,
+  selftest: SelftestPlan,
   options: Pick<SelftestOptions, 'workers' | 'stopAtFirst'>,
   title: string,
   quiet: boolean,

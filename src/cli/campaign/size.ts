@@ -1,11 +1,11 @@
 /** Tells the user how large a campaign is, because a few flags can multiply to days of work. */
-import { type Campaign, plannedRuns, runsPlanned } from '../../campaign/campaign.ts';
+import { type CampaignSpec, plannedRuns, runsPlanned } from '../../campaign/campaign.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import { modeTraitsOf } from '../../core/model/mode-traits.ts';
 import { duration } from './progress.ts';
 
-type Matrix = Pick<Campaign, 'cells' | 'seeds' | 'shard'>;
+type Matrix = Pick<CampaignSpec, 'cells' | 'seeds' | 'shard'>;
 
 export const totalRuns = (matrix: Matrix): number =>
   [...runsPlanned(matrix).values()].reduce((sum, runs) => sum + runs, 0);

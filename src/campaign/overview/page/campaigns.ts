@@ -2,7 +2,7 @@
 import { type Child, el } from '../../../report/page/dom.ts';
 import { count } from '../../../report/page/format.ts';
 import type { ListedCampaign, MatrixCell } from '../model.ts';
-import { addressOf, coloured, distinct, table } from './parts.ts';
+import { addressOf, coloured, uniqueValues, overviewTable } from './parts.ts';
 
 export const campaignList = (all: readonly ListedCampaign[]): HTMLElement | undefined =>
   all.length === 0 ? undefined : el('div', {}, ...all.map(campaign));
@@ -25,7 +25,7 @@ function campaign(listed: ListedCampaign, index: number): HTMLElement {
  * so that a wide one can be scrolled with the keyboard.
  */
 function matrix(cells: readonly MatrixCell[]): HTMLElement {
-  const columns = distinct(cells.map(({ column }) => column));
+  const columns = uniqueValues(cells.map(({ column }) => column));
   const rowOf = (name: string): Child[] => [
     name,
     ...columns.map((each) =>
@@ -35,7 +35,10 @@ function matrix(cells: readonly MatrixCell[]): HTMLElement {
   return el(
     'div',
     { class: 'matrix', tabindex: 0, role: 'group', 'aria-label': 'Matrix' },
-    table(['System, workload', ...columns], distinct(cells.map(({ row }) => row)).map(rowOf)),
+    overviewTable(
+      ['System, workload', ...columns],
+      uniqueValues(cells.map(({ row }) => row)).map(rowOf),
+    ),
   );
 }
 

@@ -1,16 +1,16 @@
 /** Compares two runs side by side. It uses a dialog, so that the list keeps its scroll position. */
 import { el, fill } from '../../../report/page/dom.ts';
 import type { ListedRun } from '../model.ts';
-import { distinct, nemesesOf, runLink, table } from './parts.ts';
+import { uniqueValues, nemesesOf, runLink, overviewTable } from './parts.ts';
 
-export interface Comparison {
+export interface RunComparison {
   readonly dialog: HTMLElement;
   /** Creates the checkbox that selects a run. Selecting a second run opens the dialog. */
   checkbox(run: ListedRun): HTMLElement;
 }
 
 /** The first run stays selected when filters hide it; closing the dialog deselects both. */
-export function openComparison(): Comparison {
+export function openComparison(): RunComparison {
   let first: ListedRun | undefined;
   const dialog = el('dialog', { id: 'comparison', 'aria-label': 'Side by side', close: deselect });
   function deselect(): void {
@@ -44,14 +44,14 @@ export function openComparison(): Comparison {
 /** A table with a row for each fact that either run has. Values that differ are marked. */
 function sideBySide(runs: readonly ListedRun[]): HTMLElement {
   const sides = runs.map(factsOf);
-  const rows = distinct(sides.flatMap((side) => Object.keys(side))).flatMap((name) => {
+  const rows = uniqueValues(sides.flatMap((side) => Object.keys(side))).flatMap((name) => {
     const values = sides.map((side) => String(side[name] ?? ''));
     // `camelCase` becomes `camel case`.
     const label = name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
     const cells = values[0] === values[1] ? values : values.map((value) => el('mark', {}, value));
     return values.join('') === '' ? [] : [[label, ...cells]];
   });
-  return table(['run', ...runs.map((run) => runLink(run))], rows);
+  return overviewTable(['run', ...runs.map((run) => runLink(run))], rows);
 }
 
 const factsOf = (run: ListedRun): ListedRun['facts'] => ({

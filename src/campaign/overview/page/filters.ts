@@ -1,7 +1,7 @@
 /** The filters of the run list. Their values are in the URL, so they survive a reload and Back. */
 import { el } from '../../../report/page/dom.ts';
 import type { ListedRun } from '../model.ts';
-import { distinct, nemesesOf } from './parts.ts';
+import { uniqueValues, nemesesOf } from './parts.ts';
 
 /** For each filter, a run's values. The run matches if the selected value is among them. */
 const valuesByLabel: Readonly<Record<string, (run: ListedRun) => readonly string[]>> = {
@@ -13,7 +13,7 @@ const valuesByLabel: Readonly<Record<string, (run: ListedRun) => readonly string
 };
 
 /** Calls `show` with the runs that match, at once and after each change. */
-export function filters(
+export function runFilters(
   runs: readonly ListedRun[],
   show: (found: readonly ListedRun[]) => void,
 ): HTMLElement {
@@ -49,6 +49,6 @@ export function filters(
 }
 
 const optionsOf = (values: readonly string[]): HTMLElement[] =>
-  distinct(['', ...values])
+  uniqueValues(['', ...values])
     .toSorted()
     .map((value) => el('option', { value }, value || 'all'));

@@ -4,7 +4,7 @@ import { count, counted } from '../../../report/page/format.ts';
 import type { ListedRun, Overview } from '../model.ts';
 import { campaignList } from './campaigns.ts';
 import { openComparison } from './comparison.ts';
-import { filters } from './filters.ts';
+import { runFilters } from './filters.ts';
 import { groupTable, runTable } from './runs.ts';
 import './style.css';
 
@@ -34,7 +34,7 @@ document.body.prepend(
     'main',
     {},
     el('header', {}, el('h1', {}, 'All runs'), campaigns.length > 0 ? toCampaigns : undefined),
-    filters(runs, show),
+    runFilters(runs, show),
     status,
     lists,
     section('campaigns', 'Campaigns', campaignList(campaigns)),

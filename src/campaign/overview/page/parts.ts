@@ -3,7 +3,7 @@ import { type Child, el } from '../../../report/page/dom.ts';
 import { count } from '../../../report/page/format.ts';
 import type { ListedRun } from '../model.ts';
 
-export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)];
+export const uniqueValues = <T>(values: readonly T[]): T[] => [...new Set(values)];
 
 export const nemesesOf = ({ nemeses, verdict }: ListedRun): readonly string[] =>
   nemeses.length === 0 && verdict !== 'unreadable' ? ['none'] : nemeses;
@@ -21,7 +21,7 @@ export const runLink = (run: ListedRun, text = run.started || run.folder): HTMLE
 const row = (cells: readonly Child[]): HTMLElement =>
   el('tr', {}, ...cells.map((cell) => el('td', {}, cell)));
 
-export function table(head: readonly Child[], rows: readonly Child[][]): HTMLTableElement {
+export function overviewTable(head: readonly Child[], rows: readonly Child[][]): HTMLTableElement {
   const names = head.map((name) => el('th', { scope: 'col' }, name));
   return el(
     'table',
@@ -39,7 +39,7 @@ export function growingTable<T>(
   cellsOf: (item: T) => Child[],
 ): HTMLElement | undefined {
   if (items.length === 0) return undefined;
-  const element = table(head, []);
+  const element = overviewTable(head, []);
   const body = element.tBodies[0]!;
   const more = el('button', { type: 'button' });
   function growTo(length: number): void {

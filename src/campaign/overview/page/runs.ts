@@ -1,12 +1,12 @@
 /** The table of runs, and the table of their failures. Both expect the runs sorted newest first. */
 import { count, counted } from '../../../report/page/format.ts';
 import type { ListedRun } from '../model.ts';
-import type { Comparison } from './comparison.ts';
+import type { RunComparison } from './comparison.ts';
 import { coloured, growingTable, nemesesOf, runLink } from './parts.ts';
 
 export function runTable(
   runs: readonly ListedRun[],
-  comparison: Comparison,
+  comparison: RunComparison,
 ): HTMLElement | undefined {
   const head = ['Compare', 'Started (UTC)', 'Verdict', 'System', 'Workload', 'Nemesis', 'Seed'];
   return growingTable([...head, 'Summary'], runs, 50, (run) => [
