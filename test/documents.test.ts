@@ -7,7 +7,7 @@ import { dirname, join, matchesGlob, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { type Page, readPages, shippedPages } from '../scripts/reference/pages.ts';
-import { commandOf, readExamples } from '../src/cli/init/examples.ts';
+import { exampleCommand, readExamples } from '../src/cli/init/examples.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -133,8 +133,8 @@ test.each([...readExamples(examples)])(
       ([, command, status]) => `${withTimeLimitLast(command!)}: ${status}`,
     );
     const claimed = findings.flatMap(({ unsafe, safe, seconds }) => [
-      `${commandOf(safe, seconds)}: 0`,
-      `${commandOf(unsafe, seconds)}: 1`,
+      `${exampleCommand(safe, seconds)}: 0`,
+      `${exampleCommand(unsafe, seconds)}: 1`,
     ]);
     expect(new Set(shown)).toEqual(new Set(claimed));
   },

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { trackRecord } from '../scripts/examples/track-record.ts';
-import { commandOf, parseExample, readExamples } from '../src/cli/init/examples.ts';
+import { exampleCommand, parseExample, readExamples } from '../src/cli/init/examples.ts';
 
 const folder = new URL('../examples/', import.meta.url);
 const folders = readdirSync(folder).filter((name) => name !== 'README.md');
@@ -38,9 +38,9 @@ const written = {
 test('findings are read as they are written, and become commands', () => {
   const [finding] = parseExample(JSON.stringify([written]));
   expect(finding).toEqual(written);
-  expect(commandOf(finding!.unsafe, 10)).toBe('npx dsp test --nemesis kill --time-limit 10');
-  expect(commandOf(finding!.safe, 10)).toBe('npx dsp test --time-limit 10');
-  expect(commandOf(finding!.safe, 30)).toBe('npx dsp test');
+  expect(exampleCommand(finding!.unsafe, 10)).toBe('npx dsp test --nemesis kill --time-limit 10');
+  expect(exampleCommand(finding!.safe, 10)).toBe('npx dsp test --time-limit 10');
+  expect(exampleCommand(finding!.safe, 30)).toBe('npx dsp test');
 });
 
 test.each([

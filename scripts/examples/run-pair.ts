@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { exitStatus } from '../../src/core/errors.ts';
-import { commandOf, type ExampleFinding } from '../../src/cli/init/examples.ts';
+import { exampleCommand, type ExampleFinding } from '../../src/cli/init/examples.ts';
 import { installLocked } from '../../test/support/locked-packages.ts';
 
 export interface Run {
@@ -25,7 +25,7 @@ export async function* runPair(folder: URL, finding: ExampleFinding): AsyncGener
     ['invalid', finding.unsafe],
     ['valid', finding.safe],
   ] as const) {
-    const run = await runCommand(folder, commandOf(setting, finding.seconds));
+    const run = await runCommand(folder, exampleCommand(setting, finding.seconds));
     yield { setting: setting.setting, expected, ...run };
   }
 }

@@ -8,7 +8,7 @@ import { loadOptionsOf } from '../run/plan/load-options.ts';
 import { sweepEntry } from '../run/plan/sweep-settings.ts';
 import type { Section } from './sections.ts';
 
-export interface Listed {
+export interface CatalogueEntry {
   readonly name: string;
   readonly description: string;
   /** For a system, a workload or a nemesis: the names that `--option NAME=VALUE` accepts. */
@@ -27,7 +27,9 @@ export interface Listed {
   readonly foundAs?: readonly string[];
 }
 
-export const catalogue = (defined: Definitions): Readonly<Record<Section, readonly Listed[]>> => ({
+export const catalogue = (
+  defined: Definitions,
+): Readonly<Record<Section, readonly CatalogueEntry[]>> => ({
   systems: named(defined.systems),
   patterns: Object.entries<Pattern>(patterns).map(([name, pattern]) => ({
     name,
@@ -66,8 +68,8 @@ const withLoadOptionsOf = (workload: Workload): Workload => ({
 });
 
 const named = (
-  registry: Readonly<Record<string, Pick<Listed, 'description' | 'options'>>>,
-): readonly Listed[] =>
+  registry: Readonly<Record<string, Pick<CatalogueEntry, 'description' | 'options'>>>,
+): readonly CatalogueEntry[] =>
   Object.entries(registry).map(([name, { description, options }]) =>
     options === undefined ? { name, description } : { name, description, options },
   );

@@ -38,8 +38,8 @@ export async function checkPath(
   path: string,
   options: CheckPathOptions,
 ): Promise<CheckRow> {
-  const checker = checkerOf(options);
-  if (!isFolder(path)) return checkFileBy(judge, path, { ...options, checker });
+  const checker = selectedChecker(options);
+  if (!isDspFolder(path)) return checkFileBy(judge, path, { ...options, checker });
   if (options.rename !== undefined)
     throw usageError("--rename takes a history file, not a run's folder");
   // Resolve symlinks once, because `latest` may move to another run meanwhile.
@@ -77,10 +77,10 @@ async function judgedRun(folder: string, options: CheckPathOptions): Promise<Ver
   return verdict;
 }
 
-export const checkerOf = ({ checker = 'linearizable' }: CheckPathOptions): string => checker;
+export const selectedChecker = ({ checker = 'linearizable' }: CheckPathOptions): string => checker;
 
 /** False for `-`, the standard input, and for another tool's folder, which is read like a file. */
-export const isFolder = (path: string): boolean =>
+export const isDspFolder = (path: string): boolean =>
   path !== standardInput &&
   existsSync(path) &&
   statSync(path).isDirectory() &&

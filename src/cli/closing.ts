@@ -8,10 +8,10 @@ import type { RunResult } from '../run/run.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { paint } from './paint.ts';
 
-export type Tally = ReadonlyMap<VerdictFile['verdict'], number>;
+export type VerdictTally = ReadonlyMap<VerdictFile['verdict'], number>;
 
 /** `50 runs: 49 valid, 1 invalid`. If all are valid, also the upper bound of the failure rate. */
-export function tallyLine(tally: Tally): string {
+export function tallyLine(tally: VerdictTally): string {
   const runs = [...tally.values()].reduce((sum, each) => sum + each, 0);
   const each = [...tally].map(([verdict, count]) => `${count} ${verdict}`).join(', ');
   const counted = `${runs} ${runs === 1 ? 'run' : 'runs'}: ${each}`;

@@ -2,7 +2,7 @@
 import { asEnvironmentError, DspError, exitStatus, messageOf } from '../core/errors.ts';
 import { parseFailure } from './parse-failure.ts';
 
-export interface Failure {
+export interface CommandFailure {
   readonly status: number;
   /** One sentence; empty if the error has already been reported. */
   readonly message: string;
@@ -11,7 +11,7 @@ export interface Failure {
   readonly stack: string | undefined;
 }
 
-export function failureOf(thrown: unknown): Failure {
+export function commandFailureOf(thrown: unknown): CommandFailure {
   const error = parseFailure(thrown) ?? asEnvironmentError(thrown);
   if (error instanceof DspError)
     return {

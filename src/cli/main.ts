@@ -11,7 +11,7 @@ import { exitStatus, messageOf } from '../core/errors.ts';
 import { reportFatalErrorsBy } from '../core/host/fatal.ts';
 import { isOfUserCode } from '../core/host/user-code.ts';
 import { endWithNpm } from './end-with-npm.ts';
-import { failureOf } from './failure.ts';
+import { commandFailureOf } from './failure.ts';
 import { loadOclif } from './oclif.ts';
 import { printMessageSync } from './output.ts';
 import { refuseUnknownCommand } from './unknown-command.ts';
@@ -65,7 +65,7 @@ function reportEarlyExit(): number {
 
 /** Prints the error, and returns its exit status. */
 function report(thrown: unknown, debug: boolean): number {
-  const { status, message, hint, stack } = failureOf(thrown);
+  const { status, message, hint, stack } = commandFailureOf(thrown);
   const lines = [`dsp: ${message}`, ...(hint === undefined ? [] : [`  hint: ${hint}`])];
   if (debug && stack !== undefined) lines.push(...stack.split('\n'));
   if (message !== '') printMessageSync(lines);

@@ -3,7 +3,7 @@ import type { Shard } from '../campaign/campaign.ts';
 import { usageError } from '../core/errors.ts';
 
 /** Throws a usage error that names the flag and the nearest valid value. */
-export function wholeNumber(
+export function wholeNumberFlag(
   flag: string,
   text: string,
   min: number,

@@ -3,7 +3,7 @@ import { hostileTexts, invalidRun } from '../../test/support/judged-run.ts';
 import { closingText, showText } from '../report/text/terminal.ts';
 import { print, printJson } from './output.ts';
 import { paint, terminalLine } from './paint.ts';
-import { table } from './table.ts';
+import { textTableLines } from './table.ts';
 
 /** The output to stdout during `act`, with colours on. */
 function written(act: () => void): string {
@@ -50,7 +50,7 @@ test.each(['std::error', '## Heading [1]', 'n1 → 10.0.0.1:8080'])('%j stays', 
 test('columns are as wide as what is shown', () => {
   const text = written(() =>
     print(
-      table([
+      textTableLines([
         [paint('red', '\u001b'), 'x'],
         ['123456789', 'x'],
       ]),

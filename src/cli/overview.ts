@@ -4,7 +4,7 @@ import { messageOf } from '../core/errors.ts';
 import { readOverview, writeIndex } from '../campaign/overview/index-file.ts';
 import { refuseFile } from '../store/run-folder.ts';
 import { print, printJson, printMessage } from './output.ts';
-import { table } from './table.ts';
+import { textTableLines } from './table.ts';
 
 /**
  * Rewrites `index.html`. A failure is only printed: CI does not depend on the page, so it must not
@@ -37,5 +37,5 @@ export function listRuns(outFolder: string, json: boolean): void {
     run.folder,
     run.fingerprints.join(', '),
   ]);
-  print(table([['started (UTC)', 'verdict', 'seed', 'folder', 'failures'], ...rows]));
+  print(textTableLines([['started (UTC)', 'verdict', 'seed', 'folder', 'failures'], ...rows]));
 }

@@ -25,7 +25,7 @@ export interface ReplayFlags extends Pick<RunAllOptions, 'out' | 'json' | 'quiet
 }
 
 /** Resolves to the exit status of the worst verdict. */
-export async function replay(
+export async function replayRecordedRun(
   run: RecordedRun,
   { times, search, ...options }: ReplayFlags,
 ): Promise<number> {

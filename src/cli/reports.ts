@@ -7,17 +7,17 @@ import { exitStatus } from '../core/errors.ts';
 import { annotations } from '../report/text/annotations.ts';
 import { readJudgedRun, writeGateFiles } from '../report/text/write-gate-files.ts';
 import { renderReport } from '../report/render.ts';
-import { failureOf } from './failure.ts';
+import { commandFailureOf } from './failure.ts';
 import { printCommands, printMessage } from './output.ts';
 
 /** Resolves to 0, or to the exit status of the write error. */
-export async function writeReports(folder: string, policy?: FailurePolicy): Promise<number> {
+export async function writeRunReports(folder: string, policy?: FailurePolicy): Promise<number> {
   try {
     writeGateFiles(folder, junitGate(policy));
     await renderReport(folder);
     return exitStatus.valid;
   } catch (thrown) {
-    const { status, message } = failureOf(thrown);
+    const { status, message } = commandFailureOf(thrown);
     printMessage(`dsp: the report of ${folder} could not be written: ${message}`);
     return status;
   }

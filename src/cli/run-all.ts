@@ -33,9 +33,9 @@ import { runWithProgress } from './one-run.ts';
 import { print, printJson, printMessage, printJsonMessage, terminalColumns } from './output.ts';
 import { runCount } from './plans.ts';
 import { paint } from './paint.ts';
-import { annotate, writeReports } from './reports.ts';
+import { annotate, writeRunReports } from './reports.ts';
 import { shrinkAfterTest, type FailedTest } from './shrink-after-test.ts';
-import { statusOf, worstStatus } from './verdict-status.ts';
+import { exitStatusOfVerdict, worstStatus } from './verdict-status.ts';
 
 export interface RunAllOptions extends Pick<
   CompleteConfig,
@@ -88,8 +88,8 @@ export async function runAll(plans: Iterable<Plan>, options: RunAllOptions): Pro
       hasFailed = gated.hasFailed;
       if (hasFailed && verdict.verdict === 'invalid' && traitsOf(plan.runtime).isVirtual)
         toShrink ??= { folder: result.folder, plan, finding: gated.newFinding };
-      if (policy === undefined) status = worstStatus([status, statusOf(verdict)]);
-      status = worstStatus([status, await writeReports(result.folder, gated.junitPolicy)]);
+      if (policy === undefined) status = worstStatus([status, exitStatusOfVerdict(verdict)]);
+      status = worstStatus([status, await writeRunReports(result.folder, gated.junitPolicy)]);
       updateIndex(options.out);
       tally.set(verdict.verdict, (tally.get(verdict.verdict) ?? 0) + 1);
       if (options.json) verdicts.push(verdict);

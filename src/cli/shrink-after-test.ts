@@ -10,7 +10,7 @@ import type { Definitions } from '../run/plan/definitions.ts';
 import { shrinkBriefly } from '../campaign/shrink/shrink-briefly.ts';
 import { listenForInterruption } from './interruption.ts';
 import { printMessage } from './output.ts';
-import { counted } from './progress/shrink-status.ts';
+import { countWithPlural } from './progress/shrink-status.ts';
 
 export interface FailedTest {
   readonly folder: string;
@@ -32,7 +32,7 @@ export async function shrinkAfterTest(
     if (counts === undefined)
       return note(`not shrunk: ${graceful.aborted ? 'interrupted' : noSmallerRun}`);
     await renderReport(folder);
-    const size = `${counted(counts.operations, 'operation')} and ${counted(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;
+    const size = `${countWithPlural(counts.operations, 'operation')} and ${countWithPlural(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;
     note(`shrunk to ${size}: the report shows this run first`);
   } catch (thrown) {
     printMessage(`not shrunk, the verdict stands: ${messageOf(thrown)}`);

@@ -29,8 +29,8 @@ import { shrinkStatusLine, sizeText } from './progress/shrink-status.ts';
 import { progressView } from './progress/view.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { updateIndex } from './overview.ts';
-import { writeReports } from './reports.ts';
-import { statusOf, worstStatus } from './verdict-status.ts';
+import { writeRunReports } from './reports.ts';
+import { exitStatusOfVerdict, worstStatus } from './verdict-status.ts';
 
 export interface ShrinkingOptions {
   /** By default a value that depends on the runtime. */
@@ -154,7 +154,7 @@ async function write(
     deadlineMs,
     stopNow: interruption.now,
   });
-  const status = worstStatus([statusOf(verdict), await writeReports(folder)]);
+  const status = worstStatus([exitStatusOfVerdict(verdict), await writeRunReports(folder)]);
   updateIndex(out);
   if (json) printJson(verdict);
   else {

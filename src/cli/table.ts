@@ -10,7 +10,7 @@ import { terminalLine } from './paint.ts';
  * Returns the table's lines. The width of the last column is not limited, and trailing spaces are
  * removed.
  */
-export function table(rows: readonly (readonly string[])[], indent = ''): string[] {
+export function textTableLines(rows: readonly (readonly string[])[], indent = ''): string[] {
   const widths: number[] = [];
   for (const row of rows) {
     for (const [column, cell] of row.entries())
@@ -33,7 +33,7 @@ export function wrappedTable(
   indent = '',
 ): string[] {
   // Lay the table out with a one-character last column, to measure the width of the others.
-  const [marked = ''] = table(
+  const [marked = ''] = textTableLines(
     rows.map((row) => row.toSpliced(-1, 1, '|')),
     indent,
   );
@@ -43,7 +43,7 @@ export function wrappedTable(
       (lineIndex === 0 ? row : row.map(() => '')).toSpliced(-1, 1, line),
     ),
   );
-  return table(wrapped, indent);
+  return textTableLines(wrapped, indent);
 }
 
 const width = (cell: string): number => stripVTControlCharacters(terminalLine(cell)).length;

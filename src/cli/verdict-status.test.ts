@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { VerdictFile } from '../store/verdict-file.ts';
-import { statusOf, worstStatus } from './verdict-status.ts';
+import { exitStatusOfVerdict, worstStatus } from './verdict-status.ts';
 
 const file = (given: Partial<VerdictFile>) => given as VerdictFile;
 
@@ -14,7 +14,7 @@ describe('a verdict as an exit status', () => {
     [{ verdict: 'error', errorCode: 'harness' }, 70],
     [{ verdict: 'error' }, 70],
   ] as const)('%j is %i', (verdict, status) => {
-    expect(statusOf(file(verdict))).toBe(status);
+    expect(exitStatusOfVerdict(file(verdict))).toBe(status);
   });
 });
 

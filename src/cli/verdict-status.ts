@@ -6,7 +6,7 @@ import { exitStatus } from '../core/errors.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 
 /** The exit status for the verdict of a run or of a campaign. */
-export function statusOf({
+export function exitStatusOfVerdict({
   verdict,
   errorCode,
 }: Pick<VerdictFile, 'verdict' | 'errorCode'>): number {

@@ -5,7 +5,7 @@
 import { rmSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { builtIn } from '../../src/run/plan/definitions.ts';
-import { statusOf } from '../../src/cli/verdict-status.ts';
+import { exitStatusOfVerdict } from '../../src/cli/verdict-status.ts';
 import { configSchema } from '../../src/config/schema.ts';
 import { settingsOf } from '../../src/config/settings.ts';
 import { environmentError } from '../../src/core/errors.ts';
@@ -85,7 +85,7 @@ describe('a run whose cluster is lost', () => {
       error: 'the daemon has gone',
       errorHint: 'start it again',
     });
-    expect(statusOf(verdict)).toBe(69);
+    expect(exitStatusOfVerdict(verdict)).toBe(69);
     expect(verdict.counts.ok).toBeGreaterThan(20);
     expect(history.torn).toBe(false);
     expect([...history.entries].filter(({ type }) => type === 'ok').length).toBeGreaterThan(20);
@@ -100,7 +100,7 @@ describe('a run whose cluster is lost', () => {
         healAll: () => (loss.ground.signal.aborted ? silence() : links.healAll()),
       },
     }));
-    expect([verdict.verdict, statusOf(verdict)]).toEqual(['error', 69]);
+    expect([verdict.verdict, exitStatusOfVerdict(verdict)]).toEqual(['error', 69]);
     await nothingLeft(await record);
   });
 
@@ -116,7 +116,7 @@ describe('a run whose cluster is lost', () => {
 
   test('before it has settled has a history of nothing', async () => {
     const { verdict, history } = await lose('set up');
-    expect(statusOf(verdict)).toBe(69);
+    expect(exitStatusOfVerdict(verdict)).toBe(69);
     expect([...history.entries]).toEqual([]);
     await vi.waitUntil(() => recordOf(out) === undefined, { timeout: 10_000, interval: 20 });
   });

@@ -14,7 +14,7 @@ import { temporaryFolder } from '../../src/runtimes/leftovers/temporary-folder.t
 
 // oclif imports the commands through Node's loader. Vitest's would give us second copies of them.
 const load = createRequire(import.meta.url);
-const { failureOf } = load('../../src/cli/failure.ts') as typeof failures;
+const { commandFailureOf: failureOf } = load('../../src/cli/failure.ts') as typeof failures;
 const { loadOclif } = load('../../src/cli/oclif.ts') as typeof oclif;
 const { refuseUnknownCommand } = load('../../src/cli/unknown-command.ts') as typeof unknownCommand;
 

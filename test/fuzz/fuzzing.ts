@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { vi } from 'vitest';
-import { failureOf } from '../../src/cli/failure.ts';
+import { commandFailureOf } from '../../src/cli/failure.ts';
 import { exitStatus } from '../../src/core/errors.ts';
 import { scaled } from '../support/size.ts';
 
@@ -39,7 +39,7 @@ export async function told<T>(act: () => T | Promise<T>, input?: string): Promis
   try {
     return await act();
   } catch (thrown) {
-    const { status, message } = failureOf(thrown);
+    const { status, message } = commandFailureOf(thrown);
     if (status !== exitStatus.harness) return undefined;
     throw input === undefined ? thrown : new Error(`${message}; ${kept(input)}`, { cause: thrown });
   }

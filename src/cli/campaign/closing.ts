@@ -14,7 +14,7 @@ import { verdictWords } from '../../report/text/judged-run.ts';
 import { resumeCommand } from '../../run/plan/replay.ts';
 import { verdictColours } from '../closing.ts';
 import { paint } from '../paint.ts';
-import { table } from '../table.ts';
+import { textTableLines } from '../table.ts';
 
 /** The most kinds of failure to print. A group holds the runs that failed in the same way. */
 const groupsShown = 10;
@@ -32,8 +32,8 @@ export function campaignClosing(
     `${paint(['bold', verdictColours[summary.verdict]], summary.verdict)}: ${summary.summary}`,
     ...groups.slice(0, groupsShown).flatMap((group) => groupLines(group, folder)),
     ...(omitted > 0 ? [`  and ${omitted} more kinds in ${folder}/${campaignFiles.summary}`] : []),
-    ...table([head, ...summary.cells.map(cellRow)], '  '),
-    ...table(
+    ...textTableLines([head, ...summary.cells.map(cellRow)], '  '),
+    ...textTableLines(
       [
         [paint('dim', 'seed'), summary.seed],
         [paint('dim', 'results'), folder],

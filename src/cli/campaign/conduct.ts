@@ -18,9 +18,9 @@ import { listenForInterruption } from '../interruption.ts';
 import { print, printCommands, printJson, printMessage } from '../output.ts';
 import { updateIndex } from '../overview.ts';
 import { progressView } from '../progress/view.ts';
-import { statusOf } from '../verdict-status.ts';
+import { exitStatusOfVerdict } from '../verdict-status.ts';
 import { campaignClosing } from './closing.ts';
-import type { Origin } from './origin.ts';
+import type { RowOrigin } from './origin.ts';
 import { manyRunsLine } from './progress.ts';
 import { sizeLine, totalRuns } from './size.ts';
 
@@ -30,7 +30,7 @@ export interface ConductOptions {
    * Where the runs are made, such as local workers or a queue. It supplies a row for each finished
    * run.
    */
-  readonly origin: Origin;
+  readonly origin: RowOrigin;
   readonly stopAtFirst: boolean;
   /** The rules of the gate, which then decides the exit status instead of the worst verdict. */
   readonly policy: FailurePolicy | undefined;
@@ -55,7 +55,8 @@ export async function conduct(campaign: CampaignSpec, options: ConductOptions): 
   // elsewhere.
   const parent = dirname(resolve(options.folder));
   if (basename(parent) === 'campaigns') updateIndex(dirname(parent));
-  const status = summary.gate === undefined ? statusOf(summary) : gateStatus(summary.gate);
+  const status =
+    summary.gate === undefined ? exitStatusOfVerdict(summary) : gateStatus(summary.gate);
   if (failure !== undefined) {
     // A violation that was found takes precedence over an error in the exit status, so in that case
     // the error is only printed.

@@ -11,7 +11,7 @@ import { settingsOf } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { versions } from '../../run/versions.ts';
-import { shardFrom, wholeNumber } from '../numbers.ts';
+import { shardFrom, wholeNumberFlag } from '../numbers.ts';
 
 /** The unparsed flag values; a repeatable flag has a list. */
 export interface RawCampaignFlags {
@@ -75,7 +75,7 @@ export function newCampaign(
   };
   const cells = cellsOf(settings, entries, definitions, flags.isFree);
   const count =
-    flags.seeds === undefined ? seedsDefault : wholeNumber('--seeds', flags.seeds, 1, seedsMax);
+    flags.seeds === undefined ? seedsDefault : wholeNumberFlag('--seeds', flags.seeds, 1, seedsMax);
   const campaign: CampaignSpec = {
     format: 'dsp-campaign',
     version: 1,
@@ -87,7 +87,7 @@ export function newCampaign(
     runSecondsMax:
       flags.runSecondsMax === undefined
         ? Math.max(...cells.map(({ plan }) => runSecondsMaxOf(plan)))
-        : wholeNumber('--run-seconds-max', flags.runSecondsMax, 1, runSecondsLimit),
+        : wholeNumberFlag('--run-seconds-max', flags.runSecondsMax, 1, runSecondsLimit),
   };
   refuseEmptyShard(campaign);
   return campaign;

@@ -34,7 +34,7 @@ import { hasPreview } from '../../run/external/previews.ts';
 import { checkPlan } from '../../run/plan/plan.ts';
 import { versions } from '../../run/versions.ts';
 import { announce } from '../announce.ts';
-import { wholeNumber } from '../numbers.ts';
+import { wholeNumberFlag } from '../numbers.ts';
 import { printMessage } from '../output.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { withSelection, type ParsedFlags } from '../select-pattern.ts';
@@ -262,7 +262,7 @@ export function workersFrom(flags: ParsedFlags, { cells }: Pick<CampaignSpec, 'c
 
 export function requestedWorkers(flags: ParsedFlags): number | undefined {
   const value = stringFlag(flags, 'workers');
-  return value === undefined ? undefined : wholeNumber('--workers', value, 1, workersMax);
+  return value === undefined ? undefined : wholeNumberFlag('--workers', value, 1, workersMax);
 }
 
 const stringFlag = (flags: ParsedFlags, name: string): string | undefined =>

@@ -7,13 +7,13 @@ import type { RowSource } from '../../campaign/run-campaign.ts';
 import { usageError } from '../../core/errors.ts';
 import { lostSecondsMax } from '../../campaign/queue/messages.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
-import { wholeNumber } from '../numbers.ts';
+import { wholeNumberFlag } from '../numbers.ts';
 import { printMessage } from '../output.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 import { coordinatorFlags } from './queue-flags.ts';
 import { takeQueueSettings, type QueueSettings } from './queue-settings.ts';
 
-export interface Origin extends Disposable {
+export interface RowOrigin extends Disposable {
   /** For the title of the progress: `4 workers`. */
   readonly name: string;
   readonly source: RowSource;
@@ -21,10 +21,10 @@ export interface Origin extends Disposable {
   readonly resumeFlags: readonly string[];
 }
 
-export type OpenOrigin = () => Origin | Promise<Origin>;
+export type OpenOrigin = () => RowOrigin | Promise<RowOrigin>;
 
 /** An origin that needs no connection, and no flags to resume. */
-export const plainOrigin = (name: string, source: RowSource): Origin => ({
+export const plainOrigin = (name: string, source: RowSource): RowOrigin => ({
   name,
   source,
   resumeFlags: [],
@@ -49,7 +49,7 @@ function queueOrigin(flags: ParsedFlags, settings: QueueSettings): OpenOrigin {
     );
   const { address, idleSeconds = 600 } = settings;
   const lostText = (flags['lost-seconds'] as string | undefined) ?? '30';
-  const lostSeconds = wholeNumber('--lost-seconds', lostText, 1, lostSecondsMax, 30);
+  const lostSeconds = wholeNumberFlag('--lost-seconds', lostText, 1, lostSecondsMax, 30);
   // Repeat the queue's flags in the resume command, with the address in its printable form.
   const resumeFlags = Object.keys(coordinatorFlags)
     .filter((name) => flags[name] !== undefined)

@@ -2,9 +2,9 @@
  * The progress of many runs on one line: how many are done, how many were not valid, the rate, and
  * the remaining time.
  */
-import type { Snapshot } from '../progress/snapshot.ts';
+import type { ProgressSnapshot } from '../progress/snapshot.ts';
 
-export interface ManyRuns extends Snapshot {
+export interface ManyRuns extends ProgressSnapshot {
   /** The finished runs, including the earlier ones of a resumed campaign. */
   readonly made: number;
   /** The runs that finished since this process started. */
@@ -30,12 +30,12 @@ export function manyRunsLine(_: ManyRuns | undefined, now: ManyRuns): string {
     `${Math.round(perSecond * 60)} a minute`,
     `${failed} not valid`,
     ...(now.active === undefined ? [] : [`${now.active} in progress`]),
-    ...(secondsLeft === undefined ? [] : [`${duration(secondsLeft)} left`]),
+    ...(secondsLeft === undefined ? [] : [`${roughDuration(secondsLeft)} left`]),
   ].join(' · ');
 }
 
 /** `45 s`, `12 min`, `3 h 5 min`, `84 h`. */
-export function duration(seconds: number): string {
+export function roughDuration(seconds: number): string {
   const minutes = Math.round(seconds / 60);
   if (seconds < 100) return `${Math.round(seconds)} s`;
   if (minutes >= 600) return `${Math.round(minutes / 60)} h`;

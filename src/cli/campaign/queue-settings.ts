@@ -1,7 +1,7 @@
 /** Reads the queue's flags and variables, for coordinator and workers. It loads no Redis client. */
 import { present } from '../../core/data/present.ts';
 import { queueAddress, type QueueAddress } from '../../campaign/queue/address.ts';
-import { wholeNumber } from '../numbers.ts';
+import { wholeNumberFlag } from '../numbers.ts';
 import type { ParsedFlags } from '../select-pattern.ts';
 
 export interface QueueSettings {
@@ -23,6 +23,7 @@ export function takeQueueSettings(flags: ParsedFlags): QueueSettings | undefined
   const { 'queue-ca': ca, 'queue-cert': cert, 'queue-key': key, 'idle-seconds': idle } = values;
   return {
     address: queueAddress(url, password, present({ ca, cert, key })),
-    idleSeconds: idle === undefined ? undefined : wholeNumber('--idle-seconds', idle, 1, 1e6, 600),
+    idleSeconds:
+      idle === undefined ? undefined : wholeNumberFlag('--idle-seconds', idle, 1, 1e6, 600),
   };
 }

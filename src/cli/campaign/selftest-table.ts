@@ -7,7 +7,7 @@ import type { HuntResult } from '../../campaign/hunt.ts';
 import type { SelftestSummary } from '../../campaign/run-selftest.ts';
 import type { CellSummary } from '../../campaign/summary.ts';
 import { paint } from '../paint.ts';
-import { table } from '../table.ts';
+import { textTableLines } from '../table.ts';
 import { failureLine } from './closing.ts';
 
 /** The last line says whether the selftest passed. */
@@ -16,7 +16,7 @@ export function selftestTable(selftest: SelftestSummary): string[] {
   const missed = hunts.filter(({ found }) => !found);
   const caught = new Set(hunts.filter(({ found }) => found).map(({ bug }) => bug));
   return [
-    ...table([
+    ...textTableLines([
       head('bug', 'under', 'found', 'by', 'runs', 'CPU s'),
       ...hunts.map((each) => huntRow(each, caught.has(each.bug))),
       ...leftOut.map(({ bug, why }) => [bug, '', paint('yellow', 'left out'), why]),
@@ -56,7 +56,7 @@ const otherFindingsLine = ({ bug, nemesis, foundOtherwise }: HuntResult): string
   `${bug} under ${nemesis} was found as ${foundOtherwise.join(', ')}, which it is not known by`;
 
 const correctSystemsTable = (cells: readonly CellSummary[]): string[] =>
-  table([
+  textTableLines([
     head('right system', 'runs', 'valid', 'invalid', 'unknown', 'error', 'CPU s'),
     ...cells.map(({ name, confidence, cpuSeconds, ...counts }) => [
       name,

@@ -19,9 +19,9 @@ import { settingsOf } from '../../config/settings.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { definitionsWith } from '../../run/plan/definitions.ts';
 import { listenForInterruption } from '../interruption.ts';
-import { wholeNumber } from '../numbers.ts';
+import { wholeNumberFlag } from '../numbers.ts';
 import { print, printJson } from '../output.ts';
-import type { Snapshot } from '../progress/snapshot.ts';
+import type { ProgressSnapshot } from '../progress/snapshot.ts';
 import { progressView } from '../progress/view.ts';
 import { typedSettings } from '../setting-flags.ts';
 import { variableSettings } from './open.ts';
@@ -81,7 +81,7 @@ export async function openSelftest(
   const workers =
     values.workers === undefined
       ? workersFor(settings)
-      : wholeNumber('--workers', values.workers, 1, 1000);
+      : wholeNumberFlag('--workers', values.workers, 1, 1000);
   const bugCount = new Set(selftest.hunts.map(({ bug }) => bug.id)).size;
   const title = [
     `seed ${settings.seed}`,
@@ -102,7 +102,7 @@ function bugsOf(pattern: string): string[] {
 }
 
 const numberOf = (flag: string, text: string | undefined, min: number, fallback: number): number =>
-  text === undefined ? fallback : wholeNumber(flag, text, min, seedsMax);
+  text === undefined ? fallback : wholeNumberFlag(flag, text, min, seedsMax);
 
 /** Runs the selftest, prints its result, and resolves to the exit status. */
 export async function conductSelftest(
@@ -152,7 +152,7 @@ async function runWithProgress(
   }
 }
 
-const progressLine = (_: unknown, now: SelftestProgress & Snapshot): string =>
+const progressLine = (_: unknown, now: SelftestProgress & ProgressSnapshot): string =>
   [
     `${Math.round(now.elapsedSeconds)} s`,
     `${now.runs} runs`,

@@ -3,7 +3,7 @@ import { type CampaignSpec, plannedRuns, runsPlanned } from '../../campaign/camp
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import { modeTraitsOf } from '../../core/model/mode-traits.ts';
-import { duration } from './progress.ts';
+import { roughDuration } from './progress.ts';
 
 type Matrix = Pick<CampaignSpec, 'cells' | 'seeds' | 'shard'>;
 
@@ -34,7 +34,7 @@ function loadText(matrix: Matrix): string {
     return '';
   const sample = plannedRuns(matrix).take(sampledRunsMax).toArray();
   const seconds = sample.reduce((sum, { plan }) => sum + plan.timeLimitSeconds, 0);
-  return `, about ${duration((seconds / sample.length) * totalRuns(matrix))} of load in total`;
+  return `, about ${roughDuration((seconds / sample.length) * totalRuns(matrix))} of load in total`;
 }
 
 const count = (number: number, word: string): string =>

@@ -9,7 +9,7 @@ import { patternFlag } from '../pattern-flag.ts';
 import { exitStatus } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
 
-export class Campaign extends DspCommand {
+export class CampaignCommand extends DspCommand {
   static override summary = summaries.campaign;
   static override description =
     'Takes every setting of dsp test; --system, --workload and --nemesis may be repeated: each combination is a cell, and every cell runs every seed. ' +
@@ -42,7 +42,7 @@ export class Campaign extends DspCommand {
   };
 
   override async run(): Promise<number> {
-    const { flags } = await this.parse(Campaign);
+    const { flags } = await this.parse(CampaignCommand);
     const { policyOf } = await import('../policy.ts');
     const policy = policyOf(flags, true);
     const { openCampaign } = await import('../campaign/open.ts');

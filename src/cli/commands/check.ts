@@ -9,7 +9,7 @@ import { print, printJson, printMessage, terminalColumns } from '../output.ts';
 import { paint } from '../paint.ts';
 import { resultsFolder } from '../results-folder.ts';
 import { outFlag, runDefault } from '../run-argument.ts';
-import { table } from '../table.ts';
+import { textTableLines } from '../table.ts';
 import { worstStatus } from '../verdict-status.ts';
 import { findConfig } from '../../config/load.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
@@ -118,7 +118,11 @@ export class Check extends DspCommand {
 
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Check);
-    const { checkPath, checkerOf, isFolder } = await import('../check-path.ts');
+    const {
+      checkPath,
+      selectedChecker: checkerOf,
+      isDspFolder: isFolder,
+    } = await import('../check-path.ts');
     const { exitStatusOfRows } = await import('../../judge/check-files.ts');
     const { checkerOptions } = await import('../checker-options.ts');
     const { openJudge } = await import('../../judge/judge.ts');
@@ -238,7 +242,7 @@ function resultLines(rows: readonly CheckRow[]): string[] {
       ...findingsOf(first),
     ];
   }
-  return table(
+  return textTableLines(
     rows.map((row) => [
       verdictLabel(row),
       `${row.operations} operations`,

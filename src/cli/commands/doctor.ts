@@ -36,7 +36,7 @@ export class Doctor extends DspCommand {
     // `withSays` adds `says`, another name for `description` in the JSON output.
     if (flags.json) printJson(diagnoses.map(withSays));
     else {
-      const { faultTable } = await import('../doctor/runtimes.ts');
+      const { faultSupportTable: faultTable } = await import('../doctor/runtimes.ts');
       print(wrappedTable(diagnoses.flatMap(rows), terminalColumns()));
       for (const { faults } of diagnoses)
         if (faults) print(['', ...faultTable(faults, listColumns())]);

@@ -10,7 +10,7 @@ import { exitStatus } from '../../core/errors.ts';
 import type { ExploreSettings } from '../../core/model/explore.ts';
 import { DspCommand } from '../command.ts';
 import { gateFlags } from '../gate-flags.ts';
-import { positiveNumber, shardFrom, wholeNumber } from '../numbers.ts';
+import { positiveNumber, shardFrom, wholeNumberFlag } from '../numbers.ts';
 import { printJson, printMessage } from '../output.ts';
 import { settingFlags, typedSettings } from '../setting-flags.ts';
 import { systemNotes } from '../system-notes.ts';
@@ -135,7 +135,7 @@ function exploreSettings(flags: ExploreFlags): ExploreSettings {
   const { only, preemptions = '1', 'time-limit': limit } = flags;
   const shard = shardFrom(flags.shard);
   return {
-    preemptions: wholeNumber('--preemptions', preemptions, 1, 3),
+    preemptions: wholeNumberFlag('--preemptions', preemptions, 1, 3),
     ...(only && { only: only.flatMap((list) => list.split(',')).map((id) => id.trim()) }),
     ...(shard && { shard: { index: shard.index, count: shard.of } }),
     ...(limit !== undefined && {

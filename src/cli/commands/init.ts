@@ -5,10 +5,10 @@
 import { isatty } from 'node:tty';
 import { Args, Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import type { Candidate } from '../init/compose-system.ts';
+import type { ClientCandidate } from '../init/compose-system.ts';
 import { print, printMessage } from '../output.ts';
 import { packageFolder } from '../package-folder.ts';
-import { table } from '../table.ts';
+import { textTableLines } from '../table.ts';
 import { exitStatus } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
 
@@ -42,7 +42,7 @@ export class Init extends DspCommand {
   override async run(): Promise<number> {
     const { args, flags } = await this.parse(Init);
     const { reservedSystemNames } = await import('../../run/plan/definitions.ts');
-    const { candidatesIn, init, initWithCi } = await import('../init/init.ts');
+    const { clientCandidatesIn: candidatesIn, init, initWithCi } = await import('../init/init.ts');
     const { folder = '.' } = args;
     const { server, openapi } = flags;
     const mayAsk = isatty(0) && isatty(2) && !process.env['CI'] && server === undefined;
@@ -59,12 +59,12 @@ export class Init extends DspCommand {
     const { written, rows } =
       flags.ci === undefined ? init(...initArguments) : initWithCi(flags.ci, ...initArguments);
     for (const path of written) print(`wrote ${path}`);
-    print(table(rows, '  '));
+    print(textTableLines(rows, '  '));
     return exitStatus.valid;
   }
 }
 
-async function ask(candidates: readonly Candidate[]): Promise<string | undefined> {
+async function ask(candidates: readonly ClientCandidate[]): Promise<string | undefined> {
   const { createInterface } = await import('node:readline');
   const { askForClients } = await import('../init/ask.ts');
   using lines = createInterface({ input: process.stdin, terminal: false });

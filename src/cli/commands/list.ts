@@ -1,11 +1,11 @@
 /** `dsp list`: lists the available systems, workloads, nemeses and so on, or the recorded runs. */
 import { Args, Flags } from '@oclif/core';
-import type { Listed } from '../catalogue.ts';
+import type { CatalogueEntry } from '../catalogue.ts';
 import { DspCommand } from '../command.ts';
 import { listColumns, print, printJson } from '../output.ts';
 import { outFlag } from '../run-argument.ts';
 import { sections } from '../sections.ts';
-import { table } from '../table.ts';
+import { textTableLines } from '../table.ts';
 import { withSays } from '../../core/model/described.ts';
 import { loadConfig } from '../../config/load.ts';
 import { exitStatus } from '../../core/errors.ts';
@@ -62,15 +62,17 @@ export class List extends DspCommand {
     }
     const listed = all[wanted[0]!];
     const rows = listed.map((each) => [each.name, describe(each)]);
-    print([args.section, ...table(rows, '  '), ...optionsOf(listed)]);
+    print([args.section, ...textTableLines(rows, '  '), ...optionsOf(listed)]);
     return exitStatus.valid;
   }
 }
 
 /** Options of the listed parts, each listed once. */
-function optionsOf(listed: readonly Listed[]): string[] {
+function optionsOf(listed: readonly CatalogueEntry[]): string[] {
   const rows = Object.entries(Object.assign({}, ...listed.map(({ options }) => options)) as object);
-  return rows.length === 0 ? [] : ['', 'options (--option NAME=VALUE)', ...table(rows, '  ')];
+  return rows.length === 0
+    ? []
+    : ['', 'options (--option NAME=VALUE)', ...textTableLines(rows, '  ')];
 }
 
 const describe = (each: { description: string; shownUnder?: readonly string[] }): string =>

@@ -160,7 +160,7 @@ export class Maelstrom extends DspCommand {
     const Command =
       args.action === 'test'
         ? (await import('./test.ts')).Test
-        : (await import('./campaign.ts')).Campaign;
+        : (await import('./campaign.ts')).CampaignCommand;
     return new Command([...new Set(argv)], this.config).run();
   }
 }

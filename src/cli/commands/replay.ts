@@ -37,7 +37,7 @@ export class Replay extends DspCommand {
     const times = positiveNumber('--times', flags.times ?? '1', { whole: true });
     const out = await resultsFolder(flags);
     const { recordedRun } = await import('../recorded-run.ts');
-    const { replay } = await import('../replaying.ts');
+    const { replayRecordedRun: replay } = await import('../replaying.ts');
     const { search, json, quiet, verbose } = flags;
     const recorded = await recordedRun(args.run ?? runDefault, out, flags);
     return replay(recorded, { times, out, search, json, quiet, verbose });

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { Flags } from '@oclif/core';
 import { DspCommand } from '../command.ts';
-import { wholeNumber } from '../numbers.ts';
+import { wholeNumberFlag } from '../numbers.ts';
 import { print } from '../output.ts';
 import { exitStatus } from '../../core/errors.ts';
 import { summaries } from './summaries.ts';
@@ -30,7 +30,7 @@ export class Toxiproxy extends DspCommand {
     const ended = Promise.race(['SIGINT', 'SIGTERM', 'SIGHUP'].map((name) => once(process, name)));
     await using server = await serveEmbedded({
       host: flags.host ?? 'localhost',
-      port: wholeNumber('--port', flags.port ?? portDefault, 0, 65_535, Number(portDefault)),
+      port: wholeNumberFlag('--port', flags.port ?? portDefault, 0, 65_535, Number(portDefault)),
       seed: flags.seed ?? '1',
       token: process.env['TOXIPROXY_AUTH_TOKEN'],
       log: logTo(process.stderr),

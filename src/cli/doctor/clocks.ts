@@ -1,9 +1,9 @@
 /** The `dsp doctor` check of whether clock skew can be injected into servers. */
 import { hasCapability } from '../../core/host/privileges.ts';
 import { noClockSkew } from '../../runtimes/clocks/try.ts';
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 
-export const probeClocks: Probe = async () => {
+export const probeClocks: DoctorProbe = async () => {
   const obstacle = await noClockSkew();
   if (obstacle !== undefined)
     return {

@@ -6,11 +6,11 @@ import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { steppingTools } from '../../simulator/stepping/build.ts';
 import { Conductor } from '../../simulator/stepping/conductor.ts';
 import { whyUnsteppable } from '../../simulator/stepping/steppable.ts';
-import type { Finding, Probe } from './probe.ts';
+import type { DoctorResult, DoctorProbe } from './probe.ts';
 
 const servers = ['postgres', 'redis-server', 'valkey-server', 'mariadbd'];
 
-export const probeDatabases: Probe = async () => {
+export const probeDatabases: DoctorProbe = async () => {
   // For each installed server, `why` is the reason that the simulator cannot control its binary, if
   // there is one.
   const installed = servers.flatMap((name) =>
@@ -34,7 +34,7 @@ export const probeDatabases: Probe = async () => {
   return { status: 'ok', description: `--runtime sim can run ${names}` };
 };
 
-const warning = (why: string, remedy: string): Finding => ({
+const warning = (why: string, remedy: string): DoctorResult => ({
   status: 'warn',
   description: `--runtime sim cannot run databases: ${why}`,
   remedy,

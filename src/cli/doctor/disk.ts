@@ -6,12 +6,12 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, open, rm, statfs } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { trueTimeNow, nsPerMs } from '../../core/time.ts';
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 
 const roomBytesMin = 2 ** 30;
 const syncs = 10;
 
-export const probeDisk: Probe = async ({ outFolder }) => {
+export const probeDisk: DoctorProbe = async ({ outFolder }) => {
   const folder = existingParent(resolve(outFolder));
   const syncMs = await syncTime(folder).catch(() => undefined);
   if (syncMs === undefined)

@@ -12,10 +12,10 @@ import {
   reportedUnavailable,
   withHiddenProcesses,
 } from '../../runtimes/docker/unavailable-faults.ts';
-import type { Finding, Probe, ProbeContext } from './probe.ts';
+import type { DoctorResult, DoctorProbe, ProbeContext } from './probe.ts';
 
 /** Docker is optional, so any error is only a warning. */
-export const probeDocker: Probe = (context) =>
+export const probeDocker: DoctorProbe = (context) =>
   examineDaemon(context).catch((thrown: unknown) => ({
     status: 'warn',
     unavailableIn: ['docker'],
@@ -23,7 +23,7 @@ export const probeDocker: Probe = (context) =>
     remedy: (thrown instanceof DspError ? thrown.hint : undefined) ?? 'install Docker and start it',
   }));
 
-async function examineDaemon({ images, outFolder }: ProbeContext): Promise<Finding> {
+async function examineDaemon({ images, outFolder }: ProbeContext): Promise<DoctorResult> {
   const docker = await connectDocker();
   const { Version } = await docker.version();
   const wanted = { ...publicImages, ...images };

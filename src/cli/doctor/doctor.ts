@@ -7,7 +7,7 @@ import { probeClocks } from './clocks.ts';
 import { probeDatabases } from './databases.ts';
 import { probeDisk } from './disk.ts';
 import { probeLoopback } from './loopback.ts';
-import type { Probe, ProbeContext, Finding } from './probe.ts';
+import type { DoctorProbe, ProbeContext, DoctorResult } from './probe.ts';
 import { probeServedDisks } from './served-disks.ts';
 import { probeServers } from './servers.ts';
 import { probeNetworks } from './networks.ts';
@@ -16,13 +16,13 @@ import { probeDocker } from './docker.ts';
 import { probeNpm, probeToxiproxy } from './programs.ts';
 import { diagnoseRuntimes, type FaultSupport } from './runtimes.ts';
 
-export interface Diagnosis extends Finding {
+export interface Diagnosis extends DoctorResult {
   readonly name: string;
   /** Only for `runtimes`. */
   readonly faults?: FaultSupport;
 }
 
-const probes: Readonly<Record<string, Probe>> = {
+const probes: Readonly<Record<string, DoctorProbe>> = {
   node: probeNode,
   npm: probeNpm,
   loopback: probeLoopback,
@@ -45,7 +45,11 @@ export async function examine(context: ProbeContext): Promise<Diagnosis[]> {
   return [...found, { name: 'runtimes', ...diagnoseRuntimes(byName) }];
 }
 
-async function diagnose(name: string, probe: Probe, context: ProbeContext): Promise<Diagnosis> {
+async function diagnose(
+  name: string,
+  probe: DoctorProbe,
+  context: ProbeContext,
+): Promise<Diagnosis> {
   try {
     return { name, ...(await probe(context)) };
   } catch (thrown) {

@@ -3,9 +3,9 @@
  * each run uses a separate loopback address.
  */
 import { createServer } from 'node:net';
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 
-export const probeLoopback: Probe = async () => {
+export const probeLoopback: DoctorProbe = async () => {
   await listenOnce('127.0.0.1');
   if (process.platform !== 'linux')
     return { status: 'ok', description: 'one loopback address; runs share its ports' };

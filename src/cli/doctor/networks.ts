@@ -1,8 +1,8 @@
 /** The `dsp doctor` check of whether each server can get a separate network namespace. */
 import { noNetworks, requirements } from '../../runtimes/network/namespaces/available.ts';
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 
-export const probeNetworks: Probe = async () => {
+export const probeNetworks: DoctorProbe = async () => {
   const why = noNetworks();
   return why === undefined
     ? { status: 'ok', description: 'a separate network for each server' }

@@ -1,9 +1,9 @@
 /** The `dsp doctor` check of the Node.js version. The launcher already refuses an old one. */
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 
 const majorNeeded = 24;
 
-export const probeNode: Probe = async () => {
+export const probeNode: DoctorProbe = async () => {
   const version = process.versions.node;
   return Number.parseInt(version, 10) >= majorNeeded
     ? { status: 'ok', description: `Node ${version}` }

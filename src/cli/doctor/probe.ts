@@ -3,7 +3,7 @@ import type { RuntimeName } from '../../core/seams/role.ts';
 import type { Capability } from '../../core/seams/runtime.ts';
 
 /** Checks one requirement; an error that it throws counts as `fail`. */
-export type Probe = (context: ProbeContext) => Promise<Finding>;
+export type DoctorProbe = (context: ProbeContext) => Promise<DoctorResult>;
 
 export interface ProbeContext {
   /** Where runs would be written. */
@@ -13,7 +13,7 @@ export interface ProbeContext {
 }
 
 /** `warn`: something optional is missing. `fail`: dsp cannot run here. */
-export interface Finding {
+export interface DoctorResult {
   readonly status: 'ok' | 'warn' | 'fail';
   readonly description: string;
   readonly remedy?: string;

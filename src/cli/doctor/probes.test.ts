@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { probeDisk } from './disk.ts';
 import { probeNode } from './node.ts';
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 import { probeNpm, probeToxiproxy, programVersion } from './programs.ts';
 import { hostCapabilities } from '../../runtimes/capabilities.ts';
-import { diagnoseRuntimes, faultTable } from './runtimes.ts';
+import { diagnoseRuntimes, faultSupportTable } from './runtimes.ts';
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-probes-'))));
@@ -17,7 +17,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-const run = (probe: Probe, outFolder = folder) => probe({ outFolder, images: {} });
+const run = (probe: DoctorProbe, outFolder = folder) => probe({ outFolder, images: {} });
 
 describe('the disk', () => {
   test('is measured in the closest folder that exists, and nothing is left there', async () => {
@@ -127,7 +127,7 @@ describe('faults by runtime', () => {
 
   test('the table names every fault within 80 columns', () => {
     const { faults } = diagnoseRuntimes({});
-    const lines = faultTable(faults, 80);
+    const lines = faultSupportTable(faults, 80);
     expect(lines.join(' ').split(/[ ,]+/)).toEqual(expect.arrayContaining(Object.keys(faults)));
     expect(lines.filter(({ length }) => length > 80)).toEqual([]);
   });

@@ -1,9 +1,9 @@
 /** The `dsp doctor` checks of optional programs and their versions. */
 import { execa } from 'execa';
-import type { Finding, Probe } from './probe.ts';
+import type { DoctorResult, DoctorProbe } from './probe.ts';
 
 /** npm installs dsp and its pinned Node. */
-export const probeNpm: Probe = async () =>
+export const probeNpm: DoctorProbe = async () =>
   (await programVersion('npm', '--version')) ?? {
     status: 'warn',
     description: 'no npm on PATH',
@@ -11,7 +11,7 @@ export const probeNpm: Probe = async () =>
   };
 
 /** If the real Toxiproxy is installed, dsp uses it instead of the embedded one. */
-export const probeToxiproxy: Probe = async () =>
+export const probeToxiproxy: DoctorProbe = async () =>
   (await programVersion('toxiproxy-server', '-version')) ?? {
     status: 'ok',
     description: 'no toxiproxy-server on PATH; dsp uses its embedded one',
@@ -23,7 +23,7 @@ export async function programVersion(
   program: string,
   flag: string,
   timeoutMs = 10_000,
-): Promise<Finding | undefined> {
+): Promise<DoctorResult | undefined> {
   const { failed, timedOut, code, stdout } = await execa(program, [flag], {
     timeout: timeoutMs,
     reject: false,

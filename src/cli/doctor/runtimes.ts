@@ -9,7 +9,7 @@ import {
   runtimeProfiles,
 } from '../../runtimes/capabilities.ts';
 import { wrappedTable } from '../table.ts';
-import type { Finding } from './probe.ts';
+import type { DoctorResult } from './probe.ts';
 
 /** The levels of partial support, as they appear in the table. */
 const legend = {
@@ -26,12 +26,14 @@ export type FaultSupport = Readonly<Record<string, Readonly<Record<string, Suppo
 
 /** The probes' results, by probe name. */
 type Findings = Readonly<
-  Record<string, Pick<Finding, 'status' | 'unavailableIn' | 'missingCapabilities'>>
+  Record<string, Pick<DoctorResult, 'status' | 'unavailableIn' | 'missingCapabilities'>>
 >;
 
 const runtimeNames = Object.keys(runtimeProfiles) as RuntimeName[];
 
-export function diagnoseRuntimes(findings: Findings): Finding & { readonly faults: FaultSupport } {
+export function diagnoseRuntimes(
+  findings: Findings,
+): DoctorResult & { readonly faults: FaultSupport } {
   const faults = Object.fromEntries(
     Object.entries<Nemesis>(nemeses).map(([name, nemesis]) => [
       name,
@@ -77,7 +79,7 @@ function supportOf({ needs }: Nemesis, runtime: RuntimeName, findings: Findings)
 }
 
 /** Faults with the same support share a row. */
-export function faultTable(faults: FaultSupport, columns: number): string[] {
+export function faultSupportTable(faults: FaultSupport, columns: number): string[] {
   const cellsOf = (name: string): string[] => runtimeNames.map((each) => faults[name]![each]!);
   const groups = Map.groupBy(Object.keys(faults), (name) => cellsOf(name).join());
   const rows = Array.from(groups.values(), (names) => cellsOf(names[0]!).concat(names.join(', ')));

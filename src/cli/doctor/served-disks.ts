@@ -5,9 +5,9 @@
  */
 import { noDisksInContainers, noServedDisks } from '../../runtimes/disks/served/no-disks.ts';
 import { noPageHolder } from '../../runtimes/disks/served/page-holder.ts';
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 
-export const probeServedDisks: Probe = async () => {
+export const probeServedDisks: DoctorProbe = async () => {
   const why = await noServedDisks();
   if (why !== undefined)
     return {

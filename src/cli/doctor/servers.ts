@@ -3,9 +3,9 @@
  * processes. Each needs a separate hosts file.
  */
 import { noHostsFile } from '../../runtimes/process/hosts-file.ts';
-import type { Probe } from './probe.ts';
+import type { DoctorProbe } from './probe.ts';
 
-export const probeServers: Probe = async () => {
+export const probeServers: DoctorProbe = async () => {
   const why = noHostsFile();
   if (why !== undefined && process.platform === 'linux')
     return {

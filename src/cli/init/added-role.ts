@@ -2,22 +2,22 @@
  * For `dsp init`: generates the configuration code for an "added role", which is the project's
  * application when no Compose file starts it, with the migration and seed jobs that run before it.
  *
- * A `Survey` is what `dsp init` found in the project's files. `source(finding)` is a comment that
+ * A `ProjectSurvey` is what `dsp init` found in the project's files. `source(finding)` is a comment that
  * names the file a value came from, and `fillIn` is a comment that asks the user for a value.
  */
 import type { SetUpJob } from './application.ts';
-import { type Database, springVariablesFor, variablesFor } from './database.ts';
+import { type DatabaseConnection, springVariablesFor, variablesFor } from './database.ts';
 import type { Need } from './runtime.ts';
 import { fillIn, source } from './scaffold.ts';
 import { profilesFor } from './spring.ts';
-import type { Survey } from './survey.ts';
+import type { ProjectSurvey } from './survey.ts';
 import { httpPortOf } from './target.ts';
-import { Code, fieldName, printed, quoted } from './typescript.ts';
+import { RawCode, fieldName, printed, quotedSource } from './typescript.ts';
 
 export interface AddedRole {
   readonly name: string;
   readonly dependsOn: readonly string[];
-  readonly databases: readonly Database[];
+  readonly databases: readonly DatabaseConnection[];
   readonly jobs: readonly SetUpJob[];
   /** Dependencies that the user must still connect it to. Each becomes a FILL IN comment. */
   readonly open: readonly string[];
@@ -30,18 +30,19 @@ export interface AddedRole {
  * What the host needs in order to run the application: Docker for its image, Node.js, or the
  * toolchain of another language.
  */
-export function needOfAdded({ findings: { command, image }, application }: Survey): Need {
+export function needOfAdded({ findings: { command, image }, application }: ProjectSurvey): Need {
   if (command === undefined && image !== undefined) return 'image';
   return (application?.image ?? 'node').startsWith('node') ? 'node' : 'toolchain';
 }
 
-export const hasSql = (databases: readonly Database[]): boolean =>
+export const hasSql = (databases: readonly DatabaseConnection[]): boolean =>
   databases.some(({ kind }) => kind !== 'redis');
 
-const portOf = ({ findings }: Survey): number => httpPortOf(findings.ports?.value ?? []) ?? 8080;
+const portOf = ({ findings }: ProjectSurvey): number =>
+  httpPortOf(findings.ports?.value ?? []) ?? 8080;
 
 /** Generates the constant `app`, which holds the fields that the role and its jobs share. */
-export function appLines(surveyed: Survey, role: AddedRole): string {
+export function appLines(surveyed: ProjectSurvey, role: AddedRole): string {
   const { application, findings } = surveyed;
   const folder = application?.folder ?? '.';
   const lines = [
@@ -49,11 +50,11 @@ export function appLines(surveyed: Survey, role: AddedRole): string {
     ...(!findings.image && role.usesDocker
       ? [
           fillIn('an image that can run it, or `build` with a Dockerfile'),
-          `image: ${quoted(application?.image ?? 'node:24')},`,
-          `container: { copies: { '/app': import.meta.dirname }, workingFolder: ${quoted(folder === '.' ? '/app' : `/app/${folder}`)} },`,
+          `image: ${quotedSource(application?.image ?? 'node:24')},`,
+          `container: { copies: { '/app': import.meta.dirname }, workingFolder: ${quotedSource(folder === '.' ? '/app' : `/app/${folder}`)} },`,
         ]
       : []),
-    ...(folder === '.' ? [] : [`workingFolder: ${quoted(folder)},`]),
+    ...(folder === '.' ? [] : [`workingFolder: ${quotedSource(folder)},`]),
     ...role.open.map(fillIn),
     ...(hasSql(role.databases) ? [] : (application?.jobs ?? [])).map(({ command }) =>
       fillIn(`a database role and a job for \`${command.join(' ')}\`. With SQLite, run that first`),
@@ -68,7 +69,7 @@ export function appLines(surveyed: Survey, role: AddedRole): string {
 }
 
 /** The variables that tell the application its port and how to reach its databases. */
-function environmentOf(surveyed: Survey, { databases }: AddedRole): Map<string, string> {
+function environmentOf(surveyed: ProjectSurvey, { databases }: AddedRole): Map<string, string> {
   const port = String(portOf(surveyed));
   // At most one SQL database and one Redis, in that order.
   const sql = databases.find(({ kind }) => kind !== 'redis');
@@ -91,7 +92,7 @@ function environmentOf(surveyed: Survey, { databases }: AddedRole): Map<string, 
 }
 
 /** Generates the entries of `roles` for the application and its jobs. */
-export function roleLines(surveyed: Survey, role: AddedRole): string {
+export function roleLines(surveyed: ProjectSurvey, role: AddedRole): string {
   const { command, image, ports, dataFolder } = surveyed.findings;
   const { name, jobs, dependsOn } = role;
   const port = portOf(surveyed);
@@ -122,7 +123,7 @@ export function roleLines(surveyed: Survey, role: AddedRole): string {
     ...(dependencies.length > 0 ? [`dependsOn: ${printed(dependencies, '      ')},`] : []),
     ports ? source(ports) : fillIn('where it listens, unless it reads PORT'),
     `ports: { client: ${port} },`,
-    ...(dataFolder ? [source(dataFolder), `dataFolder: ${quoted(dataFolder.value)},`] : []),
+    ...(dataFolder ? [source(dataFolder), `dataFolder: ${quotedSource(dataFolder.value)},`] : []),
   ];
   const jobLines = jobs.map(
     (job, index) =>
@@ -139,10 +140,10 @@ export function roleLines(surveyed: Survey, role: AddedRole): string {
 function commandText(command: readonly string[], port: number): string {
   const words = command.map((word) =>
     /^[\w=-]*\$HOST(:\$PORT)?$/.test(word)
-      ? new Code(`\`${word.replace('$PORT', String(port)).replace('$HOST', '${listenHost}')}\``)
+      ? new RawCode(`\`${word.replace('$PORT', String(port)).replace('$HOST', '${listenHost}')}\``)
       : word.replace(/=\$PORT$/, `=${port}`),
   );
-  const head = words.some((word) => word instanceof Code) ? '({ listenHost }) => ' : '';
+  const head = words.some((word) => word instanceof RawCode) ? '({ listenHost }) => ' : '';
   return head + printed(words, '      ');
 }
 

@@ -1,9 +1,9 @@
 /** Prompts on the terminal for the service that clients should connect to. */
-import { type Candidate, candidateText } from './compose-system.ts';
+import { type ClientCandidate, candidateText } from './compose-system.ts';
 
 /** Returns the name of the chosen service, or undefined if the input ends first. */
 export async function askForClients(
-  candidates: readonly Candidate[],
+  candidates: readonly ClientCandidate[],
   lines: AsyncIterable<string>,
   print: (lines: readonly string[]) => void,
 ): Promise<string | undefined> {

@@ -4,14 +4,14 @@
  */
 import { isDatabasePort } from '../../core/host/database-addresses.ts';
 import { restorableProtocols } from '../../core/protocols/registry.ts';
-import { serversIn } from './ci-servers.ts';
-import type { Row } from './row.ts';
+import { configuredServers } from './ci-servers.ts';
+import type { InitRow } from './row.ts';
 import type { CiCommand } from './workflow-text.ts';
 
 export interface CiCommands {
   readonly commands: readonly CiCommand[];
   /** Rows for the user that explain which commands were chosen or left out. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly InitRow[];
 }
 
 /**
@@ -40,7 +40,7 @@ const exploreCommand = (code: string): CiCommand => ({
   why: 'the configuration has actions, and a database that dsp can restore',
 });
 
-const checksRow: Row = ['next', 'write once or invariants', 'without them the job cannot pass'];
+const checksRow: InitRow = ['next', 'write once or invariants', 'without them the job cannot pass'];
 
 /** Whether the code has a property `actions`, possibly in shorthand: it describes a service. */
 const hasActions = (code: string): boolean => /\bactions\s*[:,}]/.test(code);
@@ -64,7 +64,7 @@ function whyNotExplored(code: string, folder: string): string | undefined {
   const schemes = restorableProtocols.flatMap(({ urlSchemes }) => urlSchemes).join('|');
   // A database that dsp starts is a ready-made role, or a role whose `url` has a database's scheme.
   const hasStore =
-    serversIn(code, folder).readyMade.length > 0 ||
+    configuredServers(code, folder).readyMade.length > 0 ||
     new RegExp(`\\burl\\s*:[^\`]*=>\\s*\`(${schemes})s?:`).test(code);
   return hasStore ? undefined : 'it needs a PostgreSQL, MySQL, MariaDB or Redis that dsp starts';
 }

@@ -30,7 +30,7 @@ interface Servers {
 }
 
 /** Lists the servers that a configuration uses. `code` is its source without comments. */
-export function serversIn(code: string, folder: string): Servers {
+export function configuredServers(code: string, folder: string): Servers {
   const images = composeImages(code, folder);
   const readyMade = [
     // Calls of `postgres()`, `mysql()` and `redis()`, which define ready-made roles.
@@ -55,7 +55,7 @@ export function serverPackages(code: string, folder: string, service: CiService)
   if (usesDocker(code) || switchesToDocker(code, service))
     return isUbuntu ? [] : ['docker-cli', 'docker-buildx'];
   const postgres = `postgresql-${isUbuntu ? 16 : 17}`;
-  const used = serversIn(code, folder).all;
+  const used = configuredServers(code, folder).all;
   const has = (pattern: RegExp): boolean => used.some((name) => pattern.test(name));
   const packages: readonly (readonly [RegExp, string])[] = [
     [/^postgres$/, 'postgresql'],

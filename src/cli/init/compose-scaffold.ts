@@ -8,14 +8,14 @@ import { candidateText, type ComposeSystem } from './compose-system.ts';
 import { clientLines, exportLines, fillIn, source } from './scaffold.ts';
 import { serviceHeading } from './service-scaffold.ts';
 import { serviceLines } from './service-workload.ts';
-import type { Survey } from './survey.ts';
-import { commentText, fieldName, printed, quoted } from './typescript.ts';
+import type { ProjectSurvey } from './survey.ts';
+import { commentText, fieldName, printed, quotedSource } from './typescript.ts';
 
 /**
  * The text of the file. A service gets a workload of actions, and anything else a key-value client
  * to fill in. `system.added` is the project's application if Compose does not start it.
  */
-export function composeScaffold(surveyed: Survey, system: ComposeSystem): string {
+export function composeScaffold(surveyed: ProjectSurvey, system: ComposeSystem): string {
   const { compose, clients, added, jobs, isService } = system;
   // The jobs of a Compose service are in a second Compose file. Those of an added role are roles.
   const files = printed(
@@ -34,7 +34,7 @@ export function composeScaffold(surveyed: Survey, system: ComposeSystem): string
     ? `  roles: {\n${roleLines(surveyed, added)}  },\n`
     : roleOverrideLines(surveyed, system);
   const fields = `${profileFillIn}  compose: ${selection.length === 0 ? files : `{ files: ${files}, ${selection.join(', ')} }`},
-${roles}${clientsFillIn(system)}  clients: ${quoted(clients)},`;
+${roles}${clientsFillIn(system)}  clients: ${quotedSource(clients)},`;
   const settings = system.runtime.usesDocker ? ["runtime: 'docker'"] : [];
   if (isService)
     return `${serviceHeading(surveyed, 'guides/compose.md')}
@@ -62,7 +62,10 @@ ${exportLines(surveyed.name, settings)}
  * The `roles` field, which corrects the client port of the role that clients use if its first port
  * is not the right one or it has none. Otherwise it is a comment with an example.
  */
-function roleOverrideLines({ envPort }: Survey, { compose, clients }: ComposeSystem): string {
+function roleOverrideLines(
+  { envPort }: ProjectSurvey,
+  { compose, clients }: ComposeSystem,
+): string {
   const { port, ports } = compose.roles.find(({ name }) => name === clients)!;
   const others = ports.filter((each) => each !== port).map((each) => `port${each}: ${each}`);
   if (port !== ports[0])

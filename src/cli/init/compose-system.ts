@@ -4,14 +4,14 @@
  */
 import { type AddedRole, hasSql, needOfAdded } from './added-role.ts';
 import type { SetUpJob } from './application.ts';
-import { type ComposeRole, type ComposeSurvey, ranked } from './compose.ts';
-import type { Database } from './database.ts';
+import { type ComposeRole, type ComposeSurvey, rankedRoles } from './compose.ts';
+import type { DatabaseConnection } from './database.ts';
 import { chooseRuntime, type RuntimeChoice } from './runtime.ts';
-import type { Survey } from './survey.ts';
+import type { ProjectSurvey } from './survey.ts';
 import { doubtMargin, outsideScore } from './target.ts';
 
 /** A role that clients might connect to. A higher `score` makes that more likely. */
-export type Candidate = Pick<ComposeRole, 'name' | 'origin' | 'port' | 'score'>;
+export type ClientCandidate = Pick<ComposeRole, 'name' | 'origin' | 'port' | 'score'>;
 
 export interface ComposeSystem {
   readonly compose: ComposeSurvey;
@@ -20,11 +20,11 @@ export interface ComposeSystem {
   /**
    * The roles that clients might use, likeliest first. There are several if the choice is unclear.
    */
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly ClientCandidate[];
   /** The project's application, if the Compose file starts only its dependencies. */
   readonly added: AddedRole | undefined;
   readonly jobs: readonly SetUpJob[];
-  readonly databases: readonly Database[];
+  readonly databases: readonly DatabaseConnection[];
   readonly runtime: RuntimeChoice;
   /**
    * A service gets a workload of actions. A cluster or third-party server gets a key-value client.
@@ -33,7 +33,7 @@ export interface ComposeSystem {
 }
 
 /** Returns undefined if there is no Compose file, or if it has nothing for clients to use. */
-export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
+export function composeSystemOf(surveyed: ProjectSurvey): ComposeSystem | undefined {
   const { compose, findings, application, host } = surveyed;
   if (compose === undefined || compose.roles.length === 0) return undefined;
   const { roles } = compose;
@@ -85,9 +85,9 @@ export function composeSystemOf(surveyed: Survey): ComposeSystem | undefined {
  * third-party programs such as proxies. Of those it keeps the one that the user chose, or all whose
  * score is close to the best.
  */
-function candidatesOf(surveyed: Survey, compose: ComposeSurvey): readonly Candidate[] {
-  const own = ranked(compose, 'own');
-  const infrastructure = ranked(compose, 'infrastructure');
+function candidatesOf(surveyed: ProjectSurvey, compose: ComposeSurvey): readonly ClientCandidate[] {
+  const own = rankedRoles(compose, 'own');
+  const infrastructure = rankedRoles(compose, 'infrastructure');
   // PHP-FPM speaks FastCGI, so clients need the web server in front of it.
   const webServers = /\bfpm\b/.test(own[0]?.origin ?? '')
     ? infrastructure.filter(({ origin }) => /nginx|caddy|httpd/.test(origin))
@@ -95,7 +95,7 @@ function candidatesOf(surveyed: Survey, compose: ComposeSurvey): readonly Candid
   const likely = [...own, ...uncomposedApplication(surveyed, compose)].toSorted(
     (a, b) => b.score - a.score,
   );
-  const all: readonly Candidate[] =
+  const all: readonly ClientCandidate[] =
     [webServers, likely].find(({ length }) => length > 0) ?? infrastructure;
   return all.filter(({ name, score }) =>
     surveyed.clients === undefined
@@ -106,10 +106,10 @@ function candidatesOf(surveyed: Survey, compose: ComposeSurvey): readonly Candid
 
 /** The project's application as a candidate, unless a Compose service already runs it. */
 function uncomposedApplication(
-  { name, application, findings, api }: Survey,
+  { name, application, findings, api }: ProjectSurvey,
   compose: ComposeSurvey,
-): Candidate[] {
-  const own = ranked(compose, 'own');
+): ClientCandidate[] {
+  const own = rankedRoles(compose, 'own');
   const folder = application?.folder ?? '.';
   // A service runs the application if it has the project's name, has that name in its image, is a
   // cluster, or is built from the application's folder.
@@ -136,5 +136,5 @@ function uncomposedApplication(
   ];
 }
 
-export const candidateText = ({ name, origin, port }: Candidate): string =>
+export const candidateText = ({ name, origin, port }: ClientCandidate): string =>
   `${name} (${origin}${port === undefined ? '' : `, port ${port}`})`;

@@ -5,7 +5,7 @@ import { projectFolder, type Files } from '../../compose/project/folder.fixture.
 import { readProject } from '../../compose/project/project.ts';
 import { askForClients } from './ask.ts';
 import { fullHost } from './folder.fixture.ts';
-import { candidatesIn, init } from './init.ts';
+import { clientCandidatesIn, init } from './init.ts';
 import type { Host } from './runtime.ts';
 import { type InitOptions, survey } from './survey.ts';
 
@@ -115,7 +115,7 @@ test('two instances of a web service get actions, at their HTTP port', () => {
 test('ambiguous candidates are listed, unless the user has chosen one', async () => {
   const services = '  orders: { image: a, ports: [80] }\n  users: { image: b, ports: [81] }\n';
   expect(initialized(services).text).toMatch(/FILL IN: which.*\n.*orders \(a, port 80\)\n.*users /);
-  const candidates = candidatesIn(
+  const candidates = clientCandidatesIn(
     projectFolder({ 'compose.yml': `services:\n${services}` }),
     [],
     {},

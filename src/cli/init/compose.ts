@@ -15,7 +15,7 @@ import { applicationIn, type SetUpJob } from './application.ts';
 import { findComposeFile, type MissingFiles } from './compose-files.ts';
 import { missingJobs } from './compose-jobs.ts';
 import { readWithProfile } from './compose-profiles.ts';
-import { type Database, databaseOf } from './database.ts';
+import { type DatabaseConnection, databaseOf } from './database.ts';
 import type { Sourced } from './findings.ts';
 import { readProjectFile } from './project-files.ts';
 import type { Need } from './runtime.ts';
@@ -58,7 +58,7 @@ export interface ComposeRole {
   readonly kind: 'own' | 'infrastructure' | 'stock' | 'job';
   /** What the host must have to run it. */
   readonly need: Need;
-  readonly database: Database | undefined;
+  readonly database: DatabaseConnection | undefined;
   /** The application's migration and seed jobs that the Compose file does not run. */
   readonly jobs: readonly SetUpJob[];
   /** Higher for a role that is more likely the one that the user wants to test. */
@@ -209,5 +209,5 @@ function sourceOf(service: Service, workingFolder: string, project: Project): st
 }
 
 /** The roles of one kind, sorted by how likely each is the one under test. */
-export const ranked = ({ roles }: ComposeSurvey, kind: ComposeRole['kind']): ComposeRole[] =>
+export const rankedRoles = ({ roles }: ComposeSurvey, kind: ComposeRole['kind']): ComposeRole[] =>
   roles.filter((role) => role.kind === kind).toSorted((a, b) => b.score - a.score);

@@ -1,9 +1,9 @@
 /** Derives the environment variables that connect an application to the databases of a run. */
 import type { ReadyMade } from '../../compose/project/images.ts';
 import type { Service } from '../../compose/project/service.ts';
-import { placeholder } from './openapi/security.ts';
+import { credentialPlaceholder } from './openapi/security.ts';
 
-export interface Database {
+export interface DatabaseConnection {
   readonly kind: ReadyMade;
   readonly host: string;
   readonly port: number;
@@ -12,7 +12,7 @@ export interface Database {
   readonly name: string;
 }
 
-export const defaultDatabases: Readonly<Record<ReadyMade, Database>> = {
+export const defaultDatabases: Readonly<Record<ReadyMade, DatabaseConnection>> = {
   postgres: {
     kind: 'postgres',
     host: 'db',
@@ -29,7 +29,11 @@ export const defaultDatabases: Readonly<Record<ReadyMade, Database>> = {
  * Reads a database's connection settings from its Compose service. The password is copied only if
  * it appears in `publicText`, because one from `.env` or the shell may be a secret.
  */
-export function databaseOf(kind: ReadyMade, service: Service, publicText: string): Database {
+export function databaseOf(
+  kind: ReadyMade,
+  service: Service,
+  publicText: string,
+): DatabaseConnection {
   const defaults = defaultDatabases[kind];
   const get = (suffix: string): string | undefined =>
     ['POSTGRES', 'MYSQL', 'MARIADB', 'REDIS']
@@ -49,7 +53,7 @@ export function databaseOf(kind: ReadyMade, service: Service, publicText: string
     ...defaults,
     host: service.name,
     user,
-    password: isPublic ? password : placeholder,
+    password: isPublic ? password : credentialPlaceholder,
     name,
   };
 }
@@ -65,7 +69,10 @@ const prefixes: Readonly<Record<ReadyMade, RegExp>> = {
  * Returns `DATABASE_URL` or `REDIS_URL`, plus values for those of `names` (the variables in the
  * project's env files) that look like `DB_HOST`, `DB_PORT` and so on.
  */
-export function variablesFor(database: Database, names: readonly string[]): [string, string][] {
+export function variablesFor(
+  database: DatabaseConnection,
+  names: readonly string[],
+): [string, string][] {
   const { kind, host, port, user, password, name } = database;
   const login = [user, ...(password === '' ? [] : [password])].map(encoded).join(':');
   const address = port === defaultDatabases[kind].port ? host : `${host}:${port}`;
@@ -91,7 +98,7 @@ export function variablesFor(database: Database, names: readonly string[]): [str
 const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
 
 /** The same connection settings under the names that Spring Boot reads. */
-export function springVariablesFor(database: Database): [string, string][] {
+export function springVariablesFor(database: DatabaseConnection): [string, string][] {
   const { kind, host, port, user, password, name } = database;
   if (kind === 'redis') {
     const [, url] = variablesFor(database, [])[0]!;

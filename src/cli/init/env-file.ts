@@ -4,7 +4,7 @@
  * are secrets.
  */
 import { join } from 'node:path';
-import { type Sourced, portOf } from './findings.ts';
+import { type Sourced, parsePortNumber } from './findings.ts';
 import { readProjectFile } from './project-files.ts';
 
 /** Includes the samples, which are all that a fresh checkout has. */
@@ -18,7 +18,7 @@ export function portInEnvFiles(folder: string): {
   for (const from of files) {
     const text = portText(readProjectFile(join(folder, from)) ?? '');
     if (text === '') continue;
-    const value = portOf(text);
+    const value = parsePortNumber(text);
     if (value !== undefined) return { port: { value, from: `${from} (PORT)` } };
     return { problem: { from, value: 'PORT is not a number from 1 to 65535' } };
   }

@@ -31,7 +31,7 @@ const exampleFinding = z.strictObject({
   measured: z.strictObject({ version: z.string(), seconds: z.int().positive() }).optional(),
 });
 
-export type Setting = z.infer<typeof setting>;
+export type ExampleSetting = z.infer<typeof setting>;
 
 export type ExampleFinding = z.infer<typeof exampleFinding>;
 
@@ -62,7 +62,7 @@ export const readExamples = (examples: URL): ReadonlyMap<string, readonly Exampl
   );
 
 /** The command that runs an example with a setting. It omits the default time limit. */
-export const commandOf = ({ arguments: settings }: Setting, seconds: number): string =>
+export const exampleCommand = ({ arguments: settings }: ExampleSetting, seconds: number): string =>
   ['npx dsp test', settings, seconds === 30 ? '' : `--time-limit ${seconds}`]
     .filter(Boolean)
     .join(' ');

@@ -22,7 +22,7 @@ export interface Findings {
 }
 
 /** Merges findings. For each field, the first one that has a value wins. */
-export const firstOf = (all: readonly Findings[]): Findings =>
+export const mergeFacts = (all: readonly Findings[]): Findings =>
   Object.assign({}, ...all.toReversed()) as Findings;
 
 /** Creates findings with one field, or with none if the value is undefined or empty. */
@@ -33,7 +33,7 @@ export const detected = <Field extends keyof Findings>(
 ): Findings => (value === undefined || value.length === 0 ? {} : { [field]: { value, from } });
 
 /** Parses a port number; undefined if it is invalid. */
-export function portOf(text: string): number | undefined {
+export function parsePortNumber(text: string): number | undefined {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : 0;
   return port > 0 && port < 65_536 ? port : undefined;
 }

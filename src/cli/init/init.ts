@@ -6,9 +6,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { configFileNames } from '../../config/load.ts';
-import { type Candidate, composeSystemOf } from './compose-system.ts';
+import { type ClientCandidate, composeSystemOf } from './compose-system.ts';
 import { brokenRows, composeRows, exampleRows, foundRows, ownServerRows } from './next-steps.ts';
-import type { Row } from './row.ts';
+import type { InitRow } from './row.ts';
 import { type InitOptions, survey } from './survey.ts';
 import { writeConfig } from './write-config.ts';
 import { exampleNamed, writeExample } from './write-example.ts';
@@ -19,7 +19,7 @@ export interface Initialized {
   /** Paths of the new files. */
   readonly written: readonly string[];
   /** What was found, and the next steps. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly InitRow[];
 }
 
 /**
@@ -64,11 +64,11 @@ const hasConfig = (folder: string): boolean =>
   configFileNames.some((name) => existsSync(join(folder, name)));
 
 /** The roles that the clients of a new configuration might use. */
-export const candidatesIn = (
+export const clientCandidatesIn = (
   folder: string,
   reservedNames: readonly string[],
   options: InitOptions,
-): readonly Candidate[] =>
+): readonly ClientCandidate[] =>
   hasConfig(folder)
     ? []
     : (composeSystemOf(survey(folder, reservedNames, options))?.candidates ?? []);

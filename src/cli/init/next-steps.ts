@@ -1,27 +1,27 @@
 /**
  * The rows that `dsp init` prints: what was found and where, and what to do next. A row has three
- * columns: a label, a value or command, and its source or purpose. A `Survey` holds what was found
+ * columns: a label, a value or command, and its source or purpose. A `ProjectSurvey` holds what was found
  * in the project's files.
  */
 import { fileURLToPath } from 'node:url';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import type { SetUpJob } from './application.ts';
 import type { ComposeSystem } from './compose-system.ts';
-import { commandOf } from './examples.ts';
+import { exampleCommand } from './examples.ts';
 import { missingPrograms } from './programs.ts';
-import type { Row } from './row.ts';
+import type { InitRow } from './row.ts';
 import { actionRows, serviceSteps } from './service-rows.ts';
 import { isService, serviceRoleOf } from './service-scaffold.ts';
 import { stockServerNames, stockServers } from './stock-servers.ts';
-import type { Survey } from './survey.ts';
+import type { ProjectSurvey } from './survey.ts';
 import type { WrittenExample } from './write-example.ts';
 
 /** The project's files that could not be read, each with its error. */
-export const brokenRows = ({ broken }: Survey): readonly Row[] =>
+export const brokenRows = ({ broken }: ProjectSurvey): readonly InitRow[] =>
   broken.map(({ from, value }) => ['broken', `${from}, left out`, value]);
 
 /** What was found in a project without a Compose system. `stock` lists well-known databases. */
-export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
+export function foundRows({ name, findings, stock }: ProjectSurvey): readonly InitRow[] {
   const { command, image, ports, dataFolder } = findings;
   const rows = [
     ['system', name, findings.name?.from ?? 'the name of the folder'],
@@ -43,7 +43,7 @@ export function foundRows({ name, findings, stock }: Survey): readonly Row[] {
 }
 
 /** The next steps for a project without a Compose system: a service, or else a replicated store. */
-export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[] {
+export function ownServerRows(surveyed: ProjectSurvey, dspPackage: URL): readonly InitRow[] {
   const { hasDsp, findings } = surveyed;
   const install = installRow(hasDsp ? [] : dspPackages(dspPackage));
   if (isService(surveyed)) {
@@ -69,10 +69,10 @@ export function ownServerRows(surveyed: Survey, dspPackage: URL): readonly Row[]
  * does not start it.
  */
 export function composeRows(
-  surveyed: Survey,
+  surveyed: ProjectSurvey,
   { compose, clients, added, candidates, ...system }: ComposeSystem,
   dspPackage: URL,
-): readonly Row[] {
+): readonly InitRow[] {
   const { name, hasDsp } = surveyed;
   const others = candidates.slice(1).map((each) => each.name);
   const { file, roles, tools } = compose;
@@ -112,22 +112,22 @@ export function composeRows(
   ];
 }
 
-const jobRows = (jobs: readonly SetUpJob[]): readonly Row[] =>
+const jobRows = (jobs: readonly SetUpJob[]): readonly InitRow[] =>
   jobs.map(({ name, command }) => ['job', name, command.join(' ')]);
 
-const composeClusterSteps: readonly Row[] = [
+const composeClusterSteps: readonly InitRow[] = [
   ['next', 'edit what is marked FILL IN', 'see node_modules/dsp-harness/docs/guides/compose.md'],
   ['next', 'npx dsp test --dry-run', 'whether it can be read'],
   ['next', 'npx dsp test --nemesis partition', 'whether it keeps its promises'],
 ];
 
-const clusterRow: Row = [
+const clusterRow: InitRow = [
   'or',
   'if it is a replicated store',
   'see node_modules/dsp-harness/docs/guides/your-own-system.md',
 ];
 
-const stockServerRow: Row = [
+const stockServerRow: InitRow = [
   'or',
   'npx dsp init --server NAME',
   `in an empty folder, for a stock ${stockServerNames.join(', ')}`,
@@ -141,9 +141,9 @@ export function exampleRows(
   name: string,
   from: string,
   { finding, packages }: WrittenExample,
-  { hasDsp, dependencies, host }: Survey,
+  { hasDsp, dependencies, host }: ProjectSurvey,
   dspPackage: URL,
-): readonly Row[] {
+): readonly InitRow[] {
   const { server, needs, safe, unsafe, seconds } = finding;
   const stockServer = stockServers.find(({ example }) => example === name);
   const missing = missingPrograms(needs);
@@ -157,8 +157,12 @@ export function exampleRows(
     ...(host.isLinux
       ? []
       : [['next', 'add --runtime docker, or use Linux', 'servers run as processes only on Linux']]),
-    ['next', commandOf(safe, seconds), `${safe.setting}: exit status 0, valid`],
-    ['next', commandOf(unsafe, seconds), `${unsafe.setting}: exit status 1, ${finding.finding}`],
+    ['next', exampleCommand(safe, seconds), `${safe.setting}: exit status 0, valid`],
+    [
+      'next',
+      exampleCommand(unsafe, seconds),
+      `${unsafe.setting}: exit status 1, ${finding.finding}`,
+    ],
     [
       'next',
       `read node_modules/dsp-harness/examples/${name}/README.md`,
@@ -176,7 +180,7 @@ const dspPackages = (dspPackage: URL): readonly string[] => [
   `'${fileURLToPath(dspPackage).replace(/\/$/, '')}'`,
 ];
 
-const installRow = (packages: readonly string[]): readonly Row[] =>
+const installRow = (packages: readonly string[]): readonly InitRow[] =>
   packages.length === 0
     ? []
     : [['next', `npm install --save-dev ${packages.join(' ')}`, 'the file imports it']];

@@ -1,7 +1,7 @@
 /** Reads a package.json: the server's name and start command, its scripts and its dependencies. */
 import { messageOf } from '../../core/errors.ts';
 import { strictJson } from '../../core/text/json-comments.ts';
-import { detected, portOf, type Findings } from './findings.ts';
+import { detected, parsePortNumber, type Findings } from './findings.ts';
 import { lowerCaseFields } from './project-files.ts';
 
 /** Whether `.ts` files in the package are ES modules. If not, a configuration needs `.mts`. */
@@ -48,7 +48,7 @@ const commandOf = (script: string): readonly string[] =>
 
 /** `--port 8080`, `-p 8080`, `PORT=8080`. */
 const portIn = (script: string): number | undefined =>
-  portOf(/(?:--port[ =]|-p |\bPORT=)(\d+)\b/.exec(script)?.[1] ?? '');
+  parsePortNumber(/(?:--port[ =]|-p |\bPORT=)(\d+)\b/.exec(script)?.[1] ?? '');
 
 export const scriptsIn = (text: string): ReadonlyMap<string, string> =>
   new Map(

@@ -4,7 +4,7 @@ import { join, matchesGlob, normalize, relative } from 'node:path';
 import { parseYaml } from '../../compose/project/yaml.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { dependenciesIn, packageManagerIn, workspacesIn } from './package-json.ts';
-import { fieldsOf, foldersUp, readProjectFile } from './project-files.ts';
+import { objectFields, foldersUp, readProjectFile } from './project-files.ts';
 
 /** Paths are relative to the root of the repository. */
 export interface Installation extends Commands {
@@ -73,7 +73,7 @@ export function installation(root: string, folder: string): Installation {
       lock: lockFile && (readProjectFile(lockFile) ?? ''),
       isDspAbove: !hasDsp(packageFolder) && hasDsp(installFolder),
       isInsideMember: tested !== packageFolder && packageFolder !== installFolder,
-      nodeLinker: fieldsOf(yamlIn(join(installFolder, '.yarnrc.yml')))['nodeLinker'],
+      nodeLinker: objectFields(yamlIn(join(installFolder, '.yarnrc.yml')))['nodeLinker'],
     }),
   };
 }
@@ -109,7 +109,7 @@ const lockIn = (folder: string, manager: Manager): string | undefined =>
 
 /** Whether the patterns of the workspace, in pnpm's file or in package.json, include `member`. */
 function isMember(member: string, workspace: string): boolean {
-  const { packages } = fieldsOf(yamlIn(join(workspace, pnpmWorkspace)));
+  const { packages } = objectFields(yamlIn(join(workspace, pnpmWorkspace)));
   const listed = [packages ?? workspacesIn(packageIn(workspace))].flat();
   const patterns = listed.filter((each) => typeof each === 'string');
   const fits = (pattern: string): boolean =>

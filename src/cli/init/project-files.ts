@@ -19,11 +19,11 @@ export const foldersUp = (folder: string, top?: string): readonly string[] =>
     : [folder, ...foldersUp(dirname(folder), top)];
 
 /** A copy of an object's fields; an empty object for any other value. */
-export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
+export const objectFields = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
 
 /** Lower-cases the keys. Use it for keys that a format defines, not for names that users choose. */
 export const lowerCaseFields = (value: unknown): Readonly<Record<string, unknown>> =>
   Object.fromEntries(
-    Object.entries(fieldsOf(value)).map(([key, field]) => [key.toLowerCase(), field]),
+    Object.entries(objectFields(value)).map(([key, field]) => [key.toLowerCase(), field]),
   );

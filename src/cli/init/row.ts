@@ -1,3 +1,3 @@
 /** A row of the tables that `dsp init` prints. */
 
-export type Row = readonly string[];
+export type InitRow = readonly string[];

@@ -3,7 +3,7 @@ import { isPrivileged } from '../../core/host/privileges.ts';
 import type { ReadyMade } from '../../compose/project/images.ts';
 import { programPath } from './programs.ts';
 import { readProjectFile } from './project-files.ts';
-import type { Row } from './row.ts';
+import type { InitRow } from './row.ts';
 import { serverOfImage } from './stock-servers.ts';
 
 export interface Host {
@@ -39,7 +39,7 @@ export type Need = ReadyMade | 'image' | 'toolchain' | 'node';
 export interface RuntimeChoice {
   readonly usesDocker: boolean;
   /** The reason, and what to install. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly InitRow[];
 }
 
 /**

@@ -3,11 +3,11 @@
  * comment that names their source, and everything else is marked FILL IN.
  */
 import type { Sourced } from './findings.ts';
-import type { Survey } from './survey.ts';
-import { quoted } from './typescript.ts';
+import type { ProjectSurvey } from './survey.ts';
+import { quotedSource } from './typescript.ts';
 
 /** The result type-checks and loads as it is, but the user must adapt it to the server. */
-export function scaffold({ name, findings }: Survey): string {
+export function scaffold({ name, findings }: ProjectSurvey): string {
   const { image, ports, dataFolder } = findings;
   const [client = 8080, ...peers] = ports?.value ?? [];
   const inContainersOnly = image !== undefined;
@@ -20,7 +20,7 @@ import { defineConfig, defineSystem, type Value } from 'dsp-harness';
 const server = defineSystem({
 ${imageLines(image)}${commandLines(inContainersOnly)}${environmentLines}  ${portsComment}
   ports: { client: ${client}, peers: [${(peers.length === 0 ? [client] : peers).join(', ')}] },
-${dataFolder === undefined ? '' : `  ${source(dataFolder)}\n  dataFolder: ${quoted(dataFolder.value)},\n`}${statusLines}${clientLines}});
+${dataFolder === undefined ? '' : `  ${source(dataFolder)}\n  dataFolder: ${quotedSource(dataFolder.value)},\n`}${statusLines}${clientLines}});
 
 ${exportLines(name, ['nodes: 3', ...(inContainersOnly ? ["runtime: 'docker'"] : [])])}
 `;
@@ -29,8 +29,8 @@ ${exportLines(name, ['nodes: 3', ...(inContainersOnly ? ["runtime: 'docker'"] : 
 export const exportLines = (name: string, settings: readonly string[]): string =>
   [
     'export default defineConfig({',
-    `  systems: { ${quoted(name)}: server },`,
-    `  system: ${quoted(name)},`,
+    `  systems: { ${quotedSource(name)}: server },`,
+    `  system: ${quotedSource(name)},`,
     ...settings.map((setting) => `  ${setting},`),
     '});',
   ].join('\n');
@@ -69,7 +69,7 @@ export const clientLines = `  offers: ['get', 'put', 'compare-and-set'],
 `;
 
 const imageLines = (image: Sourced<string> | undefined): string =>
-  image === undefined ? '' : `  ${source(image)}\n  image: ${quoted(image.value)},\n`;
+  image === undefined ? '' : `  ${source(image)}\n  image: ${quotedSource(image.value)},\n`;
 
 const commandLines = (inContainersOnly: boolean): string =>
   inContainersOnly

@@ -6,15 +6,18 @@
  * Both are left empty, with examples in comments: only the user knows what must hold, and a guessed
  * check could pass falsely.
  */
-import type { Database } from './database.ts';
-import type { Action } from './openapi/action.ts';
+import type { DatabaseConnection } from './database.ts';
+import type { GeneratedAction } from './openapi/action.ts';
 import type { Api } from './openapi/api.ts';
-import { wordsOf } from './openapi/selection.ts';
+import { identifierWords } from './openapi/selection.ts';
 import { idFrom, preparedIdBase } from './openapi/variables.ts';
 import { fillIn } from './scaffold.ts';
 import { accessor } from './typescript.ts';
 
-export function checkLines(api: Api | undefined, databases: readonly Database[]): string[] {
+export function checkLines(
+  api: Api | undefined,
+  databases: readonly DatabaseConnection[],
+): string[] {
   // A plain query needs exactly one SQL database.
   const hasSql = databases.filter(({ kind }) => kind !== 'redis').length === 1;
   const forms = hasSql ? queries : functions;
@@ -53,13 +56,13 @@ const functions = {
  * `id`, then one whose effects another action lists, then one with an idempotency key.
  */
 function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
-  const listingAction = ({ operation: { path } }: Action) =>
+  const listingAction = ({ operation: { path } }: GeneratedAction) =>
     actions.find(
       ({ operation, variables }) =>
         operation.method === 'get' && operation.path === path && !variables.includes('prepared'),
     );
   // Each criterion is one bit of the rank, the first the most significant.
-  const rankOf = (each: Action): number =>
+  const rankOf = (each: GeneratedAction): number =>
     [each.operation.method === 'post', each.marked, listingAction(each), each.isIdempotent].reduce(
       (rank: number, criterion) => rank * 2 + (criterion ? 1 : 0),
       0,
@@ -75,8 +78,9 @@ function onceExample({ actions, prepared }: Api, hasSql: boolean): string[] {
   const isPrepared = [...prepared.values()].some(({ operation }) => operation === action.operation);
   // A plain query is enough if the field holds the `id` unchanged. Table and column are guesses.
   if (hasSql && /^(id|String\(id\))$/.test(code.text)) {
-    const column = wordsOf(name).join('_');
-    const table = wordsOf(action.operation.path.replaceAll(/\{[^{}]*\}/g, '')).at(-1) ?? 'orders';
+    const column = identifierWords(name).join('_');
+    const table =
+      identifierWords(action.operation.path.replaceAll(/\{[^{}]*\}/g, '')).at(-1) ?? 'orders';
     const notPrepared =
       code.form === 'number'
         ? `${column} < ${preparedIdBase}`

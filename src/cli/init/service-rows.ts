@@ -1,11 +1,11 @@
 /** What `dsp init` prints about a service: its actions, and what must be filled in. */
 import type { Api } from './openapi/api.ts';
-import type { Row } from './row.ts';
-import type { Survey } from './survey.ts';
+import type { InitRow } from './row.ts';
+import type { ProjectSurvey } from './survey.ts';
 import { commentText } from './typescript.ts';
 
-export function actionRows({ api }: Survey): readonly Row[] {
-  const examples = (why: string): Row => ['actions', 'two examples, to be replaced', why];
+export function actionRows({ api }: ProjectSurvey): readonly InitRow[] {
+  const examples = (why: string): InitRow => ['actions', 'two examples, to be replaced', why];
   if (api === undefined) return [examples('no OpenAPI file was found; --openapi FILE names one')];
   const { file, actions, leftOut, unresolved } = api;
   const total = actions.length + [...leftOut.values()].flat().length;
@@ -27,7 +27,7 @@ export function actionRows({ api }: Survey): readonly Row[] {
 const firstAndCount = ([first = '', ...others]: readonly string[]): string =>
   commentText(first, 36) + (others.length === 0 ? '' : ` and ${others.length} more`);
 
-export const serviceSteps = ({ api }: Survey): readonly Row[] => [
+export const serviceSteps = ({ api }: ProjectSurvey): readonly InitRow[] => [
   ...credentialRows(api),
   ['next', 'check what is marked FILL IN', 'see node_modules/dsp-harness/docs/guides/actions.md'],
   ['next', 'npx dsp explore', 'tries races and failed statements; needs no invariant'],
@@ -36,7 +36,7 @@ export const serviceSteps = ({ api }: Survey): readonly Row[] => [
   ['next', 'npx dsp test', 'whether it keeps its promises under faults'],
 ];
 
-const credentialRows = (api: Api | undefined): readonly Row[] =>
+const credentialRows = (api: Api | undefined): readonly InitRow[] =>
   api === undefined || api.credentials.length === 0
     ? []
     : [

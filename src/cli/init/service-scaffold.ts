@@ -12,13 +12,13 @@ import { defaultDatabases } from './database.ts';
 import { chooseRuntime, type RuntimeChoice } from './runtime.ts';
 import { fillIn } from './scaffold.ts';
 import { serviceLines } from './service-workload.ts';
-import type { Survey } from './survey.ts';
+import type { ProjectSurvey } from './survey.ts';
 
 /**
  * Whether to treat the server as a service. It is treated as a member of a cluster instead only if
  * nothing is known about it, or only an image with several ports.
  */
-export const isService = ({ api, findings: { command, image, ports } }: Survey): boolean =>
+export const isService = ({ api, findings: { command, image, ports } }: ProjectSurvey): boolean =>
   api !== undefined ||
   command !== undefined ||
   (image !== undefined && (ports?.value.length ?? 0) < 2);
@@ -27,7 +27,7 @@ export const isService = ({ api, findings: { command, image, ports } }: Survey):
  * The service's role. Its database drivers (`stock`) determine which databases it gets. A server
  * for which dsp has no ready-made role is left to the user.
  */
-export function serviceRoleOf(surveyed: Survey): AddedRole & RuntimeChoice {
+export function serviceRoleOf(surveyed: ProjectSurvey): AddedRole & RuntimeChoice {
   const { stock, application, findings } = surveyed;
   // The ready-made kind of each stock server, or undefined.
   const kinds = stock.map(({ value }) => readyMadeFor(value.images[0]));
@@ -54,7 +54,7 @@ export function serviceRoleOf(surveyed: Survey): AddedRole & RuntimeChoice {
 }
 
 /** The text of the file: the databases, the service's role and jobs, and its workload. */
-export function serviceScaffold(surveyed: Survey): string {
+export function serviceScaffold(surveyed: ProjectSurvey): string {
   const role = serviceRoleOf(surveyed);
   const { databases, jobs } = role;
   const imports = [
@@ -81,7 +81,7 @@ ${serviceLines(surveyed, role.usesDocker ? ["runtime: 'docker'"] : [], databases
 `;
 }
 
-export const serviceHeading = ({ name }: Survey, page: string): string =>
+export const serviceHeading = ({ name }: ProjectSurvey, page: string): string =>
   `// How dsp starts ${name}, what its clients do, and what must hold.
 // What is left to do is marked FILL IN.
 // See docs/${page} and docs/guides/actions.md of dsp-harness.`;

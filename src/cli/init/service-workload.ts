@@ -3,15 +3,15 @@
  * actions come from the project's OpenAPI file (`api`), or else from a template. `printed(value,
  * indent, width)` turns a value into source code.
  */
-import type { Database } from './database.ts';
-import type { Action } from './openapi/action.ts';
+import type { DatabaseConnection } from './database.ts';
+import type { GeneratedAction } from './openapi/action.ts';
 import type { Api } from './openapi/api.ts';
-import { placeholder } from './openapi/security.ts';
+import { credentialPlaceholder } from './openapi/security.ts';
 import { preparedIdBase, uuidLine } from './openapi/variables.ts';
 import { exportLines, fillIn } from './scaffold.ts';
 import { checkLines } from './service-checks.ts';
 import { serviceSettings } from './service-settings.ts';
-import type { Survey } from './survey.ts';
+import type { ProjectSurvey } from './survey.ts';
 import { accessor, commentText, printed } from './typescript.ts';
 
 /**
@@ -19,9 +19,9 @@ import { accessor, commentText, printed } from './typescript.ts';
  * defaults.
  */
 export function serviceLines(
-  { name, api }: Survey,
+  { name, api }: ProjectSurvey,
   settings: readonly string[],
-  databases: readonly Database[] = [],
+  databases: readonly DatabaseConnection[] = [],
 ): string {
   const actions = api?.actions ?? [];
   const idempotent = actions.filter((each) => each.isIdempotent).map((each) => each.name);
@@ -72,7 +72,9 @@ function apiLines({ file, actions, credentials, login, prepared }: Api): string[
   return [
     ...(credentials.length === 0 && login === undefined
       ? []
-      : [`  ${fillIn(`replace each ${placeholder} with a test user's credential (${schemes})`)}`]),
+      : [
+          `  ${fillIn(`replace each ${credentialPlaceholder} with a test user's credential (${schemes})`)}`,
+        ]),
     ...(headers.length === 0
       ? []
       : [
@@ -104,7 +106,7 @@ function apiLines({ file, actions, credentials, login, prepared }: Api): string[
  * The field `keys`: fixed keys if a request uses `key` as the id of an existing object, and fresh
  * ones if a request uses it as a unique value, which succeeds only once.
  */
-function keyLines(requests: readonly Action[]): string[] {
+function keyLines(requests: readonly GeneratedAction[]): string[] {
   if (requests.some(({ needsSeed }) => needsSeed))
     return [
       `  ${fillIn('what `key` names must exist, from `prepare` or a seed script')}`,
@@ -120,7 +122,7 @@ function prepareLines(prepared: Api['prepared']): string[] {
   const requests = [...prepared.values()];
   const used = new Set(requests.flatMap(({ variables }) => variables));
   // A second object from the same operation needs another `id`, so the variable must be mutable.
-  const needsNewId = ({ operation, variables }: Action, index: number): boolean =>
+  const needsNewId = ({ operation, variables }: GeneratedAction, index: number): boolean =>
     variables.includes('id') && requests.findIndex((each) => each.operation === operation) < index;
   const keyword = requests.some(needsNewId) ? 'let' : 'const';
   return [

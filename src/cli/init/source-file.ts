@@ -1,9 +1,11 @@
 /** Detects the port of a Node.js server from the source code of its entry file. */
-import { detected, portOf, type Findings } from './findings.ts';
+import { detected, parsePortNumber, type Findings } from './findings.ts';
 
 export function sourceFindings(text: string, file: string): Findings {
   const code = withoutComments(text);
-  const port = portPatterns.map((pattern) => portOf(pattern.exec(code)?.[1] ?? '')).find(Boolean);
+  const port = portPatterns
+    .map((pattern) => parsePortNumber(pattern.exec(code)?.[1] ?? ''))
+    .find(Boolean);
   return detected('ports', port === undefined ? [] : [port], file);
 }
 

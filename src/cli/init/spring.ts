@@ -1,7 +1,7 @@
 /** The Spring Boot profile that goes with a database, such as `application-postgres.properties`. */
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Database } from './database.ts';
+import type { DatabaseConnection } from './database.ts';
 import { readProjectFile } from './project-files.ts';
 
 export interface SpringProfiles {
@@ -39,7 +39,7 @@ const databaseProfile = /^(h2|hsql(db)?|derby|sqlite|postgres(ql)?|mysql|mariadb
  */
 export function profilesFor(
   { available, active }: SpringProfiles,
-  { kind }: Database,
+  { kind }: DatabaseConnection,
 ): string | undefined {
   const names = { postgres: ['postgres', 'postgresql'], mysql: ['mysql', 'mariadb'], redis: [] };
   const profile = names[kind].find((name) => available.includes(name));

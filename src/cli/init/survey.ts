@@ -5,11 +5,11 @@
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { type Application, findApplication } from './application.ts';
-import { ranked, surveyCompose, type ComposeSurvey } from './compose.ts';
+import { rankedRoles, surveyCompose, type ComposeSurvey } from './compose.ts';
 import { dockerfileFindings, hasOnlyTools } from './dockerfile.ts';
 import { serversOfManifests } from './drivers.ts';
 import { namesInEnvFiles, portInEnvFiles } from './env-file.ts';
-import { firstOf, type Findings, type Sourced } from './findings.ts';
+import { mergeFacts, type Findings, type Sourced } from './findings.ts';
 import { type Api, surveyApi } from './openapi/api.ts';
 import {
   dependenciesIn,
@@ -31,7 +31,7 @@ export interface InitOptions {
   readonly host?: Host;
 }
 
-export interface Survey extends Pick<InitOptions, 'clients'> {
+export interface ProjectSurvey extends Pick<InitOptions, 'clients'> {
   readonly host: Host;
   /** The name of the system, as a configuration may use it. */
   readonly name: string;
@@ -60,7 +60,7 @@ export function survey(
   folder: string,
   reservedNames: readonly string[],
   options: InitOptions = {},
-): Survey {
+): ProjectSurvey {
   const { openapi, clients, host = thisHost() } = options;
   const root = resolve(folder);
   const manifest = readProjectFile(join(root, 'package.json')) ?? '';
@@ -79,12 +79,12 @@ export function survey(
   const apiSurvey = surveyApi(
     root,
     openapi,
-    clients ?? (compose && ranked(compose, 'own')[0]?.name),
+    clients ?? (compose && rankedRoles(compose, 'own')[0]?.name),
   );
   const isOtherThanNode = application?.findings.command && !application.image.startsWith('node');
   // For each field the first source wins: the env file, the Dockerfile, the framework's defaults,
   // package.json, and the entry file's code.
-  const findings = firstOf([
+  const findings = mergeFacts([
     envPort === undefined || ignoresEnv ? {} : { ports: { ...envPort, value: [envPort.value] } },
     dockerfile === undefined || (isOtherThanNode && hasOnlyTools(dockerfile))
       ? {}

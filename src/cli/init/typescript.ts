@@ -4,7 +4,7 @@
  */
 
 /** A string literal in single quotes. */
-export const quoted = (text: string): string =>
+export const quotedSource = (text: string): string =>
   `'${JSON.stringify(text)
     .slice(1, -1)
     .replaceAll(String.raw`\"`, '"')
@@ -16,14 +16,14 @@ const escaped = (character: string): string =>
 
 /** A property name, quoted if necessary. A plain `__proto__` would set the prototype instead. */
 export function fieldName(text: string): string {
-  if (text === '__proto__') return `[${quoted(text)}]`;
-  return /^[A-Za-z_]\w*$/.test(text) ? text : quoted(text);
+  if (text === '__proto__') return `[${quotedSource(text)}]`;
+  return /^[A-Za-z_]\w*$/.test(text) ? text : quotedSource(text);
 }
 
 /** `base.a['b-c']` */
 export const accessor = (base: string, steps: readonly string[]): string =>
   base +
-  steps.map((step) => (fieldName(step) === step ? `.${step}` : `[${quoted(step)}]`)).join('');
+  steps.map((step) => (fieldName(step) === step ? `.${step}` : `[${quotedSource(step)}]`)).join('');
 
 /** Text for a `//` comment: one line of limited length. */
 export function commentText(text: string, lengthMax = 90): string {
@@ -32,7 +32,7 @@ export function commentText(text: string, lengthMax = 90): string {
 }
 
 /** An expression that is printed as it is, as opposed to data, which is escaped. */
-export class Code {
+export class RawCode {
   readonly text: string;
 
   constructor(text: string) {
@@ -45,14 +45,14 @@ export type Literal =
   | boolean
   | number
   | string
-  | Code
+  | RawCode
   | readonly Literal[]
   | ReadonlyMap<string, Literal>;
 
 /** Prints a value, on one line if it fits in `width` columns. Further lines start with `indent`. */
 export function printed(value: Literal, indent = '', width = 96 - indent.length): string {
-  if (value instanceof Code) return value.text;
-  if (typeof value === 'string') return quoted(value);
+  if (value instanceof RawCode) return value.text;
+  if (typeof value === 'string') return quotedSource(value);
   if (typeof value !== 'object' || value === null) return String(value);
   const isList = Array.isArray(value);
   const inner = `${indent}  `;

@@ -8,10 +8,10 @@ import { composeScaffold } from './compose-scaffold.ts';
 import { composeSystemOf } from './compose-system.ts';
 import { scaffold } from './scaffold.ts';
 import { isService, serviceScaffold } from './service-scaffold.ts';
-import type { Survey } from './survey.ts';
+import type { ProjectSurvey } from './survey.ts';
 
 /** Returns the paths of the new files. Throws a usage error if a configuration already exists. */
-export function writeConfig(folder: string, surveyed: Survey): readonly string[] {
+export function writeConfig(folder: string, surveyed: ProjectSurvey): readonly string[] {
   const path = newConfigPath(folder, surveyed.isModule);
   const system = composeSystemOf(surveyed);
   const withoutCompose = isService(surveyed) ? serviceScaffold : scaffold;

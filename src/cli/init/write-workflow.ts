@@ -7,7 +7,7 @@ import { serverPackages, switchesToDocker, usesDocker } from './ci-servers.ts';
 import { configText } from './config-text.ts';
 import { installation } from './package-manager.ts';
 import { foldersUp, readProjectFile } from './project-files.ts';
-import type { Row } from './row.ts';
+import type { InitRow } from './row.ts';
 import { type CiService, jobName, workflowText } from './workflow-text.ts';
 import { alreadyExists } from './write-config.ts';
 
@@ -60,7 +60,7 @@ function fileFor(service: CiService, root: string, folder: string): string {
 }
 
 /** Writes the job. Returns rows for the user: what the job runs, and the next steps. */
-export function writeWorkflow({ service, root, folder, file, path }: Workflow): readonly Row[] {
+export function writeWorkflow({ service, root, folder, file, path }: Workflow): readonly InitRow[] {
   const packages = installation(root, folder);
   const tested = join(root, folder);
   const code = configText(tested);
@@ -88,19 +88,19 @@ export function writeWorkflow({ service, root, folder, file, path }: Workflow): 
   ];
 }
 
-const runnerRow: Row = [
+const runnerRow: InitRow = [
   'next',
   'check the runner',
   "Docker-in-Docker needs a privileged one, such as GitLab.com's",
 ];
 
-const processesRow: Row = [
+const processesRow: InitRow = [
   'next',
   'check the runner',
   "an unprivileged one needs runtime: 'docker' for clusters, volumes, and replicas with a fixed port",
 ];
 
-const linkerRow: Row = [
+const linkerRow: InitRow = [
   'next',
   'add "nodeLinker: node-modules"',
   'to .yarnrc.yml: the built-in systems fail under Plug’n’Play',

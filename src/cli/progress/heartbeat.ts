@@ -3,12 +3,12 @@
  * process is not stuck.
  */
 import { printMessage } from '../output.ts';
-import type { LineOf, ProgressView, Snapshot } from './snapshot.ts';
+import type { LineOf, ProgressView, ProgressSnapshot } from './snapshot.ts';
 
 const intervalSeconds = 5;
 
 /** Writes the title immediately. */
-export function heartbeatView<S extends Snapshot>(
+export function heartbeatView<S extends ProgressSnapshot>(
   title: string,
   lineOf: LineOf<S>,
 ): ProgressView<S> {

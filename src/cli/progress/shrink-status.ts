@@ -3,9 +3,9 @@
  * size of the smallest run so far.
  */
 import type { Size } from '../../campaign/shrink/scheduled-plan.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { ProgressSnapshot } from './snapshot.ts';
 
-export interface ShrinkSnapshot extends Snapshot {
+export interface ShrinkSnapshot extends ProgressSnapshot {
   readonly pass: string;
   readonly candidates: number;
   readonly size: Size;
@@ -16,18 +16,18 @@ export const shrinkStatusLine = (_: unknown, now: ShrinkSnapshot): string =>
   [
     `${Math.round(now.elapsedSeconds)} s`,
     now.pass,
-    counted(now.candidates, 'candidate'),
+    countWithPlural(now.candidates, 'candidate'),
     sizeText(now.size),
   ].join(' · ');
 
 /** `2 faults, 36 operations, 5 nodes, 13.7 s` */
 export const sizeText = ({ faults, operations, nodes, seconds }: Size): string =>
   [
-    counted(faults, 'fault'),
-    counted(operations, 'operation'),
-    counted(nodes, 'node'),
+    countWithPlural(faults, 'fault'),
+    countWithPlural(operations, 'operation'),
+    countWithPlural(nodes, 'node'),
     `${Math.round(seconds * 10) / 10} s`,
   ].join(', ');
 
-export const counted = (count: number, noun: string): string =>
+export const countWithPlural = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;

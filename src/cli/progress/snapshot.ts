@@ -1,17 +1,17 @@
 /** A snapshot of progress, and the interface of the views that show it. */
 
 /** The common part of all progress; `LineOf` formats the rest. */
-export interface Snapshot {
+export interface ProgressSnapshot {
   /** The current step; a change is shown immediately. */
   readonly step: string;
   readonly elapsedSeconds: number;
 }
 
 /** Formats the progress between two snapshots as one line. */
-export type LineOf<S extends Snapshot> = (earlier: S | undefined, now: S) => string;
+export type LineOf<S extends ProgressSnapshot> = (earlier: S | undefined, now: S) => string;
 
 /** After disposal, stderr is ready for the next line. */
-export interface ProgressView<S extends Snapshot> extends AsyncDisposable {
+export interface ProgressView<S extends ProgressSnapshot> extends AsyncDisposable {
   update(snapshot: S): void;
   /** Writes a line without disturbing the progress. */
   note(line: string): void;

@@ -5,13 +5,13 @@
 import { printMessage } from '../output.ts';
 import { heartbeatView } from './heartbeat.ts';
 import { liveView } from './live.ts';
-import type { Snapshot, LineOf, ProgressView } from './snapshot.ts';
+import type { ProgressSnapshot, LineOf, ProgressView } from './snapshot.ts';
 
 /**
  * Chooses the view. The live one needs stdout to be a terminal too, because listr2 does not draw
  * while stdout is redirected, and is not used if `CI` is set.
  */
-export function progressView<S extends Snapshot>(
+export function progressView<S extends ProgressSnapshot>(
   title: string,
   quiet: boolean,
   lineOf: LineOf<S>,
@@ -22,7 +22,7 @@ export function progressView<S extends Snapshot>(
   return live ? liveView(title, lineOf) : heartbeatView(title, lineOf);
 }
 
-const silentView: ProgressView<Snapshot> = {
+const silentView: ProgressView<ProgressSnapshot> = {
   update: () => {},
   note: printMessage,
   list: () => {},

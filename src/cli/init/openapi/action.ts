@@ -7,23 +7,23 @@
  * load. A `VariableCode` is an expression that uses one of them, and a `ContestedCode` one that
  * puts `key` into a unique field.
  */
-import { Code, type Literal, printed } from '../typescript.ts';
+import { RawCode, type Literal, printed } from '../typescript.ts';
 import { type SampleBody, sampleBody } from './body.ts';
 import type { ApiDocument } from './document.ts';
 import type { Linked } from './links.ts';
-import type { Operation, Parameter } from './operations.ts';
+import type { ApiOperation, Parameter } from './operations.ts';
 import { isReference, plainestText, Sampler } from './sample.ts';
 import { flattened } from './schema.ts';
 import { headerName } from './security.ts';
-import { carriesKey, wordsOf } from './selection.ts';
+import { carriesKey, identifierWords } from './selection.ts';
 import { ContestedCode, fromVariable, VariableCode } from './variables.ts';
 
 /** A plain string, or an expression to emit as code. */
-type Scalar = string | Code;
+type Scalar = string | RawCode;
 
-export interface Action extends Pick<SampleBody, 'marked'> {
+export interface GeneratedAction extends Pick<SampleBody, 'marked'> {
   readonly name: string;
-  readonly operation: Operation;
+  readonly operation: ApiOperation;
   /** The action's function, `({ http, key }) => …`, indented for the `actions` object. */
   readonly code: string;
   /** The expression for the request's path and query. */
@@ -48,12 +48,12 @@ export interface Action extends Pick<SampleBody, 'marked'> {
  */
 export function actionOf(
   document: ApiDocument,
-  operation: Operation,
+  operation: ApiOperation,
   takenNames: readonly string[],
   credentials: ReadonlyMap<string, string>,
   linked: Linked,
   collides = false,
-): Action {
+): GeneratedAction {
   const { method, parameters, body, mayConflict } = operation;
   // Only required parameters are sent, and those that take an idempotency key (`carriesKey`).
   const parametersIn = (location: string): [string, Scalar][] =>
@@ -77,7 +77,7 @@ export function actionOf(
   const takesBody = method !== 'get' && (sampled !== undefined || headers.size > 0);
   // The arguments after the URL. The body precedes the headers, so it may be a placeholder.
   const callArguments = [
-    ...(takesBody ? [sampled ? bodyValue(sampled.value, body) : new Code('undefined')] : []),
+    ...(takesBody ? [sampled ? bodyValue(sampled.value, body) : new RawCode('undefined')] : []),
     ...(headers.size > 0 ? [new Map([['headers', headers]])] : []),
   ];
   const name = nameOf(operation, takenNames);
@@ -110,7 +110,7 @@ function callCode(method: string, target: string, values: Literal[], indent: str
     values.length < 2 || (inline.length <= 96 - indent.length && !inline.includes('\n'));
   return isPlain
     ? `${inline})`
-    : `http.${method}(\n${[new Code(target), ...values].map((value) => `${indent}  ${printed(value, `${indent}  `)},\n`).join('')}${indent})`;
+    : `http.${method}(\n${[new RawCode(target), ...values].map((value) => `${indent}  ${printed(value, `${indent}  `)},\n`).join('')}${indent})`;
 }
 
 /** Chooses a parameter's value: a unique id, a prepared value, the key, or a sample. */
@@ -135,14 +135,14 @@ function valueOf(document: ApiDocument, parameter: Parameter, linked: Linked): S
  */
 function scalarIn(value: Literal): Scalar {
   if (Array.isArray(value)) return scalarIn((value as readonly Literal[])[0] ?? '');
-  if (value instanceof Code) return value;
+  if (value instanceof RawCode) return value;
   return typeof value === 'object' ? '' : String(value);
 }
 
 /** Splits the path into alternating literal parts and parameter values. */
 function pathParts(
   document: ApiDocument,
-  { prefix, path, parameters }: Operation,
+  { prefix, path, parameters }: ApiOperation,
   linked: Linked,
 ): Scalar[] {
   // Splitting at `{name}` and `:name` puts the parameters' names at the odd indices.
@@ -176,7 +176,7 @@ const encoded = (text: string): string => encodeURIComponent(text.toWellFormed()
 const encodedPath = (text: string): string =>
   encodeURI(text.toWellFormed()).replaceAll(/%25([\da-f]{2})/gi, '%$1');
 
-const urlEncoded = (value: Scalar): Scalar => (value instanceof Code ? value : encoded(value));
+const urlEncoded = (value: Scalar): Scalar => (value instanceof RawCode ? value : encoded(value));
 
 /**
  * Joins the parts as a string literal, or as a template if one is code. `String(x)` becomes `x`.
@@ -193,16 +193,16 @@ function templateOf(parts: readonly Scalar[]): string {
  * cookies.
  */
 function headersOf(
-  { body }: Operation,
+  { body }: ApiOperation,
   declared: readonly [string, Scalar][],
   cookies: readonly [string, Scalar][],
 ): ReadonlyMap<string, Literal> {
   // Keep only printable ASCII.
   const asHeaderValue = (value: Scalar): Scalar =>
-    value instanceof Code ? value : value.replaceAll(/[^ -~]/g, '');
+    value instanceof RawCode ? value : value.replaceAll(/[^ -~]/g, '');
   const isPlainJson = body?.kind !== 'json' || /^application\/json\b|\*/i.test(body.type);
   const cookie = cookies.map(
-    ([name, value]) => `${encoded(name)}=${value instanceof Code ? 1 : encoded(value)}`,
+    ([name, value]) => `${encoded(name)}=${value instanceof RawCode ? 1 : encoded(value)}`,
   );
   return new Map([
     // OpenAPI says to ignore parameters with these names.
@@ -218,15 +218,15 @@ function headersOf(
  * A form body is wrapped in `URLSearchParams`, with every field as a string. Others stay as they
  * are.
  */
-function bodyValue(value: Literal, body: Operation['body']): Literal {
+function bodyValue(value: Literal, body: ApiOperation['body']): Literal {
   if (body?.kind !== 'form') return value;
   const fields = value instanceof Map ? [...(value as ReadonlyMap<string, Literal>)] : [];
   const formFields = fields.map(([name, field]): [string, Literal] => {
     const scalar = scalarIn(field);
     if (!(scalar instanceof VariableCode)) return [name, scalar];
-    return [name, scalar.form === 'number' ? new Code(`String(${scalar.text})`) : scalar];
+    return [name, scalar.form === 'number' ? new RawCode(`String(${scalar.text})`) : scalar];
   });
-  return new Code(`new URLSearchParams(${printed(new Map(formFields), '      ', 50)})`);
+  return new RawCode(`new URLSearchParams(${printed(new Map(formFields), '      ', 50)})`);
 }
 
 function variablesIn(value: Literal): VariableCode[] {
@@ -240,9 +240,9 @@ function variablesIn(value: Literal): VariableCode[] {
  * a usable id it comes from the method and the path: `postOrders`. A name that is taken gets a
  * number.
  */
-function nameOf({ id, method, path }: Operation, takenNames: readonly string[]): string {
-  const idWords = wordsOf((id ?? '').replace(/^(\w+?)Controller[_.]/, '$1 '));
-  const pathWords = wordsOf(path.replaceAll(/\{/g, ' by ')).filter(
+function nameOf({ id, method, path }: ApiOperation, takenNames: readonly string[]): string {
+  const idWords = identifierWords((id ?? '').replace(/^(\w+?)Controller[_.]/, '$1 '));
+  const pathWords = identifierWords(path.replaceAll(/\{/g, ' by ')).filter(
     (word) => !/^(api|v\d+)$/.test(word),
   );
   const words =

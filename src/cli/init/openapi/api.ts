@@ -6,23 +6,23 @@ import { relative, resolve } from 'node:path';
 import { at } from '../../../compose/project/values.ts';
 import { DspError, usageError } from '../../../core/errors.ts';
 import type { Sourced } from '../findings.ts';
-import { type Action, actionOf } from './action.ts';
+import { type GeneratedAction, actionOf } from './action.ts';
 import { readDocument } from './document.ts';
 import { apiFilesIn, hasApiName } from './find.ts';
 import { type Linked, linksOf, type Use } from './links.ts';
-import { type Login, loginOf } from './login.ts';
-import { type Operation, operationsOf } from './operations.ts';
+import { type GeneratedLogin, loginOf } from './login.ts';
+import { type ApiOperation, operationsOf } from './operations.ts';
 import { type Credential, credentialOf } from './security.ts';
-import { select, type Selection } from './selection.ts';
+import { selectOperations, type Selection } from './selection.ts';
 
 export interface Api extends Pick<Selection, 'leftOut'> {
   /** Relative to the project's folder. */
   readonly file: string;
   /** Empty if no operation is suitable. */
-  readonly actions: readonly Action[];
+  readonly actions: readonly GeneratedAction[];
   /** The requests that `prepare` sends, in order, keyed by their field in `prepared`. */
-  readonly prepared: ReadonlyMap<string, Action & Use>;
-  readonly login: Login | undefined;
+  readonly prepared: ReadonlyMap<string, GeneratedAction & Use>;
+  readonly login: GeneratedLogin | undefined;
   /** The credentials that the actions need. */
   readonly credentials: readonly Credential[];
   /** The `$ref`s that could not be followed. */
@@ -66,11 +66,15 @@ export function readApi(path: string, folder: string): Api {
   const document = readDocument(path, folder);
   const operations = operationsOf(document);
   if (operations.length === 0) throw usageError('it has no operations under "paths"');
-  const { chosen, suitable, leftOut } = select(operations);
+  const { chosen, suitable, leftOut } = selectOperations(operations);
   const schemes = new Set<string>();
-  const actions: Action[] = [];
+  const actions: GeneratedAction[] = [];
   // Generates one request, and collects the security schemes that it needs in `schemes`.
-  const generateAction = (operation: Operation, linked: Linked, collides = false): Action => {
+  const generateAction = (
+    operation: ApiOperation,
+    linked: Linked,
+    collides = false,
+  ): GeneratedAction => {
     for (const scheme of operation.security) schemes.add(scheme);
     const inQuery = operation.security
       .map((scheme) => credentialOf(document, scheme))

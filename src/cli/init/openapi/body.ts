@@ -3,9 +3,9 @@
  * that a `once` check can later find the action's effect in the stored data.
  */
 import type { Literal } from '../typescript.ts';
-import { type ApiDocument, textOf } from './document.ts';
+import { type ApiDocument, scalarString } from './document.ts';
 import type { Linked } from './links.ts';
-import type { Body } from './operations.ts';
+import type { ApiBody } from './operations.ts';
 import { isReference, Sampler } from './sample.ts';
 import { flattened } from './schema.ts';
 import { isIdempotencyKey } from './selection.ts';
@@ -42,7 +42,7 @@ const markers = [
  */
 export function sampleBody(
   document: ApiDocument,
-  body: Body,
+  body: ApiBody,
   linked: Linked,
   { collides, mayConflict }: Readonly<Record<'collides' | 'mayConflict', boolean>>,
 ): SampleBody {
@@ -59,7 +59,7 @@ export function sampleBody(
     const field = flattened(document, fieldSchema);
     const code = field.fields['readOnly'] === true ? undefined : fromVariable('id', field, name);
     const isDeclaredUnique =
-      mayConflict || /\bunique\b/i.test(textOf(field.fields['description']) ?? '');
+      mayConflict || /\bunique\b/i.test(scalarString(field.fields['description']) ?? '');
     const isUnique = mustBeUnique.test(name) || (isDeclaredUnique && mayBeUnique.test(name));
     // An optional `id` is assigned by the server.
     return code === undefined || (name === 'id' && !value.has(name))

@@ -5,14 +5,14 @@ import { readText } from '../../../compose/project/document.ts';
 import { parseYaml } from '../../../compose/project/yaml.ts';
 import { DspError, messageOf, usageError } from '../../../core/errors.ts';
 import { strictJson } from '../../../core/text/json-comments.ts';
-import { fieldsOf, lowerCaseFields } from '../project-files.ts';
+import { objectFields, lowerCaseFields } from '../project-files.ts';
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type ApiFields = Readonly<Record<string, unknown>>;
 
 export interface ApiDocument {
-  readonly root: Fields;
+  readonly root: ApiFields;
   /** Returns the fields of a mapping, following `$ref`s. Anything else gives an empty object. */
-  readonly resolved: (value: unknown) => Fields;
+  readonly resolved: (value: unknown) => ApiFields;
   /** The references that could not be resolved so far. */
   readonly unresolved: ReadonlySet<string>;
 }
@@ -36,7 +36,7 @@ export function readDocument(path: string, folder: string): ApiDocument {
   // The value that a reference in the file `from` points to; undefined if it is missing or not
   // allowed.
   const followReference = (reference: string, from: string): unknown => {
-    const [name = '', pointer = ''] = reference.split('#').map(decoded);
+    const [name = '', pointer = ''] = reference.split('#').map(uriDecoded);
     const file = name === '' ? from : resolve(dirname(from), name);
     const isInside = (outer: string) => relative(outer, file).split(sep)[0] !== '..';
     if (!files.has(file) && !(isDataFile.test(file) && [folder, dirname(path)].some(isInside)))
@@ -48,16 +48,16 @@ export function readDocument(path: string, folder: string): ApiDocument {
       throw thrown;
     }
   };
-  const resolved = (value: unknown, hops = 0): Fields => {
-    const { $ref: reference, ...siblings } = fieldsOf(value);
-    if (typeof reference !== 'string') return fieldsOf(value);
+  const resolved = (value: unknown, hops = 0): ApiFields => {
+    const { $ref: reference, ...siblings } = objectFields(value);
+    if (typeof reference !== 'string') return objectFields(value);
     const from = fileOf.get(value as object) ?? resolve(path);
     const found = hops < hopsMax ? followReference(reference, from) : undefined;
     if (found === undefined) unresolved.add(reference);
     return { ...resolved(found, hops + 1), ...siblings };
   };
   const root = lowerCaseFields(load(resolve(path)));
-  if (!/^[23]\b/.test(textOf(root['openapi'] ?? root['swagger']) ?? ''))
+  if (!/^[23]\b/.test(scalarString(root['openapi'] ?? root['swagger']) ?? ''))
     throw usageError('it has no field "openapi: 3" or "swagger: 2"');
   return { root, resolved: (value) => resolved(value), unresolved };
 }
@@ -110,12 +110,12 @@ const resolvePointer = (root: unknown, pointer: string): unknown =>
     .reduce(
       (value, step) =>
         typeof value === 'object' && value !== null && Object.hasOwn(value, step)
-          ? (value as Fields)[step]
+          ? (value as ApiFields)[step]
           : undefined,
       root,
     );
 
-export function decoded(text: string): string {
+export function uriDecoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -124,7 +124,7 @@ export function decoded(text: string): string {
 }
 
 /** A string or number as a string, because YAML reads `3.1` and `8080` as numbers. */
-export const textOf = (value: unknown): string | undefined =>
+export const scalarString = (value: unknown): string | undefined =>
   typeof value === 'string' || typeof value === 'number' ? String(value) : undefined;
 
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);

@@ -6,25 +6,25 @@
  * explicit OpenAPI `links` entry; an id in its documented response, as when `POST /orders` returns
  * the `id` for `/orders/{id}` or `orderId`; and a guess if the response is not documented.
  */
-import { fieldsOf } from '../project-files.ts';
-import { accessor, type Code } from '../typescript.ts';
-import { type ApiDocument, decoded, type Fields, textOf } from './document.ts';
-import type { Operation } from './operations.ts';
+import { objectFields } from '../project-files.ts';
+import { accessor, type RawCode } from '../typescript.ts';
+import { type ApiDocument, uriDecoded, type ApiFields, scalarString } from './document.ts';
+import type { ApiOperation } from './operations.ts';
 import { flattened } from './schema.ts';
-import { wordsOf } from './selection.ts';
+import { identifierWords } from './selection.ts';
 import { isReceiver, VariableCode } from './variables.ts';
 
 /** Returns the code for a parameter or body field, if its value comes from a prepared object. */
-export type Linked = (name: string) => Code | undefined;
+export type Linked = (name: string) => RawCode | undefined;
 
 export interface Use {
   /** True if a value is needed that the OpenAPI file does not document in the response body. */
   isUndescribed: boolean;
 }
 
-export interface Links<Request> {
+export interface CreatorLinks<Request> {
   /** Links an operation's values, adding the creators that it needs to `prepared`. */
-  readonly of: (operation: Operation) => Linked;
+  readonly of: (operation: ApiOperation) => Linked;
   /** The creators whose results are used so far, each after the ones that it depends on. */
   readonly prepared: ReadonlyMap<string, Request & Use>;
 }
@@ -38,16 +38,16 @@ const creatorsMax = 8;
  */
 export function linksOf<Request>(
   document: ApiDocument,
-  operations: readonly Operation[],
-  requestOf: (creator: Operation, linked: Linked) => Request,
-): Links<Request> {
+  operations: readonly ApiOperation[],
+  requestOf: (creator: ApiOperation, linked: Linked) => Request,
+): CreatorLinks<Request> {
   const posts = operations.filter(({ method }) => method === 'post');
   const prepared = new Map<string, Request & Use>();
   // The field of `prepared` for each creator that was asked for; undefined while it is generated.
   const fieldByCreator = new Map<string, string | undefined>();
   // Returns the field of `prepared` that holds a creator's result. `isSecond` asks for a second
   // object of that kind, such as the receiver of a transfer.
-  const fieldFor = (creator: Operation, isSecond: boolean): string | undefined => {
+  const fieldFor = (creator: ApiOperation, isSecond: boolean): string | undefined => {
     const id = `${isSecond} ${creator.path}`;
     if (fieldByCreator.has(id) || fieldByCreator.size >= creatorsMax) return fieldByCreator.get(id);
     // Set first, so that creators which depend on each other do not recurse forever.
@@ -62,7 +62,7 @@ export function linksOf<Request>(
   // For each parameter or field of the operation, tries the strategies in order and returns code
   // such as `prepared.order.id`.
   const of =
-    (operation: Operation): Linked =>
+    (operation: ApiOperation): Linked =>
     (fieldName) => {
       // The `id` in the body of an update is that of the object in its path, so it is looked up by
       // the name of the path's last parameter.
@@ -72,7 +72,9 @@ export function linksOf<Request>(
       const others = posts.filter((each) => each !== operation);
       const likelyCreators = [
         ...others.filter((each) => isParent(each, operation, name)),
-        ...others.filter((each) => isIdOf(wordsOf(name), each) || isTransferParty(name, each)),
+        ...others.filter(
+          (each) => isIdOf(identifierWords(name), each) || isTransferParty(name, each),
+        ),
       ];
       // An explicit link may come from any POST. The other strategies need a matching path or name.
       for (const find of [findByLink, findInResponse, findByGuess])
@@ -97,8 +99,8 @@ export function linksOf<Request>(
 /** A strategy that returns the path to the value `name` in the creator's response. */
 type Find = (
   document: ApiDocument,
-  creator: Operation,
-  consumer: Operation,
+  creator: ApiOperation,
+  consumer: ApiOperation,
   name: string,
 ) => readonly string[] | undefined;
 
@@ -111,10 +113,10 @@ const findByLink: Find = ({ resolved }, creator, consumer, name) => {
     .map(resolved)
     .filter((link) => leadsTo(link, consumer))
     .flatMap((link) =>
-      Object.entries({ ...fieldsOf(link['requestBody']), ...fieldsOf(link['parameters']) }),
+      Object.entries({ ...objectFields(link['requestBody']), ...objectFields(link['parameters']) }),
     )
     .filter(([key]) => key.replace(/^(path|query|header)\./, '') === name)
-    .map(([, value]) => (textOf(value) ?? '').replace(/^\{(.*)\}$/, '$1'))
+    .map(([, value]) => (scalarString(value) ?? '').replace(/^\{(.*)\}$/, '$1'))
     .map((expression) => /^\$response\.body(?:#(.*))?$/s.exec(expression));
   const match = pointers.find((each) => each !== null);
   return match && (match[1] ?? '').split('/').slice(1).map(unescaped);
@@ -122,9 +124,12 @@ const findByLink: Find = ({ resolved }, creator, consumer, name) => {
 
 const unescaped = (step: string): string => step.replaceAll('~1', '/').replaceAll('~0', '~');
 
-const leadsTo = ({ operationId, operationRef }: Fields, { id, path, method }: Operation): boolean =>
+const leadsTo = (
+  { operationId, operationRef }: ApiFields,
+  { id, path, method }: ApiOperation,
+): boolean =>
   (id !== undefined && operationId === id) ||
-  unescaped(decoded(textOf(operationRef) ?? '')).endsWith(`#/paths/${path}/${method}`);
+  unescaped(uriDecoded(scalarString(operationRef) ?? '')).endsWith(`#/paths/${path}/${method}`);
 
 /** `/orders/:id` becomes `/orders/{id}`. */
 const withBraces = (path: string): string => path.replaceAll(/(?<=\/):(\w+)/g, '{$1}');
@@ -136,22 +141,27 @@ const shapeOf = (path: string): string =>
     .replace(/\/$/, '');
 
 /** Whether the creator's path is the part of the consumer's path before the parameter `name`. */
-function isParent(creator: Operation, consumer: Operation, name: string): boolean {
+function isParent(creator: ApiOperation, consumer: ApiOperation, name: string): boolean {
   const [before, after] = withBraces(consumer.path).split(`/{${name}}`);
   return after !== undefined && shapeOf(before!) === shapeOf(creator.path);
 }
 
 /** Whether the words name the id of what the creator creates, as `orderId` does for `/orders`. */
-const isIdOf = (words: readonly string[], creator: Operation): boolean =>
+const isIdOf = (words: readonly string[], creator: ApiOperation): boolean =>
   words.join('') === `${nounOf(creator)}id`;
 
 /** Whether the name is one end of a transfer, such as `fromWalletId` or `to_wallet_id`. */
-const isTransferParty = (name: string, creator: Operation): boolean =>
+const isTransferParty = (name: string, creator: ApiOperation): boolean =>
   (isReceiver.test(name) || /^(from|source|sender|payer)/.test(name)) &&
-  isIdOf(wordsOf(name).slice(1), creator);
+  isIdOf(identifierWords(name).slice(1), creator);
 
 /** The names under which a response may hold the value: for `orderId`, also `id` and `_id`. */
-const spellingsOf = (name: string): string[] => [name, wordsOf(name).at(-1) ?? '', 'id', '_id'];
+const spellingsOf = (name: string): string[] => [
+  name,
+  identifierWords(name).at(-1) ?? '',
+  'id',
+  '_id',
+];
 
 const findInResponse: Find = (document, creator, _, name) =>
   fieldIn(document, creator, spellingsOf(name));
@@ -169,7 +179,7 @@ const findByGuess: Find = (document, { body, response }, _, name) => {
  */
 export function fieldIn(
   document: ApiDocument,
-  { response }: Operation,
+  { response }: ApiOperation,
   names: readonly string[],
 ): readonly string[] | undefined {
   const search = (schema: unknown): string | undefined => {
@@ -188,8 +198,8 @@ export function fieldIn(
 }
 
 /** `category` for `/shops/{id}/categories`. */
-const nounOf = ({ path }: Operation): string =>
-  wordsOf(shapeOf(path).split('/').at(-1)!)
+const nounOf = ({ path }: ApiOperation): string =>
+  identifierWords(shapeOf(path).split('/').at(-1)!)
     .join('')
     .replace(/ies$/, 'y')
     .replace(/(?<=ss|x|ch|sh)es$|(?<!s)s$/, '') || 'object';

@@ -1,13 +1,13 @@
 /** Generates a workload's `login` from the operation that exchanges a password for a session. */
-import { accessor, Code, quoted } from '../typescript.ts';
+import { accessor, RawCode, quotedSource } from '../typescript.ts';
 import { actionOf } from './action.ts';
 import type { ApiDocument } from './document.ts';
 import { fieldIn } from './links.ts';
-import type { Operation } from './operations.ts';
+import type { ApiOperation } from './operations.ts';
 import { flattened } from './schema.ts';
-import { type Credential, placeholder } from './security.ts';
+import { type Credential, credentialPlaceholder } from './security.ts';
 
-export interface Login {
+export interface GeneratedLogin {
   /** The body of the function. */
   readonly lines: readonly string[];
   /** The credential that the login obtains, if the OpenAPI file declares one. */
@@ -27,9 +27,9 @@ const tokenNames = 'access_token accessToken token access jwt id_token auth_toke
  */
 export function loginOf(
   document: ApiDocument,
-  operations: readonly Operation[],
+  operations: readonly ApiOperation[],
   credentials: readonly Credential[],
-): Login | undefined {
+): GeneratedLogin | undefined {
   // Looks at the body's fields, and one level deeper.
   const hasPassword = (schema: unknown, depth = 0): boolean =>
     [...flattened(document, schema).properties].some(
@@ -49,7 +49,9 @@ export function loginOf(
   if (operation === undefined || (credentials.length > 0 && credential?.location !== 'header'))
     return undefined;
   const { call, variables, usesUuid } = actionOf(document, operation, [], new Map(), (name) =>
-    isPassword.test(name) || isUser.test(name) ? new Code(quoted(placeholder)) : undefined,
+    isPassword.test(name) || isUser.test(name)
+      ? new RawCode(quotedSource(credentialPlaceholder))
+      : undefined,
   );
   const token = fieldIn(document, operation, tokenNames);
   // A login has no `key` or `id`, so it defines those that its request uses.
@@ -63,7 +65,7 @@ export function loginOf(
     ...constants,
     `const session = await ${call};`,
     ...(token ? [] : ['// FILL IN: where the response has the token.']),
-    `http.headers[${quoted(name)}] = ${name === 'authorization' ? `\`Bearer \${${tokenExpression}}\`` : tokenExpression};`,
+    `http.headers[${quotedSource(name)}] = ${name === 'authorization' ? `\`Bearer \${${tokenExpression}}\`` : tokenExpression};`,
   ];
   return { lines, credential, usesUuid };
 }

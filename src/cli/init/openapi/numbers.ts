@@ -1,7 +1,7 @@
 /** Checks and generates numbers within the bounds and `multipleOf` of a JSON Schema. */
-import { numberIn, type Schema } from './schema.ts';
+import { numericKeyword, type FlatSchema } from './schema.ts';
 
-export function allowsNumber(schema: Schema, value: number): boolean {
+export function allowsNumber(schema: FlatSchema, value: number): boolean {
   const { minimum, maximum, above, below, step } = limitsOf(schema);
   return (
     value >= minimum &&
@@ -17,7 +17,7 @@ export function allowsNumber(schema: Schema, value: number): boolean {
  * An allowed number near 1. It is positive if possible, because servers often refuse an amount of 0
  * without documenting that.
  */
-export function plainNumber(schema: Schema): number {
+export function plainNumber(schema: FlatSchema): number {
   const { minimum, maximum, above, below, step = 1 } = limitsOf(schema);
   const low = Math.max(minimum, above);
   const high = Math.min(maximum, below);
@@ -37,17 +37,17 @@ const rounded = (value: number): number =>
 /**
  * The schema's limits. `above` and `below` are the exclusive bounds, and `step` is `multipleOf`.
  */
-function limitsOf(schema: Schema) {
-  const minimum = numberIn(schema, 'minimum') ?? -Infinity;
-  const maximum = numberIn(schema, 'maximum') ?? Infinity;
+function limitsOf(schema: FlatSchema) {
+  const minimum = numericKeyword(schema, 'minimum') ?? -Infinity;
+  const maximum = numericKeyword(schema, 'maximum') ?? Infinity;
   // OpenAPI 3.0 has a flag where 3.1 has the bound.
   const exclusive = (keyword: string, bound: number): number | undefined =>
-    schema.fields[keyword] === true ? bound : numberIn(schema, keyword);
+    schema.fields[keyword] === true ? bound : numericKeyword(schema, keyword);
   return {
     minimum,
     maximum,
     above: exclusive('exclusiveMinimum', minimum) ?? -Infinity,
     below: exclusive('exclusiveMaximum', maximum) ?? Infinity,
-    step: numberIn(schema, 'multipleOf') || undefined,
+    step: numericKeyword(schema, 'multipleOf') || undefined,
   };
 }

@@ -1,10 +1,10 @@
 /** Parses the operations of an OpenAPI 3 or Swagger 2 document into one common form. */
-import { fieldsOf, lowerCaseFields } from '../project-files.ts';
-import { type ApiDocument, type Fields, listOf, textOf } from './document.ts';
+import { objectFields, lowerCaseFields } from '../project-files.ts';
+import { type ApiDocument, type ApiFields, listOf, scalarString } from './document.ts';
 
 const methods = ['post', 'put', 'patch', 'get', 'delete'] as const;
 
-export interface Operation {
+export interface ApiOperation {
   readonly method: (typeof methods)[number];
   /** As written: `/wallets/{id}`. */
   readonly path: string;
@@ -13,7 +13,7 @@ export interface Operation {
   readonly id: string | undefined;
   readonly summary: string;
   readonly parameters: readonly Parameter[];
-  readonly body: Body | undefined;
+  readonly body: ApiBody | undefined;
   /** The operation's first 2xx response. */
   readonly response: { readonly schema: unknown; readonly links: unknown };
   /** The names of the security schemes that the operation requires. */
@@ -30,10 +30,10 @@ export interface Parameter {
   /** `path`, `query`, `header` or `cookie`. */
   readonly location: string;
   readonly isRequired: boolean;
-  readonly schema: Fields;
+  readonly schema: ApiFields;
 }
 
-export interface Body {
+export interface ApiBody {
   readonly type: string;
   readonly kind: 'json' | 'form' | 'other';
   readonly schema: unknown;
@@ -41,7 +41,7 @@ export interface Body {
 }
 
 /** Returns the operations in the order of the file. */
-export function operationsOf(document: ApiDocument): Operation[] {
+export function operationsOf(document: ApiDocument): ApiOperation[] {
   const { root, resolved } = document;
   return Object.entries(resolved(root['paths']))
     .filter(([path]) => !path.startsWith('x-'))
@@ -60,9 +60,9 @@ export function operationsOf(document: ApiDocument): Operation[] {
 function operationOf(
   document: ApiDocument,
   path: string,
-  method: Operation['method'],
-  item: Fields,
-): Operation {
+  method: ApiOperation['method'],
+  item: ApiFields,
+): ApiOperation {
   const { root, resolved } = document;
   const definition = lowerCaseFields(resolved(item[method]));
   const declaredParameters = [
@@ -71,18 +71,21 @@ function operationOf(
   ].map(resolved);
   // A parameter of the operation overrides the same parameter of its path.
   const byName = new Map(
-    declaredParameters.map((each) => [`${textOf(each['in'])} ${textOf(each['name'])}`, each]),
+    declaredParameters.map((each) => [
+      `${scalarString(each['in'])} ${scalarString(each['name'])}`,
+      each,
+    ]),
   );
   const rawParameters = [...byName.values()];
   const parameters = rawParameters.map((each) => parameterOf(document, each));
   const requirements = listOf(definition['security'] ?? root['security']).map((each) =>
-    Object.keys(fieldsOf(each)),
+    Object.keys(objectFields(each)),
   );
   const responseTypes = Object.values(resolved(definition['responses']))
-    .flatMap((response) => Object.keys(fieldsOf(resolved(response)['content'])))
-    .concat(listOf(definition['produces']).map((type) => textOf(type) ?? ''));
+    .flatMap((response) => Object.keys(objectFields(resolved(response)['content'])))
+    .concat(listOf(definition['produces']).map((type) => scalarString(type) ?? ''));
   const consumes = listOf(definition['consumes'] ?? root['consumes']).map(
-    (type) => textOf(type) ?? '',
+    (type) => scalarString(type) ?? '',
   );
   const body =
     bodyOf(document, definition['requestbody']) ??
@@ -95,8 +98,8 @@ function operationOf(
     method,
     path: path.startsWith('/') ? path : `/${path}`,
     prefix: prefixOf(definition['servers'] ?? item['servers'] ?? root['servers'], root['basepath']),
-    id: textOf(definition['operationid']),
-    summary: textOf(definition['summary']) ?? '',
+    id: scalarString(definition['operationid']),
+    summary: scalarString(definition['summary']) ?? '',
     parameters,
     body: method === 'get' || method === 'delete' ? undefined : body,
     response: { schema: bodyOf(document, success)?.schema ?? schema, links: links ?? swaggerLinks },
@@ -105,7 +108,7 @@ function operationOf(
     mayConflict: Object.entries(resolved(definition['responses'])).some(
       ([code, response]) =>
         code === '409' ||
-        /already|duplicate/i.test(textOf(resolved(response)['description']) ?? ''),
+        /already|duplicate/i.test(scalarString(resolved(response)['description']) ?? ''),
     ),
     isDeprecated: definition['deprecated'] === true,
     isStream: responseTypes.includes('text/event-stream'),
@@ -113,21 +116,21 @@ function operationOf(
 }
 
 /** In Swagger 2, the schema's keywords are on the parameter itself, so both forms are merged. */
-function parameterOf(document: ApiDocument, raw: Fields): Parameter {
+function parameterOf(document: ApiDocument, raw: ApiFields): Parameter {
   const { name, in: location, required, schema, examples: _, ...keywords } = raw;
   const example = exampleOf(document, raw);
   return {
-    name: textOf(name) ?? '',
-    location: textOf(location)?.toLowerCase() ?? '',
+    name: scalarString(name) ?? '',
+    location: scalarString(location)?.toLowerCase() ?? '',
     isRequired: required === true,
     schema: { ...keywords, ...(schema !== undefined && { allOf: [schema] }), example },
   };
 }
 
-const exampleOf = ({ resolved }: ApiDocument, { example, examples }: Fields): unknown =>
-  example ?? resolved(Object.values(fieldsOf(examples))[0])['value'];
+const exampleOf = ({ resolved }: ApiDocument, { example, examples }: ApiFields): unknown =>
+  example ?? resolved(Object.values(objectFields(examples))[0])['value'];
 
-const kindOf = (type: string): Body['kind'] => {
+const kindOf = (type: string): ApiBody['kind'] => {
   if (/[/+]json\b|^(\*|application)\/\*/i.test(type)) return 'json';
   return /x-www-form-urlencoded/i.test(type) ? 'form' : 'other';
 };
@@ -142,7 +145,7 @@ const preferredType = (types: readonly string[]): string | undefined =>
   types[0];
 
 /** The content of an OpenAPI 3 request body or response. */
-function bodyOf(document: ApiDocument, raw: unknown): Body | undefined {
+function bodyOf(document: ApiDocument, raw: unknown): ApiBody | undefined {
   const content = document.resolved(document.resolved(raw)['content']);
   const type = preferredType(Object.keys(content));
   if (type === undefined) return undefined;
@@ -152,10 +155,10 @@ function bodyOf(document: ApiDocument, raw: unknown): Body | undefined {
 
 /** In Swagger 2, the body is one parameter `in: body`, or the parameters `in: formData`. */
 function swaggerBodyOf(
-  raw: readonly Fields[],
+  raw: readonly ApiFields[],
   parameters: readonly Parameter[],
   consumes: readonly string[],
-): Body | undefined {
+): ApiBody | undefined {
   const body = raw.find((each) => each['in'] === 'body');
   if (body !== undefined) {
     const type = preferredType(consumes) ?? 'application/json';
@@ -180,13 +183,13 @@ function swaggerBodyOf(
  */
 function prefixOf(servers: unknown, basePath: unknown): string {
   const urls = listOf(servers).map((server) => {
-    const { url, variables } = fieldsOf(server);
+    const { url, variables } = objectFields(server);
     const valueOf = (_: string, name: string) =>
-      textOf(fieldsOf(fieldsOf(variables)[name])['default']) ?? '';
-    return (textOf(url) ?? '').replaceAll(/\{([^{}]*)\}/g, valueOf);
+      scalarString(objectFields(objectFields(variables)[name])['default']) ?? '';
+    return (scalarString(url) ?? '').replaceAll(/\{([^{}]*)\}/g, valueOf);
   });
   const local = urls.find((url) => /localhost|127\.0\.0\.1|0\.0\.0\.0|^\/(?!\/)/.test(url));
-  const url = local ?? urls[0] ?? textOf(basePath) ?? '';
+  const url = local ?? urls[0] ?? scalarString(basePath) ?? '';
   // Remove the scheme and host, or a host without a scheme, and then the query and fragment.
   const path = url
     .replace(/^([\w+.-]*:)?\/\/[^/]*|^(localhost|[^/]*[.:][^/]*)/, '')

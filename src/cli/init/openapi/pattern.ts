@@ -2,17 +2,17 @@
  * Generates strings that match the `pattern` of a JSON Schema, and validates strings against it.
  */
 import { createContext, Script } from 'node:vm';
-import { textOf } from './document.ts';
-import { numberIn, type Schema } from './schema.ts';
+import { scalarString } from './document.ts';
+import { numericKeyword, type FlatSchema } from './schema.ts';
 
 const lengthMax = 255;
 
 /** Whether the string satisfies the schema's length limits and pattern. */
-export function allowsText(schema: Schema, text: string): boolean {
-  const pattern = textOf(schema.fields['pattern']);
+export function allowsText(schema: FlatSchema, text: string): boolean {
+  const pattern = scalarString(schema.fields['pattern']);
   return (
-    text.length >= (numberIn(schema, 'minLength') ?? 0) &&
-    text.length <= (numberIn(schema, 'maxLength') ?? Infinity) &&
+    text.length >= (numericKeyword(schema, 'minLength') ?? 0) &&
+    text.length <= (numericKeyword(schema, 'maxLength') ?? Infinity) &&
     (pattern === undefined || matches(pattern, text))
   );
 }
@@ -46,10 +46,10 @@ const regExpOf = (pattern: string): RegExp =>
   new RegExp(pattern, /\\p\{/i.test(pattern) ? 'u' : '');
 
 /** Returns a string that the schema allows, or undefined if none is found. */
-export function textMatching(schema: Schema): string | undefined {
-  const pattern = textOf(schema.fields['pattern']) ?? '';
+export function textMatching(schema: FlatSchema): string | undefined {
+  const pattern = scalarString(schema.fields['pattern']) ?? '';
   if (pattern.length > 1000) return undefined;
-  const minLength = Math.min(numberIn(schema, 'minLength') ?? 0, lengthMax);
+  const minLength = Math.min(numericKeyword(schema, 'minLength') ?? 0, lengthMax);
   try {
     const shortest = generate(pattern, 0);
     const missing = Math.max(minLength - shortest.length, shortest === '' ? 1 : 0);

@@ -1,12 +1,12 @@
 /** Generates a value that a JSON Schema probably accepts: its example, or else a simple default. */
-import { fieldsOf } from '../project-files.ts';
+import { objectFields } from '../project-files.ts';
 import type { Literal } from '../typescript.ts';
-import { type ApiDocument, listOf, textOf } from './document.ts';
+import { type ApiDocument, listOf, scalarString } from './document.ts';
 import type { Linked } from './links.ts';
 import { allowsNumber, plainNumber } from './numbers.ts';
 import { allowsText, textMatching } from './pattern.ts';
-import { choicesOf, flattened, isNumeric, numberIn, type Schema } from './schema.ts';
-import { placeholder } from './security.ts';
+import { choicesOf, flattened, isNumeric, numericKeyword, type FlatSchema } from './schema.ts';
+import { credentialPlaceholder } from './security.ts';
 import { fromVariable } from './variables.ts';
 
 /** Limits the recursion, because schemas and YAML examples may contain themselves. */
@@ -36,7 +36,7 @@ export class Sampler {
    *
    * `outerExample` is the part of an enclosing object's example that belongs to this value.
    */
-  value(schema: Schema, name = '', outerExample?: unknown, depth = 0): Literal {
+  value(schema: FlatSchema, name = '', outerExample?: unknown, depth = 0): Literal {
     if (depth > depthMax) return null;
     this.#valuesLeft -= 1;
     if (this.#valuesLeft < 0) return null;
@@ -48,12 +48,12 @@ export class Sampler {
     if (linked !== undefined && type !== 'object' && type !== 'array') return linked;
     const key = isReference(name) ? fromVariable('key', schema, name) : undefined;
     if (key !== undefined && type !== undefined) return key;
-    const isMapping = Object.keys(fieldsOf(example)).length > 0;
+    const isMapping = Object.keys(objectFields(example)).length > 0;
     if (type === 'object' || (type === undefined && isMapping))
-      return this.#object(schema, fieldsOf(example), depth);
+      return this.#object(schema, objectFields(example), depth);
     if (type === 'array' || (type === undefined && Array.isArray(example))) {
       const item = flattened(this.#document, fields['items']);
-      const length = Math.min(Math.max(numberIn(schema, 'minItems') ?? 1, 1), 3);
+      const length = Math.min(Math.max(numericKeyword(schema, 'minItems') ?? 1, 1), 3);
       if (depth >= depthMax - 1) return [];
       return Array.from({ length }, (_, i) => this.value(item, '', listOf(example)[i], depth + 1));
     }
@@ -64,7 +64,7 @@ export class Sampler {
    * Generates the required fields. If none is required, it takes those of the example, or else some
    * of the declared ones. Read-only fields are never sent.
    */
-  #object(schema: Schema, example: Readonly<Record<string, unknown>>, depth: number): Literal {
+  #object(schema: FlatSchema, example: Readonly<Record<string, unknown>>, depth: number): Literal {
     const { properties, required } = schema;
     const schemaOf = (name: string) => flattened(this.#document, properties.get(name));
     const isWritable = (name: string) => schemaOf(name).fields['readOnly'] !== true;
@@ -91,18 +91,18 @@ export class Sampler {
 }
 
 /** The example if the schema allows it; otherwise the first choice of an enum, or a default. */
-function scalarOf(schema: Schema, name: string, example: unknown): Literal {
+function scalarOf(schema: FlatSchema, name: string, example: unknown): Literal {
   const { type } = schema;
   const choices = choicesOf(schema);
   const wanted = choices.length === 0 || choices.includes(example) ? example : choices[0];
   if (type === 'boolean') return wanted === true || wanted === 'true';
   if (isNumeric(schema)) {
-    const number = Number(textOf(wanted) || Number.NaN);
+    const number = Number(scalarString(wanted) || Number.NaN);
     return allowsNumber(schema, number) ? number : plainNumber(schema);
   }
   if (type === undefined && (typeof wanted === 'boolean' || Number.isFinite(wanted)))
     return wanted as boolean | number;
-  const text = textOf(wanted);
+  const text = scalarString(wanted);
   return text !== undefined &&
     text.length <= exampleLengthMax &&
     (choices.length > 0 || allowsText(schema, text))
@@ -135,10 +135,12 @@ export const plainestText = 'test';
  * A default string for the schema's format, or else for the field's name, within its length limits.
  * If that does not match the schema's pattern, it tries the fallbacks below.
  */
-function plainText(schema: Schema, name: string, example: string | undefined): string {
-  const known = byFormat.get(textOf(schema.fields['format']) ?? name.toLowerCase());
-  const length = Math.min(numberIn(schema, 'minLength') ?? 0, exampleLengthMax);
-  const plain = (known ?? plainestText).padEnd(length, 't').slice(0, numberIn(schema, 'maxLength'));
+function plainText(schema: FlatSchema, name: string, example: string | undefined): string {
+  const known = byFormat.get(scalarString(schema.fields['format']) ?? name.toLowerCase());
+  const length = Math.min(numericKeyword(schema, 'minLength') ?? 0, exampleLengthMax);
+  const plain = (known ?? plainestText)
+    .padEnd(length, 't')
+    .slice(0, numericKeyword(schema, 'maxLength'));
   if (schema.fields['pattern'] === undefined || allowsText(schema, plain)) return plain;
   // First generate a string from the pattern. That ignores lookaheads, which usually demand several
   // character classes, so `mixed` has those. The example may match a pattern that is written in
@@ -146,5 +148,7 @@ function plainText(schema: Schema, name: string, example: string | undefined): s
   const mixed = ['Test1234!', 'Test1234', 'Test@12345678901'].find((text) =>
     allowsText(schema, text),
   );
-  return textMatching(schema) ?? mixed ?? example?.slice(0, exampleLengthMax) ?? placeholder;
+  return (
+    textMatching(schema) ?? mixed ?? example?.slice(0, exampleLengthMax) ?? credentialPlaceholder
+  );
 }

@@ -2,22 +2,22 @@
  * Flattens a JSON Schema by resolving its references and combinators, as far as generating a sample
  * value requires.
  */
-import { fieldsOf } from '../project-files.ts';
-import { type ApiDocument, type Fields, listOf, textOf } from './document.ts';
+import { objectFields } from '../project-files.ts';
+import { type ApiDocument, type ApiFields, listOf, scalarString } from './document.ts';
 
-export interface Schema {
+export interface FlatSchema {
   readonly type: string | undefined;
   readonly properties: ReadonlyMap<string, unknown>;
   readonly required: ReadonlySet<string>;
   /** All keywords. */
-  readonly fields: Fields;
+  readonly fields: ApiFields;
 }
 
 /** Limits the merged parts, because schemas may refer to themselves many times. */
 const partsMax = 50;
 
 /** Merges the parts of `allOf`, and the first of `oneOf` or `anyOf` that is not null. */
-export function flattened({ resolved }: ApiDocument, rawSchema: unknown): Schema {
+export function flattened({ resolved }: ApiDocument, rawSchema: unknown): FlatSchema {
   // Collect the schema and all parts nested in it. The loop also visits the parts that it appends.
   const parts = [resolved(rawSchema)];
   const seen = new Set<unknown>();
@@ -43,35 +43,35 @@ export function flattened({ resolved }: ApiDocument, rawSchema: unknown): Schema
   // `type` may be a list such as `['string', 'null']`, or be implied by other keywords.
   const declared = [fields['type']]
     .flat()
-    .map(textOf)
+    .map(scalarString)
     .find((type) => type !== 'null');
   const implied = properties.size > 0 ? 'object' : 'items' in fields ? 'array' : undefined;
   const required = parts.flatMap((part) =>
-    listOf(part['required']).flatMap((n) => textOf(n) ?? []),
+    listOf(part['required']).flatMap((n) => scalarString(n) ?? []),
   );
   return { type: declared ?? implied, properties, required: new Set(required), fields };
 }
 
 /** An extra schema part that sets the discriminator property to the chosen alternative. */
-function discriminated(part: Fields, alternative: unknown): Fields[] {
-  const { propertyName, mapping } = fieldsOf(part['discriminator']);
-  const reference = fieldsOf(alternative)['$ref'];
+function discriminated(part: ApiFields, alternative: unknown): ApiFields[] {
+  const { propertyName, mapping } = objectFields(part['discriminator']);
+  const reference = objectFields(alternative)['$ref'];
   if (typeof propertyName !== 'string' || typeof reference !== 'string') return [];
   const name = reference.split('/').at(-1);
-  const mapped = Object.entries(fieldsOf(mapping)).find(
+  const mapped = Object.entries(objectFields(mapping)).find(
     ([, to]) => to === reference || to === name,
   );
   const properties = { [propertyName]: { example: mapped?.[0] ?? name } };
   return [{ required: [propertyName], properties }];
 }
 
-export function numberIn({ fields }: Schema, keyword: string): number | undefined {
+export function numericKeyword({ fields }: FlatSchema, keyword: string): number | undefined {
   const value = fields[keyword];
   return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
 }
 
-export const isNumeric = ({ type }: Schema): boolean => type === 'integer' || type === 'number';
+export const isNumeric = ({ type }: FlatSchema): boolean => type === 'integer' || type === 'number';
 
 /** The values of `const` or `enum`; none if any value is allowed. */
-export const choicesOf = ({ fields }: Schema): readonly unknown[] =>
+export const choicesOf = ({ fields }: FlatSchema): readonly unknown[] =>
   'const' in fields ? [fields['const']] : listOf(fields['enum']).filter((each) => each !== null);

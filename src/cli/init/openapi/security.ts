@@ -2,8 +2,8 @@
  * Derives from an API's security schemes where requests carry credentials. The values are
  * placeholders for the user to fill in.
  */
-import { fieldsOf } from '../project-files.ts';
-import { type ApiDocument, textOf } from './document.ts';
+import { objectFields } from '../project-files.ts';
+import { type ApiDocument, scalarString } from './document.ts';
 
 export interface Credential {
   /** The name of the security scheme. */
@@ -13,7 +13,7 @@ export interface Credential {
   readonly value: string;
 }
 
-export const placeholder = 'FILL-IN';
+export const credentialPlaceholder = 'FILL-IN';
 
 /** Removes the characters that the name of an HTTP header must not have. */
 export const headerName = (name: string): string =>
@@ -22,9 +22,9 @@ export const headerName = (name: string): string =>
 /** Anything but an API key and basic authentication is taken to be a bearer token. */
 export function credentialOf({ root, resolved }: ApiDocument, scheme: string): Credential {
   const schemes = root['securitydefinitions'] ?? resolved(root['components'])['securitySchemes'];
-  const definition = resolved(fieldsOf(resolved(schemes))[scheme]);
+  const definition = resolved(objectFields(resolved(schemes))[scheme]);
   const [type, place, name = '', httpScheme] = ['type', 'in', 'name', 'scheme'].map((key) =>
-    textOf(definition[key]),
+    scalarString(definition[key]),
   );
   const header = (field: string, value: string): Credential => ({
     scheme,
@@ -34,9 +34,9 @@ export function credentialOf({ root, resolved }: ApiDocument, scheme: string): C
   });
   if (type?.toLowerCase() !== 'apikey') {
     const isBasic = type === 'basic' || httpScheme?.toLowerCase() === 'basic';
-    return header('authorization', `${isBasic ? 'Basic' : 'Bearer'} ${placeholder}`);
+    return header('authorization', `${isBasic ? 'Basic' : 'Bearer'} ${credentialPlaceholder}`);
   }
-  if (place === 'query') return { scheme, location: place, name, value: placeholder };
-  if (place === 'cookie') return header('cookie', `${headerName(name)}=${placeholder}`);
-  return header(headerName(name).toLowerCase(), placeholder);
+  if (place === 'query') return { scheme, location: place, name, value: credentialPlaceholder };
+  if (place === 'cookie') return header('cookie', `${headerName(name)}=${credentialPlaceholder}`);
+  return header(headerName(name).toLowerCase(), credentialPlaceholder);
 }

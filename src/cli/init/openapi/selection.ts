@@ -1,13 +1,13 @@
 /** Chooses the operations of an API that are worth being actions. */
-import type { Operation, Parameter } from './operations.ts';
+import type { ApiOperation, Parameter } from './operations.ts';
 
 export interface Selection {
   /** In the order of the file. */
-  readonly chosen: readonly Operation[];
+  readonly chosen: readonly ApiOperation[];
   /** All operations that could be actions, including those beyond the limit. */
-  readonly suitable: readonly Operation[];
+  readonly suitable: readonly ApiOperation[];
   /** The others, by the reason for leaving them out. */
-  readonly leftOut: ReadonlyMap<string, readonly Operation[]>;
+  readonly leftOut: ReadonlyMap<string, readonly ApiOperation[]>;
 }
 
 /** The most actions. With more, each is rare in a short run, and the file is too long to review. */
@@ -18,7 +18,7 @@ const writesMax = 8;
 /**
  * Takes the writes that are most likely to race, then reads, first those of the written resources.
  */
-export function select(operations: readonly Operation[]): Selection {
+export function selectOperations(operations: readonly ApiOperation[]): Selection {
   const suitable = operations.filter((operation) => exclusionReason(operation) === undefined);
   const reads = suitable.filter(({ method }) => method === 'get');
   const writes = suitable
@@ -26,7 +26,7 @@ export function select(operations: readonly Operation[]): Selection {
     .toSorted((a, b) => rankOf(b) - rankOf(a))
     .slice(0, Math.max(writesMax, actionsMax - reads.length));
   const writtenResources = new Set(writes.map(resourceOf));
-  const isRelated = (read: Operation): number => Number(writtenResources.has(resourceOf(read)));
+  const isRelated = (read: ApiOperation): number => Number(writtenResources.has(resourceOf(read)));
   const ranked = [...writes, ...reads.toSorted((a, b) => isRelated(b) - isRelated(a))];
   const chosen = new Set(ranked.slice(0, actionsMax));
   return {
@@ -49,14 +49,14 @@ export const carriesKey = ({ name, location: place }: Parameter): boolean =>
   (place === 'header' || place === 'query') && isIdempotencyKey(name);
 
 /** Ranks writes by how likely they race: with an idempotency key, as a POST, or on one object. */
-const rankOf = ({ method, path, parameters }: Operation): number =>
+const rankOf = ({ method, path, parameters }: ApiOperation): number =>
   Number(method === 'post') + Number(/\/[{:]/.test(path)) + 3 * Number(parameters.some(carriesKey));
 
 /** The segments of the path, without parameters and without `/api/v1`. */
-const segmentsOf = ({ path }: Operation): string[] =>
+const segmentsOf = ({ path }: ApiOperation): string[] =>
   path.split('/').filter((segment) => !/^(|api|rest|v[\d.]+|\{.*\})$/i.test(segment));
 
-const resourceOf = (operation: Operation): string => segmentsOf(operation)[0] ?? '';
+const resourceOf = (operation: ApiOperation): string => segmentsOf(operation)[0] ?? '';
 
 /** Path segments of endpoints for operators, such as `health`, `_status` or `metrics.json`. */
 const operational =
@@ -65,7 +65,7 @@ const aboutLogin =
   /\b(log ?(in|out|on|off)|sign ?(in|out|up)|auth|authenticate|authentication|oauth2?|sso|token|password|otp|mfa|2fa)\b/;
 
 /** Splits a name into lower-case words: `getHTTPStatus` gives `get`, `http`, `status`. */
-export const wordsOf = (text: string): string[] =>
+export const identifierWords = (text: string): string[] =>
   text
     .replaceAll(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})/g, ' ')
     .toLowerCase()
@@ -73,7 +73,7 @@ export const wordsOf = (text: string): string[] =>
     .filter((word) => word !== '');
 
 /** Why the operation is unsuitable as an action; undefined if it is suitable. */
-function exclusionReason(operation: Operation): string | undefined {
+function exclusionReason(operation: ApiOperation): string | undefined {
   const { method, path, body, isDeprecated, isStream } = operation;
   const segments = segmentsOf(operation);
   const isRoot = method === 'get' && path === '/';
@@ -84,7 +84,7 @@ function exclusionReason(operation: Operation): string | undefined {
     segments.some((segment) => /^health/i.test(segment) && operational.test(segment))
   )
     return 'health checks and the like';
-  if (aboutLogin.test(wordsOf(segments.join(' ')).join(' '))) return 'logins and the like';
+  if (aboutLogin.test(identifierWords(segments.join(' ')).join(' '))) return 'logins and the like';
   if (method === 'delete' || /^(delete|purge)$/i.test(segments.at(-1) ?? ''))
     return 'they would delete what the other actions use';
   if (isDeprecated) return 'deprecated';

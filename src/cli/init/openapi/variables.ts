@@ -3,17 +3,17 @@
  * such as `uuid(id)`. `key` is shared between clients so that they collide; `id` is unique in the
  * run.
  */
-import { Code } from '../typescript.ts';
-import { textOf } from './document.ts';
+import { RawCode } from '../typescript.ts';
+import { scalarString } from './document.ts';
 import { allowsNumber } from './numbers.ts';
 import { allowsText } from './pattern.ts';
-import { choicesOf, isNumeric, numberIn, type Schema } from './schema.ts';
+import { choicesOf, isNumeric, numericKeyword, type FlatSchema } from './schema.ts';
 
 /** `prepared` holds the objects that the workload created before the load. */
 type Variable = 'key' | 'id' | 'prepared';
 
 /** An expression that depends on one of an action's variables. */
-export class VariableCode extends Code {
+export class VariableCode extends RawCode {
   readonly variable: Variable;
   readonly form: 'number' | 'string' | 'uuid' | 'email';
 
@@ -49,7 +49,7 @@ const greatest = { key: 5, id: 99_999_999 };
  */
 export function fromVariable(
   variable: keyof typeof greatest,
-  schema: Schema,
+  schema: FlatSchema,
   name = '',
 ): VariableCode | undefined {
   const { type = 'string', fields } = schema;
@@ -64,14 +64,15 @@ export function fromVariable(
       ? codeOf('number', source)
       : undefined;
   if (type !== 'string') return undefined;
-  const format = textOf(fields['format']) ?? formatByName(name, fields['example']) ?? 'string';
+  const format =
+    scalarString(fields['format']) ?? formatByName(name, fields['example']) ?? 'string';
   if (format === 'uuid' && allowsText(schema, '00000000-0000-4000-8000-000000000001'))
     return codeOf('uuid', `uuid(${source})`);
   if (format === 'email' && allowsText(schema, 'user1@example.com'))
     return codeOf('email', `\`user\${${source}}@example.com\``);
   // A plain string is the number, padded with zeros to the minimum length. The schema must allow
   // the smallest and the largest.
-  const length = Math.min(Math.ceil(numberIn(schema, 'minLength') ?? 0), 255);
+  const length = Math.min(Math.ceil(numericKeyword(schema, 'minLength') ?? 0), 255);
   const extremes = ['1', String(greatest[variable])].map((text) => text.padStart(length, '0'));
   const isPlain = /^(string|text|decimal|u?int\d+)$/.test(format);
   if (!isPlain || !extremes.every((text) => allowsText(schema, text))) return undefined;

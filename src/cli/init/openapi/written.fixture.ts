@@ -1,7 +1,7 @@
 /** Runs the workload that `dsp init` writes, with an `http` that only notes its requests. */
 import { runInNewContext } from 'node:vm';
 import { serviceLines } from '../service-workload.ts';
-import type { Survey } from '../survey.ts';
+import type { ProjectSurvey } from '../survey.ts';
 
 type Step = (context: object) => unknown;
 
@@ -16,7 +16,7 @@ interface Workload {
 
 const same = (value: unknown): unknown => value;
 
-function loaded(surveyed: Survey) {
+function loaded(surveyed: ProjectSurvey) {
   const script = serviceLines(surveyed, [])
     .replace(/^const uuid = \(n: number\)/, 'const uuid = (n)')
     .replace(/^ +const prepared: any/m, 'const prepared')
@@ -39,7 +39,7 @@ const httpWith = (send: (request: unknown[]) => unknown): object =>
   );
 
 /** Each request is its method and arguments, for the key 3 and the id 17. */
-export function evaluated(surveyed: Survey) {
+export function evaluated(surveyed: ProjectSurvey) {
   const { actions, headers, idempotent, keys, nemesis } = loaded(surveyed);
   const context = { http: httpWith(same), key: 3, id: 17 };
   const requests = Object.fromEntries(
@@ -49,7 +49,7 @@ export function evaluated(surveyed: Survey) {
 }
 
 /** The requests of `login`, `prepare` and each action, which all get `response`. */
-export async function performed(surveyed: Survey, response: object) {
+export async function performed(surveyed: ProjectSurvey, response: object) {
   const { login, prepare, actions } = loaded(surveyed);
   const sent: unknown[][] = [];
   const http = { ...httpWith((request) => sent.push(request) && response), headers: {} };
