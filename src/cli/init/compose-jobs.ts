@@ -5,7 +5,7 @@
  */
 import { globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Stage } from '../../compose/project/dockerfile.ts';
+import type { DockerfileStage } from '../../compose/project/dockerfile.ts';
 import type { Project } from '../../compose/project/project.ts';
 import type { Service } from '../../compose/project/service.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
@@ -22,7 +22,7 @@ const migrates = /migrat|alembic|flyway|liquibase|db[: ](prepare|push|setup)/i;
  */
 export function missingJobs(
   service: Service,
-  stage: Stage | undefined,
+  stage: DockerfileStage | undefined,
   source: string,
   { services }: Project,
 ): readonly SetUpJob[] {

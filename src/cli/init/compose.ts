@@ -9,7 +9,7 @@ import { extensionOf, imageName, readyMadeFor } from '../../compose/project/imag
 import { listeningOf } from '../../compose/project/listening.ts';
 import { mailCatcherPort } from '../../compose/project/mail-catchers.ts';
 import { pathsOf, type Project } from '../../compose/project/project.ts';
-import { type Service, settingsOf } from '../../compose/project/service.ts';
+import { type Service, searchableSettings } from '../../compose/project/service.ts';
 import { DspError } from '../../core/errors.ts';
 import { applicationIn, type SetUpJob } from './application.ts';
 import { findComposeFile, type MissingFiles } from './compose-files.ts';
@@ -113,7 +113,7 @@ function surveyOf(file: string, root: string, projectName: string): ComposeSurve
 
 /** The services that `service` depends on, or whose host names appear in its settings. */
 function usedBy(service: Service, { services }: Project): readonly Service[] {
-  const words = new Set([...service.dependsOn, ...settingsOf([service]).split(/[^\w.-]+/)]);
+  const words = new Set([...service.dependsOn, ...searchableSettings([service]).split(/[^\w.-]+/)]);
   return services.filter(({ name, aliases }) => [name, ...aliases].some((host) => words.has(host)));
 }
 

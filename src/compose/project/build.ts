@@ -5,12 +5,12 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { usageError } from '../../core/errors.ts';
-import { parseDockerfile, type Stage } from './dockerfile.ts';
-import { readText } from './document.ts';
+import { parseDockerfile, type DockerfileStage } from './dockerfile.ts';
+import { readComposeText } from './document.ts';
 import { isRemote } from './fields.ts';
 import type { Project } from './project.ts';
 import type { Build, Service } from './service.ts';
-import { at } from './values.ts';
+import { withLocation } from './values.ts';
 
 /** The service's `build`, or that of another service which builds the image that this one names. */
 export const buildOf = ({ build, image }: Service, { services }: Project): Build | undefined =>
@@ -19,15 +19,17 @@ export const buildOf = ({ build, image }: Service, { services }: Project): Build
 /**
  * Parses the Dockerfile stage that the service runs. Undefined if the service is not built here.
  */
-export function stageOf(service: Service, project: Project): Stage | undefined {
+export function stageOf(service: Service, project: Project): DockerfileStage | undefined {
   const build = buildOf(service, project);
   if (build === undefined) return undefined;
-  return at(`${project.file}: services.${service.name}`, () => {
+  return withLocation(`${project.file}: services.${service.name}`, () => {
     if (isRemote(build.context))
       throw usageError('a build context must be a local folder', 'build it, and use `image`');
     const path = resolve(build.context, build.dockerfile ?? 'Dockerfile');
     const name = relative(project.folder, path);
     if (!existsSync(path)) throw usageError(`there is no ${name} to build from`);
-    return at(name, () => parseDockerfile(readText(path), build.args, build.target));
+    return withLocation(name, () =>
+      parseDockerfile(readComposeText(path), build.args, build.target),
+    );
   });
 }

@@ -5,7 +5,7 @@
 import { existsSync, globSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { isFolder, isWithin, realPath } from '../../core/host/paths.ts';
-import type { Copy, Stage } from './dockerfile.ts';
+import type { Copy, DockerfileStage } from './dockerfile.ts';
 
 /** A file or folder of this host, and its path in the image. */
 export interface PathMapping {
@@ -29,9 +29,9 @@ const mappingsMax = 1000;
  * Lists the files that end up in the stage `last`, in the order of the instructions. `context` is
  * the build context; a source that it lacks is skipped.
  */
-export function copiedFiles(last: Stage, context: string): readonly PathMapping[] {
-  const cache = new Map<Stage, readonly PathMapping[]>();
-  const filesOf = (stage: Stage): readonly PathMapping[] => {
+export function copiedFiles(last: DockerfileStage, context: string): readonly PathMapping[] {
+  const cache = new Map<DockerfileStage, readonly PathMapping[]>();
+  const filesOf = (stage: DockerfileStage): readonly PathMapping[] => {
     if (!cache.has(stage))
       cache.set(stage, (stage.copies ?? []).flatMap(mappingsOfCopy).slice(-mappingsMax));
     return cache.get(stage)!;
@@ -39,7 +39,7 @@ export function copiedFiles(last: Stage, context: string): readonly PathMapping[
   // Returns what a `COPY --from` can find in a stage: its copied files, and its `WORKDIR`. dsp does
   // not execute `RUN`, so it assumes that the user has built the same files in the matching host
   // folder.
-  const withOutput = (stage: Stage): readonly PathMapping[] => {
+  const withOutput = (stage: DockerfileStage): readonly PathMapping[] => {
     const [source = context] = foldersFor(stage.workingFolder, filesOf(stage));
     return [{ source, target: stage.workingFolder }, ...filesOf(stage)];
   };

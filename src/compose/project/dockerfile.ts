@@ -15,7 +15,7 @@ import { own, unique } from './values.ts';
  * The settings of one build stage (from one `FROM` to the next), including those that it inherits
  * from an earlier stage.
  */
-export interface Stage {
+export interface DockerfileStage {
   /** The image that it starts from. */
   readonly base: string;
   readonly entrypoint?: readonly string[];
@@ -34,7 +34,7 @@ export interface Stage {
 /** One source of a `COPY` or `ADD`. */
 export interface Copy {
   /** Undefined for the build context. */
-  readonly from: Stage | undefined;
+  readonly from: DockerfileStage | undefined;
   /** An absolute path in `from`, which may have wildcards. */
   readonly pattern: string;
   readonly target: string;
@@ -47,9 +47,9 @@ export function parseDockerfile(
   text: string,
   args: Readonly<Record<string, string>> = {},
   target?: string,
-): Stage {
+): DockerfileStage {
   // Each stage is stored under its name and under its index, since `--from` accepts both.
-  const stages = new Map<string, Stage>();
+  const stages = new Map<string, DockerfileStage>();
   const declaredArgs = new Map<string, string>();
   let stage = emptyStage('');
   let stageName = '';
@@ -95,7 +95,7 @@ export function parseDockerfile(
   return chosen;
 }
 
-const emptyStage = (base: string): Stage => ({
+const emptyStage = (base: string): DockerfileStage => ({
   base,
   environment: {},
   ports: [],
@@ -118,7 +118,11 @@ const instructionsIn = (text: string): (readonly [string, string])[] =>
  * Returns the stage after an instruction that needs only its own words. Unknown instructions change
  * nothing.
  */
-function apply(stage: Stage, instruction: string, words: readonly string[]): Stage {
+function apply(
+  stage: DockerfileStage,
+  instruction: string,
+  words: readonly string[],
+): DockerfileStage {
   const [first = '', ...others] = words;
   switch (instruction) {
     case 'ENV': {
@@ -158,11 +162,11 @@ const copiesMax = 1000;
  * skipped, because their files are not available.
  */
 function withCopies(
-  stage: Stage,
+  stage: DockerfileStage,
   words: readonly string[],
   list: readonly string[] | undefined,
-  stages: ReadonlyMap<string, Stage>,
-): Stage {
+  stages: ReadonlyMap<string, DockerfileStage>,
+): DockerfileStage {
   const { copies = [], workingFolder } = stage;
   const name = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
   const from = name === undefined ? undefined : stages.get(name.toLowerCase());
@@ -186,7 +190,7 @@ function withCopies(
   return { ...stage, copies: [...copies, ...added] };
 }
 
-const commandOf = (operands: string, { usesBash }: Stage): readonly string[] =>
+const commandOf = (operands: string, { usesBash }: DockerfileStage): readonly string[] =>
   jsonList(operands) ?? [usesBash ? '/bin/bash' : '/bin/sh', '-c', operands];
 
 /** Parses operands in the JSON form, `["a", "b"]`. Undefined for the shell form. */

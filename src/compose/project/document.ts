@@ -3,9 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { isNode, isScalar, Pair, Scalar, visit, type Document } from 'yaml';
 import { decodeText } from '../../core/text/decode-text.ts';
 import { messageOf, usageError } from '../../core/errors.ts';
-import { interpolate, type Variables } from './interpolate.ts';
+import { interpolate, type VariableLookup } from './interpolate.ts';
 import { checkLimit } from './limits.ts';
-import { asMapping, at, isMapping, type Mapping } from './values.ts';
+import { asMapping, withLocation, isMapping, type Mapping } from './values.ts';
 import { parseYaml } from './yaml.ts';
 
 export type KeyPath = readonly string[];
@@ -21,7 +21,7 @@ export interface ComposeDocument {
  * Reads a text file, or throws a usage error. With `isLimited`, a file that is too large is
  * refused, as is an endless device such as `/dev/zero`.
  */
-export function readText(path: string, { isLimited = true } = {}): string {
+export function readComposeText(path: string, { isLimited = true } = {}): string {
   try {
     const stats = statSync(path);
     const isEndless = stats.isCharacterDevice() && path !== '/dev/null';
@@ -34,7 +34,7 @@ export function readText(path: string, { isLimited = true } = {}): string {
 }
 
 /** Parses a Compose file and substitutes `variables` in its values. */
-export function parseComposeDocument(text: string, variables: Variables): ComposeDocument {
+export function parseComposeDocument(text: string, variables: VariableLookup): ComposeDocument {
   const replaced: KeyPath[] = [];
   // Converts one parsed value recursively. It also takes out the keys that `markReplaced` added,
   // and records their paths in `replaced`.
@@ -42,7 +42,8 @@ export function parseComposeDocument(text: string, variables: Variables): Compos
     // An alias inside its own anchor would recurse forever.
     if (ancestors.includes(value)) throw usageError(`${path[0]} contains itself`);
     const inner = [...ancestors, value];
-    if (typeof value === 'string') return at(path.join('.'), () => interpolate(value, variables));
+    if (typeof value === 'string')
+      return withLocation(path.join('.'), () => interpolate(value, variables));
     if (['number', 'bigint', 'boolean'].includes(typeof value)) return String(value);
     if (Array.isArray(value))
       return value.map((item, i) => convert(item, [...path, String(i)], inner));

@@ -3,16 +3,23 @@
  * does not interpolate, and cuts `A=b#c` at the `#`.
  */
 import { usageError } from '../../core/errors.ts';
-import { interpolate, type Variables } from './interpolate.ts';
-import { at } from './values.ts';
+import { interpolate, type VariableLookup } from './interpolate.ts';
+import { withLocation } from './values.ts';
 
 /**
  * Returns the file's variables. A value may refer to the variables of `outer` and of earlier lines;
  * `outer` wins. With `raw`, values are taken verbatim.
  */
-export function parseEnvFile(text: string, outer: Variables, raw = false): Map<string, string> {
+export function parseEnvFile(
+  text: string,
+  outer: VariableLookup,
+  raw = false,
+): Map<string, string> {
   const parsed = new Map<string, string>();
-  const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? parsed.get(name) };
+  const variables: VariableLookup = {
+    ...outer,
+    get: (name) => outer.get(name) ?? parsed.get(name),
+  };
   const lines = text.split('\n');
   // The offset in `text` at which each line ends. A quoted value may span lines, so it is read from
   // `text` rather than from its line.
@@ -21,7 +28,7 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index]!.trimStart();
     if (line === '' || line.startsWith('#')) continue;
-    at(`line ${index + 1}`, () => {
+    withLocation(`line ${index + 1}`, () => {
       // `NAME=value`, `NAME: value` or just `NAME`, each optionally after `export`.
       const match = /^(?:export\s+)?([\p{L}\p{N}_.[\]-]+)\s*(?:[=:]([^]*))?$/u.exec(line);
       if (match === null) throw usageError('expected NAME=value');
@@ -49,7 +56,7 @@ export function parseEnvFile(text: string, outer: Variables, raw = false): Map<s
  */
 function quotedValue(
   rest: string,
-  variables: Variables,
+  variables: VariableLookup,
 ): { readonly value: string; readonly extraLines: number } | undefined {
   const quote = rest[0];
   if (quote !== '"' && quote !== "'") return undefined;

@@ -14,7 +14,7 @@ import {
   asMapping,
   asString,
   asStrings,
-  at,
+  withLocation,
   expected,
   isMapping,
   mapValues,
@@ -31,12 +31,16 @@ export type ServiceFields = {
 export type Assignments = Readonly<Record<string, string | null>>;
 
 /** `location` names the service in errors. Relative paths are resolved against `folder`. */
-export function readFields(service: Mapping, folder: string, location: string): ServiceFields {
+export function readServiceFields(
+  service: Mapping,
+  folder: string,
+  location: string,
+): ServiceFields {
   const entries = Object.entries(service).flatMap(([key, value]) => {
     const read = own<(value: unknown, folder: string) => unknown>(readers, key);
     // `command: null` restores the image's command. Any other null value is ignored.
     if (value === null) return key === 'command' || key === 'entrypoint' ? [[key, undefined]] : [];
-    return [[key, read ? at(`${location}.${key}`, () => read(value, folder)) : value]];
+    return [[key, read ? withLocation(`${location}.${key}`, () => read(value, folder)) : value]];
   });
   return Object.fromEntries(entries) as ServiceFields;
 }
@@ -99,7 +103,7 @@ function readCommand(value: unknown): readonly string[] {
 function readAssignments(value: unknown): Assignments {
   if (!Array.isArray(value))
     return mapValues(asMapping(value), (each, name) =>
-      at(name, () => optional(each, asString) ?? null),
+      withLocation(name, () => optional(each, asString) ?? null),
     );
   const pairs = asStrings(value).map((entry) => entry.split(/=(.*)/s));
   return Object.fromEntries(pairs.map(([name = '', assigned]) => [name, assigned ?? null]));

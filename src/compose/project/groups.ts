@@ -4,7 +4,7 @@
  * differ only in a number or a last letter. `api` and `worker` from the same image do not.
  */
 import { readyMadeFor } from './images.ts';
-import { settingsOf, type Service } from './service.ts';
+import { searchableSettings, type Service } from './service.ts';
 
 /** The services of one role: a cluster, or one service. */
 export interface Group {
@@ -52,7 +52,7 @@ function isCluster(members: readonly Service[], services: readonly Service[]): b
   const firstPorts = new Set(members.flatMap(({ ports }) => ports.slice(0, 1)));
   if (members.length < 2 || firstPorts.size > 1) return false;
   // An alias belongs to a whole role, so members that are addressed individually stay separate.
-  const words = new Set(settingsOf(services).split(/[^\w.-]+/));
+  const words = new Set(searchableSettings(services).split(/[^\w.-]+/));
   const usedAliases = members
     .flatMap((member) => member.aliases)
     .filter((alias) => words.has(alias));

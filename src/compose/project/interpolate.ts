@@ -5,7 +5,7 @@
 import { usageError } from '../../core/errors.ts';
 import { checkLimit } from './limits.ts';
 
-export interface Variables {
+export interface VariableLookup {
   get(name: string): string | undefined;
   /** Called for a variable that has no value and no default, and so becomes an empty string. */
   onUnset?(name: string): void;
@@ -14,7 +14,7 @@ export interface Variables {
 }
 
 /** Returns `template` with its variables substituted. `depth` counts the enclosing `${…}`. */
-export function interpolate(template: string, variables: Variables, depth = 0): string {
+export function interpolate(template: string, variables: VariableLookup, depth = 0): string {
   checkLimit('depth', depth);
   // Matches `$$`, `$NAME`, or the opening `${`.
   const reference = /\$(?:\$|([A-Za-z_]\w*)|\{)/g;
@@ -53,7 +53,7 @@ function closingBrace(template: string, start: number): number {
 }
 
 /** Evaluates the text between `${` and `}`. */
-function evaluate(expression: string, variables: Variables, depth: number): string {
+function evaluate(expression: string, variables: VariableLookup, depth: number): string {
   const match = /^([A-Za-z_]\w*)(?:(:?)([-+?])([^]*))?$/.exec(expression);
   if (match === null)
     throw usageError(`${JSON.stringify(`\${${expression}}`)} is not a valid variable`, dollarHint);
@@ -72,7 +72,7 @@ function evaluate(expression: string, variables: Variables, depth: number): stri
   );
 }
 
-function valueOf(name: string, variables: Variables): string {
+function valueOf(name: string, variables: VariableLookup): string {
   const value = variables.get(name);
   if (value === undefined) variables.onUnset?.(name);
   return value ?? '';

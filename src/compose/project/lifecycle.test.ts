@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readFields } from './fields.ts';
+import { readServiceFields } from './fields.ts';
 import { lifecycleOf } from './lifecycle.ts';
 
 const policy = (restart_policy: object) => ({ restart: 'always', deploy: { restart_policy } });
@@ -22,5 +22,5 @@ test.each([
   [{ healthcheck: { start_period: '1m30s' } }, { startPeriodSeconds: 90 }],
   [{ healthcheck: { start_period: 90 } }, { ignored: ['healthcheck.start_period'] }],
 ])('reads %j', (service, expected) => {
-  expect(lifecycleOf(readFields(service, '/', 'api'))).toEqual({ ignored: [], ...expected });
+  expect(lifecycleOf(readServiceFields(service, '/', 'api'))).toEqual({ ignored: [], ...expected });
 });

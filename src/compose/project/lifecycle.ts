@@ -3,7 +3,7 @@ import { fields } from '../../core/data/fields.ts';
 import { present } from '../../core/data/present.ts';
 import type { RestartPolicy } from '../../core/seams/role.ts';
 import type { ServiceFields } from './fields.ts';
-import { secondsOf } from './shutdown.ts';
+import { parseComposeDuration } from './shutdown.ts';
 
 export interface Lifecycle {
   /** The health check's `start_period`. */
@@ -28,7 +28,7 @@ export function lifecycleOf(service: ServiceFields): Lifecycle & { ignored: stri
   const ignored: string[] = [];
   // Parses a duration into seconds. If it is invalid, its key is added to `ignored`.
   const duration = (key: string, value: unknown): number | undefined => {
-    const seconds = typeof value === 'string' ? secondsOf(value) : undefined;
+    const seconds = typeof value === 'string' ? parseComposeDuration(value) : undefined;
     if (value !== undefined && seconds === undefined) ignored.push(key);
     return seconds;
   };

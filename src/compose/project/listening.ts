@@ -4,10 +4,10 @@
  * considers the image, and the addresses in other services' settings, such as `http://etcd1:2380`.
  */
 import { present } from '../../core/data/present.ts';
-import type { Stage } from './dockerfile.ts';
+import type { DockerfileStage } from './dockerfile.ts';
 import type { Group } from './groups.ts';
 import { knownImage, type KnownImage } from './images.ts';
-import { settingsOf, type Service } from './service.ts';
+import { searchableSettings, type Service } from './service.ts';
 import { unique } from './values.ts';
 
 /** The fields of a role definition that describe its ports. */
@@ -33,7 +33,7 @@ export interface Listening {
 export function listeningOf(
   { members }: Group,
   services: readonly Service[],
-  stage: Stage | undefined,
+  stage: DockerfileStage | undefined,
   readyMadePort?: number,
 ): Listening {
   const [first] = members;
@@ -83,7 +83,9 @@ export function listeningOf(
 /** The ports at which the settings of `senders` address any of these hosts. */
 function portsAddressed(hosts: readonly string[], senders: readonly Service[]): number[] {
   // Finds `host:port`, unless an `@` follows: in `postgres://db:1234@db/shop`, 1234 is a password.
-  const addresses = settingsOf(senders).matchAll(/(?<![\w.-])([\w.-]+):(\d{1,5})(?![\w@.])/g);
+  const addresses = searchableSettings(senders).matchAll(
+    /(?<![\w.-])([\w.-]+):(\d{1,5})(?![\w@.])/g,
+  );
   const found = [...addresses]
     .filter(([, host]) => hosts.includes(host!))
     .map(([, , port]) => port);

@@ -6,10 +6,10 @@ import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { usageError } from '../../core/errors.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
-import { parseComposeDocument, readText, type ComposeDocument } from './document.ts';
+import { parseComposeDocument, readComposeText, type ComposeDocument } from './document.ts';
 import { parseEnvFile } from './env-file.ts';
-import { readFields, type ServiceFields } from './fields.ts';
-import type { Variables } from './interpolate.ts';
+import { readServiceFields, type ServiceFields } from './fields.ts';
+import type { VariableLookup } from './interpolate.ts';
 import { checkLimit } from './limits.ts';
 import { merge, pathsBelow, without } from './merge.ts';
 import { hostPath } from './mounts.ts';
@@ -17,7 +17,7 @@ import {
   asList,
   asMapping,
   asString,
-  at,
+  withLocation,
   isMapping,
   mapValues,
   optional,
@@ -32,10 +32,10 @@ export interface Model {
 }
 
 /** The context in which a Compose file is loaded. */
-export interface Scope {
+export interface LoadScope {
   /** The folder against which relative paths are resolved. */
   readonly folder: string;
-  readonly variables: Variables;
+  readonly variables: VariableLookup;
   /** The folder to which file names in messages are relative. */
   readonly root: string;
   /** The includes and extended services that led here, to detect a cycle. */
@@ -46,23 +46,28 @@ export interface Scope {
   readonly countIncludes?: (count: number) => void;
 }
 
-export const loadModel = (paths: readonly string[], scope: Scope): Model =>
+export const loadModel = (paths: readonly string[], scope: LoadScope): Model =>
   paths.reduce<Model>((model, path) => applyFile(model, path, scope), {
     services: {},
     sections: {},
   });
 
 /** Adds the variables of `files`, by default the folder's `.env`. Variables already set win. */
-export function withEnvFiles(scope: Scope, files?: readonly string[]): Scope {
+export function withEnvFiles(scope: LoadScope, files?: readonly string[]): LoadScope {
   const defaultPath = join(scope.folder, '.env');
   const paths =
     files ??
     [scope.envFileFor?.(defaultPath, false) ?? defaultPath].filter((path) => existsSync(path));
   const loaded = new Map<string, string>();
   const { variables: outer, root } = scope;
-  const variables: Variables = { ...outer, get: (name) => outer.get(name) ?? loaded.get(name) };
+  const variables: VariableLookup = {
+    ...outer,
+    get: (name) => outer.get(name) ?? loaded.get(name),
+  };
   for (const path of paths) {
-    const parsed = at(relative(root, path), () => parseEnvFile(readText(path), variables));
+    const parsed = withLocation(relative(root, path), () =>
+      parseEnvFile(readComposeText(path), variables),
+    );
     for (const [name, value] of parsed) loaded.set(name, value);
   }
   return { ...scope, variables };
@@ -77,10 +82,10 @@ interface ComposeFile extends ComposeDocument {
 /**
  * Merges one file over the model of the earlier files: first its includes, then its own content.
  */
-function applyFile(earlier: Model, path: string, scope: Scope): Model {
+function applyFile(earlier: Model, path: string, scope: LoadScope): Model {
   const file = readFile(path, scope);
   const { services: _, include, ...sections } = file.content;
-  const base = at(`${file.name}: include`, () =>
+  const base = withLocation(`${file.name}: include`, () =>
     (optional(include, asList) ?? []).map((entry) => loadIncluded(entry, path, scope)),
   ).reduce(mergeModels, earlier);
   // Drop the earlier values of the keys that this file tags with `!reset` or `!override`.
@@ -92,7 +97,7 @@ function applyFile(earlier: Model, path: string, scope: Scope): Model {
     services: mapValues(file.services, (_service, name) => loadService(file, name, scope)),
     sections: mapValues(sections, (section, key) =>
       key === 'secrets' || key === 'configs'
-        ? at(`${file.name}: ${key}`, () => withAbsoluteFiles(section, scope.folder))
+        ? withLocation(`${file.name}: ${key}`, () => withAbsoluteFiles(section, scope.folder))
         : section,
     ),
   });
@@ -102,18 +107,18 @@ function applyFile(earlier: Model, path: string, scope: Scope): Model {
  * Caches parsed files by path, because many services may extend services of the same file. Parsing
  * substitutes variables, so each set of variables has its own cache.
  */
-const parsedFiles = new WeakMap<Variables, Map<string, ComposeFile>>();
+const parsedFiles = new WeakMap<VariableLookup, Map<string, ComposeFile>>();
 
-function readFile(path: string, scope: Scope): ComposeFile {
+function readFile(path: string, scope: LoadScope): ComposeFile {
   const files = parsedFiles.get(scope.variables) ?? new Map<string, ComposeFile>();
   if (!files.has(path)) parsedFiles.set(scope.variables, files.set(path, parseFile(path, scope)));
   return files.get(path)!;
 }
 
-function parseFile(path: string, { root, variables }: Scope): ComposeFile {
+function parseFile(path: string, { root, variables }: LoadScope): ComposeFile {
   const name = relative(root, path);
-  const document = at(name, () => parseComposeDocument(readText(path), variables));
-  const services = at(`${name}: services`, () => asMapping(document.content['services']));
+  const document = withLocation(name, () => parseComposeDocument(readComposeText(path), variables));
+  const services = withLocation(`${name}: services`, () => asMapping(document.content['services']));
   return { ...document, path, name, services };
 }
 
@@ -129,7 +134,7 @@ const mergeModels = (base: Model, override: Model): Model => ({
  * Loads one entry of the `include` list of the file `from`, with the entry's own folder and env
  * files.
  */
-function loadIncluded(entry: unknown, from: string, scope: Scope): Model {
+function loadIncluded(entry: unknown, from: string, scope: LoadScope): Model {
   const include = isMapping(entry) ? entry : { path: entry };
   const pathsOf = (value: unknown): string[] =>
     [value].flat().map((path) => hostPath(asString(path), scope.folder));
@@ -144,12 +149,12 @@ function loadIncluded(entry: unknown, from: string, scope: Scope): Model {
 }
 
 /** Reads a service, merged over the service that it `extends`. */
-function loadService(file: ComposeFile, name: string, scope: Scope): ServiceFields {
+function loadService(file: ComposeFile, name: string, scope: LoadScope): ServiceFields {
   const location = `${file.name}: services.${name}`;
-  const { extends: parent, ...raw } = at(location, () => asMapping(file.services[name]));
-  const fields = readFields(raw, scope.folder, location);
+  const { extends: parent, ...raw } = withLocation(location, () => asMapping(file.services[name]));
+  const fields = readServiceFields(raw, scope.folder, location);
   if (parent === undefined || parent === null) return fields;
-  const base = at(`${location}.extends`, () => {
+  const base = withLocation(`${location}.extends`, () => {
     const id = `${file.path}#${name}`;
     if (scope.trail.includes(id)) throw usageError('the service extends itself');
     checkLimit('depth', scope.trail.length);
@@ -158,7 +163,7 @@ function loadService(file: ComposeFile, name: string, scope: Scope): ServiceFiel
   return merge(without(base, pathsBelow(file.replaced, 'services', name)), fields);
 }
 
-function loadParent(parent: unknown, from: ComposeFile, scope: Scope): ServiceFields {
+function loadParent(parent: unknown, from: ComposeFile, scope: LoadScope): ServiceFields {
   const reference = isMapping(parent) ? parent : { service: parent };
   const name = asString(reference['service']);
   const path = optional(reference['file'], (value) => hostPath(asString(value), scope.folder));

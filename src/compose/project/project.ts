@@ -8,10 +8,10 @@ import { usageError } from '../../core/errors.ts';
 import { fields } from '../../core/data/fields.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
 import { checkLimit, counterFor } from './limits.ts';
-import { loadModel, withEnvFiles, type Model, type Scope } from './model.ts';
+import { loadModel, withEnvFiles, type Model, type LoadScope } from './model.ts';
 import { enabledServices, profilesIn } from './profiles.ts';
 import { resolveService, type Service } from './service.ts';
-import { at } from './values.ts';
+import { withLocation } from './values.ts';
 
 /** One file, which brings its override file along as in Compose; exactly these files; or more. */
 export type ComposeSource = string | readonly string[] | ComposeOptions;
@@ -51,7 +51,7 @@ export function readProject(
   source: ComposeSource,
   root: string,
   environment: NodeJS.ProcessEnv = process.env,
-  envFileFor?: Scope['envFileFor'],
+  envFileFor?: LoadScope['envFileFor'],
 ): Project {
   const options = typeof source === 'object' && 'files' in source ? source : { files: source };
   const paths = pathsOf(options.files, root);
@@ -63,10 +63,10 @@ export function readProject(
     if (!names.includes(name))
       throw usageError(`${file} has no service ${name} to exclude`, nearestHint(name, names));
   const fromVariable = scope.variables.get('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [];
-  const enabled = at(file, () => enabledServices(model, options, fromVariable));
-  at(file, () => checkLimit('services', Object.keys(enabled.services).length));
+  const enabled = withLocation(file, () => enabledServices(model, options, fromVariable));
+  withLocation(file, () => checkLimit('services', Object.keys(enabled.services).length));
   const services = Object.keys(enabled.services).map((name) =>
-    at(`${file}: services.${name}`, () => resolveService(name, enabled, scope)),
+    withLocation(`${file}: services.${name}`, () => resolveService(name, enabled, scope)),
   );
   return {
     file,
@@ -105,8 +105,8 @@ function load(
   root: string,
   environment: NodeJS.ProcessEnv,
   unset: Set<string>,
-  envFileFor: Scope['envFileFor'],
-): { readonly model: Model; readonly scope: Scope } {
+  envFileFor: LoadScope['envFileFor'],
+): { readonly model: Model; readonly scope: LoadScope } {
   const folder = dirname(paths[0]!);
   const shellVariables = new Map(Object.entries(environment));
   const onUnset = (name: string): void => void unset.add(name);
@@ -117,7 +117,7 @@ function load(
   };
   const outer = withEnvFiles({ folder, root, trail: [], variables, envFileFor });
   // Returns a scope in which COMPOSE_PROJECT_NAME defaults to `project`.
-  const scopeForProject = (project: string): Scope => ({
+  const scopeForProject = (project: string): LoadScope => ({
     ...outer,
     countIncludes: counterFor('includes'),
     variables: {

@@ -6,15 +6,15 @@ import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { usageError } from '../../core/errors.ts';
 import { fields } from '../../core/data/fields.ts';
-import { readText } from './document.ts';
+import { readComposeText } from './document.ts';
 import { parseEnvFile } from './env-file.ts';
 import { isKnownKey, type Assignments, type ServiceFields } from './fields.ts';
-import type { Variables } from './interpolate.ts';
+import type { VariableLookup } from './interpolate.ts';
 import { type Lifecycle, lifecycleOf } from './lifecycle.ts';
-import type { Model, Scope } from './model.ts';
+import type { Model, LoadScope } from './model.ts';
 import type { Mount } from './mounts.ts';
 import { shutdownOf } from './shutdown.ts';
-import { at, own, unique } from './values.ts';
+import { withLocation, own, unique } from './values.ts';
 
 export interface Service {
   readonly name: string;
@@ -55,7 +55,7 @@ export interface Build {
 }
 
 /** `model` has the enabled services only. */
-export function resolveService(name: string, model: Model, scope: Scope): Service {
+export function resolveService(name: string, model: Model, scope: LoadScope): Service {
   const service = model.services[name]!;
   const { build, image } = service;
   if (build === undefined && (image ?? '') === '') throw usageError('needs an image or a build');
@@ -106,7 +106,7 @@ export const dependenciesOf = ({ depends_on = {}, links = [] }: ServiceFields): 
   unique([...Object.keys(depends_on), ...links.map((link) => link.split(':')[0]!)]);
 
 /** The commands and variables of these services in one string, to search for addresses. */
-export const settingsOf = (services: readonly Service[]): string =>
+export const searchableSettings = (services: readonly Service[]): string =>
   services
     .flatMap(({ environment, command = [], entrypoint = [] }) => [
       ...Object.values(environment),
@@ -116,12 +116,12 @@ export const settingsOf = (services: readonly Service[]): string =>
     .join(' ');
 
 /** Merges the service's `env_file`s and its `environment`, which wins. */
-function environmentOf(service: ServiceFields, scope: Scope): Service['environment'] {
+function environmentOf(service: ServiceFields, scope: LoadScope): Service['environment'] {
   const { variables, root } = scope;
   const inline = resolveAssignments(service.environment ?? {}, variables);
   const loaded = new Map<string, string>();
   // The variables to which a value in an env file may refer.
-  const visible: Variables = {
+  const visible: VariableLookup = {
     ...variables,
     get: (name) => variables.get(name) ?? own(inline, name) ?? loaded.get(name),
   };
@@ -129,7 +129,9 @@ function environmentOf(service: ServiceFields, scope: Scope): Service['environme
     if (!required && !existsSync(path)) continue;
     const location = `env_file ${relative(root, path)}`;
     const file = scope.envFileFor?.(path, true) ?? path;
-    for (const [name, value] of at(location, () => parseEnvFile(readText(file), visible, raw)))
+    for (const [name, value] of withLocation(location, () =>
+      parseEnvFile(readComposeText(file), visible, raw),
+    ))
       loaded.set(name, value);
   }
   // `environment` hides an env file's value even if it lists the name without any value.
@@ -140,7 +142,7 @@ function environmentOf(service: ServiceFields, scope: Scope): Service['environme
 /** Fills in each name without a value from `variables`, and drops it if it is not set there. */
 const resolveAssignments = (
   assignments: Assignments,
-  variables: Variables,
+  variables: VariableLookup,
 ): Record<string, string> =>
   Object.fromEntries(
     Object.entries(assignments).flatMap(([name, literal]) => {

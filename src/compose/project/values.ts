@@ -7,7 +7,7 @@ import { DspError, usageError } from '../../core/errors.ts';
 export type Mapping = Readonly<Record<string, unknown>>;
 
 /** Prefixes the message of a usage error with where it occurred. */
-export function at<T>(location: string, read: () => T): T {
+export function withLocation<T>(location: string, read: () => T): T {
   try {
     return read();
   } catch (thrown) {

@@ -9,7 +9,7 @@ import { groupServices, type Group } from '../project/groups.ts';
 import { listeningOf } from '../project/listening.ts';
 import { mailCatcherPort } from '../project/mail-catchers.ts';
 import { readProject, type ComposeSource, type Project } from '../project/project.ts';
-import { at, own, unique } from '../project/values.ts';
+import { withLocation, own, unique } from '../project/values.ts';
 import { usageError } from '../../core/errors.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
 import { nearestHint } from '../../core/text/nearest.ts';
@@ -116,7 +116,7 @@ function groupRole(group: Group, groups: readonly Group[], project: Project, fil
   const [first] = members;
   const stage = stageOf(first, project);
   const converted = members.map((member) =>
-    at(`${project.file}: services.${member.name}`, () =>
+    withLocation(`${project.file}: services.${member.name}`, () =>
       serviceRole(member, stage, project, files),
     ),
   );

@@ -10,14 +10,14 @@ import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, posix } from 'node:path';
 import { homeFolder } from '../../core/host/home.ts';
-import type { Stage } from '../project/dockerfile.ts';
+import type { DockerfileStage } from '../project/dockerfile.ts';
 import { type Mount, volumeOf } from '../project/mounts.ts';
 import type { Service } from '../project/service.ts';
 import { unique } from '../project/values.ts';
 import { isWithin } from '../../core/host/paths.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 import type { ImageLayout } from './image-layout.ts';
-import { looksLikeData, reachesHost, type Storage } from './storage.ts';
+import { looksLikeData, reachesHost, type ServiceStorage } from './storage.ts';
 
 /**
  * Returns the mounts in order; of two at one path, the later one wins. A mount's `content` is a
@@ -27,9 +27,9 @@ import { looksLikeData, reachesHost, type Storage } from './storage.ts';
  */
 export function hostMountsOf(
   service: Service,
-  stage: Stage | undefined,
+  stage: DockerfileStage | undefined,
   layout: ImageLayout | undefined,
-  { dataFolder, shared }: Storage,
+  { dataFolder, shared }: ServiceStorage,
   project: string,
 ): readonly HostMount[] {
   const context = service.build?.context ?? project;

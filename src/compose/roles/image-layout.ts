@@ -7,11 +7,11 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { copiedFiles, foldersFor, type PathMapping, sourceIn } from '../project/copied-files.ts';
-import type { Stage } from '../project/dockerfile.ts';
+import type { DockerfileStage } from '../project/dockerfile.ts';
 import type { Service } from '../project/service.ts';
 import { unique } from '../project/values.ts';
 import { isFolder, isWithin } from '../../core/host/paths.ts';
-import { commandOf } from './shell.ts';
+import { containerCommandOf } from './shell.ts';
 import { looksLikeData, reachesHost } from './storage.ts';
 
 export interface ImageLayout {
@@ -36,7 +36,11 @@ export interface ImageLayout {
 const movedMax = 100;
 
 /** Without `followsCopies`, the build context is used as the `WORKDIR`. */
-export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boolean): ImageLayout {
+export function imageLayoutOf(
+  service: Service,
+  stage: DockerfileStage,
+  followsCopies: boolean,
+): ImageLayout {
   const { context } = service.build!;
   const copied = followsCopies ? copiedFiles(stage, context) : [];
   const home = followsCopies
@@ -85,7 +89,11 @@ export function imageLayoutOf(service: Service, stage: Stage, followsCopies: boo
  * Chooses the host folder for the `WORKDIR`. In order of preference: a bind mount there, a copied
  * folder with a file that the command names, any copied folder, and the build context.
  */
-function homeOf(service: Service, stage: Stage, copied: readonly PathMapping[]): PathMapping {
+function homeOf(
+  service: Service,
+  stage: DockerfileStage,
+  copied: readonly PathMapping[],
+): PathMapping {
   const { context } = service.build!;
   const { workingFolder: cwd = stage.workingFolder } = service;
   // The service's `working_dir` replaces the `WORKDIR`, unless it is relative or lies below it.
@@ -98,7 +106,7 @@ function homeOf(service: Service, stage: Stage, copied: readonly PathMapping[]):
   const folders = foldersFor(target, copied).filter((path) => isWithin(path, context));
   // The words of the command, in which a package manager stands for the `package.json` that it
   // reads.
-  const words = commandOf(service, stage)
+  const words = containerCommandOf(service, stage)
     .join(' ')
     .replace(/\b(npm|yarn|pnpm) /, 'package.json ')
     .split(/\s+/);

@@ -5,8 +5,8 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { usageError } from '../../core/errors.ts';
 import { isWithin } from '../../core/host/paths.ts';
-import { readText } from '../project/document.ts';
-import { at, unique } from '../project/values.ts';
+import { readComposeText } from '../project/document.ts';
+import { withLocation, unique } from '../project/values.ts';
 
 export interface MountedFiles {
   /** The path of a file on this host; undefined if no mount has it. */
@@ -47,7 +47,7 @@ export function mountedFiles(mounts: Readonly<Record<string, string>>): MountedF
       const source = find(path);
       if (source === undefined) throw usageError(`none of its mounts has the file ${path}`);
       if (++reads > readsMax) throw usageError(`its files include each other: ${path}`);
-      return at(source, () => readText(source));
+      return withLocation(source, () => readComposeText(source));
     },
     list(folder, ending) {
       const source = locate(folder, 'isDirectory');

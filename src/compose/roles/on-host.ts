@@ -5,8 +5,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join, posix } from 'node:path';
-import { readText } from '../project/document.ts';
-import type { Stage } from '../project/dockerfile.ts';
+import { readComposeText } from '../project/document.ts';
+import type { DockerfileStage } from '../project/dockerfile.ts';
 import type { Service } from '../project/service.ts';
 import { plainWords } from '../../core/text/shell-words.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -16,8 +16,8 @@ import { isWithin } from '../../core/host/paths.ts';
 import type { ComposeService, RoleNode } from '../../core/seams/role.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { ImageLayout } from './image-layout.ts';
-import { commandOf, isInit, shellOfImage, withShellOf } from './shell.ts';
-import type { Storage } from './storage.ts';
+import { containerCommandOf, isInit, shellOfImage, withShellOf } from './shell.ts';
+import type { ServiceStorage } from './storage.ts';
 
 /**
  * Returns the role's working folder, command and environment, with the image's paths translated to
@@ -26,11 +26,14 @@ import type { Storage } from './storage.ts';
  */
 export function builtOnHost(
   service: Service,
-  stage: Stage,
+  stage: DockerfileStage,
   { home, originalOf, sourceOf }: ImageLayout,
-  storage: Storage,
+  storage: ServiceStorage,
 ): { role: RoleDefinition; shell: ComposeService['shell'] } | undefined {
-  const { command: imageCommand, shell } = withShellOf(stage.base, commandOf(service, stage));
+  const { command: imageCommand, shell } = withShellOf(
+    stage.base,
+    containerCommandOf(service, stage),
+  );
   if (imageCommand.length === 0) return undefined;
   // Returns the existing host path for a path of the image.
   const existingHostPath = (path: string): string | undefined => {
@@ -98,7 +101,7 @@ function shellOfNpm(command: readonly string[], image: string, folder: string): 
   const name = /^npm (?:run )?([\w:-]+)$/.exec(unwrap(command, undefined).join(' '))?.[1];
   const script = name && scriptIn(folder, name);
   const settings = join(folder, '.npmrc');
-  if (!script || (existsSync(settings) && /^script-shell/m.test(readText(settings))))
+  if (!script || (existsSync(settings) && /^script-shell/m.test(readComposeText(settings))))
     return undefined;
   return withShellOf(image, ['sh', '-c', script]).shell && 'dies';
 }
@@ -113,7 +116,7 @@ const absolutePath = /(?<=^|[\s='"]|(?:file|sqlite):(?:\/\/)?)\/(?!\/)[^\s'":,;?
  * Translates a path in a read-only mount or the data folder. A writable mount keeps its path, at
  * which the node finds a copy.
  */
-function hostPathOf(path: string, storage: Storage, node: RoleNode): string | undefined {
+function hostPathOf(path: string, storage: ServiceStorage, node: RoleNode): string | undefined {
   const { dataFolder, files, readOnly } = storage;
   const [target, source] =
     Object.entries(files).findLast(([each]) => isWithin(path, each) && readOnly.includes(each)) ??

@@ -18,8 +18,8 @@ import { valueFor } from './combine.ts';
 import { additionsOf } from './extensions.ts';
 import { mountedFiles, type MountedFiles } from './mounted-files.ts';
 import { serverArguments } from './server-command.ts';
-import { settingsInCommand, withFiles, type Setting } from './server-settings.ts';
-import type { Storage } from './storage.ts';
+import { settingsInCommand, withFiles, type ServerSetting } from './server-settings.ts';
+import type { ServiceStorage } from './storage.ts';
 
 export interface Converted {
   readonly role: RoleDefinition;
@@ -35,7 +35,7 @@ export interface Converted {
 export function readyMadeRole(
   kind: ReadyMade,
   service: Service,
-  storage: Storage,
+  storage: ServiceStorage,
 ): Converted | undefined {
   const { environment, image = '' } = service;
   const data = service.mounts.find(
@@ -56,7 +56,10 @@ export function readyMadeRole(
     for (const name of names) for (const each of [name, `${name}_FILE`]) unused.delete(each);
     return names.map((name) => valueOf(name, service, files)).find((value) => value);
   };
-  const convert = (settings: readonly Setting[], variables?: ServiceVariables): RoleDefinition =>
+  const convert = (
+    settings: readonly ServerSetting[],
+    variables?: ServiceVariables,
+  ): RoleDefinition =>
     converters[kind]({
       image,
       environment,
@@ -73,7 +76,7 @@ export function readyMadeRole(
     const command = settingsInCommand(kind, words, ignored);
     const settings = withFiles(kind, command, { image, files, ignored });
     // Replaces each value that is the target of a mount with the mount's host path.
-    const asMounted = ([name, ...values]: Setting): Setting => [
+    const asMounted = ([name, ...values]: ServerSetting): ServerSetting => [
       name,
       ...values.map((value) => own(storage.files, value) ?? value),
     ];
@@ -154,7 +157,7 @@ function inContainersOnly(
 
 interface Input extends Pick<Service, 'environment'> {
   readonly image: string;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly ServerSetting[];
   /** The first of these variables that has a value. */
   readonly variable: (...names: readonly string[]) => string | undefined;
   /** The environment for the init scripts. */
@@ -215,5 +218,5 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> 
     }),
 };
 
-const byName = (settings: readonly Setting[]): Settings =>
+const byName = (settings: readonly ServerSetting[]): Settings =>
   Object.fromEntries(settings.map(([name, value = '']) => [name, value]));

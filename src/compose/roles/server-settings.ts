@@ -7,7 +7,7 @@ import { posix } from 'node:path';
 import type { ReadyMade } from '../project/images.ts';
 import type { MountedFiles } from './mounted-files.ts';
 
-export type Setting = readonly [name: string, ...values: string[]];
+export type ServerSetting = readonly [name: string, ...values: string[]];
 
 /**
  * Parses a server's arguments. Redis's configuration file becomes a setting with the name `''`.
@@ -17,7 +17,7 @@ export function settingsInCommand(
   kind: ReadyMade,
   words: readonly string[],
   ignored: string[],
-): Setting[] {
+): ServerSetting[] {
   const settings: [string, ...string[]][] = [];
   const rest = [...words];
   for (let word; (word = rest.shift()) !== undefined;) {
@@ -35,7 +35,7 @@ export function settingsInCommand(
     if (name === undefined) ignored.push(`command ${word}`);
     else settings.push([name, value]);
   }
-  const isReserved = ([name]: Setting): boolean => reservedSettings[kind].test(name);
+  const isReserved = ([name]: ServerSetting): boolean => reservedSettings[kind].test(name);
   ignored.push(...settings.filter(isReserved).map(([name]) => `command ${name}`));
   return settings.filter((setting) => !isReserved(setting));
 }
@@ -69,9 +69,9 @@ interface Source {
 /** Returns the settings from the configuration files and then the command's, with host paths. */
 export function withFiles(
   kind: ReadyMade,
-  command: readonly Setting[],
+  command: readonly ServerSetting[],
   { image, files, ignored }: Source,
-): Setting[] {
+): ServerSetting[] {
   // The command's settings that name a configuration file. Such a file replaces the default files,
   // unless it is MySQL's `defaults-extra-file`.
   const namesFile = /^(|include|config[-_]file|defaults(-extra)?-file)$/;
@@ -81,13 +81,13 @@ export function withFiles(
     ...(readsDefaultFiles ? defaultConfigFiles(kind, files) : []),
     ...fileSettings.map(([, path = '']) => path),
   ];
-  const ignore = (name: string): Setting[] => {
+  const ignore = (name: string): ServerSetting[] => {
     ignored.push(`setting ${name}`);
     return [];
   };
   // Translates a setting whose value is a container path, or drops it. A password may begin with a
   // slash without being a path, and the binary log keeps only its file name.
-  const onHost = (setting: Setting): Setting[] => {
+  const onHost = (setting: ServerSetting): ServerSetting[] => {
     const [name, value = '', ...rest] = setting;
     if (!value.startsWith('/') || /pass$|auth$/.test(name)) return [setting];
     if (/^log[-_]bin$/.test(name)) return [[name, posix.basename(value)]];
@@ -110,7 +110,7 @@ export function withFiles(
 }
 
 /** With `loose-`, MariaDB only warns about a setting that just MySQL has, and vice versa. */
-const loosely = ([name, ...values]: Setting): Setting => [
+const loosely = ([name, ...values]: ServerSetting): ServerSetting => [
   name === 'port' ? name : `loose-${name}`,
   ...values,
 ];
@@ -128,12 +128,12 @@ function defaultConfigFiles(kind: ReadyMade, { find, list }: MountedFiles): read
   ];
 }
 
-type Reader = (path: string, files: MountedFiles, image: string) => Setting[];
+type Reader = (path: string, files: MountedFiles, image: string) => ServerSetting[];
 
 /** For each database, a parser of its configuration file that follows includes. */
 const readers: Readonly<Record<ReadyMade, Reader>> = {
   postgres: (path, files, image) =>
-    linesOf(files.read(path)).flatMap((line): Setting[] => {
+    linesOf(files.read(path)).flatMap((line): ServerSetting[] => {
       // `name = value` or `name = 'value'`; the equals sign is optional.
       const [, key, quoted, plain = ''] =
         /^([\w.]+)\s*=?\s*(?:'((?:''|\\.|[^'\\])*)'|([^\s#]*))/.exec(line) ?? [];
@@ -154,7 +154,7 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
       ...(/mariadb/.test(image) ? ['mariadb', 'mariadbd', 'client-server'] : []),
     ]);
     let group = '';
-    return linesOf(files.read(path)).flatMap((line): Setting[] => {
+    return linesOf(files.read(path)).flatMap((line): ServerSetting[] => {
       const [, isFolder, other] = /^!include(dir)?\s+(.*)/.exec(line) ?? [];
       if (other !== undefined)
         return (isFolder ? files.list(other, '.cnf') : [other].filter(files.find)).flatMap((each) =>
@@ -169,7 +169,7 @@ const readers: Readonly<Record<ReadyMade, Reader>> = {
     });
   },
   redis: (path, files, image) =>
-    linesOf(files.read(path)).flatMap((line): Setting[] => {
+    linesOf(files.read(path)).flatMap((line): ServerSetting[] => {
       // A line is a list of words, each of which may be in double or single quotes.
       const [name = '', ...values] = Array.from(
         line.matchAll(/"((?:\\.|[^"\\])*)"|'([^']*)'|\S+/g),

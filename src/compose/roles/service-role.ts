@@ -5,7 +5,7 @@
  */
 import { existsSync } from 'node:fs';
 import { buildOf } from '../project/build.ts';
-import type { Stage } from '../project/dockerfile.ts';
+import type { DockerfileStage } from '../project/dockerfile.ts';
 import { knownImage, readyMadeFor } from '../project/images.ts';
 import { volumeOf } from '../project/mounts.ts';
 import type { Project } from '../project/project.ts';
@@ -21,7 +21,7 @@ import { imageLayoutOf } from './image-layout.ts';
 import { withUsableRoot } from './mysql-root.ts';
 import { builtOnHost } from './on-host.ts';
 import { readyMadeRole } from './ready-made.ts';
-import { type SharedVolumes, storageOf, type Storage } from './storage.ts';
+import { type SharedVolumes, storageOf, type ServiceStorage } from './storage.ts';
 
 export interface ServiceRole {
   readonly role: RoleDefinition;
@@ -43,7 +43,7 @@ export interface FileSettings {
 /** `stage` is the service's Dockerfile stage, if it is built here. */
 export function serviceRole(
   original: Service,
-  stage: Stage | undefined,
+  stage: DockerfileStage | undefined,
   project: Project,
   { volumes, followsCopies }: FileSettings,
 ): ServiceRole {
@@ -109,7 +109,7 @@ export function serviceRole(
 /**
  * The volumes that nodes share, by container path. Shared copies of host files are not included.
  */
-const volumesOf = ({ shared }: Storage): Record<string, SharedVolume> =>
+const volumesOf = ({ shared }: ServiceStorage): Record<string, SharedVolume> =>
   Object.fromEntries(
     [...shared]
       .filter(([, { content }]) => content !== 'copy')
@@ -120,7 +120,7 @@ const volumesOf = ({ shared }: Storage): Record<string, SharedVolume> =>
   );
 
 /** The fields of the role that say how to run it in a container. */
-function containerRole(service: Service, storage: Storage): RoleDefinition {
+function containerRole(service: Service, storage: ServiceStorage): RoleDefinition {
   const { dataFolder, files, readOnly } = storage;
   const volumes = volumesOf(storage);
   const { image, build, command = [], entrypoint, user, workingFolder, healthCheck } = service;

@@ -11,12 +11,15 @@
  * None has a handler for SIGTERM, so process 1 ignores it and any other process dies of it.
  */
 import { basename } from 'node:path';
-import type { Stage } from '../project/dockerfile.ts';
+import type { DockerfileStage } from '../project/dockerfile.ts';
 import type { Service } from '../project/service.ts';
 import type { ComposeService } from '../../core/seams/role.ts';
 
 /** As in Docker, a new entrypoint discards the image's command. */
-export const commandOf = ({ entrypoint, command }: Service, stage: Stage): readonly string[] => [
+export const containerCommandOf = (
+  { entrypoint, command }: Service,
+  stage: DockerfileStage,
+): readonly string[] => [
   ...(entrypoint ?? stage.entrypoint ?? []),
   ...(command ?? (entrypoint ? [] : (stage.command ?? []))),
 ];

@@ -21,7 +21,7 @@ export interface Sharing {
 /** Keyed by the result of `volumeOf`. */
 export type SharedVolumes = ReadonlyMap<string, Sharing>;
 
-export interface Storage {
+export interface ServiceStorage {
   /** The data folder's path in the container. */
   readonly dataFolder: string | undefined;
   /** Paths of this host, by their path in the container. */
@@ -40,7 +40,7 @@ export function storageOf(
   declared: readonly string[],
   project: string,
   volumes: SharedVolumes = new Map(),
-): Storage {
+): ServiceStorage {
   const shared = new Map<Mount, Sharing>();
   const ignored: string[] = [];
   for (const mount of service.mounts) {

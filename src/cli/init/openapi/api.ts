@@ -3,7 +3,7 @@
  * that prepare their objects, a login and credentials.
  */
 import { relative, resolve } from 'node:path';
-import { at } from '../../../compose/project/values.ts';
+import { withLocation } from '../../../compose/project/values.ts';
 import { DspError, usageError } from '../../../core/errors.ts';
 import type { Sourced } from '../findings.ts';
 import { type GeneratedAction, actionOf } from './action.ts';
@@ -41,7 +41,8 @@ export function surveyApi(
   named: string | undefined,
   preferred = '',
 ): { readonly api?: Api; readonly problem?: Sourced<string> } {
-  if (named !== undefined) return { api: at(`--openapi ${named}`, () => readApi(named, folder)) };
+  if (named !== undefined)
+    return { api: withLocation(`--openapi ${named}`, () => readApi(named, folder)) };
   const isPreferred = (file: string): number => Number(file.split('/').includes(preferred));
   const files = apiFilesIn(folder).toSorted((a, b) => isPreferred(b) - isPreferred(a));
   let problem: Sourced<string> | undefined;

@@ -1,7 +1,7 @@
 /** Reads an OpenAPI or Swagger file, and follows its `$ref`s within the project. */
 import { existsSync, statSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
-import { readText } from '../../../compose/project/document.ts';
+import { readComposeText } from '../../../compose/project/document.ts';
 import { parseYaml } from '../../../compose/project/yaml.ts';
 import { DspError, messageOf, usageError } from '../../../core/errors.ts';
 import { strictJson } from '../../../core/text/json-comments.ts';
@@ -75,7 +75,7 @@ function parseFile(path: string): unknown {
   const stats = existsSync(path) ? statSync(path) : undefined;
   if (stats !== undefined && (!stats.isFile() || stats.size > bytesMax))
     throw usageError('it is not a file of at most 50 MB');
-  const text = readText(path, { isLimited: false });
+  const text = readComposeText(path, { isLimited: false });
   const parsers = [
     ...(/^\s*[{/]/.test(text) ? [(): unknown => JSON.parse(strictJson(text))] : []),
     (): unknown => parseYaml(text),
