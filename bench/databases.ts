@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { configSchema } from '../src/config/schema.ts';
 import { loadConfig } from '../src/config/load.ts';
-import { settingsOf } from '../src/config/settings.ts';
+import { settingsFromConfig } from '../src/config/settings.ts';
 import { childrenCpuSeconds } from '../src/core/host/children-cpu.ts';
 import { definitionsWith } from '../src/run/plan/definitions.ts';
 import { makePlan } from '../src/run/plan/plan.ts';
@@ -50,7 +50,7 @@ async function measureOneRun(): Promise<void> {
   const given = { runtime: 'sim', system: 'wallets', workload: 'deposits', seed: '1' };
   const option = { fixed: 'true', 'sim.conditions': 'calm' };
   const config = configSchema.parse({ ...given, option, timeLimit: 15, concurrency: 20 });
-  const plan = makePlan(settingsOf(config), definitions);
+  const plan = makePlan(settingsFromConfig(config), definitions);
   let statements = 0;
   await simulate(plan, definitions, {
     onDelivery({ to, frame }) {

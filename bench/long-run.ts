@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { configSchema } from '../src/config/schema.ts';
-import { settingsOf } from '../src/config/settings.ts';
+import { settingsFromConfig } from '../src/config/settings.ts';
 import { builtIn } from '../src/run/plan/definitions.ts';
 import { makePlan } from '../src/run/plan/plan.ts';
 import { builtDsp } from './built-dsp.ts';
@@ -21,7 +21,7 @@ const operations = Number(process.argv[2] ?? 25_000_000);
 
 const parent = mkdtempSync(join(tmpdir(), 'dsp-long-'));
 try {
-  const settings = settingsOf(configSchema.parse({ seed: '1', timeLimit: 3600 }));
+  const settings = settingsFromConfig(configSchema.parse({ seed: '1', timeLimit: 3600 }));
   const folder = join(parent, 'run');
   writeLongRun(folder, makePlan(settings, builtIn), operations);
   await measure('dsp check', builtDsp('check', folder));

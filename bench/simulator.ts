@@ -11,7 +11,7 @@ import { globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readRows } from '../src/campaign/row-file.ts';
 import { configSchema } from '../src/config/schema.ts';
-import { settingsOf } from '../src/config/settings.ts';
+import { settingsFromConfig } from '../src/config/settings.ts';
 import { nsPerSecond } from '../src/core/time.ts';
 import { builtIn } from '../src/run/plan/definitions.ts';
 import { familiesOf } from '../src/run/plan/families.ts';
@@ -50,7 +50,7 @@ async function speedOf(nodes: number, seed: string): Promise<number> {
     seed,
     option: { 'sim.conditions': 'calm' },
   });
-  const plan = makePlan(settingsOf(config), builtIn);
+  const plan = makePlan(settingsFromConfig(config), builtIn);
   const began = process.cpuUsage();
   const { history, failure } = await simulate(plan, builtIn);
   const { user, system } = process.cpuUsage(began);

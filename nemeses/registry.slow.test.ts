@@ -3,7 +3,7 @@ import { replicatedLog } from '../nodes/replicated-log/system.ts';
 import { scaled } from '../test/support/size.ts';
 import { builtIn } from '../src/run/plan/definitions.ts';
 import { configSchema } from '../src/config/schema.ts';
-import { settingsOf } from '../src/config/settings.ts';
+import { settingsFromConfig } from '../src/config/settings.ts';
 import { isNemesis } from '../src/core/history/entry.ts';
 import { makePlan } from '../src/run/plan/plan.ts';
 import { familiesOf } from '../src/run/plan/families.ts';
@@ -16,7 +16,7 @@ const all = [...each, ['all of them together', families] as const];
 /** A simulated run at the default settings, and its verdict. */
 async function run(nemesis: readonly string[], given: object = {}) {
   const config = configSchema.parse({ runtime: 'sim', seed: '1', nemesis, ...given });
-  const plan = makePlan(settingsOf(config), builtIn);
+  const plan = makePlan(settingsFromConfig(config), builtIn);
   const simulated = await simulate(plan, builtIn);
   return { simulated, verdict: await judgeSimulated(plan, simulated) };
 }

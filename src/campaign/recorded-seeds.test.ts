@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { configSchema } from '../config/schema.ts';
-import { settingsOf } from '../config/settings.ts';
+import { settingsFromConfig } from '../config/settings.ts';
 import { scratchFolder } from '../core/host/scratch-folder.ts';
 import { builtIn } from '../run/plan/definitions.ts';
 import type { HuntResult } from './hunt.ts';
@@ -13,7 +13,7 @@ const folder = scratchFolder();
 afterAll(() => folder[Symbol.dispose]());
 const path = join(folder.path, 'seeds.txt');
 
-const settings = settingsOf(configSchema.parse({ runtime: 'sim', seed: '1' }));
+const settings = settingsFromConfig(configSchema.parse({ runtime: 'sim', seed: '1' }));
 const selftest = selftestOf(settings, { seeds: 3, rightSeeds: 0 }, builtIn);
 
 test('tries the recorded nemesis and seed first, and the others after a miss', () => {

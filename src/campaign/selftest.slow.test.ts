@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { sampled } from '../../test/support/size.ts';
 import { configSchema } from '../config/schema.ts';
-import { settingsOf } from '../config/settings.ts';
+import { settingsFromConfig } from '../config/settings.ts';
 import { headlineLines } from '../core/findings/headline-lines.ts';
 import { builtIn } from '../run/plan/definitions.ts';
 import { judgeSimulated, simulate } from '../run/simulate.ts';
 import { withRecordedSeeds } from './recorded-seeds.ts';
 import { plansOfHunt, selftestOf } from './selftest.ts';
 
-const settings = settingsOf(configSchema.parse({ runtime: 'sim', seed: '1' }));
+const settings = settingsFromConfig(configSchema.parse({ runtime: 'sim', seed: '1' }));
 const selftest = selftestOf(settings, { seeds: 1, rightSeeds: 0, isFree: () => true }, builtIn);
 const { hunts } = withRecordedSeeds(selftest, 'test/selftest-seeds.txt');
 

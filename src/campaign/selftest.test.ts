@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { patternNamed, patternNames } from '../../nodes/patterns/registry.ts';
 import { configSchema } from '../config/schema.ts';
-import { settingsOf } from '../config/settings.ts';
+import { settingsFromConfig } from '../config/settings.ts';
 import { builtIn } from '../run/plan/definitions.ts';
 import { selftestOf } from './selftest.ts';
 
 /** The plans of the correct systems when these bugs are searched for; by default all bugs. */
 function rightPlans(...bug: readonly string[]) {
   const config = configSchema.parse({ runtime: 'sim', seed: '1', bug });
-  const { right } = selftestOf(settingsOf(config), { seeds: 1, rightSeeds: 1 }, builtIn);
+  const { right } = selftestOf(settingsFromConfig(config), { seeds: 1, rightSeeds: 1 }, builtIn);
   return right!.cells.map(({ plan }) => plan);
 }
 

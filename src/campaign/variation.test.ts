@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { configSchema } from '../config/schema.ts';
-import { settingsOf } from '../config/settings.ts';
+import { settingsFromConfig } from '../config/settings.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { builtIn } from '../run/plan/definitions.ts';
 import { makePlan } from '../run/plan/plan.ts';
@@ -8,7 +8,7 @@ import { variationOf, variedPlan } from './variation.ts';
 
 const planOf = (config: object = {}): Plan =>
   makePlan(
-    settingsOf(
+    settingsFromConfig(
       configSchema.parse({ runtime: 'sim', seed: '1', nemesis: ['partition'], ...config }),
     ),
     builtIn,

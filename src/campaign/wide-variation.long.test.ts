@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { configSchema } from '../config/schema.ts';
-import { settingsOf } from '../config/settings.ts';
+import { settingsFromConfig } from '../config/settings.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { builtIn } from '../run/plan/definitions.ts';
 import { makePlan } from '../run/plan/plan.ts';
@@ -8,7 +8,7 @@ import { easedRun, plannedRuns } from './campaign.ts';
 import { cellsOf, type MatrixEntries } from './cells.ts';
 
 function drawn(entries: Partial<MatrixEntries>, count: number, config: object = {}): Plan[] {
-  const settings = settingsOf(configSchema.parse({ runtime: 'sim', seed: '1', ...config }));
+  const settings = settingsFromConfig(configSchema.parse({ runtime: 'sim', seed: '1', ...config }));
   const matrix: MatrixEntries = {
     systems: new Map([['replicated-log', ['register']]]),
     nemeses: [['all']],

@@ -3,7 +3,7 @@
  * all are checked at once.
  */
 import type { CompleteConfig } from '../config/schema.ts';
-import { seedOfRun, settingsOf } from '../config/settings.ts';
+import { seedOfRun, settingsFromConfig } from '../config/settings.ts';
 import type { SettingSources, Plan } from '../core/model/plan.ts';
 import type { Definitions } from '../run/plan/definitions.ts';
 import { makePlan } from '../run/plan/plan.ts';
@@ -21,7 +21,7 @@ export function plansOf(
   definitions: Definitions,
   given?: SettingSources,
 ): Iterator<Plan> & Iterable<Plan> {
-  const first = makePlan(settingsOf(config, given), definitions);
+  const first = makePlan(settingsFromConfig(config, given), definitions);
   return withSeeds(first, runCount(config));
 }
 

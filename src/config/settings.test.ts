@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { configSchema } from './schema.ts';
-import { seedOfRun, settingsOf } from './settings.ts';
+import { seedOfRun, settingsFromConfig } from './settings.ts';
 
-const complete = (config: object) => settingsOf(configSchema.parse(config));
+const complete = (config: object) => settingsFromConfig(configSchema.parse(config));
 
 describe('settings', () => {
   test('2n stands for twice the nodes', () => {

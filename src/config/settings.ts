@@ -14,7 +14,7 @@ export type Settings = Omit<
 >;
 
 /** `none` in a list with other nemeses is ignored. */
-export function settingsOf(config: CompleteConfig, given?: SettingSources): Settings {
+export function settingsFromConfig(config: CompleteConfig, given?: SettingSources): Settings {
   return {
     system: config.system,
     workload: config.workload,

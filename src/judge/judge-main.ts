@@ -13,7 +13,7 @@ import { HistoryTooLarge } from '../core/history/lists.ts';
 import type { Budget } from '../core/seams/checker.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { checkerOf } from '../config/definitions/own-check.ts';
-import { nameOf } from '../config/definitions/own-spec.ts';
+import { checkerNameOf } from '../config/definitions/own-spec.ts';
 import type { ReadHistory } from '../store/formats/history-builder.ts';
 import { toFailure } from './failure.ts';
 import { leaveLastWords } from './stories/last-words.ts';
@@ -46,7 +46,8 @@ async function judge({ source, checks, budget, config }: JudgeRequest): Promise<
   const checkers = checks.map((spec) => checkerOf(spec, () => workloadsOf(config)));
   const input = await loadWithin(source, budget);
   if (input === undefined) {
-    for (const spec of checks) await send({ kind: 'checked', check: tooLarge(nameOf(spec)) });
+    for (const spec of checks)
+      await send({ kind: 'checked', check: tooLarge(checkerNameOf(spec)) });
     return;
   }
   const { columns, torn, problems } = input.history;
@@ -57,7 +58,7 @@ async function judge({ source, checks, budget, config }: JudgeRequest): Promise<
   const memoryBytesMax = Math.max(0, budget.memoryBytesMax - bytesOfColumns(columns));
   await runChecks(
     checkers,
-    { ...input, checkers: checks.map(nameOf) },
+    { ...input, checkers: checks.map(checkerNameOf) },
     { ...budget, memoryBytesMax },
     (check) => send({ kind: 'checked', check: toSendable(check, source, input.history) }),
     // Sent at once, because the checker may exhaust the memory without returning to the event loop.

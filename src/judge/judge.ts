@@ -10,7 +10,7 @@
 import { harnessError } from '../core/errors.ts';
 import type { PartialResultListener } from '../core/seams/checker.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';
-import { nameOf } from '../config/definitions/own-spec.ts';
+import { checkerNameOf } from '../config/definitions/own-spec.ts';
 import { noProblems } from '../store/formats/problems.ts';
 import { type Child, startChild, type Stdin, timerMsMax } from './child.ts';
 import { toError, toFailure } from './failure.ts';
@@ -92,7 +92,7 @@ export function openJudge({
         if (outcome.kind === 'failed' && !(outcome.isLost && isLoaded)) throw outcome.error;
         // It may also have died between its last result and the end of its response.
         if (finished.length === request.checks.length) break;
-        const checker = nameOf(request.checks[finished.length]!);
+        const checker = checkerNameOf(request.checks[finished.length]!);
         finished.push({
           checkMs: request.budget.timeMsMax,
           ...(outcome.kind === 'failed'

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { patterns } from '../../nodes/patterns/registry.ts';
 import { simulatedSystems } from '../../nodes/simulated-systems.ts';
 import { configSchema } from '../config/schema.ts';
-import { settingsOf } from '../config/settings.ts';
+import { settingsFromConfig } from '../config/settings.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { triggerSettings } from './plan/bug-settings.ts';
 import { builtIn } from './plan/definitions.ts';
@@ -11,7 +11,7 @@ import { compareRuns, linesOf } from './recording/same-run.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
 
 const planOf = (config: object): Plan =>
-  makePlan(settingsOf(configSchema.parse({ runtime: 'sim', ...config })), builtIn);
+  makePlan(settingsFromConfig(configSchema.parse({ runtime: 'sim', ...config })), builtIn);
 
 describe('a system with immutable frames makes the same run whether or not they are copied', () => {
   const bugs = Object.entries(patterns)

@@ -7,14 +7,14 @@ import { builtIn } from './plan/definitions.ts';
 import { workloads } from '../../workloads/registry.ts';
 import type { Workload } from '../core/seams/workload.ts';
 import { configSchema } from '../config/schema.ts';
-import { settingsOf } from '../config/settings.ts';
+import { settingsFromConfig } from '../config/settings.ts';
 import { makePlan } from './plan/plan.ts';
 import { bindCalls } from './clients/session-calls.ts';
 import { judgeSimulated, simulate } from './simulate.ts';
 
 async function judgedRun(workload: string, nemesis: string, bug: readonly string[], seed = '1') {
   const given = { runtime: 'sim', workload, nemesis: [nemesis], timeLimit: 12, seed, bug };
-  const plan = makePlan(settingsOf(configSchema.parse(given)), builtIn);
+  const plan = makePlan(settingsFromConfig(configSchema.parse(given)), builtIn);
   const verdict = await judgeSimulated(plan, await simulate(plan, builtIn));
   const judge = workloads[workload as keyof typeof workloads].checks({})[0]!.checker;
   return { verdict, own: verdict.checks.find(({ checker }) => checker === judge)! };

@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { builtIn } from '../../src/run/plan/definitions.ts';
 import { exitStatusOfVerdict } from '../../src/cli/verdict-status.ts';
 import { configSchema } from '../../src/config/schema.ts';
-import { settingsOf } from '../../src/config/settings.ts';
+import { settingsFromConfig } from '../../src/config/settings.ts';
 import { environmentError } from '../../src/core/errors.ts';
 import { readHistory } from '../../src/store/read-history.ts';
 import type { Cluster, Runtime } from '../../src/core/seams/runtime.ts';
@@ -55,7 +55,7 @@ async function lose(until: 'under load' | 'set up', wrap?: Loss['wrap']) {
   const { ground } = loss;
   if (until === 'set up') ground.abort(daemonGone);
   const config = { seed: '1', nodes: 3, nemesis: ['partition'], timeLimit: 3600 };
-  const settings = settingsOf(configSchema.parse({ ...config, runtime: 'quicksand' }));
+  const settings = settingsFromConfig(configSchema.parse({ ...config, runtime: 'quicksand' }));
   const record = Promise.withResolvers<NonNullable<ReturnType<typeof recordOf>>>();
   const { folder, verdict } = await runPlan(makePlan(settings, builtIn), {
     definitions: builtIn,

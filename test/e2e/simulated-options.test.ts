@@ -8,7 +8,7 @@
 import { describe, expect, test } from 'vitest';
 import { nemeses } from '../../nemeses/registry.ts';
 import { configSchema } from '../../src/config/schema.ts';
-import { settingsOf } from '../../src/config/settings.ts';
+import { settingsFromConfig } from '../../src/config/settings.ts';
 import type { Nemesis } from '../../src/core/seams/nemesis.ts';
 import type { System } from '../../src/core/seams/system.ts';
 import type { Workload } from '../../src/core/seams/workload.ts';
@@ -49,7 +49,7 @@ async function verdictOf(system: System, workload: string, option: Options, isCa
         .map(({ family }) => family);
   const given = { runtime: 'sim', system: system.name, workload, option, nemesis };
   const config = configSchema.parse({ ...given, timeLimit: 8, seed: '1' });
-  const plan = makePlan(settingsOf(config), builtIn);
+  const plan = makePlan(settingsFromConfig(config), builtIn);
   return judgeSimulated(plan, await simulate(plan, builtIn));
 }
 

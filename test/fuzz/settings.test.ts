@@ -9,7 +9,7 @@ import { commands } from '../../src/cli/commands/index.ts';
 import { flagName, variableName } from '../../src/config/fields.ts';
 import { resolveWithFile } from '../../src/config/resolve.ts';
 import { configKeys } from '../../src/config/schema.ts';
-import { settingsOf } from '../../src/config/settings.ts';
+import { settingsFromConfig } from '../../src/config/settings.ts';
 import { defineWorkload } from '../../src/config/definitions/define-workload.ts';
 import { shortest } from '../../src/config/definitions/definition.fixture.ts';
 import { builtIn, definitionsWith } from '../../src/run/plan/definitions.ts';
@@ -65,7 +65,7 @@ test('values of a configuration file', async () => {
     told(async () => {
       const layer = { place: (name: string) => `dsp.config.ts: ${name}`, values };
       const { config } = await resolveWithFile({ ...sources, overrides: [layer] });
-      return planText(makePlan(settingsOf(config), builtIn));
+      return planText(makePlan(settingsFromConfig(config), builtIn));
     });
   const values = fc.dictionary(key, anything, { minKeys: 1, maxKeys: 3 });
   await fuzz(500, [values], isTold);
@@ -97,7 +97,7 @@ test('variables', async () => {
   const isTold = (texts: Readonly<Record<string, string>>) =>
     told(async () => {
       const { config } = await resolveWithFile({ ...sources, environment: texts });
-      return planText(makePlan(settingsOf(config), builtIn));
+      return planText(makePlan(settingsFromConfig(config), builtIn));
     });
   const texts = fc.dictionary(key.map(variableName), typed, { minKeys: 1, maxKeys: 3 });
   await fuzz(500, [texts], isTold);

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { campaignOf } from '../../../test/support/campaign.ts';
 import type { CampaignCell } from '../campaign.ts';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { builtIn } from '../../run/plan/definitions.ts';
 import { makePlan } from '../../run/plan/plan.ts';
 import { admit } from './admission.ts';
 import { buildOfDsp } from './build.ts';
 
-const plan = makePlan(settingsOf(configSchema.parse({ seed: '1' })), builtIn);
+const plan = makePlan(settingsFromConfig(configSchema.parse({ seed: '1' })), builtIn);
 const withCell = (changes: Partial<CampaignCell>) => ({
   campaign: { ...campaignOf({}), cells: [{ name: 'cell', plan, ...changes }] },
 });

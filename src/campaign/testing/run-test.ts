@@ -31,14 +31,19 @@ export interface TestRun extends Omit<BriefVerdict, 'verdict' | 'error' | 'error
 export async function runTest(options: RunTestOptions = {}): Promise<TestRun> {
   const { config: path, signal, ...overrides } = options;
   // Loaded here, because a configuration file imports this module too and needs none of it.
-  const [{ resolveWithFile }, { settingsOf }, { definitionsWith }, { makePlan }, workers] =
-    await Promise.all([
-      import('../../config/resolve.ts'),
-      import('../../config/settings.ts'),
-      import('../../run/plan/definitions.ts'),
-      import('../../run/plan/plan.ts'),
-      import('../workers/worker.ts'),
-    ]);
+  const [
+    { resolveWithFile },
+    { settingsFromConfig: settingsOf },
+    { definitionsWith },
+    { makePlan },
+    workers,
+  ] = await Promise.all([
+    import('../../config/resolve.ts'),
+    import('../../config/settings.ts'),
+    import('../../run/plan/definitions.ts'),
+    import('../../run/plan/plan.ts'),
+    import('../workers/worker.ts'),
+  ]);
   const { config, file, given } = await resolveWithFile({
     flags: {},
     overrides: [{ nameAtSource: (key) => `runTest: ${key}`, values: overrides }],

@@ -7,7 +7,7 @@ import { runSecondsMaxOf } from '../../campaign/runtime.ts';
 import type { IsFree } from '../../campaign/variation.ts';
 import { fromText } from '../../config/fields.ts';
 import type { ResolvedConfig } from '../../config/resolve.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Definitions } from '../../run/plan/definitions.ts';
 import { versions } from '../../run/versions.ts';
@@ -55,7 +55,7 @@ export function newCampaign(
   defaults: CampaignDefaults,
   definitions: Definitions,
 ): CampaignSpec {
-  const settings = settingsOf(config, given);
+  const settings = settingsFromConfig(config, given);
   const shard = shardFrom(flags.shard);
   if (shard !== undefined && config.seed === undefined)
     throw usageError('--shard needs --seed: without it, each part draws other seeds', '--seed 1');

@@ -15,7 +15,7 @@ import { selftestOf, type SelftestPlan } from '../../campaign/selftest.ts';
 import { seedsMax } from '../../campaign/campaign.ts';
 import { workersFor } from '../../campaign/runtime.ts';
 import { resolveWithFile } from '../../config/resolve.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { definitionsWith } from '../../run/plan/definitions.ts';
 import { listenForInterruption } from '../interruption.ts';
@@ -66,7 +66,7 @@ export async function openSelftest(
   const runtime = isSet('runtime') ? config.runtime : 'sim';
   const pattern = flags['pattern'] as string | undefined;
   const bug = config.bug.length === 0 && pattern !== undefined ? bugsOf(pattern) : config.bug;
-  const settings = settingsOf({ ...config, bug, runtime, seed: config.seed ?? '1' }, given);
+  const settings = settingsFromConfig({ ...config, bug, runtime, seed: config.seed ?? '1' }, given);
   const seeds = numberOf('--seeds', values.seeds, 1, seedsDefault);
   const rightSeeds = numberOf('--right-seeds', values.rightSeeds, 0, rightSeedsDefault);
   const size = {

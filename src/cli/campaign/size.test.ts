@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { builtIn } from '../../run/plan/definitions.ts';
 import { makePlan } from '../../run/plan/plan.ts';
 import { sizeLine } from './size.ts';
 
 function matrixOf(runtime: string, count: number) {
-  const plan = makePlan(settingsOf(configSchema.parse({ runtime, timeLimit: 30 })), builtIn);
+  const plan = makePlan(
+    settingsFromConfig(configSchema.parse({ runtime, timeLimit: 30 })),
+    builtIn,
+  );
   return { cells: ['a', 'b'].map((name) => ({ name, plan })), seeds: { first: '1', count } };
 }
 

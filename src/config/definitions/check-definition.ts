@@ -34,7 +34,7 @@ export const timeoutSeconds = is(
 ).optional();
 
 /** A schema for an optional, non-empty string. */
-export const text = (expected: string) => is<string>(expected, isText).optional();
+export const optionalString = (expected: string) => is<string>(expected, isText).optional();
 /** A schema for a required function. */
 export const func = (expected: string) => is(expected, isFunction);
 

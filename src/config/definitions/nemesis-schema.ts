@@ -1,6 +1,13 @@
 /** Validates the definition of a custom nemesis in a `dsp.config.ts`. */
 import { z } from 'zod';
-import { checkDefinition, func, is, isFunction, text, timeoutSeconds } from './check-definition.ts';
+import {
+  checkDefinition,
+  func,
+  is,
+  isFunction,
+  optionalString,
+  timeoutSeconds,
+} from './check-definition.ts';
 import type { NemesisDefinition } from './define-nemesis.ts';
 
 const commandStep = z.strictObject({ command: z.custom(isFunction) });
@@ -11,10 +18,10 @@ const step = is(
 
 const schema = z.strictObject(
   {
-    description: text('a sentence'),
+    description: optionalString('a sentence'),
     system: is('a system', (value) => typeof value === 'object' && value !== null).optional(),
-    role: text('the name of a role'),
-    target: text("targets in one string, such as 'one,leader'"),
+    role: optionalString('the name of a role'),
+    target: optionalString("targets in one string, such as 'one,leader'"),
     timeoutSeconds,
     start: step,
     stop: step,

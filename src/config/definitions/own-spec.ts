@@ -30,5 +30,5 @@ export const customCheckerReferenceOf = ({
 }: CheckerSpec): CustomCheckerReference | undefined =>
   checker === ownChecker ? (options as unknown as CustomCheckerReference) : undefined;
 
-export const nameOf = (spec: CheckerSpec): string =>
+export const checkerNameOf = (spec: CheckerSpec): string =>
   customCheckerReferenceOf(spec)?.name ?? spec.checker;

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { afterEach, describe, expect, test } from 'vitest';
 import { nodeIds } from '../../core/model/ids.ts';
 import type { NodeAddress, NodeStatus } from '../../core/seams/system.ts';
-import { settledOf, statusOf } from './status.ts';
+import { settledOf, statusCallOf } from './status.ts';
 
 const [n1, n2] = nodeIds(2) as [NodeStatus['node'], NodeStatus['node']];
 const nowhere: NodeAddress = { host: '127.0.0.1', port: 1, others: {} };
@@ -21,7 +21,7 @@ async function listening(onConnection: (socket: Socket) => void): Promise<NodeAd
 describe('a node is ready', () => {
   test('when its client port responds to the probe', async () => {
     const address = await listening((socket) => socket.on('data', () => socket.end('+PONG\r\n')));
-    expect(await statusOf({}, script)(address, 5000, n1, {})).toEqual({
+    expect(await statusCallOf({}, script)(address, 5000, n1, {})).toEqual({
       node: 'n1',
       role: 'member',
       leader: undefined,
@@ -31,17 +31,17 @@ describe('a node is ready', () => {
 
   test('not when the port is open but nothing responds', async () => {
     const address = await listening((socket) => socket.destroy());
-    await expect(statusOf({}, script)(address, 5000, n1, {})).rejects.toThrow(
+    await expect(statusCallOf({}, script)(address, 5000, n1, {})).rejects.toThrow(
       /did not respond|refused/,
     );
   });
 
   test('not when nothing listens', async () => {
-    await expect(statusOf({}, script)(nowhere, 5000, n1, {})).rejects.toThrow(/refused/);
+    await expect(statusCallOf({}, script)(nowhere, 5000, n1, {})).rejects.toThrow(/refused/);
   });
 
   test('when its ready function passes, and not when it returns false, throws or times out', async () => {
-    const asking = (ready: () => unknown) => statusOf({ ready }, script)(nowhere, 20, n1, {});
+    const asking = (ready: () => unknown) => statusCallOf({ ready }, script)(nowhere, 20, n1, {});
     await expect(asking(() => undefined)).resolves.toMatchObject({ node: 'n1' });
     await expect(asking(() => Promise.resolve(false))).rejects.toThrow('not ready');
     await expect(asking(() => Promise.reject(new Error('no')))).rejects.toThrow('no');
@@ -56,13 +56,13 @@ test('the health functions get the options of the run', async () => {
     ready: (_: unknown, { options: given }: { options: unknown }) => void asked.push(given),
     status: (_: unknown, { options: given }: { options: unknown }) => (asked.push(given), {}),
   };
-  await statusOf(own, script)(nowhere, 5000, n1, options);
+  await statusCallOf(own, script)(nowhere, 5000, n1, options);
   expect(asked).toEqual([options, options]);
 });
 
 describe('leadership', () => {
   const asking = (leader: string | undefined) =>
-    statusOf({ status: () => ({ leader, generation: 3 }) }, script)(nowhere, 5000, n1, {});
+    statusCallOf({ status: () => ({ leader, generation: 3 }) }, script)(nowhere, 5000, n1, {});
 
   test.each([
     ['n1', 'leader'],

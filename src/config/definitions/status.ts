@@ -26,7 +26,7 @@ export const surroundingsOf = (context: StatusContext): Surroundings =>
   surroundingsByContext.get(context) ?? realSurroundings;
 
 /** Builds a role's status call. It rejects if the node is not ready or does not respond in time. */
-export const statusOf =
+export const statusCallOf =
   (
     { ready, status }: HealthFunctions,
     clientProbe: ProbeScript | undefined,

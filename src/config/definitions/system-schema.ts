@@ -21,7 +21,7 @@ import {
   isFunction,
   isText,
   isStringRecord,
-  text,
+  optionalString,
   timeoutSeconds,
 } from './check-definition.ts';
 import type { RoleDefinition } from './define-role.ts';
@@ -63,7 +63,7 @@ const isProbeName = (value: unknown): value is ProbeName =>
 
 /** The fields that may differ between two versions of a server. */
 const versionFields = {
-  image: text('the name of an image'),
+  image: optionalString('the name of an image'),
   command: is(
     'a list of strings (program and arguments), or a function that returns one',
     (value) => isFunction(value) || isCommand(value),
@@ -131,8 +131,8 @@ const serverFields = {
 
 /** The fields that every system has, with or without roles. */
 const systemFields = {
-  description: text('a sentence'),
-  says: text('a sentence'),
+  description: optionalString('a sentence'),
+  says: optionalString('a sentence'),
   options: z
     .record(
       z.string(),
@@ -245,7 +245,7 @@ const roleSchema = z.strictObject(
       (value) => isObject(value) && isFunction((value as { prepared?: unknown }).prepared),
     ).optional(),
     aliases: is('a list of host names', isNames).optional(),
-    workingFolder: text('the path of a folder'),
+    workingFolder: optionalString('the path of a folder'),
     mailSink: flag,
     privateFiles: flag,
     snapshot: flag,
@@ -258,14 +258,14 @@ const roleSchema = z.strictObject(
       .strictObject(
         {
           context: is('the path of a folder', isText),
-          dockerfile: text('the path of a file'),
+          dockerfile: optionalString('the path of a file'),
           args: is('an object of strings', isStringRecord).optional(),
-          target: text('the name of a stage'),
+          target: optionalString('the name of a stage'),
         },
         { error: "an object such as { context: '.' }" },
       )
       .optional(),
-    platform: text('a platform such as linux/amd64'),
+    platform: optionalString('a platform such as linux/amd64'),
     prepare: func('a function').optional(),
     url: func('a function').optional(),
     adminUrl: func('a function').optional(),

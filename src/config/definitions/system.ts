@@ -23,7 +23,7 @@ import type { Probe, NextVersion } from './define-server.ts';
 import type { SystemDefinition, RolesDefinition } from './define-system.ts';
 import { externalNodes } from './external-role.ts';
 import { plannedRoles, rolesOf } from './roles.ts';
-import { settledOf, statusOf } from './status.ts';
+import { settledOf, statusCallOf } from './status.ts';
 import { hasRoles } from './system-schema.ts';
 
 /** `configPath` identifies the definition in messages: `dsp.config.ts: systems.my-kv`. */
@@ -180,9 +180,9 @@ function roleFrom(
     ...present({ dataFolder, clientProbe, next: next && versionFrom(`${configPath}.next`, next) }),
     ...versionFrom(configPath, definition),
     probe,
-    status: statusOf(definition, readinessProbe, surroundings),
+    status: statusCallOf(definition, readinessProbe, surroundings),
     // The readiness check without the user's `status`, which may only work after `setUp`.
-    canBeSetUp: statusOf({ ...definition, status: undefined }, readinessProbe, surroundings),
+    canBeSetUp: statusCallOf({ ...definition, status: undefined }, readinessProbe, surroundings),
     settled: settledOf(definition),
   };
 }

@@ -3,7 +3,14 @@ import { z } from 'zod';
 import { makeChecker } from '../../../checkers/registry.ts';
 import { DspError, usageError } from '../../core/errors.ts';
 import type { CheckerSpec } from '../../core/seams/checker.ts';
-import { checkDefinition, func, is, isFunction, isStringRecord, text } from './check-definition.ts';
+import {
+  checkDefinition,
+  func,
+  is,
+  isFunction,
+  isStringRecord,
+  optionalString,
+} from './check-definition.ts';
 import type { WorkloadDefinition } from './define-workload.ts';
 import { isOwnChecker } from './own-spec.ts';
 
@@ -12,8 +19,8 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 /** The fields that a workload of actions has too. */
 export const commonFields = {
-  description: text('a sentence'),
-  says: text('a sentence'),
+  description: optionalString('a sentence'),
+  says: optionalString('a sentence'),
   system: is('the definition of a system', isObject).optional(),
   options: is('an object of strings: what each option means', isStringRecord).optional(),
 };
@@ -25,7 +32,7 @@ const schema = z.strictObject(
     keyed: is('true or false', (value) => typeof value === 'boolean').optional(),
     generator: func('a function that returns a generator').optional(),
     trial: func('a function that returns a list of { f, value }').optional(),
-    finalRead: text('the name of a function of the workload'),
+    finalRead: optionalString('the name of a function of the workload'),
     perform: func('a function that performs an operation'),
     checks: is(
       "a list of checks, such as [{ checker: 'set-full' }]",

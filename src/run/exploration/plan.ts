@@ -1,6 +1,6 @@
 /** Builds the plan of an exploration from a configuration that also serves `dsp test`. */
 import type { ResolvedConfig } from '../../config/resolve.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan, PlannedExploration } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -38,5 +38,5 @@ export function explorationPlan(
       Math.ceil(config.recoveryBoundSeconds * 1000),
     ),
   };
-  return makePlan({ ...settingsOf(applicable, given), explore }, definitions);
+  return makePlan({ ...settingsFromConfig(applicable, given), explore }, definitions);
 }

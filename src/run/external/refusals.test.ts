@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isAvailable } from '../../../test/support/needs.ts';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import { noHostsFile } from '../../runtimes/process/hosts-file.ts';
 import { definitionsWith } from '../plan/definitions.ts';
@@ -29,7 +29,7 @@ function definitionsOf({ roles = { db }, system, nemeses }: Given) {
 
 const planOf = (settings: object, given: Given = {}) =>
   makePlan(
-    settingsOf(configSchema.parse({ system: 'kv', seed: '1', nemesis: [], ...settings })),
+    settingsFromConfig(configSchema.parse({ system: 'kv', seed: '1', nemesis: [], ...settings })),
     definitionsOf(given),
   );
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { isClient } from '../../core/history/entry.ts';
 import { builtIn } from './definitions.ts';
 import { makePlan } from './plan.ts';
@@ -8,7 +8,7 @@ import { simulate } from '../simulate.ts';
 
 const planOf = (option: object, workload = 'register') => {
   const config = { runtime: 'sim', seed: '1', nemesis: [], nodes: 1, timeLimit: 10, rate: 30 };
-  return makePlan(settingsOf(configSchema.parse({ ...config, workload, option })), builtIn);
+  return makePlan(settingsFromConfig(configSchema.parse({ ...config, workload, option })), builtIn);
 };
 
 test('a read-only phase has reads and no writes, and writes go on after it', async () => {

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { systems } from '../../../nodes/systems.ts';
 import { withServer } from '../../../test/support/sole-role.ts';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { builtIn, type Definitions } from './definitions.ts';
 import { checkPlan, makePlan } from './plan.ts';
 
 const plan = (config: object) =>
-  makePlan(settingsOf(configSchema.parse({ seed: '1', ...config })), all);
+  makePlan(settingsFromConfig(configSchema.parse({ seed: '1', ...config })), all);
 
 /** A system that is not built in. */
 const own = (name: string): System => ({
@@ -203,12 +203,12 @@ test('a server that is an image alone is refused by the runtime that has none', 
 test('an option of another nemesis is a mistake on the command line, and none in a file', () => {
   const option = { 'kill.target': 'one' };
   const given = (settings: readonly string[]) => () =>
-    makePlan(settingsOf(configSchema.parse({ seed: '1', option }), { settings }), all);
+    makePlan(settingsFromConfig(configSchema.parse({ seed: '1', option }), { settings }), all);
   expect(given([])).toThrow('--option: kill.target is not an option of this run');
   expect(given(['option'])().options).toEqual(option);
   const besideOthers = { settings: ['option'], options: ['partition.shape'] };
   expect(() =>
-    makePlan(settingsOf(configSchema.parse({ seed: '1', option }), besideOthers), all),
+    makePlan(settingsFromConfig(configSchema.parse({ seed: '1', option }), besideOthers), all),
   ).toThrow('--option: kill.target is not an option of this run');
 });
 
@@ -218,7 +218,7 @@ test('a hint names an option once, even if several workloads have it', () => {
   const hint = expect.stringMatching(
     /^(?!.*, stale-ms-max.*, stale-ms-max).*, stale-ms-max/,
   ) as string;
-  expect(() => makePlan(settingsOf(configSchema.parse({ seed: '1', option }), given), all)).toThrow(
-    expect.objectContaining({ hint }),
-  );
+  expect(() =>
+    makePlan(settingsFromConfig(configSchema.parse({ seed: '1', option }), given), all),
+  ).toThrow(expect.objectContaining({ hint }));
 });

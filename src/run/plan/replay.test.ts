@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { simPlan } from './plan.fixture.ts';
 import { recheckCommand } from '../../store/run-commands.ts';
 import { canRepeatByFlags, recheckFileCommand, replayCommand } from './replay.ts';
 
-const commandOf = (config: object) => replayCommand(settingsOf(configSchema.parse(config)));
+const commandOf = (config: object) => replayCommand(settingsFromConfig(configSchema.parse(config)));
 
 describe('the command that makes a run again', () => {
   test('names the seed and nothing that is a default', () => {
@@ -56,7 +56,7 @@ describe('with a planted bug, which selects settings by itself', () => {
 
 describe('where a configuration file or a variable gave settings', () => {
   const given = (config: object, ...settings: string[]) =>
-    replayCommand(settingsOf(configSchema.parse({ seed: '7', ...config }), { settings }));
+    replayCommand(settingsFromConfig(configSchema.parse({ seed: '7', ...config }), { settings }));
 
   test('they are named though they are the default, for there the default is another', () => {
     expect(given({}, 'nodes', 'rate')).toBe('npx dsp test --nodes 5 --rate 100 --seed 7');
@@ -70,7 +70,7 @@ describe('where a configuration file or a variable gave settings', () => {
   });
 
   test('a file that was named is named', () => {
-    const settings = settingsOf(configSchema.parse({ seed: '7', system: 'my-kv' }), {
+    const settings = settingsFromConfig(configSchema.parse({ seed: '7', system: 'my-kv' }), {
       config: 'my configs/a.ts',
       settings: ['system'],
     });

@@ -4,7 +4,7 @@
  */
 import { choice } from '../../../nemeses/options.ts';
 import { configSchema } from '../../config/schema.ts';
-import { type Settings, settingsOf } from '../../config/settings.ts';
+import { type Settings, settingsFromConfig } from '../../config/settings.ts';
 import { usageError } from '../../core/errors.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import {
@@ -46,7 +46,7 @@ export const isSweep = (nemeses: readonly string[], definitions: Definitions): b
  * or to a value other than the default. `testCommand` names the same ones, so it repeats the plan.
  */
 export function fixedSettings(settings: Settings): DerivedSetting[] {
-  const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
+  const defaults = settingsFromConfig(configSchema.parse({ nodes: settings.nodes }));
   return Object.entries(derivedSettings)
     .filter(
       ([key, name]) => settings.given?.settings.includes(key) || settings[name] !== defaults[name],

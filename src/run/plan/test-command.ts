@@ -5,7 +5,7 @@
  * change.
  */
 import { configSchema } from '../../config/schema.ts';
-import { type Settings, settingsOf } from '../../config/settings.ts';
+import { type Settings, settingsFromConfig } from '../../config/settings.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
 import { triggerSettings } from './bug-settings.ts';
 import { flagsOf, flagValues } from './setting-flags.ts';
@@ -13,7 +13,7 @@ import { flagsOf, flagValues } from './setting-flags.ts';
 /** `npx dsp test --nemesis partition … --seed 7`, quoted for a shell. */
 export function testCommand(settings: Settings): string {
   const { nodes: defaultNodes } = configSchema.parse({});
-  const defaults = settingsOf(configSchema.parse({ nodes: settings.nodes }));
+  const defaults = settingsFromConfig(configSchema.parse({ nodes: settings.nodes }));
   const { config, settings: configured = [] } = settings.given ?? {};
   const overriddenByBugs = settings.bugs.length === 0 ? [] : changedByBugs(settings);
   const flags = Object.entries(flagValues).flatMap(([key, valuesIn]) => {

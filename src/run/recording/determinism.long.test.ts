@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { scaled } from '../../../test/support/size.ts';
 import { builtIn } from '../plan/definitions.ts';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { differences } from './determinism.ts';
 import { makePlan } from '../plan/plan.ts';
@@ -17,7 +17,7 @@ const never = new AbortController().signal;
 
 const planOf = (seed: string): Plan =>
   makePlan(
-    settingsOf(
+    settingsFromConfig(
       configSchema.parse({
         runtime: 'sim',
         nemesis: ['partition', 'kill', 'pause'],

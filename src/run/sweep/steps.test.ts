@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { resolveWithFile, type TypedFlags } from '../../config/resolve.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { projectFolder } from '../../compose/project/folder.fixture.ts';
 import { topologyOf } from '../../core/model/topology.ts';
 import type { Unavailable } from '../../core/seams/runtime.ts';
@@ -37,7 +37,7 @@ async function planned(flags: TypedFlags = {}, more = '', unavailable: Unavailab
   const folder = projectFolder({ 'dsp.config.mts': config(more) });
   const loaded = await resolveWithFile({ flags, environment: {}, path: undefined, folder });
   const definitions = definitionsWith(loaded.file);
-  const plan = makePlan(settingsOf(loaded.config, loaded.given), definitions);
+  const plan = makePlan(settingsFromConfig(loaded.config, loaded.given), definitions);
   const resolved = resolvePlan(planSchema.parse(plan), definitions);
   const { steps, notTried } = stepsOf(plan, resolved, topologyOf(plan), used, unavailable);
   return { plan, sweep: resolved.sweep, steps, notTried, ids: steps.map(({ step }) => step.id) };

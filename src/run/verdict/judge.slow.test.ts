@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { builtIn } from '../plan/definitions.ts';
 import { configSchema } from '../../config/schema.ts';
-import { settingsOf } from '../../config/settings.ts';
+import { settingsFromConfig } from '../../config/settings.ts';
 import { encodeEntry, encodeHeader } from '../../core/history/codec.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import { nodeIds } from '../../core/model/ids.ts';
@@ -32,7 +32,7 @@ const call = (process: number, f: string, asked: unknown, answer: unknown): Fact
 
 /** Writes the folder of a run with these facts in its history. */
 function recorded(facts: readonly Fact[], tail = ''): string {
-  const plan = makePlan(settingsOf(configSchema.parse({ seed: '1', nodes: 3 })), builtIn);
+  const plan = makePlan(settingsFromConfig(configSchema.parse({ seed: '1', nodes: 3 })), builtIn);
   const header = {
     format: 'dsp-history',
     version: 1,
