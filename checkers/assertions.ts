@@ -3,7 +3,11 @@
  * These are calls of dsp's assertion library inside the system under test. The run records each
  * failure, and the totals, as marks in the history.
  */
-import { assertionFailed, type FailedAssertion, totalsIn } from '../src/core/model/assertions.ts';
+import {
+  assertionFailed,
+  type FailedNodeAssertion,
+  totalsIn,
+} from '../src/core/model/assertions.ts';
 import { fields } from '../src/core/data/fields.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import { type Entry, phaseProcess } from '../src/core/history/entry.ts';
@@ -36,7 +40,7 @@ export const assertions: NamedChecker = {
 };
 
 export function assertionFinding(
-  { kind, message = '', node = 'a node', place, details }: Partial<FailedAssertion>,
+  { kind, message = '', node = 'a node', place, details }: Partial<FailedNodeAssertion>,
   entries: readonly number[],
 ): Finding {
   const problem = kind === 'unreachable' ? 'was reached' : 'is false';

@@ -7,7 +7,7 @@ import { patternNames, invariantsOf } from '../nodes/patterns/registry.ts';
 import { phaseProcess, type History } from '../src/core/history/entry.ts';
 import { marksIn } from '../src/core/history/entry-columns.ts';
 import type { CheckInput } from '../src/core/seams/checker.ts';
-import type { Invariant, Judgement } from '../src/core/seams/invariant.ts';
+import type { Invariant, InvariantResult } from '../src/core/seams/invariant.ts';
 import type { TrueTimeNs } from '../src/core/time.ts';
 import { TornTrace, type Trace } from '../src/core/model/trace.ts';
 import { type CheckResult, invalid, unknown, valid } from '../src/core/findings/verdict.ts';
@@ -57,7 +57,7 @@ function invariantChecker(invariant: Invariant): NamedChecker {
 
 const outcomesByTrace = new WeakMap<Trace, ReadonlyMap<string, InvariantOutcome>>();
 
-function toResult(checker: string, judgement: Judgement): CheckResult {
+function toResult(checker: string, judgement: InvariantResult): CheckResult {
   const { kind, summary } = judgement;
   switch (kind) {
     case 'held':

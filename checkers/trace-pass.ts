@@ -6,11 +6,11 @@
  * event at a time, and shares the pass. Any other reads the trace alone. A trace is torn if events
  * are missing or damaged, and its reader then reports a `TornTrace` error.
  */
-import type { Invariant, Judgement, TracedRun } from '../src/core/seams/invariant.ts';
+import type { Invariant, InvariantResult, TracedRun } from '../src/core/seams/invariant.ts';
 import { TornTrace, type Trace, type Traced } from '../src/core/model/trace.ts';
 
 /** The judgement of an invariant, or the reason why there is none. */
-export type InvariantOutcome = Judgement | Error;
+export type InvariantOutcome = InvariantResult | Error;
 
 export interface TracePass {
   /** Takes the events of all nodes in the order of true time. */
@@ -146,7 +146,7 @@ function judgeAlone(invariant: Invariant, { trace, healedNs }: TracedRun): Invar
  * end mark (`isMaybeWhole`).
  */
 const holdsDespiteTear = (
-  { kind }: Judgement,
+  { kind }: InvariantResult,
   { provedByItsEvents }: Invariant,
   { isMaybeWhole }: TornTrace,
 ): boolean => (kind === 'violated' ? provedByItsEvents === true : isMaybeWhole);

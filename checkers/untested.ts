@@ -5,7 +5,7 @@
  */
 import type { Entry, History } from '../src/core/history/entry.ts';
 import { eachEntry } from '../src/core/history/entry-columns.ts';
-import { type Operation, pairsOf } from '../src/core/history/operation.ts';
+import { type Operation, entryPairsOf } from '../src/core/history/operation.ts';
 import { operationKindOf } from './availability/kinds.ts';
 import { counted } from './claims/shown.ts';
 
@@ -27,7 +27,7 @@ export function nodesWithoutSuccess(history: History, fromIndex: number): string
     typeof process === 'number' && index > fromIndex;
   const unserved = new Set<string>();
   const served = new Set<string>();
-  for (const [invoke, completion] of pairsOf(eachEntry(history), isSelected)) {
+  for (const [invoke, completion] of entryPairsOf(eachEntry(history), isSelected)) {
     const node = completion?.node ?? invoke.node;
     if (node !== undefined) (completion?.type === 'ok' ? served : unserved).add(node);
   }

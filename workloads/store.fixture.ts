@@ -14,7 +14,7 @@ import { fail, isOperationError } from '../src/core/seams/client.ts';
 import type { Generator, OperationSpec } from '../src/core/seams/generator.ts';
 import type { Value } from '../src/core/seams/system.ts';
 import type { Performs, Workload } from '../src/core/seams/workload.ts';
-import { within } from '../src/core/data/sorted.ts';
+import { stringsBetween } from '../src/core/data/sorted.ts';
 import { combine, describeVerdict } from '../src/core/findings/verdict.ts';
 import { eachThread } from '../src/core/generator/each-thread.ts';
 import { simulate } from '../src/core/generator/simulate.ts';
@@ -177,7 +177,7 @@ function registers(isDue: IsDue): (replica: number) => RegisterCalls & ScanCalls
       return Promise.resolve(!isDue('swaps-and-denies-it'));
     },
     async scan(from, to) {
-      const keys = within([...values.keys()].toSorted(), from, to);
+      const keys = stringsBetween([...values.keys()].toSorted(), from, to);
       const rows = keys
         .map((key): ScannedRow => [key, get(key, replica)])
         .filter(([, value]) => value !== null);

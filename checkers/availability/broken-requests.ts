@@ -5,7 +5,7 @@
  */
 import { type Entry, type History, nemesisProcess } from '../../src/core/history/entry.ts';
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
-import { pairsOf } from '../../src/core/history/operation.ts';
+import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { type RecordedShutdown, shutdownsIn } from '../../src/core/faults/restarts.ts';
 import { nsPerMs } from '../../src/core/time.ts';
@@ -59,7 +59,7 @@ const entriesMax = 50;
 function brokenBy(shutdowns: readonly RecordedShutdown[], history: History) {
   const byNode = Map.groupBy(shutdowns, ({ node }) => node);
   const broken: (readonly [invoke: Entry, completion: Entry])[] = [];
-  for (const [invoke, completion] of pairsOf(eachEntry(history))) {
+  for (const [invoke, completion] of entryPairsOf(eachEntry(history))) {
     if (completion?.node === undefined || !gotNoResponse(completion)) continue;
     const wasAccepted = ({ atNs, listenedMs }: RecordedShutdown): boolean => {
       const signalNs = atNs - history.header.originNs;

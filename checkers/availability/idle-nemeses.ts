@@ -8,7 +8,7 @@
  * reach each other only through the links that dsp controls.
  */
 import { evidenceOf } from '../../src/core/faults/evidence.ts';
-import type { Miss } from '../../src/core/faults/fault-effect.ts';
+import type { FaultMiss } from '../../src/core/faults/fault-effect.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 
@@ -17,7 +17,7 @@ export interface IdleNemesis {
   /** The history indexes of the entries that complete the starts of its faults. */
   readonly entries: readonly number[];
   /** Why its last measured fault hit nothing; undefined if none was measured. */
-  readonly miss: Miss | undefined;
+  readonly miss: FaultMiss | undefined;
   /** The reason for its first fault that could not be installed. */
   readonly skippedWhy: string | undefined;
 }
@@ -28,7 +28,7 @@ export interface IdleNemesis {
  */
 export function idleNemeses(
   starts: readonly Entry[],
-  missed: ReadonlyMap<number, Miss>,
+  missed: ReadonlyMap<number, FaultMiss>,
 ): IdleNemesis[] {
   const completions = starts.filter(({ type }) => type !== 'invoke');
   return [...Map.groupBy(completions, ({ process }) => String(process).replace('nemesis:', ''))]

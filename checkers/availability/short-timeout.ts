@@ -8,7 +8,7 @@
  */
 import { type Entry, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
-import { pairsOf } from '../../src/core/history/operation.ts';
+import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import { isTimeout } from './answers.ts';
@@ -50,7 +50,7 @@ export function shortTimeoutIn(
   // The pairs of client thread and kind that had a success, and those that had a timeout.
   const served = new Set<string>();
   const timedOut = new Set<string>();
-  for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, end?.index))) {
+  for (const [invoke, completion] of entryPairsOf(eachEntry(history, load.index + 1, end?.index))) {
     if (completion === undefined) continue;
     const tookNs = completion.timeNs - invoke.timeNs;
     if (isTimeout(completion)) {

@@ -8,7 +8,7 @@
 import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import type { Entry } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries, marksIn } from '../../src/core/history/entry-columns.ts';
-import { pairsOf } from '../../src/core/history/operation.ts';
+import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { isRefusal, isUnreached } from './answers.ts';
 import { isRead, operationKindOf } from './kinds.ts';
 
@@ -38,7 +38,7 @@ function ranOutWithoutFault(kind: string, history: HistoryEntries): boolean {
   let success: Pick<Entry, 'index' | 'node'> | undefined;
   let following: Entry[] = [];
   let isRefusedAtSameNode = false;
-  for (const [invoke, completion] of pairsOf(eachEntry(history))) {
+  for (const [invoke, completion] of entryPairsOf(eachEntry(history))) {
     if (completion === undefined || operationKindOf(invoke) !== kind) continue;
     if (completion.type === 'ok') {
       success = { ...completion, index: invoke.index };

@@ -11,7 +11,7 @@
  */
 import { type Entry, isClient, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
-import { pairsOf } from '../../src/core/history/operation.ts';
+import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
 import { isResponse } from './answers.ts';
@@ -144,7 +144,7 @@ function wasTriedEverywhere(
 ): boolean {
   const targets = stall.majority.filter((node) => serving.includes(node));
   const lastTryNs = new Map(targets.map((node) => [node, stall.fromNs]));
-  const tries = pairsOf(entries)
+  const tries = entryPairsOf(entries)
     .filter(([{ timeNs }]) => timeNs >= stall.fromNs && timeNs <= stall.toNs)
     .map(([invoke, completion]) => ({
       node: completion?.node ?? invoke.node ?? '',

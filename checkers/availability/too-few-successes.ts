@@ -10,7 +10,7 @@
 import { faultTimeline } from '../../src/core/faults/timeline.ts';
 import { type Entry, phaseProcess } from '../../src/core/history/entry.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
-import { pairsOf } from '../../src/core/history/operation.ts';
+import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { isRefusal, isWorkloadRefusal } from './answers.ts';
 import { mostOften } from './counts.ts';
@@ -59,7 +59,7 @@ export function tooFewSuccesses(
   let nextFault = 0;
   // The history index of the latest invocation that succeeded.
   let lastServed = -1;
-  for (const [invoke, completion] of pairsOf(eachEntry(history, load.index + 1, heal.index))) {
+  for (const [invoke, completion] of entryPairsOf(eachEntry(history, load.index + 1, heal.index))) {
     if (completion === undefined || invoke.index > (faults.at(-1)?.to ?? Infinity)) continue;
     if (isOrdinaryResult(completion)) continue;
     while ((faults[nextFault]?.from ?? Infinity) < completion.index) nextFault += 1;

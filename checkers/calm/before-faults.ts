@@ -3,7 +3,7 @@ import type { CalmLoad } from '../../src/core/model/calm.ts';
 import { fields } from '../../src/core/data/fields.ts';
 import { eachEntry, type HistoryEntries } from '../../src/core/history/entry-columns.ts';
 import { type Entry, isClient, isNemesis, phaseProcess } from '../../src/core/history/entry.ts';
-import { pairsOf } from '../../src/core/history/operation.ts';
+import { entryPairsOf } from '../../src/core/history/operation.ts';
 import { grouped } from '../../src/core/text/numbers.ts';
 import { nsPerMs } from '../../src/core/time.ts';
 import type { Finding } from '../../src/core/findings/verdict.ts';
@@ -50,7 +50,7 @@ const listedMax = 20;
 function tally(entries: Iterable<Entry>, endNs: number): LoadStats {
   const errors = Object.create(null) as LoadStats['errors'];
   const stats: LoadStats = { completed: 0, failed: 0, firstFailed: [], errors };
-  for (const [invoke, completion] of pairsOf(entries, ({ process }) => isClient(process))) {
+  for (const [invoke, completion] of entryPairsOf(entries, ({ process }) => isClient(process))) {
     const tookNs = (completion?.timeNs ?? endNs) - invoke.timeNs;
     if (tookNs > (stats.slowest?.tookNs ?? -1)) stats.slowest = { invoke, tookNs };
     if (completion === undefined) continue;

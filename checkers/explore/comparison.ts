@@ -3,7 +3,7 @@
  * one sentence about what differs.
  */
 import { fields } from '../../src/core/data/fields.ts';
-import { type Comparison, plural } from '../../src/core/findings/explore.ts';
+import { type TrialComparison, plural } from '../../src/core/findings/explore.ts';
 import { shortened } from '../../src/core/text/visible-text.ts';
 import {
   type ReferenceBaseline,
@@ -24,7 +24,7 @@ export function comparisonTable(
   run: MaskedObservation,
   heading: string,
   changed: readonly RowFact[],
-): Comparison {
+): TrialComparison {
   const ids = baseline.subject.requests.map(({ id }) => id);
   const names = ids[0] === ids[1] ? ids.map((id, actor) => `${id} ${'AB'[actor]}`) : ids;
   const isPair = ids.length > 1;

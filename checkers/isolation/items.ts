@@ -9,7 +9,7 @@
 import type { EntryColumns } from '../../src/core/history/entry.ts';
 import { valueOf } from '../../src/core/history/lists.ts';
 import { larger } from '../../src/core/data/larger.ts';
-import { numberOf, numbering, type Numbering } from '../../src/core/data/numbering.ts';
+import { internedNumberOf, numbering, type Numbering } from '../../src/core/data/numbering.ts';
 import { atom, type Atom } from '../linearizability/models/values.ts';
 import type { Meter } from '../meter.ts';
 import { addMap, getOrSet, type IntegerMaps, integerMaps } from './integer-maps.ts';
@@ -59,7 +59,7 @@ export function keyNumberOf(items: Items, name: number): number {
 }
 
 function lookUpKey(items: Items, name: number): number {
-  const key = numberOf(items.keyNumbers, atomOf(items.entries, name));
+  const key = internedNumberOf(items.keyNumbers, atomOf(items.entries, name));
   if (key === items.ofIntegers.count) {
     items.meter.take(bytesPerKey);
     addMap(items.ofIntegers);

@@ -5,7 +5,7 @@
 import { eachEntry } from '../../src/core/history/entry-columns.ts';
 import type { Entry, History } from '../../src/core/history/entry.ts';
 import { eachOperation, type Operation } from '../../src/core/history/operation.ts';
-import { within } from '../../src/core/data/sorted.ts';
+import { stringsBetween } from '../../src/core/data/sorted.ts';
 import { scanRangeOf, rowsOf, rowWritten } from './answers.ts';
 
 export type RowAccess = readonly ['r' | 'w', row: string, value: unknown];
@@ -26,7 +26,7 @@ export function asTransactions(history: History): History {
     const steps: readonly RowAccess[] =
       f === 'write'
         ? [['w', ...rowWritten(operation)]]
-        : within(rows, ...scanRangeOf(operation)).map((name) => [
+        : stringsBetween(rows, ...scanRangeOf(operation)).map((name) => [
             'r',
             name,
             found.get(name) ?? null,

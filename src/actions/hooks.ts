@@ -4,7 +4,7 @@
  * can help.
  */
 import { rootCauseOf } from '../core/errors.ts';
-import { originOf } from '../core/host/origin.ts';
+import { errorOriginOf } from '../core/host/origin.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { isOperationError } from '../core/seams/client.ts';
 import { nsPerMs } from '../core/time.ts';
@@ -112,8 +112,10 @@ export class Hooks {
 
   #errorOf(hook: Hook, thrown: unknown, exchanges: HttpExchange[], isTimeout: boolean): HookError {
     // If the stack has no line of the user's code, the message points to the hook's definition.
-    const hasLine = /:\d+$/.test(originOf(thrown) ?? '');
-    const origin = originOf(hasLine ? thrown : locatedAt(new Error(), this.#definition, [hook]));
+    const hasLine = /:\d+$/.test(errorOriginOf(thrown) ?? '');
+    const origin = errorOriginOf(
+      hasLine ? thrown : locatedAt(new Error(), this.#definition, [hook]),
+    );
     const problem = failedAssertionOf(thrown)?.message ?? oneLine(rootCauseOf(thrown));
     const message = `${hook} failed: ${problem}${origin === undefined ? '' : ` (${origin})`}`;
     if (bugOf(thrown) !== undefined) this.#run.note('workload-error', { message });

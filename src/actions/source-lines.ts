@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { originOf } from '../core/host/origin.ts';
+import { errorOriginOf } from '../core/host/origin.ts';
 
 const callSites = new WeakMap<object, Error>();
 
@@ -17,7 +17,7 @@ export function rememberCallSite(definition: unknown): void {
  * Points the error's stack at the field with this path, or else at the call of `defineWorkload`.
  */
 export function locatedAt(error: Error, definition: object, path: readonly string[]): Error {
-  const [, file, start] = /^(.*):(\d+)$/.exec(originOf(callSites.get(definition)) ?? '') ?? [];
+  const [, file, start] = /^(.*):(\d+)$/.exec(errorOriginOf(callSites.get(definition)) ?? '') ?? [];
   if (file === undefined) return Object.assign(error, { stack: '' });
   const lines = linesOf(file);
   let index = Number(start) - 1;

@@ -5,7 +5,7 @@
  */
 import { isPromise } from 'node:util/types';
 import { messageOf } from '../core/errors.ts';
-import { originOf } from '../core/host/origin.ts';
+import { errorOriginOf } from '../core/host/origin.ts';
 import { asUserCode, type ConsoleAssertion, currentErrorSink } from '../core/host/user-code.ts';
 import { bugOf, failedAssertionOf, isUserAssertion, isUserError } from './thrown.ts';
 
@@ -52,12 +52,14 @@ export class StrictCall {
    */
   readonly #sink = Object.assign(
     (thrown: unknown): void => {
-      const isUserBug = bugOf(thrown) !== undefined && originOf(thrown) !== undefined;
+      const isUserBug = bugOf(thrown) !== undefined && errorOriginOf(thrown) !== undefined;
       if (!isUserAssertion(thrown) && !isUserError(thrown) && !isUserBug) this.#outerSink?.(thrown);
       else if (this.#state === 'running') this.#unhandled.push(thrown);
       else if (this.#state === 'returned') {
         const message = failedAssertionOf(thrown)?.message ?? messageOf(thrown);
-        this.#onMistake(`left a failure unhandled: ${message} (${originOf(thrown)}): ${awaitHint}`);
+        this.#onMistake(
+          `left a failure unhandled: ${message} (${errorOriginOf(thrown)}): ${awaitHint}`,
+        );
       }
     },
     {

@@ -5,7 +5,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { amountColumn, type FailedAssertion } from '../core/model/action-marks.ts';
 import { fields } from '../core/data/fields.ts';
-import { isThrownByDsp, originOf } from '../core/host/origin.ts';
+import { isThrownByDsp, errorOriginOf } from '../core/host/origin.ts';
 import { present } from '../core/data/present.ts';
 import { redactor } from '../core/redaction/current.ts';
 import { isOperationError } from '../core/seams/client.ts';
@@ -32,7 +32,7 @@ export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined 
   const rows = [numbersInMessage, ...rejected.slice(0, rowsMax).map((row) => atomsIn(row, 3))]
     .filter((row) => row.length > 0)
     .map((row) => row.slice(0, atomsMax));
-  return { message, ...present({ origin: originOf(thrown) }), rows };
+  return { message, ...present({ origin: errorOriginOf(thrown) }), rows };
 }
 
 /**
@@ -43,7 +43,7 @@ export function failedAssertionOf(thrown: unknown): FailedAssertion | undefined 
 export function bugOf(thrown: unknown): string | undefined {
   if (!(thrown instanceof Error) || thrown.cause !== undefined) return undefined;
   if (!/^(Type|Reference|Range|Syntax)Error$/.test(thrown.name)) return undefined;
-  const origin = originOf(thrown);
+  const origin = errorOriginOf(thrown);
   const isOfPackage = origin !== undefined && !/:\d+$/.test(origin) && !isThrownByDsp(thrown);
   if (isOfPackage) return undefined;
   return `${thrown.name}: ${oneLine(thrown.message)}${origin === undefined ? '' : ` (${origin})`}`;
@@ -58,7 +58,7 @@ export const bugOrWrongQueryOf = (thrown: unknown): string | undefined =>
 /** Whether the user's assertion failed. A driver's assertion says nothing about the service. */
 export const isUserAssertion = (thrown: unknown): boolean =>
   failedAssertionOf(thrown) !== undefined &&
-  /:\d+$|chai|expect|vitest|should|assert/.test(originOf(thrown) ?? '');
+  /:\d+$|chai|expect|vitest|should|assert/.test(errorOriginOf(thrown) ?? '');
 
 /**
  * Whether the user's code created this error, as in `throw new Error('booked twice')`. Errors that
@@ -72,18 +72,18 @@ export const isUserError = (thrown: unknown): thrown is Error =>
   !isOperationError(thrown) &&
   !isThrownByDsp(thrown) &&
   bugOf(thrown) === undefined &&
-  /:\d+$/.test(originOf(thrown) ?? '');
+  /:\d+$/.test(errorOriginOf(thrown) ?? '');
 
 /** The message with its source line: `booked twice (dsp.config.ts:12)`. */
 export function withOrigin(error: Error): string {
-  const origin = originOf(error);
+  const origin = errorOriginOf(error);
   return `${oneLine(error.message)}${origin === undefined ? '' : ` (${origin})`}`;
 }
 
 /** Presents a 404 in an invariant as a failed assertion about the ids in the request. */
 export const notFoundFailure = (error: Error, request: string): FailedAssertion => ({
   message: oneLine(error.message),
-  ...present({ origin: originOf(error) }),
+  ...present({ origin: errorOriginOf(error) }),
   rows: [numbersIn(request).slice(0, atomsMax)],
 });
 

@@ -7,7 +7,7 @@ import { sentencesOf } from '../core/text/sentences.ts';
 import { fields } from '../core/data/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
 import { timestampOrigin } from '../core/text/timestamps.ts';
-import type { Injected } from '../core/model/simulated-record.ts';
+import type { BackgroundFaults } from '../core/model/simulated-record.ts';
 import type { Traced } from '../core/model/trace.ts';
 import { type Finding, isWarning } from '../core/findings/verdict.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
@@ -48,7 +48,7 @@ export interface FindingContext {
   /** Absent without recorded messages. */
   readonly spaceTime: SpaceTimeSources | undefined;
   /** What the simulator did at random, without a nemesis, such as connection resets. */
-  readonly injected?: Injected | undefined;
+  readonly injected?: BackgroundFaults | undefined;
   readonly logs?: LogsAround | undefined;
 }
 

@@ -2,7 +2,7 @@
  * Adds rows to a finding's overview picture for connections that the simulator reset at random,
  * without a nemesis.
  */
-import type { Injected } from '../core/model/simulated-record.ts';
+import type { BackgroundFaults } from '../core/model/simulated-record.ts';
 import { toUs } from './micros.ts';
 import type { StoryMoment } from './node-model.ts';
 import { textOfLine } from './text-table.ts';
@@ -14,7 +14,7 @@ const rowsMax = 2;
  * GET. Resets of idle connections are too common to show.
  */
 export function injectedMoments(
-  injected: Injected | undefined,
+  injected: BackgroundFaults | undefined,
   momentsUs: readonly number[],
 ): StoryMoment[] {
   const startUs = Math.min(...momentsUs);

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { messageOf } from '../core/errors.ts';
 import type { RecordedHistory } from '../core/history/entry.ts';
 import type { Plan } from '../core/model/plan.ts';
-import type { Injected } from '../core/model/simulated-record.ts';
+import type { BackgroundFaults } from '../core/model/simulated-record.ts';
 import type { Trace } from '../core/model/trace.ts';
 import { type Message, readMessages } from '../store/messages.ts';
 import { readHistory } from '../store/read-history.ts';
@@ -33,7 +33,7 @@ export interface RunOnDisk {
   /** Absent if the runtime does not see messages. */
   readonly messages: readonly Message[] | undefined;
   /** What the simulator did at random, without a nemesis, such as connection resets. */
-  readonly injected?: Injected | undefined;
+  readonly injected?: BackgroundFaults | undefined;
   readonly logs: LogsAround;
   readonly files: readonly ReportFile[];
   /** Notes on substituted servers and unreadable files. Iterating history or trace may add more. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../core/history/entry.ts';
-import { pairsOf } from '../core/history/operation.ts';
+import { entryPairsOf } from '../core/history/operation.ts';
 import { OperationSample, toShown } from './shown-operations.ts';
 
 /** This many sequential reads; every tenth fails. */
@@ -15,7 +15,7 @@ const reads = (operations: number): Entry[] =>
 
 function sampleOf(entries: Iterable<Entry>, named: ReadonlySet<number>, max?: number) {
   const sample = new OperationSample(named, max);
-  for (const pair of pairsOf(entries)) sample.add(toShown(pair));
+  for (const pair of entryPairsOf(entries)) sample.add(toShown(pair));
   return sample.shown();
 }
 

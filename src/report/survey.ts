@@ -3,7 +3,7 @@
  * not have to fit in memory.
  */
 import { type Entry, isClient } from '../core/history/entry.ts';
-import { pairsOf } from '../core/history/operation.ts';
+import { entryPairsOf } from '../core/history/operation.ts';
 import type { FunctionFigures, Series } from './model.ts';
 import { FunctionCounts, SeriesOverTime } from './series.ts';
 import { OperationSample, type ShownOperations, toShown } from './shown-operations.ts';
@@ -33,7 +33,7 @@ export function surveyOf(
     if (!fromClient) marks.push(entry);
     return fromClient;
   };
-  for (const pair of pairsOf(entries, keepClientEntry)) {
+  for (const pair of entryPairsOf(entries, keepClientEntry)) {
     const operation = toShown(pair);
     for (const each of [sample, functions, series]) each.add(operation);
   }

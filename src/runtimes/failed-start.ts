@@ -1,6 +1,6 @@
 /** Errors for a node that did not start, with advice for the user. */
 import { type DspError, environmentError, rootCauseOf, rootErrorOf } from '../core/errors.ts';
-import { originOf } from '../core/host/origin.ts';
+import { errorOriginOf } from '../core/host/origin.ts';
 import type { NodeId } from '../core/model/ids.ts';
 import { usesEnv } from '../core/model/roles.ts';
 import type { System } from '../core/seams/system.ts';
@@ -137,7 +137,7 @@ export function originInUserCode(reason: unknown): string | undefined {
   const isConnectionError =
     root instanceof DOMException ||
     (root instanceof Error && ('code' in root || 'syscall' in root));
-  const origin = originOf(root);
+  const origin = errorOriginOf(root);
   const isInFile = origin !== undefined && /:\d+$/.test(origin);
   return isInFile && !isConnectionError ? origin : undefined;
 }

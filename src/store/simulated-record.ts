@@ -6,7 +6,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { redactRecord } from '../core/redaction/records.ts';
-import type { Injected, SimulatedRecord } from '../core/model/simulated-record.ts';
+import type { BackgroundFaults, SimulatedRecord } from '../core/model/simulated-record.ts';
 import { amount, object, readJson, text } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
@@ -14,7 +14,7 @@ const reset = object({ atNs: amount, from: text, to: text, unanswered: text.exac
 const injectedSchema = object({ slowShare: amount, resets: z.array(reset) });
 
 /** Writes nothing if nothing was injected. */
-export function writeInjected(folder: string, injected: Injected | undefined): void {
+export function writeInjected(folder: string, injected: BackgroundFaults | undefined): void {
   if (injected !== undefined && (injected.slowShare > 0 || injected.resets.length > 0))
     writeRecord(join(folder, runFiles.injected), injected);
 }

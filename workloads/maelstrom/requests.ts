@@ -7,7 +7,7 @@ import type { CallTable, ReturnType } from '../../src/core/seams/calls.ts';
 import type { CheckerSpec } from '../../src/core/seams/checker.ts';
 import { fail, info } from '../../src/core/seams/client.ts';
 import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
-import type { Body, MessageCalls, ResponseFields } from '../../src/core/seams/stdio.ts';
+import type { MessageBody, MessageCalls, ResponseFields } from '../../src/core/seams/stdio.ts';
 import type { Workload } from '../../src/core/seams/workload.ts';
 import { eachThread } from '../../src/core/generator/each-thread.ts';
 import { limit } from '../../src/core/generator/limit.ts';
@@ -111,7 +111,7 @@ const errors: Readonly<Record<number, readonly [name: string, isDefinite: boolea
  * Returns the response unless it is an error. Throws `fail` for a definite error, and `info` for
  * any other, including a node's custom codes.
  */
-export function succeeded(response: Body): Body {
+export function succeeded(response: MessageBody): MessageBody {
   if (response.type !== 'error') return response;
   const code = response['code'] as number;
   const [name, isDefinite] = errors[code] ?? [`error ${code}`, false];
@@ -124,10 +124,10 @@ export function succeeded(response: Body): Body {
  */
 export const call = async (
   session: MessageCalls,
-  body: Body,
+  body: MessageBody,
   fields: ResponseFields,
   signal: AbortSignal,
-): Promise<Body> => succeeded(await session.request(body, fields, signal));
+): Promise<MessageBody> => succeeded(await session.request(body, fields, signal));
 
 /** Validators for the fields of responses. */
 export const forms = {

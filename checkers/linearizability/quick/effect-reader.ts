@@ -13,7 +13,7 @@ import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
 import type { EntryColumns } from '../../../src/core/history/entry.ts';
 import { noValue } from '../../../src/core/history/lists.ts';
 import { operationAt } from '../../../src/core/history/operation.ts';
-import { type Numbering, numberOf } from '../../../src/core/data/numbering.ts';
+import { type Numbering, internedNumberOf } from '../../../src/core/data/numbering.ts';
 import type { Model } from '../model.ts';
 import { meaningOf } from '../problem.ts';
 
@@ -44,10 +44,10 @@ export function effectReader(
     if (call === undefined) return true;
     const effect = model.effect!(call);
     if (effect === undefined) return false;
-    if ('needs' in effect) reader.needs = numberOf(values, effect.needs);
-    if ('forbids' in effect) reader.forbids = numberOf(values, effect.forbids);
+    if ('needs' in effect) reader.needs = internedNumberOf(values, effect.needs);
+    if ('forbids' in effect) reader.forbids = internedNumberOf(values, effect.forbids);
     if ('leaves' in effect && model.readOnly?.(call) !== true)
-      reader.leaves = numberOf(values, effect.leaves);
+      reader.leaves = internedNumberOf(values, effect.leaves);
     return true;
   };
   const reader: EffectReader = {

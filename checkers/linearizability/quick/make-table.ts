@@ -15,7 +15,7 @@ import { DspError } from '../../../src/core/errors.ts';
 import { typeNumbers } from '../../../src/core/history/entry-columns.ts';
 import type { Key, EntryColumns } from '../../../src/core/history/entry.ts';
 import { type PairedEntries, pairEntries } from '../../../src/core/history/paired-entries.ts';
-import { numberOf, numbering } from '../../../src/core/data/numbering.ts';
+import { internedNumberOf, numbering } from '../../../src/core/data/numbering.ts';
 import type { Meter } from '../../meter.ts';
 import type { Model } from '../model.ts';
 import { effectReader } from './effect-reader.ts';
@@ -71,7 +71,7 @@ function fillTable(
   const numbers = new Int32Array(count);
   const eventAt = new Int32Array(entries.length);
   const values = numbering<unknown>();
-  numberOf<unknown>(values, model.initial);
+  internedNumberOf<unknown>(values, model.initial);
   const effect = effectReader(entries, model, values, failedIsEvidence);
   let okCount = 0;
   for (let i = 0; i < count; i++) {

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../src/core/model/ids.ts';
 import {
   eventInvariant,
   held,
-  type Judgement,
+  type InvariantResult,
   vacuous,
   violated,
 } from '../../../src/core/seams/invariant.ts';
@@ -51,7 +51,7 @@ export const committedEntriesAgree = eventInvariant<'entry-applied'>({
  * Searches for the node that applied the other entry only on a conflict: a long run has millions of
  * entries that agree.
  */
-function disagreement(trace: Trace, event: Applied): Judgement {
+function disagreement(trace: Trace, event: Applied): InvariantResult {
   const first = Iterator.from(trace.of('entry-applied')).find(({ index }) => index === event.index);
   return violated(
     `at index ${event.index}, ${first!.node} applied ${nameOf(first!)}, and ${event.node} ${nameOf(event)}`,
@@ -96,7 +96,7 @@ export const highWaterMarkNeverGoesBack = eventInvariant<MarkEvent>({
 });
 
 /** Checks an event against the node's latest move of its mark. */
-function problemOf(mark: Moved, event: Traced<MarkEvent>): Judgement | undefined {
+function problemOf(mark: Moved, event: Traced<MarkEvent>): InvariantResult | undefined {
   if (event.event === 'high-water-mark-moved' && event.mark < mark.mark)
     return violated(
       `the high-water mark of ${event.node} went back from ${mark.mark} to ${event.mark}`,

@@ -2,7 +2,7 @@
 import {
   eventInvariant,
   held,
-  type Judgement,
+  type InvariantResult,
   vacuous,
   violated,
 } from '../../../src/core/seams/invariant.ts';
@@ -60,7 +60,7 @@ export const leasesLastTheirTime = eventInvariant<(typeof leaseEventNames)[numbe
 function tooEarly(
   last: Traced<'lease-renewed'>,
   event: Traced<'lease-revoked'>,
-): Judgement | undefined {
+): InvariantResult | undefined {
   const { lease, token, durationMs } = last;
   const lastedMs = (event.timeNs - last.timeNs) / nsPerMs;
   if (lastedMs >= durationMs * shareMin) return undefined;

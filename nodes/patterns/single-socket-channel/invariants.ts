@@ -2,7 +2,7 @@
 import {
   eventInvariant,
   held,
-  type Judgement,
+  type InvariantResult,
   vacuous,
   violated,
 } from '../../../src/core/seams/invariant.ts';
@@ -78,7 +78,7 @@ export const appendsArriveInOrder = eventInvariant<(typeof orderEvents)[number]>
 });
 
 /** Passes if any case was seen, or if the cluster has a single node and so can have none. */
-function finalJudgement(count: number, nodes: number, description: string): Judgement {
+function finalJudgement(count: number, nodes: number, description: string): InvariantResult {
   if (count > 0) return held(`${count} ${description}`);
   return nodes === 1 ? held('a single node has no peers', 0) : vacuous('no peers were connected');
 }

@@ -7,7 +7,7 @@
 import { lostRepliesIn } from '../../core/faults/lost-replies.ts';
 import { faultTimeline } from '../../core/faults/timeline.ts';
 import { type Entry, isNemesis } from '../../core/history/entry.ts';
-import { pairsOf } from '../../core/history/operation.ts';
+import { entryPairsOf } from '../../core/history/operation.ts';
 import { isFault } from '../../core/model/schedule.ts';
 import { grouped } from '../../core/text/numbers.ts';
 import type { ScheduledPlan } from '../shrink/scheduled-plan.ts';
@@ -64,7 +64,7 @@ export class Exposure {
 
   add(history: PlayedHistory): void {
     const calls: Span[] = [];
-    for (const [{ f, timeNs }, completion] of pairsOf(history.entries)) {
+    for (const [{ f, timeNs }, completion] of entryPairsOf(history.entries)) {
       if (completion === undefined || (this.#names.size > 0 && !this.#names.has(f))) continue;
       if (completion.type === 'ok') this.#succeeded.add(f);
       calls.push({ fromNs: timeNs, toNs: completion.timeNs });

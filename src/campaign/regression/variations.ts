@@ -4,7 +4,7 @@
  * hit, and retimed copies of the schedule, which keep an order of events that a long run rarely
  * recreates.
  */
-import { secondsOf } from '../../core/generator/scheduled.ts';
+import { scheduleSeconds } from '../../core/generator/scheduled.ts';
 import type { Key } from '../../core/history/entry.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { traitsOf } from '../../core/model/runtime-traits.ts';
@@ -104,7 +104,7 @@ const withLoad = (plan: ScheduledPlan, operations: readonly ScheduledOperation[]
   ...withOperations(plan, operations),
   timeLimitSeconds: Math.max(
     plan.timeLimitSeconds,
-    Math.ceil(secondsOf(operations)) + spareSeconds,
+    Math.ceil(scheduleSeconds(operations)) + spareSeconds,
   ),
 });
 

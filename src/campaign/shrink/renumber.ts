@@ -4,7 +4,7 @@
  */
 import { isFault, type ScheduledOperation } from '../../core/model/schedule.ts';
 import { clientNodes, topologyOf } from '../../core/model/topology.ts';
-import { secondsOf } from '../../core/generator/scheduled.ts';
+import { scheduleSeconds } from '../../core/generator/scheduled.ts';
 import { firstFailing, type ShrinkPass } from './pass.ts';
 import { withOperations, type ScheduledPlan } from './scheduled-plan.ts';
 
@@ -74,7 +74,7 @@ function tidied(plan: ScheduledPlan): ScheduledPlan {
     options: Object.fromEntries(options),
     timeLimitSeconds: Math.min(
       plan.timeLimitSeconds,
-      Math.ceil(secondsOf(operations)) + spareSeconds,
+      Math.ceil(scheduleSeconds(operations)) + spareSeconds,
     ),
   };
 }

@@ -2,7 +2,7 @@
 import { nodeCount } from '../../core/model/cluster-size.ts';
 import type { Plan } from '../../core/model/plan.ts';
 import { isFault, type Schedule, type ScheduledOperation } from '../../core/model/schedule.ts';
-import { secondsOf } from '../../core/generator/scheduled.ts';
+import { scheduleSeconds } from '../../core/generator/scheduled.ts';
 
 export type ScheduledPlan = Plan & { readonly schedule: Schedule };
 
@@ -22,7 +22,7 @@ export function planSizeOf(plan: ScheduledPlan): Size {
     faults: operations.filter((each) => isFault(each) && each.f === 'start').length,
     operations: operations.filter((each) => !isFault(each)).length,
     nodes: nodeCount(plan),
-    seconds: secondsOf(operations),
+    seconds: scheduleSeconds(operations),
   };
 }
 

@@ -7,7 +7,7 @@
  */
 import { nodeCount } from '../../core/model/cluster-size.ts';
 import type { Plan } from '../../core/model/plan.ts';
-import { secondsOf } from '../../core/generator/scheduled.ts';
+import { scheduleSeconds } from '../../core/generator/scheduled.ts';
 import type { Worker } from '../workers/worker.ts';
 
 export interface WorkLimit {
@@ -50,7 +50,7 @@ function unitsOf(plan: Plan): number {
   const { schedule, quietSeconds } = plan;
   const nodes = nodeCount(plan);
   const { operations = [], calm = true } = schedule ?? {};
-  const seconds = secondsOf(operations) + (calm ? quietSeconds : 0);
+  const seconds = scheduleSeconds(operations) + (calm ? quietSeconds : 0);
   return (
     nodes * (unitsPerNode + seconds * unitsPerNodeSecond) + operations.length * unitsPerOperation
   );

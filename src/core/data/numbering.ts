@@ -22,7 +22,7 @@ export const numbering = <T>(): Numbering<T> => ({
 });
 
 /** The number of an equal value (SameValueZero), or a new one. */
-export function numberOf<T>(numbering: Numbering<T>, value: T): number {
+export function internedNumberOf<T>(numbering: Numbering<T>, value: T): number {
   if (typeof value === 'number' && isSmall(value)) return numberOfSmall(numbering, value);
   const { values, others } = numbering;
   const existing = others.get(value);
@@ -31,7 +31,7 @@ export function numberOf<T>(numbering: Numbering<T>, value: T): number {
   return values.length - 1;
 }
 
-/** Like `numberOf`, for a value that is known to be a small integer. */
+/** Like `internedNumberOf`, for a value that is known to be a small integer. */
 export function numberOfSmall<T>(numbering: Numbering<T>, value: T & number): number {
   if (value >= numbering.small.length) numbering.small = larger(numbering.small, value + 1);
   const numberPlusOne = numbering.small[value]!;

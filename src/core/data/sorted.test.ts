@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lowerBound, within } from './sorted.ts';
+import { lowerBound, stringsBetween } from './sorted.ts';
 
 const sorted = ['b', 'd', 'f'];
 
@@ -11,7 +11,7 @@ test('finds the index at which a string is, or would be inserted', () => {
 });
 
 test('a range includes its start and excludes its end', () => {
-  expect(within(sorted, 'b', 'f')).toEqual(['b', 'd']);
-  expect(within(sorted, 'c', 'e')).toEqual(['d']);
-  expect(within(sorted, 'e', 'c')).toEqual([]);
+  expect(stringsBetween(sorted, 'b', 'f')).toEqual(['b', 'd']);
+  expect(stringsBetween(sorted, 'c', 'e')).toEqual(['d']);
+  expect(stringsBetween(sorted, 'e', 'c')).toEqual([]);
 });

@@ -24,5 +24,8 @@ export const lowerBound = (sorted: readonly string[], text: string): number =>
   firstWhere(0, sorted.length, (index) => sorted[index]! >= text);
 
 /** The strings from `from` (included) to `to` (excluded). */
-export const within = (sorted: readonly string[], from: string, to: string): readonly string[] =>
-  sorted.slice(lowerBound(sorted, from), lowerBound(sorted, to));
+export const stringsBetween = (
+  sorted: readonly string[],
+  from: string,
+  to: string,
+): readonly string[] => sorted.slice(lowerBound(sorted, from), lowerBound(sorted, to));

@@ -5,7 +5,7 @@ import { type Entry, isNemesis, type ProcessId } from '../history/entry.ts';
 import { grouped } from '../text/numbers.ts';
 
 /** Why an injected fault hit nothing, such as a partition of links that carried no traffic. */
-export interface Miss {
+export interface FaultMiss {
   readonly why: string;
   /** No node wrote to its data folder, which is all that disk faults can reach. */
   readonly dataFolderUnused: boolean;
@@ -19,8 +19,8 @@ export interface Miss {
  * effect. Until then the fault counts as missed. Faults without a recorded effect are not listed:
  * kills need none, and older runs have none.
  */
-export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, Miss> {
-  const missed = new Map<number, Miss>();
+export function missedFaults(marks: Iterable<Entry>): ReadonlyMap<number, FaultMiss> {
+  const missed = new Map<number, FaultMiss>();
   // By nemesis: the index of its `start` whose effect is still pending.
   const pending = new Map<ProcessId, number>();
   for (const { index, process, type, f, value } of marks) {

@@ -5,9 +5,9 @@
  * was not skipped may be active from `start.invoke` to `healedNs`.
  */
 import { type Entry, isNemesis } from '../history/entry.ts';
-import { pairsOf, toOperation } from '../history/operation.ts';
+import { entryPairsOf, toOperation } from '../history/operation.ts';
 import { evidenceOf, type FaultEvidence } from './evidence.ts';
-import { type Miss, missedFaults } from './fault-effect.ts';
+import { type FaultMiss, missedFaults } from './fault-effect.ts';
 
 export interface Fault {
   /** The name of its nemesis, such as `partition`. */
@@ -16,7 +16,7 @@ export interface Fault {
   /** The details that the nemesis recorded about what it did. */
   readonly evidence: FaultEvidence;
   /** Why the fault hit nothing; undefined if it did, or if that was not measured. */
-  readonly miss: Miss | undefined;
+  readonly miss: FaultMiss | undefined;
   readonly start: Step;
   /** The first attempt to heal it. */
   readonly stop?: Step;
@@ -43,7 +43,7 @@ export function faultTimeline(marks: readonly Entry[]): Fault[] {
   const faults: Fault[] = [];
   // By nemesis: what follows the current position of the backward walk below.
   const endings = new Map<string, Pick<Fault, 'stop' | 'next' | 'healedNs'>>();
-  const pairs = [...pairsOf(marks, ({ process }) => isNemesis(process))];
+  const pairs = [...entryPairsOf(marks, ({ process }) => isNemesis(process))];
   // Walks backwards, so that each `start` finds the later steps of its nemesis in `endings`.
   for (const [invoke, completion] of pairs.toReversed()) {
     const family = String(invoke.process).slice('nemesis:'.length);

@@ -8,7 +8,7 @@
 import type { Coverage, Subject } from '../model/explore.ts';
 
 /** A table of the replies, rows and reads of a trial, next to those of the reference executions. */
-export interface Comparison {
+export interface TrialComparison {
   /**
    * The headings. The trial comes first, then the references: `race`, `buy, then restock`, … for a
    * pair, or `after the failure`, `nothing`, `once` for a failure.
@@ -30,7 +30,7 @@ export interface ExploreDetails {
   readonly trials: number;
   /** The line below the summary: `orders has 2 new rows instead of 1`. May be empty. */
   readonly effect: string;
-  readonly comparison: Comparison;
+  readonly comparison: TrialComparison;
   /** `explore: { ignore: ['audit_log'] }`, if that would remove the finding. */
   readonly ignoreLine?: string;
 }

@@ -59,7 +59,7 @@ function dormant(nemesis: ProcessId, generator: Generator, untilNs?: number): Ge
  * A copy of the context that contains only `threads`. The free ones are computed on first access,
  * because most generators do not need them in `update`.
  */
-export function restrict(
+export function restrictContext(
   context: GeneratorContext,
   threads: readonly ThreadId[],
   freeOf: () => readonly ThreadId[],
@@ -159,7 +159,7 @@ function restricted(select: Selector, generator: Generator): Generator {
 }
 
 const narrow = (context: GeneratorContext, selection: Selection): GeneratorContext =>
-  restrict(context, selection.threads, () => freeOf(context, selection));
+  restrictContext(context, selection.threads, () => freeOf(context, selection));
 
 /**
  * The free threads among the selected ones, longest free first. If only a few threads are excluded

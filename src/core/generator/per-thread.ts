@@ -7,7 +7,7 @@
  * else.
  */
 import type { Generator, GeneratorContext, ThreadId } from '../seams/generator.ts';
-import { threadIndex, restrict } from './on-threads.ts';
+import { threadIndex, restrictContext } from './on-threads.ts';
 import { PersistentArray } from './persistent-array.ts';
 import { done, nothing, operationStep, pending } from './step.ts';
 
@@ -62,7 +62,7 @@ function fromState(options: PerThreadOptions, work: Work): Generator {
             : pending(fromState(options, updated), untilNs);
         const index = threadIndex(threads, thread);
         const step = generatorOf(updated.states.at(index), thread).step(
-          restrict(context, [thread], () => [thread]),
+          restrictContext(context, [thread], () => [thread]),
         );
         if (step.kind === 'operation') {
           const state = { generator: step.next, dueNs: 0, isOpen: true };
@@ -86,7 +86,7 @@ function fromState(options: PerThreadOptions, work: Work): Generator {
       const state = work.states.at(index);
       const generator = generatorOf(state, thread);
       const freeThreads = () => (context.free.includes(thread) ? [thread] : []);
-      const next = generator.update(restrict(context, [thread], freeThreads), entry);
+      const next = generator.update(restrictContext(context, [thread], freeThreads), entry);
       // The operation stays open through its own invocation entry, and its completion closes it.
       const isOpen = state?.isOpen === true && entry.type === 'invoke';
       const isSame = next === generator && isOpen === (state?.isOpen ?? false);

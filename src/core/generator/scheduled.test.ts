@@ -3,7 +3,7 @@ import { fc, test } from '@fast-check/vitest';
 import type { ScheduledOperation } from '../model/schedule.ts';
 import { ok } from '../seams/client.ts';
 import { nsPerMs } from '../time.ts';
-import { scheduled, secondsOf } from './scheduled.ts';
+import { scheduled, scheduleSeconds } from './scheduled.ts';
 import { checkedForPurity, invocations, randomResponse, run } from './simulation.fixture.ts';
 import type { Simulated } from './simulate.ts';
 
@@ -28,7 +28,7 @@ describe('a schedule', () => {
     });
     expect(told(simulated)).toEqual(['0 1 a', '5 nemesis:kill start', '30 0 b']);
     expect(simulated.ended).toBe('done');
-    expect(secondsOf(operations)).toBe(0.03);
+    expect(scheduleSeconds(operations)).toBe(0.03);
   });
 
   test('waits for a thread that is held up, and for no other', () => {

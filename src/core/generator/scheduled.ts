@@ -21,7 +21,7 @@ export function scheduled(operations: readonly ScheduledOperation[]): Generator 
 }
 
 /** The duration if no thread is ever delayed. */
-export const secondsOf = (operations: readonly ScheduledOperation[]): number =>
+export const scheduleSeconds = (operations: readonly ScheduledOperation[]): number =>
   operations.reduce((last, { atNs }) => Math.max(last, atNs), 0) / nsPerSecond;
 
 interface IndexedOperation extends ScheduledOperation {

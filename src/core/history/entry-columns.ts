@@ -6,7 +6,7 @@
  * Processes, functions, keys, nodes and values are numbered in the order of their first appearance.
  */
 import { larger } from '../data/larger.ts';
-import { isSmall, numbering, type Numbering, numberOf } from '../data/numbering.ts';
+import { isSmall, numbering, type Numbering, internedNumberOf } from '../data/numbering.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { Writable } from '../data/writable.ts';
 import {
@@ -187,11 +187,13 @@ export function pushEntry(
 ): number {
   const { numberings } = columns;
   const row = newRow(columns);
-  columns.process[row] = numberOf(numberings.processes, fields.process);
+  columns.process[row] = internedNumberOf(numberings.processes, fields.process);
   columns.type[row] = typeNumbers[fields.type];
-  columns.f[row] = numberOf(numberings.functions, fields.f);
-  columns.key[row] = fields.key === undefined ? absent : numberOf(numberings.keys, fields.key);
-  columns.node[row] = fields.node === undefined ? absent : numberOf(numberings.nodes, fields.node);
+  columns.f[row] = internedNumberOf(numberings.functions, fields.f);
+  columns.key[row] =
+    fields.key === undefined ? absent : internedNumberOf(numberings.keys, fields.key);
+  columns.node[row] =
+    fields.node === undefined ? absent : internedNumberOf(numberings.nodes, fields.node);
   columns.value[row] = value;
   if (fields.error !== undefined) columns.errors.set(row, fields.error);
   if (fields.requests !== undefined) columns.requests.set(row, fields.requests);
@@ -227,7 +229,7 @@ export function numberOfPlain(numbering: Numbering<unknown>, value: unknown): nu
     typeof value === 'number'
       ? isInternedNumber(value)
       : typeof value !== 'object' || value === null;
-  return isInterned ? numberOf(numbering, value) : numbering.values.push(value) - 1;
+  return isInterned ? internedNumberOf(numbering, value) : numbering.values.push(value) - 1;
 }
 
 /** Lists nested deeper are stored whole, among the values. */

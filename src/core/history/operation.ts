@@ -57,7 +57,7 @@ export interface Paired {
  */
 export function pair(entries: Iterable<Entry>, select?: (entry: Entry) => boolean): Paired {
   const problems: PairingProblem[] = [];
-  const pairs = pairsOf(entries, select, (problem) => void problems.push(problem));
+  const pairs = entryPairsOf(entries, select, (problem) => void problems.push(problem));
   const operations = Array.from(pairs, ([invoke, completion]) => toOperation(invoke, completion));
   return { operations: operations.toSorted((a, b) => a.invokeIndex - b.invokeIndex), problems };
 }
@@ -69,7 +69,7 @@ export type InvokedAndCompleted = readonly [invoke: Entry, completion: Entry | u
  * Yields each invocation with its completion as soon as it has one, and at the end those without
  * any. Calls `onProblem` for each violation of the order of entries.
  */
-export function* pairsOf(
+export function* entryPairsOf(
   entries: Iterable<Entry>,
   select = (entry: Entry) => typeof entry.process === 'number',
   onProblem: (problem: PairingProblem) => void = () => {},
@@ -120,7 +120,7 @@ export function toOperation(invoke: Entry, completion: Entry | undefined): Opera
 
 /** The operations of clients, yielded as each completes. */
 export const eachOperation = (history: HistoryEntries): Iterable<Operation> =>
-  pairsOf(eachEntry(history)).map(([invoke, completion]) => toOperation(invoke, completion));
+  entryPairsOf(eachEntry(history)).map(([invoke, completion]) => toOperation(invoke, completion));
 
 /** The operation with entries in these rows; `completed` is -1 for an unknown outcome. */
 export function operationAt(columns: EntryColumns, invoked: number, completed: number): Operation {

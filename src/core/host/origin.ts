@@ -25,7 +25,7 @@ export function isThrownByDsp(thrown: unknown): boolean {
 }
 
 /** `pg` or `dsp.config.ts:12`: the first stack frame outside of dsp; undefined if there is none. */
-export function originOf(thrown: unknown): string | undefined {
+export function errorOriginOf(thrown: unknown): string | undefined {
   const frame = framesOf(thrown).find((each) => !isDspFrame(each));
   if (frame === undefined) return undefined;
   const parts = frame.path.split('/node_modules/');

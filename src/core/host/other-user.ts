@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { lchownSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { environmentError } from '../errors.ts';
-import { type Capability, hasCapability, userNamespaceFlags } from './privileges.ts';
+import { type LinuxCapability, hasCapability, userNamespaceFlags } from './privileges.ts';
 
 export interface OtherUser {
   /**
@@ -40,7 +40,7 @@ const withSetuid = [
  * The capabilities that root needs to start that user's processes, end them, and remove their
  * files. Docker grants all of them.
  */
-const neededForSetuid: readonly Capability[] = [
+const neededForSetuid: readonly LinuxCapability[] = [
   'SETUID',
   'SETGID',
   'SETPCAP',

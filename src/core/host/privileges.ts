@@ -18,13 +18,13 @@ const capabilityBits = {
   SYS_ADMIN: 21,
 } as const;
 
-export type Capability = keyof typeof capabilityBits;
+export type LinuxCapability = keyof typeof capabilityBits;
 
 /** The text of /proc/self/status; empty on other systems. */
 export const ownStatus: string = readStatus();
 
 /** Whether the process with this status has the capability in its effective set. */
-export function hasCapability(name: Capability, status: string = ownStatus): boolean {
+export function hasCapability(name: LinuxCapability, status: string = ownStatus): boolean {
   const mask = BigInt(`0x${/^CapEff:\s*(\w+)/m.exec(status)?.[1] ?? 0}`);
   return ((mask >> BigInt(capabilityBits[name])) & 1n) === 1n;
 }

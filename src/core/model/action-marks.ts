@@ -12,7 +12,7 @@ import { type Entry, phaseProcess } from '../history/entry.ts';
 /** The value of each mark, by the mark's name. */
 export interface ActionMarks {
   /** The last result of `once.ACTION`, without the ids that existed before any action. */
-  readonly once: Ending & {
+  readonly once: InspectionEnding & {
     readonly action: string;
     readonly ids: readonly number[];
     /**
@@ -25,7 +25,7 @@ export interface ActionMarks {
     readonly awaitsUndo?: true;
   };
   /** The last result of an invariant, or its first failure under load. */
-  readonly invariant: Ending & {
+  readonly invariant: InspectionEnding & {
     readonly name: string;
     /** See `once`. */
     readonly node?: string;
@@ -63,7 +63,7 @@ export interface ActionMarks {
 }
 
 /** Why a failing result is inconclusive: the system might have passed with more time. */
-export interface Ending {
+export interface InspectionEnding {
   /**
    * `cut-short`: the run did not wait for the whole time allowed for recovery. `catching-up`: the
    * result was still improving.

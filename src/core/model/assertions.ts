@@ -35,10 +35,10 @@ export const messageLengthMax = 200;
 
 export const assertionKey = ({ kind, message }: Assertion): string => `${kind} ${message}`;
 
-/** The mark of a false `always` or a reached `unreachable`. Its value is a `FailedAssertion`. */
+/** The mark of a false `always` or a reached `unreachable`. Its value is a `FailedNodeAssertion`. */
 export const assertionFailed = 'node-assertion';
 
-export type FailedAssertion = Omit<AssertionReport, 'condition' | 'isGoal' | 'misuse'>;
+export type FailedNodeAssertion = Omit<AssertionReport, 'condition' | 'isGoal' | 'misuse'>;
 
 /** The mark at the end of a run whose nodes have assertions. Its value is an `AssertionTotals`. */
 export const assertionTotals = 'assertions';

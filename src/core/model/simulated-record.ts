@@ -4,7 +4,7 @@
  */
 
 /** The background faults that the simulator injects without a nemesis. */
-export interface Injected {
+export interface BackgroundFaults {
   /** The share of all messages that took up to ten times as long. */
   readonly slowShare: number;
   /** In the order of time. */
@@ -21,5 +21,5 @@ export interface InjectedReset {
 }
 
 export interface SimulatedRecord {
-  readonly injected?: Injected | undefined;
+  readonly injected?: BackgroundFaults | undefined;
 }

@@ -11,11 +11,11 @@ export interface ClueFinder<Name extends TraceEventName = TraceEventName> {
    * Gets its events of the whole run. Of the clues up to the finding's end, only the one nearest to
    * the finding is shown.
    */
-  find(events: readonly Traced<Name>[], subject: Subject): Iterable<TracedClue>;
+  find(events: readonly Traced<Name>[], subject: ClueSubject): Iterable<TracedClue>;
 }
 
 /** The finding to explain. Times are true times, as in traces. */
-export interface Subject {
+export interface ClueSubject {
   readonly type: string;
   readonly summary: string;
   /** The key that the summary names. */

@@ -3,7 +3,7 @@
  * evaluates an invariant, or a workload's `once`, which checks that each action took effect exactly
  * once. The run decides when to inspect and how long to wait (`src/run/phases/inspector.ts`).
  */
-import type { Ending, NoteMark } from '../model/action-marks.ts';
+import type { InspectionEnding, NoteMark } from '../model/action-marks.ts';
 import type { PerformedAction } from '../history/performed-actions.ts';
 import type { NodeId } from '../model/ids.ts';
 import type { Rules } from '../model/rules.ts';
@@ -62,7 +62,7 @@ export type InspectionResult =
  */
 export type RecordResult = (
   note: NoteMark,
-  circumstances: Ending & {
+  circumstances: InspectionEnding & {
     readonly underLoad?: true;
     readonly times?: number;
     readonly node?: string;

@@ -9,7 +9,7 @@ import type { TrueTimeNs } from '../time.ts';
 import type { Trace, TraceEventName, Traced } from '../model/trace.ts';
 
 export interface Invariant<Name extends TraceEventName = TraceEventName> extends Claim<Name> {
-  check(trace: Trace, healedNs?: HealedNs): Judgement;
+  check(trace: Trace, healedNs?: HealedNs): InvariantResult;
   /**
    * Starts to judge a run event by event, so that one pass over its traces serves many invariants.
    * Without it, `check` reads the traces in a separate pass.
@@ -43,9 +43,9 @@ export interface TracedRun {
 /** Gets the events that the invariant reads, in the order of true time. */
 export interface EventJudge<Name extends TraceEventName = TraceEventName> {
   /** Returns a judgement if this event decides it. Then no more events follow. */
-  onEvent(event: Traced<Name>): Judgement | undefined;
+  onEvent(event: Traced<Name>): InvariantResult | undefined;
   /** Called when no events are left. */
-  atEnd(): Judgement;
+  atEnd(): InvariantResult;
 }
 
 /** An invariant that is judged event by event. */
@@ -63,21 +63,21 @@ export const eventInvariant = <Name extends TraceEventName>(
   },
 });
 
-export type Judgement =
+export type InvariantResult =
   | { readonly kind: 'held'; readonly summary: string; readonly judged?: number }
   | { readonly kind: 'vacuous'; readonly summary: string }
   /** The events are the evidence, the earliest first. */
   | { readonly kind: 'violated'; readonly summary: string; readonly events: readonly Traced[] };
 
 /** `judged` counts the cases of an invariant that also holds in a run without any. */
-export const held = (summary: string, judged?: number): Judgement => ({
+export const held = (summary: string, judged?: number): InvariantResult => ({
   kind: 'held',
   summary,
   ...(judged !== undefined && { judged }),
 });
-export const vacuous = (summary: string): Judgement => ({ kind: 'vacuous', summary });
+export const vacuous = (summary: string): InvariantResult => ({ kind: 'vacuous', summary });
 /** `events` are the evidence, the earliest first. */
-export const violated = (summary: string, events: readonly Traced[]): Judgement => ({
+export const violated = (summary: string, events: readonly Traced[]): InvariantResult => ({
   kind: 'violated',
   summary,
   events,

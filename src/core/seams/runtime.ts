@@ -9,7 +9,7 @@
  */
 import type { StorageWatch } from '../host/storage-watch.ts';
 import type { BlockedCall } from '../model/blocked-calls.ts';
-import type { Injected } from '../model/simulated-record.ts';
+import type { BackgroundFaults } from '../model/simulated-record.ts';
 import type { Clock } from '../time.ts';
 import type { HostPair, Link, NodeId } from '../model/ids.ts';
 import type { LostReply } from '../faults/lost-replies.ts';
@@ -112,7 +112,7 @@ export interface Runtime<Started extends Cluster = Cluster> {
     readonly surroundings: Surroundings;
   }>;
   /** The background faults that it has injected so far. Absent in runtimes that inject none. */
-  injected?(): Injected | undefined;
+  injected?(): BackgroundFaults | undefined;
   /** The date to record as the start of a run; never used for measuring. */
   date(): Date;
   /** Starts links, then nodes; resolves when all are ready. On failure it stops everything. */

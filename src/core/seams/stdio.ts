@@ -8,7 +8,7 @@ import type { Random } from '../random.ts';
 import type { ReturnType } from './calls.ts';
 
 /** The content of a message. */
-export interface Body {
+export interface MessageBody {
   readonly type: string;
   readonly [field: string]: unknown;
 }
@@ -21,7 +21,7 @@ export interface StdioSettings {
   /** Whether all messages take equally long, and so keep their order. */
   readonly keepsOrder: boolean;
   /** Sent after `init`, at every start of a node. */
-  readonly greeting: Body | undefined;
+  readonly greeting: MessageBody | undefined;
   /** What is also written to the terminal. */
   readonly echoed: ReadonlySet<'stderr' | 'send' | 'recv'>;
 }
@@ -40,7 +40,7 @@ export interface MessageCalls {
    * Resolves with the response of type `TYPE_ok`, or with that of type `error`. Any other response
    * is a bug in the node's program, and ends the run.
    */
-  request(body: Body, fields: ResponseFields, signal: AbortSignal): Promise<Body>;
+  request(body: MessageBody, fields: ResponseFields, signal: AbortSignal): Promise<MessageBody>;
 }
 
 export type MessageFault = 'lose' | 'duplicate';

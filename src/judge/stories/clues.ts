@@ -4,7 +4,7 @@
  */
 import { clueFinders } from '../../../checkers/invariants.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
-import { type ClueFinder, only, type Subject, type TracedClue } from '../../core/seams/clue.ts';
+import { type ClueFinder, only, type ClueSubject, type TracedClue } from '../../core/seams/clue.ts';
 import type { Trace, Traced } from '../../core/model/trace.ts';
 import type { Clue, Finding } from '../../core/findings/verdict.ts';
 import { relayedFrom, roleEvents } from './leadership.ts';
@@ -74,7 +74,11 @@ export function cluesOf(
  * The clues of one finder. Its errors are ignored: a user's nodes may record anything, and a failed
  * explanation must not cost the verdict.
  */
-function foundBy(finder: ClueFinder, events: readonly Traced[], subject: Subject): TracedClue[] {
+function foundBy(
+  finder: ClueFinder,
+  events: readonly Traced[],
+  subject: ClueSubject,
+): TracedClue[] {
   try {
     const relevant = only(events, ...finder.reads);
     return relevant.length === 0 ? [] : [...finder.find(relevant, subject)];
@@ -89,7 +93,7 @@ function subjectOf(
   { calls, evidence, fromNs, toNs }: Occurrence,
   events: readonly Traced[],
   { history, nodes }: CheckInput,
-): Subject {
+): ClueSubject {
   const { originNs } = history.header;
   return {
     type,
@@ -116,7 +120,7 @@ function subjectOf(
  */
 function nearest(
   clues: readonly TracedClue[],
-  { fromNs, toNs }: Subject,
+  { fromNs, toNs }: ClueSubject,
   nodes: readonly string[],
 ): TracedClue | undefined {
   const past = clues.filter((clue) => endOf(clue) <= toNs).toSorted((a, b) => endOf(a) - endOf(b));

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Entry } from '../../core/history/entry.ts';
 import { nodeIds } from '../../core/model/ids.ts';
-import type { Injected, InjectedReset } from '../../core/model/simulated-record.ts';
+import type { BackgroundFaults, InjectedReset } from '../../core/model/simulated-record.ts';
 import { traceOf } from '../../core/model/trace.ts';
 import { invalid } from '../../core/findings/verdict.ts';
 import { withStories } from './stories.ts';
 
 /** A pause that ends in second 3, and a wrong read of key 3 from second 4 to second 5. */
-function storyWith(injected: Partial<Injected>): string {
+function storyWith(injected: Partial<BackgroundFaults>): string {
   const entries = [
     ['nemesis:pause', 'invoke', 'start', null],
     ['nemesis:pause', 'ok', 'start', { evidence: { after: { n1: 'paused' } } }],

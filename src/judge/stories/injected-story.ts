@@ -6,7 +6,7 @@ import { offsetText } from '../../core/text/duration.ts';
 import type { Entry, Key } from '../../core/history/entry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import { grouped } from '../../core/text/numbers.ts';
-import type { Injected, InjectedReset } from '../../core/model/simulated-record.ts';
+import type { BackgroundFaults, InjectedReset } from '../../core/model/simulated-record.ts';
 import { accessOf } from '../../core/wire/access.ts';
 
 /** The period of a finding, and the operations that show it. */
@@ -23,7 +23,7 @@ interface Span {
 export function withInjected(
   nemesisSentences: readonly string[],
   span: Span,
-  injected: Injected | undefined,
+  injected: BackgroundFaults | undefined,
 ): readonly string[] {
   const simulatorSentences =
     injected === undefined ? [] : [...resetStory(injected, span), ...delayStory(injected)];
@@ -46,7 +46,7 @@ export function withInjected(
  * Names the most relevant reset during the finding. The damage of a reset may be seen much later,
  * so an earlier one is named too, if it is more relevant.
  */
-function resetStory({ resets }: Injected, { fromNs, toNs, calls }: Span): string[] {
+function resetStory({ resets }: BackgroundFaults, { fromNs, toNs, calls }: Span): string[] {
   const before = resets.filter(({ atNs }) => atNs < fromNs);
   const during = resets.filter(({ atNs }) => fromNs <= atNs && atNs <= toNs);
   const key = calls?.[0]?.invoke.key;
@@ -81,7 +81,7 @@ const hasLostWrite = ({ unanswered }: InjectedReset): boolean =>
 export const resetText = ({ from, to, unanswered }: InjectedReset): string =>
   `a connection ${from} → ${to}${unanswered === undefined ? '' : `, which lost the reply to ${unanswered}`}`;
 
-export const delayStory = ({ slowShare }: Injected): string[] =>
+export const delayStory = ({ slowShare }: BackgroundFaults): string[] =>
   slowShare === 0
     ? []
     : [

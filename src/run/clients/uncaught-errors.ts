@@ -17,7 +17,7 @@ import { uncaughtListener } from '../../core/host/uncaught-listeners.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { currentProcess } from '../../simulator/process/node-process.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
-import { originOf } from '../../core/host/origin.ts';
+import { errorOriginOf } from '../../core/host/origin.ts';
 
 /** The `f` of the mark, whose value is `{ message, origin }`. */
 export const uncaughtError = 'uncaught-error';
@@ -41,7 +41,7 @@ export function uncaughtErrors(log: (line: string) => void): UncaughtErrors {
     sink(thrown) {
       count += 1;
       const message = rootCauseOf(thrown);
-      const origin = originOf(thrown) ?? 'a client';
+      const origin = errorOriginOf(thrown) ?? 'a client';
       if (count <= linesMax) log(`uncaught error of ${origin}: ${message}`);
       if (count === linesMax) log('further uncaught errors are left out');
       const kind = `${origin}: ${message}`;

@@ -1,7 +1,7 @@
 /** Wraps a user-defined system, to attribute errors to the user's code and collect them. */
 import { environmentError, messageOf } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
-import { originOf } from '../../core/host/origin.ts';
+import { errorOriginOf } from '../../core/host/origin.ts';
 import type { Role } from '../../core/seams/role.ts';
 import type { System } from '../../core/seams/system.ts';
 import { asUserCode } from '../../core/host/user-code.ts';
@@ -57,7 +57,7 @@ function userRole(
       try {
         return asUserCode(errors.sink, () => settled(statuses, nodes));
       } catch (thrown) {
-        const origin = originOf(thrown);
+        const origin = errorOriginOf(thrown);
         throw environmentError(
           `${messageOf(thrown)}: settled of ${name} threw this`,
           origin && `thrown at ${origin}`,

@@ -4,7 +4,7 @@
  * and its errors are reported as errors of the configuration.
  */
 import { DspError, environmentError, messageOf, usageError } from '../../core/errors.ts';
-import { originOf } from '../../core/host/origin.ts';
+import { errorOriginOf } from '../../core/host/origin.ts';
 import { seededRandom } from '../../core/random.ts';
 import type { Command, ExternalFault, FaultLedger } from '../../core/seams/external.ts';
 import { shown } from '../../core/text/shown.ts';
@@ -106,7 +106,7 @@ async function withTimeout(
     return await Promise.race([work(limit.signal), timedOut.promise]);
   } catch (thrown) {
     if (thrown instanceof DspError) throw thrown;
-    const origin = originOf(thrown);
+    const origin = errorOriginOf(thrown);
     const hint = origin && `thrown at ${origin}`;
     throw environmentError(`${label} threw: ${messageOf(thrown)}`, hint, thrown);
   } finally {

@@ -15,7 +15,7 @@ import type { Clients } from '../clients/clients.ts';
 import { firstGenerator } from './generators.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import type { Observations } from './observations.ts';
-import { originOf } from '../../core/host/origin.ts';
+import { errorOriginOf } from '../../core/host/origin.ts';
 import type { ResolvedPlan } from '../plan/resolved-plan.ts';
 
 export interface FirstOperation {
@@ -57,7 +57,7 @@ export function noOperationSucceeded({
   const messages = Array.from(byMessage, ([message, nodes]) =>
     byMessage.size === 1 ? message : `${message} (${nodes.map(([node]) => node).join(', ')})`,
   );
-  const origin = [...failures.values()].map(originOf).find((each) => each !== undefined);
+  const origin = [...failures.values()].map(errorOriginOf).find((each) => each !== undefined);
   const looksLikeTimeout =
     observations.mostTimedOut() || messages.every((each) => /abort|time|no reply/i.test(each));
   return new StartError(

@@ -9,7 +9,7 @@
  */
 import { rootCauseOf } from '../../core/errors.ts';
 import type { ActionLog } from '../../core/history/performed-actions.ts';
-import { originOf } from '../../core/host/origin.ts';
+import { errorOriginOf } from '../../core/host/origin.ts';
 import { asUserCode, type ErrorSink } from '../../core/host/user-code.ts';
 import type { NoteMark } from '../../core/model/action-marks.ts';
 import type { NodeId } from '../../core/model/ids.ts';
@@ -147,7 +147,7 @@ class InspectionTimeout extends Error {}
 
 function problemOf(thrown: unknown): string {
   if (thrown instanceof InspectionTimeout) return thrown.message;
-  const origin = originOf(thrown);
+  const origin = errorOriginOf(thrown);
   return `threw: ${rootCauseOf(thrown)}${origin === undefined ? '' : ` (${origin})`}`;
 }
 

@@ -19,7 +19,7 @@
  * unchanged.
  */
 import { isResponse } from '../../../checkers/availability/answers.ts';
-import type { Ending } from '../../core/model/action-marks.ts';
+import type { InspectionEnding } from '../../core/model/action-marks.ts';
 import { type Rules, rulesOf } from '../../core/model/rules.ts';
 import type { Inspection } from '../../core/seams/inspection.ts';
 import { nsPerSecond, sleep } from '../../core/time.ts';
@@ -42,7 +42,7 @@ export interface InspectorOptions extends CallOptions {
  * Receives one result for each inspection, in their order. `ending.unfinished` is set if a failing
  * result is inconclusive, because it might have passed with more time.
  */
-type OnResults = (results: readonly Result[], ending: Ending) => void | Promise<void>;
+type OnResults = (results: readonly Result[], ending: InspectionEnding) => void | Promise<void>;
 
 /** The usual pause between two calls of an inspection. */
 const pauseSeconds = 0.25;
@@ -66,7 +66,7 @@ const stepQuietSecondsMax = 0.3;
 const stillShare = 0.25;
 
 /** The ending of an inspection that did not wait for the whole recovery bound. */
-const cutShort: Ending = { unfinished: 'cut-short' };
+const cutShort: InspectionEnding = { unfinished: 'cut-short' };
 const throwHint = "use assert for a violation, or throw info('…') if the service cannot be read";
 
 export class Inspector {
@@ -338,7 +338,7 @@ export class Inspector {
    * Writes each result to the history. An inspection that could not read the state is recorded as
    * an outage of the service, or else as a bug in the inspection.
    */
-  #record(results: readonly Result[], ending: Ending): void {
+  #record(results: readonly Result[], ending: InspectionEnding): void {
     const { note, signal } = this.#options;
     for (const [index, result] of results.entries()) {
       const check = this.#checks[index]!;

@@ -1,7 +1,7 @@
 /** A client of one Maelstrom node. It sends one request at a time, and validates the response. */
 import type { DspError } from '../../core/errors.ts';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
-import type { Body, MessageCalls, ResponseFields } from '../../core/seams/stdio.ts';
+import type { MessageBody, MessageCalls, ResponseFields } from '../../core/seams/stdio.ts';
 import { exactBody, type Message, messageOf, protocolError } from './message.ts';
 import type { MessageNetwork } from './network.ts';
 
@@ -15,7 +15,7 @@ interface Pending {
   readonly id: number;
   readonly type: string;
   readonly fields: ResponseFields;
-  readonly resolve: (response: Body) => void;
+  readonly resolve: (response: MessageBody) => void;
 }
 
 /** After a protocol error, the request stays pending until its signal aborts. */
@@ -41,7 +41,7 @@ export function messageClient(
     close: () => network.listen(name, undefined),
     async request(body, fields, signal) {
       signal.throwIfAborted();
-      const { promise, resolve, reject } = Promise.withResolvers<Body>();
+      const { promise, resolve, reject } = Promise.withResolvers<MessageBody>();
       const abort = (): void => reject(signal.reason);
       const current = { id: ++lastId, type: body.type, fields, resolve };
       pending = current;
@@ -66,7 +66,7 @@ function isMeantAsResponse({ body }: Message, { id, type }: Pending): boolean {
 }
 
 /** Describes what a valid response would have had, or returns undefined if this one is valid. */
-function expectedInstead(body: Body, { id, type, fields }: Pending): string | undefined {
+function expectedInstead(body: MessageBody, { id, type, fields }: Pending): string | undefined {
   if (body['in_reply_to'] !== id)
     return `the number ${id} as in_reply_to in the body, the msg_id of the ${type}`;
   if (body.type === 'error')

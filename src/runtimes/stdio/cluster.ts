@@ -6,7 +6,7 @@
 import { type DspError, environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import type { Cluster, ClusterSpec } from '../../core/seams/runtime.ts';
-import type { Body, StdioSettings } from '../../core/seams/stdio.ts';
+import type { MessageBody, StdioSettings } from '../../core/seams/stdio.ts';
 import { StartError } from '../../core/host/start-error.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { HealthChecks } from '../health.ts';
@@ -36,7 +36,7 @@ export interface StdioCluster extends Disposable {
 /** The state of one process of a node. */
 interface Start {
   /** The handshake request that has no response yet. */
-  awaited: Body | undefined;
+  awaited: MessageBody | undefined;
   hasEnded: boolean;
   readonly ready: Promise<void>;
 }
@@ -171,7 +171,7 @@ function inboxOf(network: MessageNetwork, node: NodeId) {
 
 const heldMax = 100_000;
 
-const refusal = (node: NodeId, request: Body, response: Body): DspError =>
+const refusal = (node: NodeId, request: MessageBody, response: MessageBody): DspError =>
   environmentError(
     `${node} responded to ${request.type} with ${JSON.stringify(response)}: expected ${request.type}_ok`,
     protocolPage,

@@ -2,13 +2,13 @@
  * Parses the lines that a Maelstrom node writes, and explains why a line is not a valid message.
  */
 import { type DspError, environmentError } from '../../core/errors.ts';
-import type { Body } from '../../core/seams/stdio.ts';
+import type { MessageBody } from '../../core/seams/stdio.ts';
 import { shortened } from '../../core/text/visible-text.ts';
 
 export interface Message {
   readonly src: string;
   readonly dest: string;
-  readonly body: Body;
+  readonly body: MessageBody;
   /** The original line. It is forwarded unchanged, so that numbers keep all their digits. */
   readonly line: string;
   readonly hasId: boolean;
@@ -43,7 +43,7 @@ export function parseMessage(node: string, line: string): Message {
   const { src, dest, body, id } = isObject(parsed) ? parsed : noFields;
   if (typeof src !== 'string' || typeof dest !== 'string' || !isObject(body))
     throw protocolError(node, line, 'an object with the strings src and dest, and the object body');
-  return { src, dest, body: body as Body, line, hasId: id !== undefined };
+  return { src, dest, body: body as MessageBody, line, hasId: id !== undefined };
 }
 
 const noFields: Readonly<Record<string, unknown>> = {};
@@ -51,7 +51,7 @@ const noFields: Readonly<Record<string, unknown>> = {};
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-export const messageOf = (src: string, dest: string, body: Body): Message => ({
+export const messageOf = (src: string, dest: string, body: MessageBody): Message => ({
   src,
   dest,
   body,
@@ -60,9 +60,12 @@ export const messageOf = (src: string, dest: string, body: Body): Message => ({
 });
 
 /** The body, in which `convert` replaces each whole number that JavaScript would round. */
-export function exactBody({ body, line }: Message, convert: (digits: string) => unknown): Body {
+export function exactBody(
+  { body, line }: Message,
+  convert: (digits: string) => unknown,
+): MessageBody {
   if (!/\d{16}/.test(line)) return body;
   const revive = (_: string, value: unknown, { source = '' }: { source?: string } = {}): unknown =>
     Number.isInteger(value) && !Number.isSafeInteger(value) ? convert(source) : value;
-  return (JSON.parse(line, revive) as { body: Body }).body;
+  return (JSON.parse(line, revive) as { body: MessageBody }).body;
 }

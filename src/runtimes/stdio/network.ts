@@ -5,7 +5,7 @@
 import { clientsHost, type HostId, type NodeId } from '../../core/model/ids.ts';
 import { type Random, seededRandom } from '../../core/random.ts';
 import type { ClusterSpec, Links } from '../../core/seams/runtime.ts';
-import type { Body, MessageCounts, StdioSettings } from '../../core/seams/stdio.ts';
+import type { MessageBody, MessageCounts, StdioSettings } from '../../core/seams/stdio.ts';
 import { type Clock, nsPerMs } from '../../core/time.ts';
 import { networkFaults, type NetworkFaults } from './faults.ts';
 import { exactBody, type Message, messageOf, parseMessage, protocolError } from './message.ts';
@@ -159,7 +159,10 @@ export class MessageNetwork {
     if (service === undefined || this.#services.has(message.src)) return;
     // Integers that JavaScript would round are kept as raw JSON.
     const request = exactBody(message, (digits) => rawJson(digits));
-    const response: Body = { ...service(message.src, request), in_reply_to: request['msg_id'] };
+    const response: MessageBody = {
+      ...service(message.src, request),
+      in_reply_to: request['msg_id'],
+    };
     this.send(to, messageOf(to, message.src, response));
   }
 

@@ -4,12 +4,12 @@
  * fails.
  */
 import type { Random } from '../../core/random.ts';
-import type { Body } from '../../core/seams/stdio.ts';
+import type { MessageBody } from '../../core/seams/stdio.ts';
 import { type Clock, nsPerMs } from '../../core/time.ts';
 import { isObject } from './message.ts';
 
 /** Returns the body of the response, without `in_reply_to`. */
-export type Service = (client: string, request: Body) => Body;
+export type Service = (client: string, request: MessageBody) => MessageBody;
 
 export const servicesOf = (
   random: Random,
@@ -26,7 +26,7 @@ export const servicesOf = (
 type Cell = { readonly value: unknown } | undefined;
 
 /** Returns the response and the new cell, which is the same object unless it was written. */
-function apply(request: Body, cell: Cell): [Body, Cell] {
+function apply(request: MessageBody, cell: Cell): [MessageBody, Cell] {
   const { type, value, from, to } = request;
   if (type === 'write') return [{ type: 'write_ok' }, { value }];
   if (cell === undefined)
@@ -45,12 +45,14 @@ function apply(request: Body, cell: Cell): [Body, Cell] {
  * Maelstrom's codes: 10 not supported, 12 malformed request, 20 missing key, 22 failed
  * precondition.
  */
-const error = (code: number, text: string): Body => ({ type: 'error', code, text });
+const error = (code: number, text: string): MessageBody => ({ type: 'error', code, text });
 
 /**
  * Validates requests for a store. A missing value counts as null, because serializers omit nulls.
  */
-function store(handle: (client: string, key: string, request: Body) => Body): Service {
+function store(
+  handle: (client: string, key: string, request: MessageBody) => MessageBody,
+): Service {
   return (client, request) => {
     if (!['read', 'write', 'cas'].includes(request.type))
       return error(10, `this service has read, write and cas, not ${canonicalJson(request.type)}`);

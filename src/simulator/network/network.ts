@@ -14,7 +14,7 @@ import { nsPerMs } from '../../core/time.ts';
 import type { ProtocolName } from '../../core/wire/exchange.ts';
 import type { Random } from '../../core/random.ts';
 import type { LinkFault, LinkFaultKind } from '../../core/seams/runtime.ts';
-import type { Injected } from '../../core/model/simulated-record.ts';
+import type { BackgroundFaults } from '../../core/model/simulated-record.ts';
 import type { DialEvents } from '../../../nodes/sdk/network.ts';
 import { Activity } from '../../network/wire/activity.ts';
 import type { ReplyDropper } from '../../network/wire/dropper.ts';
@@ -80,7 +80,7 @@ export class SimulatedNetwork {
   }
 
   /** The faults that the network conditions, rather than a nemesis, have caused so far. */
-  get injected(): Injected {
+  get injected(): BackgroundFaults {
     return { slowShare: this.#conditions.slowShare, resets: this.#losses.resets };
   }
 

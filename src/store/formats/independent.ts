@@ -18,7 +18,7 @@ import {
 } from '../../core/history/entry-columns.ts';
 import type { Key } from '../../core/history/entry.ts';
 import { isList, itemOfList, plainAt, sizeOfList } from '../../core/history/lists.ts';
-import { numberOf } from '../../core/data/numbering.ts';
+import { internedNumberOf } from '../../core/data/numbering.ts';
 import { none } from './admission.ts';
 import { type Fields, isKey, shortJson } from './foreign.ts';
 
@@ -64,7 +64,7 @@ export function splitIfKeyed(columns: GrowingColumns): void {
   for (let row = 0; row < length; row++) {
     const pair = value[row]!;
     if (isOfClient[process[row]!] === 0 || !isList(pair)) continue;
-    key[row] = numberOf(numberings.keys, values[itemOfList(lists, pair, 0)] as Key);
+    key[row] = internedNumberOf(numberings.keys, values[itemOfList(lists, pair, 0)] as Key);
     value[row] = itemOfList(lists, pair, 1);
   }
 }

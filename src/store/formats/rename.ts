@@ -1,7 +1,7 @@
 /** `--rename FROM=TO`: gives functions the names that a checker knows. */
 import { usageError } from '../../core/errors.ts';
 import type { GrowingColumns } from '../../core/history/entry-columns.ts';
-import { numberOf } from '../../core/data/numbering.ts';
+import { internedNumberOf } from '../../core/data/numbering.ts';
 import type { ProblemLog } from './problems.ts';
 
 /** New names by the names in the file. */
@@ -28,6 +28,8 @@ export function renameFunctions(columns: GrowingColumns, renames: Renames, log: 
   const names = [...columns.functions];
   for (const from of Object.keys(renames))
     if (!names.includes(from)) log.remark(`--rename: the history has no function ${from}`);
-  const numbers = names.map((f) => numberOf(columns.numberings.functions, renamed(f, renames)));
+  const numbers = names.map((f) =>
+    internedNumberOf(columns.numberings.functions, renamed(f, renames)),
+  );
   for (let row = 0; row < columns.length; row++) columns.f[row] = numbers[columns.f[row]!]!;
 }

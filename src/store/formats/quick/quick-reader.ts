@@ -8,7 +8,7 @@
  */
 import { absent, entryTypes, newRow } from '../../../core/history/entry-columns.ts';
 import { beginList, dropLists } from '../../../core/history/lists.ts';
-import { numberOf } from '../../../core/data/numbering.ts';
+import { internedNumberOf } from '../../../core/data/numbering.ts';
 import { isSpace } from '../edn-tokens.ts';
 import { leftOut } from '../admission.ts';
 import type { InProgress } from '../in-progress.ts';
@@ -120,7 +120,7 @@ function add(entries: InProgress, form: QuickForm, record: QuickRecord, line: nu
   let { value } = record;
   if ((has & bits.value) === 0) {
     if (!isOwn && needsValue(entryTypes[type]!, columns.functions[f]!)) return false;
-    value = numberOf<unknown>(columns.numberings.values, isOwn ? undefined : null);
+    value = internedNumberOf<unknown>(columns.numberings.values, isOwn ? undefined : null);
   }
   // A completion must match the open invocation of its process.
   if (admission.admitNumbers(process, type, f, key) === leftOut) return false;

@@ -7,7 +7,12 @@
  * built. Anything unusual makes it give up, and the complete reader takes the record.
  */
 import { absent, entryTypes, type GrowingColumns } from '../../../core/history/entry-columns.ts';
-import { isSmall, numbering, numberOf, numberOfSmall } from '../../../core/data/numbering.ts';
+import {
+  isSmall,
+  numbering,
+  internedNumberOf,
+  numberOfSmall,
+} from '../../../core/data/numbering.ts';
 import { isFieldInOtherCase } from '../field-names.ts';
 import { errorCharactersMax, finalFlag } from '../foreign.ts';
 import { type Lead, leadOf, matches, noField } from './leads.ts';
@@ -83,7 +88,7 @@ export interface Tables {
 export function tablesOf({ numberings }: GrowingColumns): Tables {
   const tableOf = (names: readonly string[], addsNew: boolean): TextNumbers => {
     const numbers = numbering<string>();
-    for (const text of names) numberOf(numbers, text);
+    for (const text of names) internedNumberOf(numbers, text);
     return textNumbers(numbers, addsNew);
   };
   return {

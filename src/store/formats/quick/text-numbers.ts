@@ -3,7 +3,7 @@
  * value a consecutive number. With it the parsers' fast path allocates no string for one that it
  * has read before. The table is only a cache: other code adds to the numbering too.
  */
-import { numberOf, type Numbering } from '../../../core/data/numbering.ts';
+import { internedNumberOf, type Numbering } from '../../../core/data/numbering.ts';
 
 export interface TextNumbers {
   readonly numbering: Numbering<unknown>;
@@ -68,7 +68,7 @@ export function numberOfText(
   // Not cached: ask the numbering, and cache the result in the free slot that ended the search.
   const text = source.toString('latin1', from, to);
   const number = table.addsNew
-    ? numberOf<unknown>(table.numbering, text)
+    ? internedNumberOf<unknown>(table.numbering, text)
     : (table.numbering.others.get(text) ?? unknownText);
   if (number !== unknownText && length <= lengthMax) {
     slots.set([hash, number + 1, table.bytesUsed, length], slot);
