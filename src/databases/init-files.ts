@@ -24,9 +24,9 @@ export const initFiles = (init: Init): readonly string[] =>
         .toSorted()
         .map((name) => join(path, name));
     if (!isFile(path))
-      throw usageError(`the init file ${nameOf(path)} does not exist`, `looked for ${path}`);
+      throw usageError(`the init file ${displayPath(path)} does not exist`, `looked for ${path}`);
     if (isScript(path)) return [path];
-    throw usageError(`the init file ${nameOf(path)} must end in .sql, .sql.gz or .sh`);
+    throw usageError(`the init file ${displayPath(path)} must end in .sql, .sql.gz or .sh`);
   });
 
 /**
@@ -92,7 +92,7 @@ export function initMounts(init: Init): Readonly<Record<string, string>> {
 export const sqlOf = (path: string): Buffer => read(path, path.endsWith('.gz'));
 
 /** The path as messages show it. */
-export function nameOf(path: string): string {
+export function displayPath(path: string): string {
   const short = relative('.', path);
   return short.startsWith('..') ? path : short;
 }
@@ -101,7 +101,7 @@ function read(path: string, isCompressed = false): Buffer {
   try {
     return isCompressed ? gunzipSync(readFileSync(path)) : readFileSync(path);
   } catch (cause) {
-    throw usageError(`cannot read the init file ${nameOf(path)}: ${messageOf(cause)}`);
+    throw usageError(`cannot read the init file ${displayPath(path)}: ${messageOf(cause)}`);
   }
 }
 

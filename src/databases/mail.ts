@@ -5,7 +5,7 @@ import { dirname, extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { traitsOf } from '../core/model/runtime-traits.ts';
 import type { RoleDefinition } from '../config/definitions/define-role.ts';
-import { checkOptions, portOf } from './options.ts';
+import { checkRoleOptions, validatedPort } from './options.ts';
 
 /** The options of the ready-made role `mail`. */
 export interface MailOptions {
@@ -15,8 +15,8 @@ export interface MailOptions {
 
 /** An SMTP server that accepts any login and message. `nodes.NAME.messages()` returns them. */
 export function mail(options: MailOptions = {}): RoleDefinition {
-  checkOptions('mail', options, ['port']);
-  const smtpPort = portOf('mail', options.port ?? 1025);
+  checkRoleOptions('mail', options, ['port']);
+  const smtpPort = validatedPort('mail', options.port ?? 1025);
   const messagesPort = smtpPort === 8025 ? 8026 : 8025;
   // The server is `mail-main`, as .ts or .js like this file. In a container it is mounted as .mts
   // or .mjs, which makes it an ES module without a package.json.

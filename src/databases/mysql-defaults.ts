@@ -7,17 +7,17 @@
  * hide the bug.
  */
 import { tagOf } from '../compose/project/images.ts';
-import type { Settings } from './options.ts';
+import type { DatabaseSettings } from './options.ts';
 
 export interface StandIn {
   /** The image's defaults, followed by the given settings. */
-  readonly settings: Settings;
+  readonly settings: DatabaseSettings;
   /** Says which server stands in for the image, for the user. */
   readonly note: string;
 }
 
 /** `server` is the installed one: `MariaDB 11.8.3`. */
-export function standInFor(image: string, server: string, requested: Settings): StandIn {
+export function standInFor(image: string, server: string, requested: DatabaseSettings): StandIn {
   const valueOf = (name: RegExp): string | undefined =>
     Object.entries(requested)
       .findLast(([each]) => name.test(each))?.[1]

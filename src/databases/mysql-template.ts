@@ -9,9 +9,9 @@ import { scratchFolder } from '../core/host/scratch-folder.ts';
 import type { Confine } from '../core/seams/role.ts';
 import { cachedTemplate } from '../core/host/template-cache.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
-import { initDigest, initFiles, nameOf, sqlOf, type InitVariables } from './init-files.ts';
+import { initDigest, initFiles, displayPath, sqlOf, type InitVariables } from './init-files.ts';
 import { toolOf, wrapClients } from './mysql-programs.ts';
-import type { Settings, SqlOptions } from './options.ts';
+import type { DatabaseSettings, SqlOptions } from './options.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
 
 export interface Accounts {
@@ -24,7 +24,7 @@ export interface Accounts {
 /** Everything that determines the contents of a template. */
 interface Content extends InitVariables {
   readonly accounts: Accounts;
-  readonly settings: Settings;
+  readonly settings: DatabaseSettings;
   readonly init: SqlOptions['init'];
   readonly isSimulated?: boolean;
 }
@@ -55,7 +55,7 @@ export async function mysqlTemplate(
     );
     if (!ok) throw failure(output);
     // Step 2: start the server on a socket only, create the accounts and run the init files.
-    const environment = variablesOf(content.accounts);
+    const environment = mysqlImageVariables(content.accounts);
     const setup = { signal, environment, path: [wrapClients(server, scratch.path)] };
     const running = {
       command: [...command, '--skip-networking'],
@@ -70,7 +70,7 @@ export async function mysqlTemplate(
 /** The server's command. It ignores the host's my.cnf, and keeps all files in the two folders. */
 export const serverCommand = (
   server: string,
-  settings: Settings,
+  settings: DatabaseSettings,
   dataFolder: string,
   temporaryFolder: string,
 ): readonly string[] => [
@@ -79,8 +79,8 @@ export const serverCommand = (
   // As in the images. It also turns off the host cache, which blocks hosts after failed probes.
   '--skip-name-resolve',
   '--loose-mysqlx=OFF',
-  ...flagsOf(settings),
-  ...flagsOf({
+  ...mysqlFlags(settings),
+  ...mysqlFlags({
     // Lets root run the server, and has no effect for other users.
     user: 'root',
     datadir: dataFolder,
@@ -90,7 +90,7 @@ export const serverCommand = (
   }),
 ];
 
-export const flagsOf = (settings: Settings): readonly string[] =>
+export const mysqlFlags = (settings: DatabaseSettings): readonly string[] =>
   Object.entries(settings).map(([name, value]) =>
     takesNoValue.test(name) && value === 'ON' ? `--${name}` : `--${name}=${value}`,
   );
@@ -98,7 +98,7 @@ export const flagsOf = (settings: Settings): readonly string[] =>
 const takesNoValue = /^(loose.)?(skip.(host.cache|new|stack.trace)|ansi|core.file)$/;
 
 /** The variables that configure both official images, and that init scripts read. */
-export const variablesOf = ({ rootPassword, database, other }: Accounts): Environment => ({
+export const mysqlImageVariables = ({ rootPassword, database, other }: Accounts): Environment => ({
   ...(rootPassword === ''
     ? { MYSQL_ALLOW_EMPTY_PASSWORD: 'yes' }
     : { MYSQL_ROOT_PASSWORD: rootPassword }),
@@ -109,7 +109,7 @@ export const variablesOf = ({ rootPassword, database, other }: Accounts): Enviro
 /** The installer is a shell script that splits arguments at spaces, so it gets a short link. */
 function mariadbInstall(
   server: string,
-  settings: Settings,
+  settings: DatabaseSettings,
   dataFolder: string,
   scratch: string,
 ): readonly string[] {
@@ -125,7 +125,9 @@ function mariadbInstall(
     '--auth-root-authentication-method=normal',
     '--skip-test-db',
     '--skip-name-resolve',
-    ...flagsOf(Object.fromEntries(Object.entries(settings).filter(([name]) => fixed.test(name)))),
+    ...mysqlFlags(
+      Object.fromEntries(Object.entries(settings).filter(([name]) => fixed.test(name))),
+    ),
   ];
 }
 
@@ -183,5 +185,5 @@ async function runSql(path: string, client: readonly string[], setup: Setup): Pr
   if (ok) return;
   const found = /^ERROR.*? at line (\d+): (.*)/m.exec(output);
   const cause = found === null ? `: ${errorIn(output)}` : ` at line ${found[1]}: ${found[2]}`;
-  throw usageError(`the init file ${nameOf(path)} failed${cause}`);
+  throw usageError(`the init file ${displayPath(path)} failed${cause}`);
 }

@@ -9,13 +9,13 @@ import { initMounts, initVariables, type ServiceVariables } from './init-files.t
 import { standInFor } from './mysql-defaults.ts';
 import { findMysql } from './mysql-programs.ts';
 import {
-  flagsOf,
+  mysqlFlags,
   mysqlTemplate,
   serverCommand,
-  variablesOf,
+  mysqlImageVariables,
   type Accounts,
 } from './mysql-template.ts';
-import { checkOptions, portOf, settingsOf, type SqlOptions } from './options.ts';
+import { checkRoleOptions, validatedPort, databaseSettingsOf, type SqlOptions } from './options.ts';
 import { shortVersion, versionOf } from './setup.ts';
 import { fromTemplate, startPeriodMs } from './template-role.ts';
 import { urlOf } from './url.ts';
@@ -42,11 +42,11 @@ export function mysqlService(
   variables: ServiceVariables | undefined,
 ): RoleDefinition {
   const names = ['user', 'password', 'rootPassword', 'database'] as const;
-  checkOptions('mysql', given, ['image', 'init', 'settings', ...names]);
+  checkRoleOptions('mysql', given, ['image', 'init', 'settings', ...names]);
   const { init, image = 'mysql:8.4' } = given;
   const accounts = accountsOf(given);
   const { rootPassword, database, other = { user: 'root', password: rootPassword } } = accounts;
-  const port = portOf('mysql', settingsOf(given, {})['port'] ?? 3306);
+  const port = validatedPort('mysql', databaseSettingsOf(given, {})['port'] ?? 3306);
   // For the simulator, which steps the real server: its threads take turns in virtual time. The
   // variable makes it also emulate the cycle counter, which the server reads.
   const stepped = {
@@ -85,15 +85,16 @@ export function mysqlService(
         template: await mysqlTemplate(server, content, signal, confine),
         command: ({ listenHost, temporaryFolder }, dataFolder) => [
           ...serverCommand(server, settings, dataFolder, temporaryFolder),
-          ...flagsOf({ 'bind-address': listenHost, port }),
+          ...mysqlFlags({ 'bind-address': listenHost, port }),
           ...(isSimulated ? steppedFlags : []),
         ],
       };
     }),
-    environment: ({ runtime }) => (traitsOf(runtime).usesImages ? variablesOf(accounts) : {}),
+    environment: ({ runtime }) =>
+      traitsOf(runtime).usesImages ? mysqlImageVariables(accounts) : {},
     // Given only flags, each image starts its own server: mysqld or mariadbd.
     container: ({ options }) => ({
-      command: flagsOf(settingsOf(given, options)),
+      command: mysqlFlags(databaseSettingsOf(given, options)),
       files: initMounts(init),
       startPeriodMs,
     }),

@@ -5,15 +5,15 @@ import type { OptionValues } from '../core/seams/system.ts';
 import { shown } from '../core/text/shown.ts';
 import { isText } from '../config/definitions/check-definition.ts';
 
-export type Settings = Readonly<Record<string, string | number>>;
+export type DatabaseSettings = Readonly<Record<string, string | number>>;
 
 export interface StockOptions {
   /** The image under Docker. As a process, the installed server that is closest to it is used. */
   readonly image?: string | undefined;
   /** The server's own settings. A function gets the values of `--option`. */
   readonly settings?:
-    | Settings
-    | ((run: { readonly options: OptionValues }) => Settings)
+    | DatabaseSettings
+    | ((run: { readonly options: OptionValues }) => DatabaseSettings)
     | undefined;
 }
 
@@ -26,7 +26,7 @@ export interface SqlOptions extends StockOptions {
 }
 
 /** Throws a usage error that names the invalid option. `factory` is a name such as `postgres`. */
-export function checkOptions(
+export function checkRoleOptions(
   factory: string,
   options: unknown,
   names: readonly OptionName[],
@@ -44,14 +44,17 @@ export function checkOptions(
 }
 
 /** The settings of a run with these values of `--option`. */
-export function settingsOf({ settings = {} }: StockOptions, options: OptionValues): Settings {
+export function databaseSettingsOf(
+  { settings = {} }: StockOptions,
+  options: OptionValues,
+): DatabaseSettings {
   const result: unknown = typeof settings === 'function' ? settings({ options }) : settings;
   if (isSettings(result)) return result;
   throw usageError(`settings must return ${settingsShape}`, `it returned ${shown(result)}`);
 }
 
 /** Validates a role's port, which is fixed before the values of `--option` are known. */
-export function portOf(factory: string, value: string | number): number {
+export function validatedPort(factory: string, value: string | number): number {
   const port = Number(value);
   if (Number.isInteger(port) && port > 0 && port < 65_536) return port;
   throw usageError(`${factory}(): the port must be from 1 to 65535`, `it is ${shown(value)}`);
@@ -60,7 +63,7 @@ export function portOf(factory: string, value: string | number): number {
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isString = (value: unknown): boolean => typeof value === 'string';
-const isSettings = (value: unknown): value is Settings =>
+const isSettings = (value: unknown): value is DatabaseSettings =>
   isRecord(value) && Object.values(value).every((each) => isString(each) || Number.isFinite(each));
 
 const settingsShape = 'an object of strings and numbers';

@@ -6,7 +6,7 @@
  */
 import { otherUser, otherUserId } from '../core/host/other-user.ts';
 import type { ServerNode } from '../core/seams/role.ts';
-import { flagsOf } from './postgres-template.ts';
+import { postgresFlags } from './postgres-template.ts';
 
 /** Wraps the server's command. No server is running on `dataFolder`, so any pid file is stale. */
 export function asProcess(
@@ -19,7 +19,7 @@ export function asProcess(
   // The default, POSIX shared memory, would stay in /dev/shm after a kill.
   const withMemory = (type: string) => [
     ...server,
-    ...flagsOf({ dynamic_shared_memory_type: type }),
+    ...postgresFlags({ dynamic_shared_memory_type: type }),
   ];
   if (method === 'namespace') {
     // `outer` mounts the data folder. `inner` switches the user, in new IPC and PID namespaces.

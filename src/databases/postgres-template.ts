@@ -12,8 +12,8 @@ import type { Confine } from '../core/seams/role.ts';
 import { cachedTemplate } from '../core/host/template-cache.ts';
 import { steppingTools } from '../simulator/stepping/build.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
-import { initDigest, initFiles, nameOf, sqlOf, type InitVariables } from './init-files.ts';
-import type { Settings, SqlOptions } from './options.ts';
+import { initDigest, initFiles, displayPath, sqlOf, type InitVariables } from './init-files.ts';
+import type { DatabaseSettings, SqlOptions } from './options.ts';
 import { errorIn, runInitScript, runTool, versionOf, withServer, type Setup } from './setup.ts';
 
 export interface Account {
@@ -26,7 +26,7 @@ export interface Account {
 interface Content extends InitVariables {
   readonly script?: ImageScript | undefined;
   readonly account: Account;
-  readonly settings: Settings;
+  readonly settings: DatabaseSettings;
   readonly init: SqlOptions['init'];
   readonly isSimulated?: boolean;
 }
@@ -63,7 +63,7 @@ export async function postgresTemplate(
     using scratch = scratchFolder();
     const { user, database } = content.account;
     const environment = {
-      ...variablesOf(content.account),
+      ...postgresImageVariables(content.account),
       PGDATA: dataFolder,
       PGHOST: scratch.path,
       PGPORT: setupPort,
@@ -93,13 +93,13 @@ async function simulatedDate(workingFolder: string): Promise<readonly string[]> 
 }
 
 /** The variables that configure the official image, and that init scripts read. */
-export const variablesOf = ({ user, password, database }: Account): Environment => ({
+export const postgresImageVariables = ({ user, password, database }: Account): Environment => ({
   POSTGRES_USER: user,
   POSTGRES_DB: database,
   ...(password === '' ? { POSTGRES_HOST_AUTH_METHOD: 'trust' } : { POSTGRES_PASSWORD: password }),
 });
 
-export const flagsOf = (settings: Settings): readonly string[] =>
+export const postgresFlags = (settings: DatabaseSettings): readonly string[] =>
   Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 
 /**
@@ -168,7 +168,7 @@ async function populate(
     port: setupPort,
     unix_socket_directories: socketFolder,
   };
-  const flags = flagsOf({ ...settings, ...overrides, fsync: 'off' });
+  const flags = postgresFlags({ ...settings, ...overrides, fsync: 'off' });
   const inPostgres = [...psql, '--dbname=postgres', `--set=name=${account.database}`];
   const server = {
     command: [
@@ -215,8 +215,9 @@ async function runSql(path: string, setup: Setup): Promise<void> {
   const { ok, output } = await runTool(command, setup, input);
   if (ok) return;
   const found = /^psql:(.+?):(\d+): (?:ERROR|FATAL|error): +(.*)/m.exec(output);
-  if (found === null) throw usageError(`the init file ${nameOf(path)} failed: ${errorIn(output)}`);
+  if (found === null)
+    throw usageError(`the init file ${displayPath(path)} failed: ${errorIn(output)}`);
   const [, source, line, message] = found;
-  const name = nameOf(source === '<stdin>' ? path : source!);
+  const name = displayPath(source === '<stdin>' ? path : source!);
   throw usageError(`the init file ${name} failed at line ${line}: ${message}`);
 }

@@ -8,13 +8,19 @@ import type { StatusContext } from '../config/definitions/define-server.ts';
 import { firstReply } from './first-reply.ts';
 import { flushPostgres } from './flush.ts';
 import { initMounts, initVariables, type ServiceVariables } from './init-files.ts';
-import { checkOptions, portOf, settingsOf, type Settings, type SqlOptions } from './options.ts';
+import {
+  checkRoleOptions,
+  validatedPort,
+  databaseSettingsOf,
+  type DatabaseSettings,
+  type SqlOptions,
+} from './options.ts';
 import { asProcess } from './postgres-process.ts';
 import { findPostgres } from './postgres-programs.ts';
 import {
-  flagsOf,
+  postgresFlags,
   postgresTemplate,
-  variablesOf,
+  postgresImageVariables,
   type Account,
   type ImageScript,
 } from './postgres-template.ts';
@@ -49,10 +55,17 @@ export function postgresService(
   given: PostgresOptions,
   { variables, extension, script }: PostgresService,
 ): RoleDefinition {
-  checkOptions('postgres', given, ['image', 'init', 'settings', 'user', 'password', 'database']);
+  checkRoleOptions('postgres', given, [
+    'image',
+    'init',
+    'settings',
+    'user',
+    'password',
+    'database',
+  ]);
   const { user = 'postgres', password = '', database = user, init } = given;
   const account: Account = { user, password, database };
-  const port = portOf('postgres', settingsOf(given, {})['port'] ?? 5432);
+  const port = validatedPort('postgres', databaseSettingsOf(given, {})['port'] ?? 5432);
   const flush = (address: Address) => flushPostgres(address, account);
   // For the simulator, which steps the real server: its processes take turns in virtual time.
   const stepped = {
@@ -92,18 +105,20 @@ export function postgresService(
             listen_addresses: node.listenHost,
             unix_socket_directories: '',
           };
-          const command = [server, ...flagsOf(settings), ...flagsOf(overrides)];
+          const command = [server, ...postgresFlags(settings), ...postgresFlags(overrides)];
           if (isSimulated)
-            return [...command, ...flagsOf(steppedSettings(version)), '-D', dataFolder];
+            return [...command, ...postgresFlags(steppedSettings(version)), '-D', dataFolder];
           return asProcess(node, dataFolder, command);
         },
       };
     }),
     // PGDATA is explicit because its default differs between versions of the image.
     environment: ({ runtime, dataFolder }) =>
-      traitsOf(runtime).usesImages ? { ...variablesOf(account), PGDATA: `${dataFolder}/db` } : {},
+      traitsOf(runtime).usesImages
+        ? { ...postgresImageVariables(account), PGDATA: `${dataFolder}/db` }
+        : {},
     container: ({ options }) => ({
-      command: ['postgres', ...flagsOf(settingsOf(given, options))],
+      command: ['postgres', ...postgresFlags(databaseSettingsOf(given, options))],
       files: initMounts(init),
       startPeriodMs,
     }),
@@ -113,7 +128,7 @@ export function postgresService(
 }
 
 /** For the simulator: shared memory that ends with the server, and no I/O between its turns. */
-const steppedSettings = (version: string): Settings => ({
+const steppedSettings = (version: string): DatabaseSettings => ({
   shared_memory_type: 'mmap',
   dynamic_shared_memory_type: 'mmap',
   huge_pages: 'off',

@@ -12,7 +12,13 @@ import { refuseUnsteppable } from '../simulator/stepping/steppable.ts';
 import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import type { StatusContext } from '../config/definitions/define-server.ts';
 import { firstReply } from './first-reply.ts';
-import { checkOptions, portOf, settingsOf, type Settings, type StockOptions } from './options.ts';
+import {
+  checkRoleOptions,
+  validatedPort,
+  databaseSettingsOf,
+  type DatabaseSettings,
+  type StockOptions,
+} from './options.ts';
 import { shortVersion, versionOf } from './setup.ts';
 import { urlOf } from './url.ts';
 
@@ -24,16 +30,16 @@ export interface RedisOptions extends StockOptions {
 
 /** The installed Redis or Valkey, or the official image under Docker. It is empty in each run. */
 export function redis(given: RedisOptions = {}): RoleDefinition {
-  checkOptions('redis', given, ['image', 'settings', 'arguments']);
+  checkRoleOptions('redis', given, ['image', 'settings', 'arguments']);
   // As for `redis-server`, a first argument that is not a flag is the configuration file.
   const [first = '--', ...rest] = given.arguments ?? [];
   const file = first.startsWith('--') ? undefined : resolve(first);
   const argumentsFor = (options: OptionValues, configPath = file): readonly string[] => [
     ...(configPath === undefined ? (given.arguments ?? []) : [configPath, ...rest]),
-    ...flagsOf(settingsOf(given, options)),
+    ...flagsOf(databaseSettingsOf(given, options)),
   ];
   const configured = [...directivesIn(file), ...argumentsFor({})];
-  const port = portOf('redis', valueOf('--port', configured) ?? 6379);
+  const port = validatedPort('redis', valueOf('--port', configured) ?? 6379);
   const password = valueOf('--requirepass', configured);
   // `prepare` replaces this with the installed server's name and version.
   let version = 'Redis';
@@ -110,7 +116,7 @@ function directivesIn(file: string | undefined): readonly string[] {
   }
 }
 
-const flagsOf = (settings: Settings): readonly string[] =>
+const flagsOf = (settings: DatabaseSettings): readonly string[] =>
   Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
 
 const valueOf = (flag: string, all: readonly string[]): string | undefined =>

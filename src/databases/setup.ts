@@ -10,7 +10,7 @@ import { environmentError, usageError } from '../core/errors.ts';
 import { withoutConnections } from '../core/host/shell-variables.ts';
 import { shortened } from '../core/text/visible-text.ts';
 import type { Environment } from '../config/definitions/define-server.ts';
-import { nameOf } from './init-files.ts';
+import { displayPath } from './init-files.ts';
 
 export interface Setup {
   readonly signal: AbortSignal;
@@ -74,7 +74,8 @@ export function shortVersion(output: string, otherwise: string): string {
 /** Runs an init script with bash, as the images do. */
 export async function runInitScript(path: string, setup: Setup): Promise<void> {
   const { ok, output } = await runTool(['bash', '-e', path], setup);
-  if (!ok) throw usageError(`the init file ${nameOf(path)} failed: ${errorIn(output)}`, scriptHint);
+  if (!ok)
+    throw usageError(`the init file ${displayPath(path)} failed: ${errorIn(output)}`, scriptHint);
 }
 
 const scriptHint =

@@ -9,9 +9,9 @@ import type { PrepareContext, RuntimeName, ServerNode, SteppedServer } from '../
 import type { OptionValues } from '../core/seams/system.ts';
 import type { RoleDefinition } from '../config/definitions/define-role.ts';
 import { initFiles } from './init-files.ts';
-import { settingsOf, type Settings, type SqlOptions } from './options.ts';
+import { databaseSettingsOf, type DatabaseSettings, type SqlOptions } from './options.ts';
 
-export interface Prepared {
+export interface PreparedTemplate {
   /** The path of the template. */
   readonly template: string;
   /** `PostgreSQL 15.14`. */
@@ -26,7 +26,7 @@ export interface Prepared {
 export const startPeriodMs = 60_000;
 
 export interface Preparation extends PrepareContext {
-  readonly settings: Settings;
+  readonly settings: DatabaseSettings;
   /** The template is for the simulator, and must not contain the host's date. */
   readonly isSimulated: boolean;
 }
@@ -39,14 +39,14 @@ export interface Preparation extends PrepareContext {
 export function fromTemplate(
   roleOptions: SqlOptions,
   stepped: Omit<SteppedServer, 'prepared'>,
-  prepare: (preparation: Preparation) => Promise<Prepared>,
+  prepare: (preparation: Preparation) => Promise<PreparedTemplate>,
 ): Required<Pick<RoleDefinition, 'prepare' | 'command' | 'stepped'>> {
   // What was prepared, by runtime and settings. One definition serves a whole series of runs, whose
   // options may give different settings.
-  const byKey = new Map<string, Prepared>();
+  const byKey = new Map<string, PreparedTemplate>();
   const keyOf = (runtime: RuntimeName, options: OptionValues): string =>
-    JSON.stringify([runtime, settingsOf(roleOptions, options)]);
-  const preparedFor = (runtime: RuntimeName, options: OptionValues): Prepared => {
+    JSON.stringify([runtime, databaseSettingsOf(roleOptions, options)]);
+  const preparedFor = (runtime: RuntimeName, options: OptionValues): PreparedTemplate => {
     const prepared = byKey.get(keyOf(runtime, options));
     if (prepared === undefined) throw harnessError('a ready-made role was not prepared');
     return prepared;
@@ -57,7 +57,7 @@ export function fromTemplate(
       const { runtime, options } = context;
       // Called only to throw early if a path is wrong.
       initFiles(roleOptions.init);
-      const settings = settingsOf(roleOptions, options);
+      const settings = databaseSettingsOf(roleOptions, options);
       const { usesImages, isVirtual } = traitsOf(runtime);
       if (usesImages) return;
       const prepared = await prepare({ ...context, settings, isSimulated: isVirtual });

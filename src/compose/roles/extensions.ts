@@ -2,7 +2,7 @@
  * Describes what the pgvector, PostGIS and TimescaleDB images add to the official PostgreSQL image.
  */
 import { extensionOf } from '../project/images.ts';
-import type { Settings } from '../../databases/options.ts';
+import type { DatabaseSettings } from '../../databases/options.ts';
 import type { PostgresService } from '../../databases/postgres.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { PostgresService } from '../../databases/postgres.ts';
 export function additionsOf(
   image: string,
   mounted: readonly string[],
-): PostgresService & { readonly defaults?: Settings } {
+): PostgresService & { readonly defaults?: DatabaseSettings } {
   const extension = extensionOf(image);
   if (extension === undefined) return {};
   if (extension === 'vector') return { extension };

@@ -11,7 +11,7 @@ import { own } from '../project/values.ts';
 import type { RoleDefinition } from '../../config/definitions/define-role.ts';
 import type { ServiceVariables } from '../../databases/init-files.ts';
 import { mysqlService } from '../../databases/mysql.ts';
-import type { Settings } from '../../databases/options.ts';
+import type { DatabaseSettings } from '../../databases/options.ts';
 import { postgresService } from '../../databases/postgres.ts';
 import { redis } from '../../databases/redis.ts';
 import { valueFor } from './combine.ts';
@@ -218,5 +218,5 @@ const converters: Readonly<Record<ReadyMade, (input: Input) => RoleDefinition>> 
     }),
 };
 
-const byName = (settings: readonly ServerSetting[]): Settings =>
+const byName = (settings: readonly ServerSetting[]): DatabaseSettings =>
   Object.fromEntries(settings.map(([name, value = '']) => [name, value]));
