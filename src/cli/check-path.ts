@@ -10,7 +10,7 @@ import { candidatesIn } from '../store/formats/folders.ts';
 import { standardInput } from '../store/formats/read-history.ts';
 import {
   checkFileBy,
-  unreadable,
+  errorRow,
   type CheckFileOptions,
   type CheckRow,
 } from '../judge/check-files.ts';
@@ -56,7 +56,7 @@ export async function checkPath(
     return await readWhole(folder, () => checkFileBy(judge, file, { ...options, checker, ...run }));
   } catch (thrown) {
     if (!(thrown instanceof DspError) || thrown.code !== 'data') throw thrown;
-    return { ...unreadable(folder, thrown), file: path };
+    return { ...errorRow(folder, thrown), file: path };
   }
 }
 

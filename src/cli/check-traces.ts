@@ -6,7 +6,7 @@ import { makeChecker } from '../../checkers/registry.ts';
 import { invariantsOf, patternNames } from '../../nodes/patterns/registry.ts';
 import { dataError, DspError } from '../core/errors.ts';
 import type { Budget } from '../core/seams/checker.ts';
-import { unreadable, type CheckRow } from '../judge/check-files.ts';
+import { errorRow, type CheckRow } from '../judge/check-files.ts';
 import { readTraceFiles } from '../store/traces.ts';
 
 /** Whether the name is that of a pattern's invariant, which checks traces instead of a history. */
@@ -34,6 +34,6 @@ export async function checkTraces(
     return { file, ...verdict, summary, findings, operations: 0, problems: 0, checkMs };
   } catch (thrown) {
     if (!(thrown instanceof DspError) || thrown.code !== 'data') throw thrown;
-    return unreadable(file, thrown);
+    return errorRow(file, thrown);
   }
 }

@@ -102,12 +102,12 @@ export async function checkFileBy(
     return runFolder === undefined ? withNilHint(row) : row;
   } catch (thrown) {
     if (!(thrown instanceof DspError) || thrown.code !== 'data') throw thrown;
-    return unreadable(file, thrown);
+    return errorRow(file, thrown);
   }
 }
 
 /** The row for a file that could not be read or judged. */
-export const unreadable = (file: string, { message, hint }: DspError): CheckRow => ({
+export const errorRow = (file: string, { message, hint }: DspError): CheckRow => ({
   file,
   verdict: 'error',
   summary: message.startsWith(file) ? message : `${file}: ${message}`,

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 export type Stdin = 'inherit' | 'ignore';
 
-export interface Child {
+export interface ChildHandle {
   readonly process: ChildProcess;
   /** The end of its stderr. If V8 ended the process, this has the reason. */
   readonly exitMessage: () => string;
@@ -26,7 +26,7 @@ export function startChild(
   execArgv: readonly string[],
   stdin: Stdin = 'ignore',
   variables: Readonly<Record<string, string>> = {},
-): Child {
+): ChildHandle {
   const extension = callerUrl.endsWith('.ts') ? 'ts' : 'js';
   const child = fork(fileURLToPath(new URL(`./${name}.${extension}`, callerUrl)), {
     execArgv: [...execArgv],

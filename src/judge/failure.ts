@@ -4,7 +4,7 @@
  */
 import { DspError, type ErrorCode } from '../core/errors.ts';
 
-export interface Failure {
+export interface SerializedError {
   readonly message: string;
   /** Only for a `DspError`. */
   readonly code?: ErrorCode;
@@ -12,7 +12,7 @@ export interface Failure {
   readonly stack?: string;
 }
 
-export function toFailure(thrown: unknown): Failure {
+export function toFailure(thrown: unknown): SerializedError {
   if (thrown instanceof DspError) {
     const hint = thrown.hint === undefined ? {} : { hint: thrown.hint };
     return { message: thrown.message, code: thrown.code, ...hint };
@@ -21,7 +21,7 @@ export function toFailure(thrown: unknown): Failure {
   return { message: thrown.message, stack: thrown.stack ?? '' };
 }
 
-export function toError({ message, code, hint, stack }: Failure): Error {
+export function toError({ message, code, hint, stack }: SerializedError): Error {
   if (code !== undefined) return new DspError(code, message, hint === undefined ? {} : { hint });
   const error = new Error(message);
   if (stack !== undefined) error.stack = stack;

@@ -12,7 +12,7 @@ import type { PartialResultListener } from '../core/seams/checker.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';
 import { checkerNameOf } from '../config/definitions/own-spec.ts';
 import { noProblems } from '../store/formats/problems.ts';
-import { type Child, startChild, type Stdin, timerMsMax } from './child.ts';
+import { type ChildHandle, startChild, type Stdin, timerMsMax } from './child.ts';
 import { toError, toFailure } from './failure.ts';
 import type { FromJudge, Loaded, ToJudge } from './messages.ts';
 import type { Judgement, JudgeRequest, TimedCheck } from './request.ts';
@@ -46,7 +46,7 @@ export function openJudge({
   graceMs = graceMsDefault,
   stdin = 'ignore',
 }: Pick<JudgeLimits, 'memoryBytesMax'> & Partial<JudgeLimits>): Judge {
-  let child: Child | undefined;
+  let child: ChildHandle | undefined;
   const end = async () => {
     await child?.end();
     child = undefined;
@@ -111,7 +111,7 @@ export function openJudge({
 
 const graceMsDefault = 60_000;
 
-function startProcess(memoryBytesMax: number, stdin: Stdin): Child {
+function startProcess(memoryBytesMax: number, stdin: Stdin): ChildHandle {
   const megabytes = Math.max(heapMegabytesMin, Math.ceil(memoryBytesMax / 2 ** 20));
   const flags = [`--max-old-space-size=${megabytes}`, `--max-semi-space-size=${youngMegabytesMax}`];
   return startChild(import.meta.url, 'judge-main', flags, stdin);
@@ -143,7 +143,7 @@ type Outcome =
  * arrives for too long.
  */
 function sendRequest(
-  { process: child, exitMessage, lastLine }: Child,
+  { process: child, exitMessage, lastLine }: ChildHandle,
   request: JudgeRequest,
   graceMs: number,
   listener: Listener,

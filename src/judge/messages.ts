@@ -1,6 +1,6 @@
 /** Messages between the judging process and its parent. */
 import type { CheckResult } from '../core/findings/verdict.ts';
-import type { Failure } from './failure.ts';
+import type { SerializedError } from './failure.ts';
 import type { Judgement, JudgeRequest, TimedCheck } from './request.ts';
 
 /** `prepare` gets no reply. It only loads the code that reads a run. */
@@ -17,4 +17,4 @@ export type FromJudge =
   | { readonly kind: 'found'; readonly soFar: CheckResult }
   | { readonly kind: 'checked'; readonly check: TimedCheck }
   | { readonly kind: 'done' }
-  | { readonly kind: 'failed'; readonly failure: Failure };
+  | { readonly kind: 'failed'; readonly failure: SerializedError };

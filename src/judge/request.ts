@@ -5,7 +5,7 @@
 import type { Budget, CheckerSpec } from '../core/seams/checker.ts';
 import type { CheckResult } from '../core/findings/verdict.ts';
 import type { Problems } from '../store/formats/problems.ts';
-import type { Failure } from './failure.ts';
+import type { SerializedError } from './failure.ts';
 import type { Outline } from './outline.ts';
 import type { FormatChoice, ReadOptions } from '../store/formats/read-history.ts';
 
@@ -45,5 +45,5 @@ export interface TimedCheck {
   /** Excludes the time to read the history. */
   readonly checkMs: number;
   /** The error that the checker threw; the result mentions it too. */
-  readonly failure?: Failure;
+  readonly failure?: SerializedError;
 }

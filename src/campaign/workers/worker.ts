@@ -7,7 +7,7 @@
  * new process. The process exits with its parent.
  */
 import { harnessError } from '../../core/errors.ts';
-import { type Child, startChild, timerMsMax } from '../../judge/child.ts';
+import { type ChildHandle, startChild, timerMsMax } from '../../judge/child.ts';
 import { snapshotFolder } from '../../runtimes/leftovers/snapshot-folder.ts';
 import type { FromWorker, JudgedOutcome, TaskOutcome, Task, ToWorker, Unjudged } from './task.ts';
 import { toStderr, type Warn, warnOnce } from './warnings.ts';
@@ -82,7 +82,7 @@ type UntimedOutcome = Omit<JudgedOutcome, 'wallSeconds'> | Omit<Unjudged, 'wallS
 
 const stopped = { how: 'stopped', message: 'it was stopped before it was judged' } as const;
 
-interface WorkerProcess extends Child {
+interface WorkerProcess extends ChildHandle {
   readonly send: (message: ToWorker) => void;
   /** Asks the run to stop its cluster at once, and waits for `busy`, at most `stopMsMax`. */
   stopNow(busy: Promise<unknown>): Promise<void>;

@@ -7,7 +7,7 @@ import { offsetText } from '../../core/text/duration.ts';
 import { effectsIn, effectText, lossText } from '../../core/faults/fault-effect.ts';
 import type { CheckInput } from '../../core/seams/checker.ts';
 import { faultInWords } from './circumstances.ts';
-import type { Call, Occurrence } from './occurrence.ts';
+import type { CompletedCall, Occurrence } from './occurrence.ts';
 
 /** The most faults that a sentence names. */
 const faultsMax = 3;
@@ -96,7 +96,7 @@ function mostVaried(faults: readonly FaultImpact[]): FaultImpact[] {
 
 const familyOf = ({ what }: FaultImpact): string => what.split(' ', 1)[0]!;
 
-const callName = ({ invoke, completion: answer }: Call): string =>
+const callName = ({ invoke, completion: answer }: CompletedCall): string =>
   `client ${invoke.process}'s ${invoke.f}${answer.node === undefined ? '' : ` at ${answer.node}`}`;
 
 /**

@@ -5,7 +5,7 @@ import { durationText } from '../../core/text/duration.ts';
 import { only } from '../../core/seams/clue.ts';
 import { firstWhere } from '../../core/data/sorted.ts';
 import type { Traced } from '../../core/model/trace.ts';
-import type { Call } from './occurrence.ts';
+import type { CompletedCall } from './occurrence.ts';
 
 export const roleEvents = [
   'started',
@@ -26,7 +26,7 @@ interface Leadership {
 
 /** `Client 7 asked n3, served by n5, which no longer led; n2 had been elected 0.28 s before.` */
 export function servingNodeStory(
-  call: Call,
+  call: CompletedCall,
   events: readonly Traced[],
   originNs: number,
 ): string[] {
@@ -66,7 +66,7 @@ export function servingNodeStory(
  * those of the traces.
  */
 export function relayedFrom(
-  { invoke, completion: answer }: Call,
+  { invoke, completion: answer }: CompletedCall,
   events: readonly Traced[],
   originNs: number,
 ): string | undefined {

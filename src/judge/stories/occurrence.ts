@@ -6,7 +6,7 @@ import type { Finding } from '../../core/findings/verdict.ts';
 import { completionOfInvocation } from './circumstances.ts';
 
 /** A client's operation: the entries of its invocation and of its completion. */
-export interface Call {
+export interface CompletedCall {
   readonly invoke: Entry;
   readonly completion: Entry;
 }
@@ -14,9 +14,9 @@ export interface Call {
 /** Times count from the run's origin. */
 export interface Occurrence {
   /** The successful operations, beginning with the one that showed the violation. */
-  readonly calls: readonly Call[];
+  readonly calls: readonly CompletedCall[];
   /** The operation that the first of `calls` should have seen, or whose effect it repeated. */
-  readonly missed: Call | undefined;
+  readonly missed: CompletedCall | undefined;
   /** The trace events that broke an invariant; empty if `calls` show the violation. */
   readonly evidence: readonly Traced[];
   readonly nodes: readonly string[];
@@ -93,8 +93,8 @@ export function tracedEvidence({ details }: Finding): Traced[] {
  */
 function ofCalls(
   { type }: Finding,
-  successful: readonly Call[],
-  completed: readonly Call[],
+  successful: readonly CompletedCall[],
+  completed: readonly CompletedCall[],
 ): Occurrence {
   // Puts the observer first. Where the evidence may be in either order, it is the later of the two.
   const calls = earlierFirst.has(type)
@@ -127,7 +127,7 @@ function ofCalls(
   };
 }
 
-function callOf(invoke: Entry, history: History): Call | undefined {
+function callOf(invoke: Entry, history: History): CompletedCall | undefined {
   if (invoke.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   const answer = completionOfInvocation(invoke, history);
   return answer && { invoke, completion: answer };

@@ -20,7 +20,7 @@ import { durationText } from '../../../core/text/duration.ts';
 import { lineLengthMax, linesOf } from '../../../core/text/sentences.ts';
 import type { StoryInput } from '../story-input.ts';
 import {
-  type Action,
+  type RecordedAction,
   actionsOf,
   copySentence,
   outcomeWords,
@@ -134,7 +134,7 @@ function culpritsIn(
 
 interface FindingContext extends RunData {
   readonly finding: Finding;
-  readonly actions: readonly Action[];
+  readonly actions: readonly RecordedAction[];
   readonly traffic: AttributedTraffic;
   readonly strikes: readonly FaultHit[];
   /** Whether it is the first finding of its kind, which justifies a pass over the whole history. */
@@ -144,7 +144,7 @@ interface FindingContext extends RunData {
 /** Adds the story, the sequence diagram and the table to a finding with one or two actions. */
 function explainFinding(context: FindingContext, culprits: Culprits | undefined): Finding {
   const { finding, actions, traffic, performed, input, isFirst } = context;
-  const [{ id }, other] = actions as [Action, Action?];
+  const [{ id }, other] = actions as [RecordedAction, RecordedAction?];
   const subject = culprits?.subject ?? { tables: [], columns: [], values: [String(id)] };
   // If the finding names one action, looks for a second one that it may have raced with. An effect
   // that happened twice, or in spite of a refusal, needs no second action.
@@ -235,7 +235,7 @@ function storyOf(
   race: readonly string[],
   aboutOthers: string,
 ): { story: string[]; faults: SequenceStep[] } {
-  const [action, other] = actions as [Action, Action?];
+  const [action, other] = actions as [RecordedAction, RecordedAction?];
   const request = other === undefined ? requestSentence(action) : pairSentence(action, other);
   const copied = actions.flatMap(({ name, copy }) =>
     copy === undefined ? [] : [copySentence(other === undefined ? 'it' : name, copy)],
@@ -285,16 +285,16 @@ function storyOf(
  * Chooses which later faults matter. Work that a node or a worker does after the reply, or without
  * one, may be lost or repeated.
  */
-function outlookOf(type: string, actions: readonly Action[]): Outlook {
+function outlookOf(type: string, actions: readonly RecordedAction[]): Outlook {
   if (type === 'acknowledged-but-lost') return 'all';
   const isUnexplained = type === 'took-effect-twice' && actions[0]!.copy === undefined;
   return isUnexplained || actions.some(({ outcome }) => outcome === 'info') ? 'near' : 'none';
 }
 
 /** Says whether two actions overlapped. Their requests are left out if the line gets too long. */
-function pairSentence(one: Action, other: Action): string {
+function pairSentence(one: RecordedAction, other: RecordedAction): string {
   const sharedNs = overlapNs(one, other);
-  const sentence = (detail: (action: Action) => string): string => {
+  const sentence = (detail: (action: RecordedAction) => string): string => {
     const [a, b] = [one, other].map(
       (each) => `${each.name}${each.node ? ` at ${each.node}` : ''} (${detail(each)})`,
     );

@@ -9,7 +9,7 @@ import { actionFindings } from '../../../core/findings/sequence.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
 import { completionOfInvocation } from '../circumstances.ts';
 
-export interface Action {
+export interface RecordedAction {
   readonly invoke: Entry;
   readonly id: number;
   readonly key: Key;
@@ -21,7 +21,7 @@ export interface Action {
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly requests: readonly Request[];
   /** The second request that the nemesis `duplicate-request` sent, if any. */
-  readonly copy: Copy | undefined;
+  readonly copy: DuplicateRequest | undefined;
   readonly fromNs: number;
   /** Equal to `fromNs` if it never completed. */
   readonly toNs: number;
@@ -35,7 +35,7 @@ export interface Request {
 }
 
 /** A duplicate of an action's request. */
-export interface Copy {
+export interface DuplicateRequest {
   /** `at once` or `afterwards`. */
   readonly when: string;
   readonly node: string | undefined;
@@ -52,7 +52,7 @@ export function shownIds({ sequence = [], interleaving }: Finding): number[] {
 const candidatesMax = 50;
 
 /** All actions that the finding names. `actionsOf` chooses among them. */
-function candidatesOf({ type, entries }: Finding, history: History): Action[] {
+function candidatesOf({ type, entries }: Finding, history: History): RecordedAction[] {
   if (!actionFindings.has(type)) return [];
   const named = entries
     .slice(0, candidatesMax)
@@ -61,7 +61,7 @@ function candidatesOf({ type, entries }: Finding, history: History): Action[] {
 }
 
 /** The one or two actions to show, preferring an overlapping pair. Empty for other findings. */
-export function actionsOf(finding: Finding, history: History): Action[] {
+export function actionsOf(finding: Finding, history: History): RecordedAction[] {
   const named = candidatesOf(finding, history);
   const pairs = named.flatMap((one, i) =>
     named.slice(i + 1).flatMap((other) => (overlapNs(one, other) >= 0 ? [[one, other]] : [])),
@@ -72,11 +72,11 @@ export function actionsOf(finding: Finding, history: History): Action[] {
 }
 
 /** Negative if one ended before the other began. */
-export const overlapNs = (a: Action, b: Action): number =>
+export const overlapNs = (a: RecordedAction, b: RecordedAction): number =>
   Math.min(a.toNs, b.toNs) - Math.max(a.fromNs, b.fromNs);
 
 /** The action that this entry invokes. Undefined for other entries: an action's value is its id. */
-function actionAt(invoke: Entry | void, history: History): Action | undefined {
+function actionAt(invoke: Entry | void, history: History): RecordedAction | undefined {
   if (invoke?.type !== 'invoke' || !isClient(invoke.process)) return undefined;
   if (typeof invoke.value !== 'number') return undefined;
   const completion = completionOfInvocation(invoke, history);
@@ -110,7 +110,7 @@ export const hasStatus = ({ result }: Request): boolean => /^\d/.test(result);
  */
 const copyPattern = /^again (at once|afterwards) at ([^\s:]+)(?:: (.*))?$/s;
 
-function copyIn(lines: readonly string[]): Copy | undefined {
+function copyIn(lines: readonly string[]): DuplicateRequest | undefined {
   const found = lines.map((line) => copyPattern.exec(line)).filter((each) => each !== null);
   if (found.length === 0) return undefined;
   const [, when = '', node] = found[0]!;
@@ -126,7 +126,7 @@ export const outcomeWords = {
 const requestsMax = 3;
 
 /** `Client 3 at api-1: POST /wallets/3/deposits → 201, acknowledged after 12 ms.` */
-export function requestSentence(action: Action): string {
+export function requestSentence(action: RecordedAction): string {
   const { invoke, node, outcome, fromNs, toNs } = action;
   const location = node === undefined ? '' : ` at ${node}`;
   const end = `${outcomeWords[outcome]} after ${durationText(toNs - fromNs)}`;
@@ -139,11 +139,15 @@ export function requestsText(requests: readonly Request[]): string {
   return [...(requests.length > requestsMax ? ['…'] : []), ...parts].join(', ');
 }
 
-export const copySentence = (name: string, { when, node, requests }: Copy): string =>
+export const copySentence = (name: string, { when, node, requests }: DuplicateRequest): string =>
   `duplicate-request sent ${name} again ${when}, to ${node}${requests.length === 0 ? '' : `: ${requestsText(requests)}`}.`;
 
 /** How many other operations were open at the action's node at that time. */
-export function othersInFlight({ invoke, node }: Action, atNs: number, history: History): number {
+export function othersInFlight(
+  { invoke, node }: RecordedAction,
+  atNs: number,
+  history: History,
+): number {
   // By process: the operations invoked up to `atNs`. Each is counted at its completion, which names
   // the node, so the loop continues until all have completed.
   const open = new Map<Entry['process'], Entry>();

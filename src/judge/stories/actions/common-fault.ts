@@ -23,7 +23,7 @@ import { grouped } from '../../../core/text/numbers.ts';
 import { nsPerMs } from '../../../core/time.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
 import type { StoryInput } from '../story-input.ts';
-import type { Action } from './action.ts';
+import type { RecordedAction } from './action.ts';
 import type { PathStory } from './path-story.ts';
 import { asMetBy } from './reply-owners.ts';
 import {
@@ -32,7 +32,7 @@ import {
   isOn,
   kindOfWords,
   overlaps,
-  pathOf,
+  hostsOnPath,
   type FaultHit,
 } from './strikes.ts';
 
@@ -81,7 +81,7 @@ type TimedAction = Pick<PerformedAction, 'id' | 'key' | 'node' | 'callNs' | 'ret
 /** Undefined if no kind stands out, or if `action` did not meet it. */
 export function commonFault(
   finding: Finding,
-  action: Action,
+  action: RecordedAction,
   strikes: readonly FaultHit[],
   input: StoryInput,
 ): PathStory | undefined {
@@ -203,7 +203,7 @@ const sample = <T>(all: readonly T[]): T[] =>
  */
 function failedIdsOf(
   { type, details }: Finding,
-  { invoke, id }: Action,
+  { invoke, id }: RecordedAction,
   operations: readonly PerformedAction[],
   { history }: StoryInput,
 ): readonly unknown[] {
@@ -233,7 +233,7 @@ function faultsMet(
   input: StoryInput,
 ): Map<string, Encounter> {
   // The path is the action's node and the nodes behind it, such as its database.
-  const path = pathOf({ node, copy: undefined }, input);
+  const path = hostsOnPath({ node, copy: undefined }, input);
   const encounters = new Map<string, Encounter>();
   for (const candidate of strikes) {
     const strike =

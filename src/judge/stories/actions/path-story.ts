@@ -12,7 +12,7 @@ import { clientsHost } from '../../../core/model/ids.ts';
 import { nsPerSecond } from '../../../core/time.ts';
 import { delayStory } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
-import { type Action, type Copy, hasStatus, othersInFlight } from './action.ts';
+import { type RecordedAction, type DuplicateRequest, hasStatus, othersInFlight } from './action.ts';
 import { asMetBy } from './reply-owners.ts';
 import {
   endsProcess,
@@ -20,7 +20,7 @@ import {
   isOn,
   kindOfWords,
   overlaps,
-  pathOf,
+  hostsOnPath,
   type FaultHit,
 } from './strikes.ts';
 
@@ -41,12 +41,12 @@ export type Outlook = 'all' | 'near' | 'none';
 
 /** Writes which faults hit the path while the actions ran, and which came first afterwards. */
 export function pathStory(
-  actions: readonly Action[],
+  actions: readonly RecordedAction[],
   faults: readonly FaultHit[],
   outlook: Outlook,
   input: StoryInput,
 ): PathStory {
-  const path = new Set(actions.flatMap((action) => Array.from(pathOf(action, input))));
+  const path = new Set(actions.flatMap((action) => Array.from(hostsOnPath(action, input))));
   const fromNs = Math.min(...actions.map((action) => action.fromNs));
   const endNs = Math.max(...actions.map((action) => action.toNs));
   // `asMetBy` drops lost replies that are known to belong to unrelated actions.
@@ -96,9 +96,12 @@ export function pathStory(
  * False for a broken connection of a client, unless one of these actions lacks a reply from that
  * node. Otherwise the connection was another client's.
  */
-function mayAffect({ connection, fromNs }: FaultHit, actions: readonly Action[]): boolean {
+function mayAffect({ connection, fromNs }: FaultHit, actions: readonly RecordedAction[]): boolean {
   if (connection?.from !== clientsHost) return true;
-  const lacksReply = ({ node, requests }: Action | Copy, isOk: boolean): boolean =>
+  const lacksReply = (
+    { node, requests }: RecordedAction | DuplicateRequest,
+    isOk: boolean,
+  ): boolean =>
     node === connection.to && (requests.length === 0 ? !isOk : !requests.every(hasStatus));
   return actions.some(
     (action) =>
@@ -147,10 +150,10 @@ const describeLater = ({ text, fromNs }: FaultHit, endNs: number): string =>
 /** A sentence that warns that a named lost reply may belong to another request at the same node. */
 function ownershipCaveat(
   named: readonly FaultHit[],
-  actions: readonly Action[],
+  actions: readonly RecordedAction[],
   input: StoryInput,
 ): string[] {
-  const [action] = actions as [Action];
+  const [action] = actions as [RecordedAction];
   const shared = named.find(({ connection, whose }) => connection?.request !== undefined && !whose);
   if (shared === undefined || actions.length > 1) return [];
   const others = othersInFlight(action, shared.fromNs, input.history);

@@ -8,7 +8,13 @@ import { present } from '../../../core/data/present.ts';
 import type { SequenceStep } from '../../../core/findings/sequence.ts';
 import { isServiceCall } from '../../../core/protocols/registry.ts';
 import { shortened } from '../../../core/text/visible-text.ts';
-import { type Action, type Copy, hasStatus, outcomeWords, requestsText } from './action.ts';
+import {
+  type RecordedAction,
+  type DuplicateRequest,
+  hasStatus,
+  outcomeWords,
+  requestsText,
+} from './action.ts';
 import type { FaultHit } from './strikes.ts';
 import { brief, endNs, sentNs, type LoggedStatement } from './wire/statement.ts';
 import { fateOf, framesOf } from './wire/wire-story.ts';
@@ -21,9 +27,12 @@ const stepsMax = 14;
  * nemesis sent. The history only has the times of the action's start and end, so steps in between
  * are `untimed`.
  */
-export function stepsOfHistory(action: Action): SequenceStep[] {
+export function stepsOfHistory(action: RecordedAction): SequenceStep[] {
   const { name, client, outcome, copy, fromNs, toNs } = action;
-  const exchange = ({ node = 'service', requests }: Action | Copy): SequenceStep[] => {
+  const exchange = ({
+    node = 'service',
+    requests,
+  }: RecordedAction | DuplicateRequest): SequenceStep[] => {
     const last = requests.at(-1);
     const text = [requestsText(requests.slice(0, -1)), last?.text ?? name]
       .filter(Boolean)
@@ -77,7 +86,7 @@ export function stepOfFaultHit({ fromNs: timeNs, text, name, connection }: Fault
  * between.
  */
 export function stepsOfStatements(
-  { name: action, client }: Action,
+  { name: action, client }: RecordedAction,
   statements: readonly LoggedStatement[],
   stressed: readonly LoggedStatement[],
   strikes: readonly FaultHit[],

@@ -19,7 +19,7 @@ import { type Access, accessOf } from '../../../core/wire/access.ts';
 import { faultInWords } from '../circumstances.ts';
 import { resetText } from '../injected-story.ts';
 import type { StoryInput } from '../story-input.ts';
-import type { Action } from './action.ts';
+import type { RecordedAction } from './action.ts';
 
 /** One occurrence of a fault. For an instant, such as a lost reply, both times are equal. */
 export interface FaultHit {
@@ -125,8 +125,8 @@ function nameOf(fault: FaultImpact, nodes: readonly string[]): string {
  * The nodes that may work for an action: its own node, that of its duplicate (`copy`), and all
  * nodes of other roles. Without roles, or with replicas, any node may work for any other.
  */
-export function pathOf(
-  { node, copy }: Pick<Action, 'node' | 'copy'>,
+export function hostsOnPath(
+  { node, copy }: Pick<RecordedAction, 'node' | 'copy'>,
   { topology, nodes }: StoryInput,
 ): Set<string> {
   const role = topology?.roles.find((each) => each.nodes.some((id) => id === node));

@@ -11,7 +11,7 @@ import { mayHaveWritten } from '../../../../checkers/actions/suspects.ts';
 import type { PerformedAction } from '../../../core/history/performed-actions.ts';
 import { grouped } from '../../../core/text/numbers.ts';
 import type { Finding } from '../../../core/findings/verdict.ts';
-import type { Action } from './action.ts';
+import type { RecordedAction } from './action.ts';
 
 /**
  * The warning, for a story that shows the actions in `shown`. Undefined if the invariant names
@@ -19,7 +19,7 @@ import type { Action } from './action.ts';
  */
 export function unknownOutcomesSentence(
   { type, details }: Finding,
-  shown: readonly Action[],
+  shown: readonly RecordedAction[],
   performed: readonly PerformedAction[],
   history: History,
 ): string | undefined {
