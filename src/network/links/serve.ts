@@ -19,7 +19,7 @@ import { freePort } from './free-port.ts';
 import { openProcessLog, type ProcessLog } from './process-log.ts';
 import { type ServerProgram, serverProgram, versionHint } from './server-program.ts';
 import { parseToxiproxyResponse, toxiproxyVersionSchema } from './shown.ts';
-import { createTransport, type Reply, type Transport } from './transport.ts';
+import { createTransport, type TransportReply, type Transport } from './transport.ts';
 
 export interface ToxiproxyOptions {
   /**
@@ -180,7 +180,7 @@ async function ready(
 }
 
 type VersionResult =
-  | { readonly reply: Reply }
+  | { readonly reply: TransportReply }
   | { readonly reply?: never; readonly failure: string };
 
 const requestVersion = (
@@ -194,7 +194,7 @@ const requestVersion = (
   );
 
 /** Throws if the reply has no version: asking again would not change it. */
-function versionIn(reply: Reply, { file }: ServerProgram): string {
+function versionIn(reply: TransportReply, { file }: ServerProgram): string {
   try {
     return parseToxiproxyResponse(toxiproxyVersionSchema, JSON.parse(reply.body), 'GET /version')
       .version;
@@ -204,7 +204,7 @@ function versionIn(reply: Reply, { file }: ServerProgram): string {
   }
 }
 
-const quoted = ({ status, body }: Reply): string =>
+const quoted = ({ status, body }: TransportReply): string =>
   `status ${status}: ${body.replaceAll(/\s+/g, ' ').trim().slice(0, quotedLengthMax)}`;
 
 const lastLine = (text: string): string =>

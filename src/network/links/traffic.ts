@@ -11,14 +11,14 @@ import { fields } from '../../core/data/fields.ts';
 import { type HostPair, type Link, linkName } from '../../core/model/ids.ts';
 import type { LinkProbe } from '../../core/seams/runtime.ts';
 
-export interface Traffic {
+export interface LinkUsage {
   /** Runs a probe of the link, without counting its connection as use. */
   discount(link: Link, probe: () => Promise<LinkProbe>): Promise<LinkProbe>;
   wasUsed(link: HostPair): Promise<boolean>;
 }
 
 /** Ignores what the log contains already: it may be from an earlier server. */
-export function trafficIn(logFile: string): Traffic {
+export function trafficIn(logFile: string): LinkUsage {
   /** The byte offset up to which the log has been read. */
   let position = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
   /** The number of accepted connections, by link name. */

@@ -11,14 +11,14 @@ import { text } from 'node:stream/consumers';
 import { DspError, environmentError, messageOf } from '../../core/errors.ts';
 import { Agent, request } from '../../core/host/http.ts';
 
-export interface Reply {
+export interface TransportReply {
   readonly status: number;
   readonly body: string;
 }
 
 export interface Transport extends Disposable {
   /** Resolves for every status. Throws an environment error only if no response comes in time. */
-  send(method: string, url: string, options?: SendOptions): Promise<Reply>;
+  send(method: string, url: string, options?: SendOptions): Promise<TransportReply>;
 }
 
 export interface SendOptions {
@@ -59,7 +59,7 @@ interface Sending extends SendOptions {
   readonly signal: AbortSignal;
 }
 
-function send(method: string, url: string, sending: Sending): Promise<Reply> {
+function send(method: string, url: string, sending: Sending): Promise<TransportReply> {
   const { body, headers, agent, signal } = sending;
   const json = body === undefined ? '' : JSON.stringify(body);
   return new Promise((resolve, reject) => {
@@ -81,7 +81,7 @@ function send(method: string, url: string, sending: Sending): Promise<Reply> {
   });
 }
 
-const replyOf = async (incoming: IncomingMessage): Promise<Reply> => ({
+const replyOf = async (incoming: IncomingMessage): Promise<TransportReply> => ({
   status: incoming.statusCode ?? 0,
   body: await text(incoming),
 });
@@ -91,7 +91,7 @@ export class ToxiproxyRefusal extends DspError {
   readonly status: number;
   readonly reason: string;
 
-  constructor(call: string, { status, body }: Reply) {
+  constructor(call: string, { status, body }: TransportReply) {
     const reason = reasonOf(body);
     super('harness', `Toxiproxy refused ${call}: ${reason} (status ${status})`);
     this.name = 'ToxiproxyRefusal';

@@ -22,7 +22,7 @@ type Fields = Readonly<Record<string, keyof Values>>;
 type FieldValues<F extends Fields> = { readonly [Name in keyof F]?: Values[F[Name]] };
 
 /** Throws an ApiError for invalid JSON. */
-export function parseBody(body: string): unknown {
+export function parseApiBody(body: string): unknown {
   try {
     return JSON.parse(body);
   } catch {
@@ -34,8 +34,8 @@ export function parseBody(body: string): unknown {
  * The values of these fields in the object. Null counts as absent, and other fields are ignored.
  * Throws an ApiError for a value of another type.
  */
-export function readFields<const F extends Fields>(object: unknown, fields: F): FieldValues<F> {
-  const values = membersOf(object);
+export function readBodyFields<const F extends Fields>(object: unknown, fields: F): FieldValues<F> {
+  const values = jsonMembersOf(object);
   const present = Object.entries(fields).filter(([name]) => (values[name] ?? null) !== null);
   for (const [name, kind] of present)
     if (!kinds[kind].accepts(values[name]))
@@ -44,7 +44,7 @@ export function readFields<const F extends Fields>(object: unknown, fields: F): 
 }
 
 /** The members of an object; empty for null. Throws an ApiError for anything else. */
-export function membersOf(object: unknown): Readonly<Record<string, unknown>> {
+export function jsonMembersOf(object: unknown): Readonly<Record<string, unknown>> {
   if (typeof object !== 'object' || Array.isArray(object))
     throw badRequestBody('an object is expected');
   return (object ?? {}) as Readonly<Record<string, unknown>>;

@@ -7,8 +7,8 @@ import { ApiError, badRequestBody, missingField } from '../errors.ts';
 import { encodeEntries, encodeJson } from '../go/encode.ts';
 import type { ProxyRequest } from '../proxy/proxies.ts';
 import type { Proxy } from '../proxy/proxy.ts';
-import { parseBody, readFields } from './body.ts';
-import { emptyReply, jsonReply, type Reply } from './reply.ts';
+import { parseApiBody, readBodyFields } from './body.ts';
+import { emptyReply, jsonReply, type ApiReply } from './reply.ts';
 import type { ApiCall, Handler } from './request.ts';
 import { showProxy } from './show.ts';
 
@@ -18,8 +18,10 @@ export const listProxies: Handler = async ({ proxies }) =>
 const proxyFields = { name: 'text', listen: 'text', upstream: 'text', enabled: 'boolean' } as const;
 
 /** Creates a proxy, enabled by default. */
-export const createProxy: Handler = async ({ proxies, body }) => {
-  const proxy = await proxies.add(withDefaults(readFields(parseBody(body), proxyFields), ''));
+export const addProxy: Handler = async ({ proxies, body }) => {
+  const proxy = await proxies.add(
+    withDefaults(readBodyFields(parseApiBody(body), proxyFields), ''),
+  );
   return jsonReply(201, encodeJson(showProxy(proxy)));
 };
 
@@ -32,7 +34,7 @@ export const updateProxy: Handler = async (call) => {
   const { listen, upstream, enabled } = {
     ...proxy.spec,
     enabled: proxy.enabled,
-    ...readFields(parseBody(call.body), proxyFields),
+    ...readBodyFields(parseApiBody(call.body), proxyFields),
   };
   await proxy.update({ listen, upstream, enabled });
   return jsonReply(200, encodeJson(showProxy(proxy)));
@@ -81,15 +83,15 @@ function withDefaults(body: ProxyBody, where: string): ProxyRequest {
 }
 
 function populateRequests(body: string): ProxyRequest[] {
-  const parsed = parseBody(body) ?? [];
+  const parsed = parseApiBody(body) ?? [];
   if (!Array.isArray(parsed)) throw badRequestBody('a list of proxies is expected');
   return parsed
-    .map((each) => readFields(each, proxyFields))
+    .map((each) => readBodyFields(each, proxyFields))
     .map((each, index) => withDefaults(each, ` at proxy ${index + 1}`));
 }
 
 /** In the real server's format: `proxies` is null if there are none or the request was refused. */
-function populateReply(created: readonly Proxy[], error?: ApiError): Reply {
+function populateReply(created: readonly Proxy[], error?: ApiError): ApiReply {
   const refusal = error === undefined ? {} : { error: error.message, status: error.status };
   const proxies = created.length === 0 ? null : created.map(showProxy);
   return jsonReply(error?.status ?? 201, encodeJson({ ...refusal, proxies }));

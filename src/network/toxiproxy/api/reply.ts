@@ -6,7 +6,7 @@ import type { ServerResponse } from 'node:http';
 import type { ApiError } from '../errors.ts';
 import { encodeJson } from '../go/encode.ts';
 
-export interface Reply {
+export interface ApiReply {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
@@ -16,16 +16,16 @@ export const jsonReply = (
   status: number,
   json: string,
   contentType = 'application/json',
-): Reply => ({ status, headers: { 'Content-Type': contentType }, body: json });
+): ApiReply => ({ status, headers: { 'Content-Type': contentType }, body: json });
 
-export const emptyReply = (status: number, headers: Record<string, string> = {}): Reply => ({
+export const emptyReply = (status: number, headers: Record<string, string> = {}): ApiReply => ({
   status,
   headers,
   body: '',
 });
 
 /** Plain text with a newline, like Go's `http.Error`. */
-export const textReply = (status: number, text: string): Reply => ({
+export const textReply = (status: number, text: string): ApiReply => ({
   status,
   headers: {
     'Content-Type': 'text/plain; charset=utf-8',
@@ -35,7 +35,7 @@ export const textReply = (status: number, text: string): Reply => ({
 });
 
 /** A refusal: JSON with the content type of text, as in the real server. */
-export const errorReply = ({ message, status }: ApiError): Reply =>
+export const apiErrorReply = ({ message, status }: ApiError): ApiReply =>
   textReply(status, encodeJson({ error: message, status }));
 
 /**
@@ -52,7 +52,7 @@ export const malformedReply = [
 /** Go sends a body up to this size with a `Content-Length`, and a larger one in chunks. */
 const knownLengthBytesMax = 2048;
 
-export function sendReply(response: ServerResponse, { status, headers, body }: Reply): void {
+export function sendReply(response: ServerResponse, { status, headers, body }: ApiReply): void {
   response.statusCode = status;
   for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
   // Go sends no `Connection` header if the connection stays open.

@@ -1,7 +1,7 @@
 /** The input of a handler of the HTTP API. */
 import type { Log } from '../log.ts';
 import type { Proxies } from '../proxy/proxies.ts';
-import type { Reply } from './reply.ts';
+import type { ApiReply } from './reply.ts';
 
 export interface ApiCall {
   readonly proxies: Proxies;
@@ -12,4 +12,4 @@ export interface ApiCall {
 }
 
 /** Throws an ApiError to refuse the request. */
-export type Handler = (call: ApiCall) => Promise<Reply>;
+export type Handler = (call: ApiCall) => Promise<ApiReply>;

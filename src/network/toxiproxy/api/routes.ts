@@ -5,7 +5,7 @@
 import { jsonReply } from './reply.ts';
 import type { Handler } from './request.ts';
 import {
-  createProxy,
+  addProxy,
   deleteProxy,
   listProxies,
   populate,
@@ -32,7 +32,7 @@ const showVersion: Handler = async () =>
 /** The routes by path and method. */
 export const routes = {
   '/reset': { POST: ['ResetState', resetAll] },
-  '/proxies': { GET: ['ProxyIndex', listProxies], POST: ['ProxyCreate', createProxy] },
+  '/proxies': { GET: ['ProxyIndex', listProxies], POST: ['ProxyCreate', addProxy] },
   '/populate': { POST: ['Populate', populate] },
   '/proxies/{proxy}': {
     GET: ['ProxyShow', showOneProxy],
@@ -51,13 +51,13 @@ export const routes = {
     DELETE: ['ToxicDelete', deleteToxic],
   },
   '/version': { GET: ['Version', showVersion] },
-} satisfies Record<string, Record<string, Route>>;
+} satisfies Record<string, Record<string, ApiRoute>>;
 
-export type Route = readonly [name: string, handler: Handler];
+export type ApiRoute = readonly [name: string, handler: Handler];
 
 export interface Match {
   /** Undefined if the path is known, but the method is not. */
-  readonly route: Route | undefined;
+  readonly route: ApiRoute | undefined;
   readonly variables: Readonly<Record<string, string>>;
 }
 
@@ -74,5 +74,5 @@ export function matchRoute(method: string, path: string): Match | undefined {
 /** A variable is a non-empty part of the path; it may contain any character except a slash. */
 const patterns = Object.entries(routes).map(([path, methods]) => ({
   pattern: new RegExp(`^${path.replaceAll(/\{(\w+)\}/g, '(?<$1>[^/]+)')}$`),
-  methods: new Map<string, Route>(Object.entries(methods)),
+  methods: new Map<string, ApiRoute>(Object.entries(methods)),
 }));

@@ -14,13 +14,13 @@ import type { Proxies } from '../proxy/proxies.ts';
 import { cleanPath, escapePath, splitTarget, unescapePath } from './path.ts';
 import {
   emptyReply,
-  errorReply,
+  apiErrorReply,
   malformedReply,
-  type Reply,
+  type ApiReply,
   sendReply,
   textReply,
 } from './reply.ts';
-import { type Match, matchRoute, type Route } from './routes.ts';
+import { type Match, matchRoute, type ApiRoute } from './routes.ts';
 import { tokenRefusal } from './token.ts';
 
 export interface ApiParts {
@@ -56,7 +56,7 @@ export function createApiServer(parts: ApiParts): Server {
   async function route(
     request: IncomingMessage,
     response: ServerResponse,
-  ): Promise<Reply | undefined> {
+  ): Promise<ApiReply | undefined> {
     const { path: escaped, query } = splitTarget(request.url ?? '');
     const path = unescapePath(escaped);
     if (path === undefined) return undefined;
@@ -69,11 +69,11 @@ export function createApiServer(parts: ApiParts): Server {
   }
 
   async function callHandler(
-    [name, handler]: Route,
+    [name, handler]: ApiRoute,
     variables: Match['variables'],
     request: IncomingMessage,
     response: ServerResponse,
-  ): Promise<Reply> {
+  ): Promise<ApiReply> {
     const startedMs = performance.now();
     // The same format as the real server's ids, which also encode time and machine.
     const requestId = (requests++).toString(32).padStart(20, '0');
@@ -108,13 +108,13 @@ const isBrowser = (request: IncomingMessage): boolean =>
   request.headers['user-agent']?.startsWith('Mozilla/') === true;
 
 /** An unexpected error fails only its own call, not the run. */
-async function orRefusal(log: Log, work: () => Promise<Reply>): Promise<Reply> {
+async function orRefusal(log: Log, work: () => Promise<ApiReply>): Promise<ApiReply> {
   try {
     return await work();
   } catch (error) {
-    if (error instanceof ApiError) return errorReply(error);
+    if (error instanceof ApiError) return apiErrorReply(error);
     log('error', 'A call failed', { error: String(error) });
-    return errorReply(new ApiError(messageOf(error), 500));
+    return apiErrorReply(new ApiError(messageOf(error), 500));
   }
 }
 

@@ -8,7 +8,7 @@ import { encodeJson } from '../go/encode.ts';
 import { directions, type Toxic } from '../proxy/toxic.ts';
 import { toxicKindOf } from '../toxics/registry.ts';
 import type { Attributes, ToxicKind } from '../toxics/toxic.ts';
-import { membersOf, parseBody, readFields } from './body.ts';
+import { jsonMembersOf, parseApiBody, readBodyFields } from './body.ts';
 import { proxyOf } from './proxy-handlers.ts';
 import { emptyReply, jsonReply } from './reply.ts';
 import type { ApiCall, Handler } from './request.ts';
@@ -22,8 +22,8 @@ const toxicFields = { name: 'text', type: 'text', stream: 'text', toxicity: 'num
 /** Adds a toxic at the end of its stream, also on open connections. */
 export const createToxic: Handler = async (call) => {
   const { chain } = proxyOf(call);
-  const body = parseBody(call.body);
-  const fields = readFields(body, toxicFields);
+  const body = parseApiBody(call.body);
+  const fields = readBodyFields(body, toxicFields);
   const settings = settingsIn(body);
   const { type = '', stream = 'downstream', toxicity = 1 } = fields;
   const direction = directions.find((each) => each === stream.toLowerCase());
@@ -45,8 +45,8 @@ export const showOneToxic: Handler = async (call) =>
 /** Only its attributes and its toxicity can be changed; a refused update changes nothing. */
 export const updateToxic: Handler = async (call) => {
   const toxic = toxicOf(call);
-  const body = parseBody(call.body);
-  const { toxicity = toxic.toxicity } = readFields(body, { toxicity: 'number' });
+  const body = parseApiBody(call.body);
+  const { toxicity = toxic.toxicity } = readBodyFields(body, { toxicity: 'number' });
   const attributes = withSettings(toxic.kind, toxic.attributes, settingsIn(body));
   await proxyOf(call).chain.update(toxic, { attributes, toxicity });
   return jsonReply(200, encodeJson(showToxic(toxic)));
@@ -65,7 +65,7 @@ function toxicOf(call: ApiCall): Toxic {
 }
 
 /** The `attributes` object of a request body; empty if it is absent. */
-const settingsIn = (body: unknown) => membersOf(membersOf(body)['attributes'] ?? null);
+const settingsIn = (body: unknown) => jsonMembersOf(jsonMembersOf(body)['attributes'] ?? null);
 
 /**
  * Returns `before` with the requested `settings` applied. Throws an ApiError if the result is
@@ -74,7 +74,7 @@ const settingsIn = (body: unknown) => membersOf(membersOf(body)['attributes'] ??
 function withSettings(kind: ToxicKind, before: Attributes, settings: unknown): Attributes {
   const type = kind.hasFractions ? 'number' : 'whole number';
   const fields = Object.fromEntries(kind.fields.map((field) => [field, type] as const));
-  const attributes = { ...before, ...(readFields(settings, fields) as Attributes) };
+  const attributes = { ...before, ...(readBodyFields(settings, fields) as Attributes) };
   const problem = kind.problemOf?.(attributes);
   if (problem !== undefined) throw badRequestBody(problem);
   return attributes;

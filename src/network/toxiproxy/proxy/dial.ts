@@ -17,7 +17,7 @@ export interface DialHandlers {
 }
 
 /** Connects to `address` (host:port, looked up now). Only the system's time limit applies. */
-export function dial(address: string, client: Socket, handlers: DialHandlers): Dialling {
+export function dialUpstream(address: string, client: Socket, handlers: DialHandlers): Dialling {
   const upstream = upstreamSocket(address);
   let why = new Error('the proxy was stopped');
   // Errors of a socket are handled at its close; without this listener an error would end the

@@ -34,7 +34,7 @@ export interface ListenerEvents {
 }
 
 /** Listens; throws an ApiError with the real server's message if that fails. */
-export async function listen(text: string, events: ListenerEvents): Promise<Listener> {
+export async function listenForClients(text: string, events: ListenerEvents): Promise<Listener> {
   const address = await resolveListenAddress(text);
   const server = createServer(
     { allowHalfOpen: true, pauseOnConnect: true, noDelay: true },

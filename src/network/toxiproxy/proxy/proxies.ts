@@ -2,9 +2,9 @@
 import type { Random } from '../../../core/random.ts';
 import { ApiError } from '../errors.ts';
 import type { Log } from '../log.ts';
-import { createProxy, type Proxy, type ProxySpec } from './proxy.ts';
+import { createProxy, type Proxy, type EmbeddedProxySpec } from './proxy.ts';
 
-export interface ProxyRequest extends ProxySpec {
+export interface ProxyRequest extends EmbeddedProxySpec {
   readonly enabled: boolean;
 }
 

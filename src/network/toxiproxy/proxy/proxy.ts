@@ -12,10 +12,10 @@ import { AddressError, formatTcpAddress, resolveTcpAddress } from '../go/address
 import type { Log } from '../log.ts';
 import { join } from '../stream/connection.ts';
 import { createToxicChain, type ToxicChain } from './chain.ts';
-import { dial, type Dialling } from './dial.ts';
-import { listen, type Listener } from './listener.ts';
+import { dialUpstream, type Dialling } from './dial.ts';
+import { listenForClients, type Listener } from './listener.ts';
 
-export interface ProxySpec {
+export interface EmbeddedProxySpec {
   readonly name: string;
   /** As requested; with the actual port after the start. */
   readonly listen: string;
@@ -23,23 +23,23 @@ export interface ProxySpec {
 }
 
 export interface Proxy {
-  readonly spec: ProxySpec;
+  readonly spec: EmbeddedProxySpec;
   readonly enabled: boolean;
   readonly chain: ToxicChain;
   /** Does nothing if it is already enabled. */
   start(): Promise<void>;
   stop(): Promise<void>;
   /** Whether the addresses differ; throws for an invalid listening address. */
-  differs(spec: Pick<ProxySpec, 'listen' | 'upstream'>): Promise<boolean>;
+  differs(spec: Pick<EmbeddedProxySpec, 'listen' | 'upstream'>): Promise<boolean>;
   /**
    * Changes the addresses if they differ, which closes all connections, and then enables or
    * disables the proxy.
    */
-  update(change: Omit<ProxySpec, 'name'> & { readonly enabled: boolean }): Promise<void>;
+  update(change: Omit<EmbeddedProxySpec, 'name'> & { readonly enabled: boolean }): Promise<void>;
 }
 
 /** Creates a disabled proxy. */
-export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy {
+export function createProxy(initial: EmbeddedProxySpec, random: Random, log: Log): Proxy {
   const chain = createToxicChain();
   const dialling = new Set<Dialling>();
   let spec = initial;
@@ -51,7 +51,7 @@ export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy
     const clientAddress = `${client.remoteAddress}:${client.remotePort}`;
     log('info', 'Accepted client', { ...logFields(), client: clientAddress });
     const forConnection = random.fork(`connection ${++connections}`);
-    const dialled = dial(spec.upstream, client, {
+    const dialled = dialUpstream(spec.upstream, client, {
       onOpen(upstream) {
         dialling.delete(dialled);
         const { toxics } = chain;
@@ -73,7 +73,7 @@ export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy
     if (listener !== undefined) return;
     const onError = ({ message: error }: Error) =>
       log('warn', 'Error while accepting client', { ...logFields(), error });
-    listener = await listen(spec.listen, { onClient, onError });
+    listener = await listenForClients(spec.listen, { onClient, onError });
     spec = { ...spec, listen: listener.address };
     log('info', 'Started proxy', logFields());
   }
@@ -88,7 +88,7 @@ export function createProxy(initial: ProxySpec, random: Random, log: Log): Proxy
     log('info', 'Terminated proxy', logFields());
   }
 
-  async function differs(other: Pick<ProxySpec, 'listen' | 'upstream'>): Promise<boolean> {
+  async function differs(other: Pick<EmbeddedProxySpec, 'listen' | 'upstream'>): Promise<boolean> {
     const address = await canonical(other.listen);
     return spec.listen !== address || spec.upstream !== other.upstream;
   }

@@ -13,7 +13,7 @@ import type { Random } from '../../../core/random.ts';
 import type { Toxic } from '../proxy/toxic.ts';
 import { nowMs } from '../toxics/toxic.ts';
 import { createSink, type Outlet } from './sink.ts';
-import { createStage, type Stage } from './stage.ts';
+import { createStage, type ToxicStage } from './stage.ts';
 
 export interface Flow {
   /** Adds the toxic after all others. */
@@ -35,11 +35,11 @@ export interface FlowParts {
 /** Starts to read the source, which must be paused. */
 export function createFlow({ source, receiver, toxics, random, closeReceiver }: FlowParts): Flow {
   const sink = createSink(receiver, closeReceiver);
-  const stages: Stage[] = [];
+  const stages: ToxicStage[] = [];
   /** Whether data from the source still enters the flow. */
   let isReading = true;
 
-  const outletAfter = (stage: Stage): Outlet => stages[stages.indexOf(stage) + 1] ?? sink;
+  const outletAfter = (stage: ToxicStage): Outlet => stages[stages.indexOf(stage) + 1] ?? sink;
 
   function onData(data: Buffer): void {
     if (!isReading) return;
@@ -59,7 +59,7 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
   /**
    * Ends the stream at this stage. It and all earlier stages are removed, and their data is lost.
    */
-  function endAt(stage: Stage): void {
+  function endAt(stage: ToxicStage): void {
     const outlet = outletAfter(stage);
     isReading = false;
     source.pause();
@@ -67,7 +67,7 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
     outlet.end();
   }
 
-  function append(toxic: Toxic): Stage {
+  function append(toxic: Toxic): ToxicStage {
     const stage = createStage(toxic, {
       random: random.fork(toxic.name),
       next: () => outletAfter(stage),
@@ -78,7 +78,7 @@ export function createFlow({ source, receiver, toxics, random, closeReceiver }: 
   }
 
   /** Interrupts the toxic and returns its stage, or undefined if the stream has ended there. */
-  async function interrupt(toxic: Toxic): Promise<Stage | undefined> {
+  async function interrupt(toxic: Toxic): Promise<ToxicStage | undefined> {
     const stage = stages.find((each) => each.toxic === toxic);
     await stage?.interrupt();
     // The stage may have been removed during the wait.

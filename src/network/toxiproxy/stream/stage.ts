@@ -12,7 +12,7 @@ import { noop } from '../toxics/noop.ts';
 import { type Chunk, type NoChunk, nowMs, type Stub } from '../toxics/toxic.ts';
 import type { Outlet } from './sink.ts';
 
-export interface Stage extends Outlet {
+export interface ToxicStage extends Outlet {
   readonly toxic: Toxic;
   run(): void;
   /** Resolves when the toxic has passed on its data and returned. */
@@ -32,7 +32,10 @@ export interface StageSurroundings {
 }
 
 /** A stage that is not running yet. */
-export function createStage(toxic: Toxic, { random, next, onClosed }: StageSurroundings): Stage {
+export function createStage(
+  toxic: Toxic,
+  { random, next, onClosed }: StageSurroundings,
+): ToxicStage {
   const chunksMax = toxic.kind.bufferChunks ?? 1;
   const pipe = toxic.kind.pipe();
   const waiting: Chunk[] = [];
