@@ -5,7 +5,7 @@
  * With `--known` or `--fail-on`, the summary has a `gate`, which lists the fingerprints (kinds of
  * failure) that fail the command. There is then one annotation for each of those instead.
  */
-import { command } from '../report/text/annotations.ts';
+import { workflowCommand } from '../report/text/annotations.ts';
 import { verdictWords } from '../report/text/judged-run.ts';
 import { verdictIn } from './fingerprint.ts';
 import { type FailureGroup, groupLine } from './groups.ts';
@@ -26,7 +26,7 @@ export const campaignAnnotations = (summary: CampaignSummary): string[] => [
 ];
 
 const groupAnnotation = (level: 'error' | 'warning', group: FailureGroup): string =>
-  command(
+  workflowCommand(
     level,
     `dsp: ${groupLine(group)}`,
     `${group.smallest.summary} (repeat: ${group.smallest.replay})`,
@@ -38,9 +38,11 @@ function failureAnnotations(summary: CampaignSummary): string[] {
   // An `unreached` fingerprint stands for an assertion that should hold in some run, but never did.
   const unreached = gate?.failing.filter((each) => verdictIn(each) === 'unreached') ?? [];
   if (summary.verdict === 'valid' && unreached.length > 0)
-    return [command('error', 'dsp: assertions that no run satisfied', unreached.join('; '))];
+    return [
+      workflowCommand('error', 'dsp: assertions that no run satisfied', unreached.join('; ')),
+    ];
   if (summary.verdict === 'valid' || gate?.passed)
-    return [command('notice', title, summary.summary)];
+    return [workflowCommand('notice', title, summary.summary)];
   if (gate !== undefined)
     return summary.groups
       .filter(({ fingerprint }) => gate.failing.includes(fingerprint))
@@ -51,12 +53,14 @@ function failureAnnotations(summary: CampaignSummary): string[] {
     ...failures
       .slice(0, failuresMax)
       .map((row) =>
-        command(
+        workflowCommand(
           'error',
           `dsp: ${verdictWords(row)}: ${row.cell} seed ${row.seed}`,
           `${row.summary} (repeat: ${row.replay})`,
         ),
       ),
-    ...(omitted > 0 ? [command('error', title, `${omitted} more: ${summary.summary}`)] : []),
+    ...(omitted > 0
+      ? [workflowCommand('error', title, `${omitted} more: ${summary.summary}`)]
+      : []),
   ];
 }

@@ -8,7 +8,7 @@ import type { Finding } from '../core/findings/verdict.ts';
 import type { LogsAround } from './logs.ts';
 import { toUs } from './micros.ts';
 import type { LogLine } from './node-model.ts';
-import type { DrawnSequence, DrawnStep } from './sequence-model.ts';
+import type { DrawnSequence, DrawnSequenceStep } from './sequence-model.ts';
 import { textOfLine } from './text-table.ts';
 
 const stepsMax = 40;
@@ -47,7 +47,7 @@ export function drawnSequence(
 
 const isClient = (host: string): boolean => host.startsWith('client ');
 
-const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnStep => ({
+const drawnStep = (step: SequenceStep, lanes: readonly string[]): DrawnSequenceStep => ({
   timeUs: toUs(step.timeNs),
   kind: step.kind,
   from: step.from === undefined ? -1 : lanes.indexOf(step.from),
@@ -80,7 +80,7 @@ const errorWords =
  * count once.
  */
 function relevantLogLines(
-  steps: readonly DrawnStep[],
+  steps: readonly DrawnSequenceStep[],
   lanes: readonly string[],
   logs: LogsAround,
 ): LogLine[] {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cutOf, effectsOf } from './fault-effects.ts';
+import { cutOf, faultEffectsOf } from './fault-effects.ts';
 
 test.each([
   ['n1→n3 n3→n1 n2→n3 n3→n2', 'n1 n2 | n3'],
@@ -14,5 +14,5 @@ test.each([
   [{ after: { n1: { aheadMsMin: -50, aheadMsMax: -50, rate: 1 } } }, 'off by -50 ms'],
   [{ struck: { n1: 'bit 2 of log' } }, 'bit 2 of log flipped'],
 ])('the evidence %j is shown at its node', (evidence, text) => {
-  expect(effectsOf({ evidence })).toEqual([{ node: 'n1', text }]);
+  expect(faultEffectsOf({ evidence })).toEqual([{ node: 'n1', text }]);
 });

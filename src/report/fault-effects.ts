@@ -10,7 +10,7 @@ import { textOfFact, textOfLine } from './text-table.ts';
  * Describes what a fault did to each node: its effect, else the node's new state, else the raw
  * value.
  */
-export const effectsOf = (value: unknown): FaultEffect[] =>
+export const faultEffectsOf = (value: unknown): FaultEffect[] =>
   Object.entries(effectsIn(value)).map(([node, effect]) => ({
     node: textOfLine(node, 40),
     text: textOfFact(effectText(effect) ?? fields(effect)['state'] ?? effect, 160),

@@ -12,7 +12,7 @@ import { firedNames } from '../core/model/assertions.ts';
 import { aimOf } from '../core/faults/fault-aim.ts';
 import { fields } from '../core/data/fields.ts';
 import type { Entry } from '../core/history/entry.ts';
-import { cutOf, effectsOf, affectedNodes } from './fault-effects.ts';
+import { cutOf, faultEffectsOf, affectedNodes } from './fault-effects.ts';
 import { toUs } from './micros.ts';
 import type { Fact, ReportFault, ReportPhase } from './model.ts';
 import { textOfFact, textOfLine, textOfValue } from './text-table.ts';
@@ -45,7 +45,7 @@ function bandOf(fault: Fault, endUs: number, lanes: readonly string[]): ReportFa
   const lastUs = toUs((last.completion ?? last.invoke).timeNs);
   const bandEndUs = next === undefined ? Math.max(endUs, lastUs) : lastUs;
   const cut = cutOf(result);
-  const effects = effectsOf(result);
+  const effects = faultEffectsOf(result);
   return {
     family: textOfLine(fault.family, 40),
     label: textOfLine(firedNames(next?.completion?.value), 80) || labelOf(request, result),

@@ -15,7 +15,7 @@ import { nsPerMs } from '../core/time.ts';
 import type { CheckResult, Finding } from '../core/findings/verdict.ts';
 import type { RunCounts } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
-import { findingsOf, namedEntries } from './findings.ts';
+import { reportFindingsOf, namedEntries } from './findings.ts';
 import type { FunctionFigures, Report, ReportFault } from './model.ts';
 import { operationColumns } from './operation-columns.ts';
 import { toUs } from './micros.ts';
@@ -82,7 +82,13 @@ export function makeFileReport(file: JudgedFile): Report {
     functions: survey.functions.map((each) => withoutTimes(each, clock)),
     series: survey.series,
     checks: [checked],
-    findings: findingsOf(judged, { marks, operations, faults, originNs: 0, spaceTime: undefined }),
+    findings: reportFindingsOf(judged, {
+      marks,
+      operations,
+      faults,
+      originNs: 0,
+      spaceTime: undefined,
+    }),
     marks: [],
     leaders: [],
     plan: Object.entries(asked).map(([name, value]) => fact(name, value)),

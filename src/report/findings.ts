@@ -24,7 +24,11 @@ import { toUs } from './micros.ts';
 import type { ReportFault, ReportFinding } from './model.ts';
 import type { StoryMoment } from './node-model.ts';
 import type { ShownOperations } from './shown-operations.ts';
-import { type Evidence, spaceTimeOf, type SpaceTimeSources } from './space-time/make-space-time.ts';
+import {
+  type DiagramEvidence,
+  spaceTimeOf,
+  type SpaceTimeSources,
+} from './space-time/make-space-time.ts';
 import { textOfLine, textOfValue } from './text-table.ts';
 import { shownTrial } from './text/exploration.ts';
 
@@ -55,7 +59,7 @@ export interface FindingContext {
 type Judged = Pick<VerdictFile, 'checks' | 'findings'>;
 
 /** The verdict's findings, in order, each with the checker that reported it. */
-export function findingsOf(verdict: Judged, context: FindingContext): ReportFinding[] {
+export function reportFindingsOf(verdict: Judged, context: FindingContext): ReportFinding[] {
   const checkers = new Map(
     verdict.checks.flatMap(({ checker, findings }) =>
       findings.map((finding) => [identityOf(finding), checker] as const),
@@ -161,7 +165,7 @@ function momentsOf(
   evidence: FindingEvidence,
   operationIndexes: readonly number[],
   { operations }: FindingContext,
-): Evidence {
+): DiagramEvidence {
   const supporting = new Set(
     (counterexampleOf(finding)?.operations ?? [])
       .filter((operation) => operation.supporting === true)

@@ -10,7 +10,7 @@ import { isFault, type Schedule } from '../core/model/schedule.ts';
 import { topologyOf, serviceNodes } from '../core/model/topology.ts';
 import type { VerdictFile } from '../store/verdict-file.ts';
 import { faultsOf } from './faults.ts';
-import { diagramsMax, findingsMax, findingsOf, namedEntries } from './findings.ts';
+import { diagramsMax, findingsMax, reportFindingsOf, namedEntries } from './findings.ts';
 import { leaderEvents, leadersOf } from './leaders.ts';
 import { marksOf } from './marks.ts';
 import { toUs } from './micros.ts';
@@ -74,7 +74,7 @@ export function makeReport(run: RunOnDisk): Report {
     functions,
     series,
     checks: verdict.checks.map(reportCheck),
-    findings: findingsOf(verdict, {
+    findings: reportFindingsOf(verdict, {
       marks: survey.marks,
       operations,
       faults,

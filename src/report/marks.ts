@@ -15,9 +15,9 @@ import type { Mark } from './time-model.ts';
 const marksMax = 3000;
 
 /** The history's event for a node that exited unexpectedly. */
-export const nodeExited = 'node-exited';
+export const nodeExitedEvent = 'node-exited';
 
-const nodeEvents = new Set([nodeExited, assertionFailed]);
+const nodeEvents = new Set([nodeExitedEvent, assertionFailed]);
 
 /** Returns the earliest `marksMax` marks, and the total number. */
 export function marksOf(

@@ -8,12 +8,12 @@ import type { LogLine } from './node-model.ts';
 export interface DrawnSequence {
   /** Clients first, then nodes in the order in which requests reach them. */
   readonly lanes: readonly string[];
-  readonly steps: readonly DrawnStep[];
+  readonly steps: readonly DrawnSequenceStep[];
   readonly logs: readonly LogLine[];
 }
 
 /** A `SequenceStep` for drawing. Missing strings are empty. */
-export interface DrawnStep {
+export interface DrawnSequenceStep {
   readonly timeUs: number;
   readonly kind: SequenceStep['kind'];
   /** Indexes in `lanes`; -1 for a step across all of them. */

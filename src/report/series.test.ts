@@ -1,7 +1,7 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { Latencies } from './latencies.ts';
-import { bucketWidthUs, FunctionCounts, SeriesOverTime } from './series.ts';
+import { bucketWidthUs, FunctionTotals, SeriesOverTime } from './series.ts';
 import type { ShownOperation } from './shown-operations.ts';
 import type { TimeRange } from './time-model.ts';
 
@@ -99,7 +99,7 @@ test('figures of functions count every outcome, and latency of ok alone', () => 
     operation('read', 'info', 0, 900),
     operation('write', 'fail', 0, 1),
   ];
-  const functions = new FunctionCounts();
+  const functions = new FunctionTotals();
   operations.forEach((each) => functions.add(each));
   expect(functions.figures()).toEqual([
     {

@@ -80,7 +80,7 @@ interface Bucket {
 
 const emptyBucket = (): Bucket => ({ ok: 0, fail: 0, info: 0, latencies: new Latencies() });
 
-export class FunctionCounts {
+export class FunctionTotals {
   readonly #byName = new Map<string, Bucket>();
 
   add({ f, outcome, callNs, endNs }: ShownOperation): void {

@@ -5,11 +5,11 @@
 import { type Entry, isClient } from '../core/history/entry.ts';
 import { entryPairsOf } from '../core/history/operation.ts';
 import type { FunctionFigures, Series } from './model.ts';
-import { FunctionCounts, SeriesOverTime } from './series.ts';
+import { FunctionTotals, SeriesOverTime } from './series.ts';
 import { OperationSample, type ShownOperations, toShown } from './shown-operations.ts';
 import type { TimeRange } from './time-model.ts';
 
-export interface Survey {
+export interface HistorySummary {
   readonly operations: ShownOperations;
   readonly functions: readonly FunctionFigures[];
   readonly series: Series;
@@ -22,10 +22,10 @@ export function surveyOf(
   entries: Iterable<Entry>,
   { range, operations }: { readonly range: TimeRange; readonly operations: number },
   referenced: ReadonlySet<number>,
-): Survey {
+): HistorySummary {
   const marks: Entry[] = [];
   const sample = new OperationSample(referenced);
-  const functions = new FunctionCounts();
+  const functions = new FunctionTotals();
   const series = new SeriesOverTime(range, operations);
   // Also collects the other entries as a side effect, so that one pass is enough.
   const keepClientEntry = (entry: Entry): boolean => {

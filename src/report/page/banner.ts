@@ -7,9 +7,9 @@ import { unreadNotes } from '../../core/findings/unread-notes.ts';
 import type { Report } from '../model.ts';
 import { asides } from './asides.ts';
 import type { Context } from './context.ts';
-import { command } from './copy.ts';
+import { commandRow } from './copy.ts';
 import { el } from './dom.ts';
-import { count, duration } from './format.ts';
+import { formatCount, formatDuration } from './format.ts';
 import { leadingFinding, story } from './story.ts';
 import { verdictSign } from './verdict-sign.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
@@ -53,10 +53,10 @@ export function banner(context: Context): HTMLElement {
     el(
       'div',
       { class: 'commands' },
-      command('This step', stepCommand(report.sweep, leading)),
-      command(leading?.trial ? 'Repeat all' : 'Repeat', report.replay),
-      command('Shrink', report.shrink),
-      command('Re-check', report.recheck),
+      commandRow('This step', stepCommand(report.sweep, leading)),
+      commandRow(leading?.trial ? 'Repeat all' : 'Repeat', report.replay),
+      commandRow('Shrink', report.shrink),
+      commandRow('Re-check', report.recheck),
     ),
   );
 }
@@ -91,18 +91,18 @@ export function figures(report: Report): HTMLElement {
   const share = (n: number) =>
     counts.operations === 0 ? '' : `${((100 * n) / counts.operations).toFixed(1)} %`;
   const tiles: (false | [label: string, value: string, note: string])[] = [
-    ['operations', count(counts.operations), rate(report)],
-    ['● ok', count(counts.ok), share(counts.ok)],
-    ['✕ fail: no effect', count(counts.fail), share(counts.fail)],
-    ['? info: outcome unknown', count(counts.info), share(counts.info)],
+    ['operations', formatCount(counts.operations), rate(report)],
+    ['● ok', formatCount(counts.ok), share(counts.ok)],
+    ['✕ fail: no effect', formatCount(counts.fail), share(counts.fail)],
+    ['? info: outcome unknown', formatCount(counts.info), share(counts.info)],
     report.clock === 'time' && [
       'p99 latency',
-      slowest?.latencyUs === undefined ? '–' : duration(slowest.latencyUs.p99),
+      slowest?.latencyUs === undefined ? '–' : formatDuration(slowest.latencyUs.p99),
       slowest?.latencyUs === undefined ? '' : `of ${slowest.name}, the slowest`,
     ],
     report.source === 'run' && [
       'faults that took effect',
-      count(counts.faultsInstalled - (counts.faultsWithoutEffect ?? 0)),
+      formatCount(counts.faultsInstalled - (counts.faultsWithoutEffect ?? 0)),
       otherFaults(report),
     ],
   ];
@@ -119,7 +119,7 @@ export function figures(report: Report): HTMLElement {
 
 function rate({ counts, title }: Report): string {
   return title.seconds !== undefined && title.seconds > 0
-    ? `${count(Math.round(counts.operations / title.seconds))} a second`
+    ? `${formatCount(Math.round(counts.operations / title.seconds))} a second`
     : '';
 }
 

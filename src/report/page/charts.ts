@@ -7,11 +7,11 @@ import 'uplot/dist/uPlot.min.css';
 import type { Report } from '../model.ts';
 import type { Context } from './context.ts';
 import { el, fill } from './dom.ts';
-import { count, duration } from './format.ts';
+import { formatCount, formatDuration } from './format.ts';
 import { drawFaults, drawWindow, nameFaults } from './chart-overlays.ts';
 import { currentTheme, onThemeChange, type Theme } from './theme.ts';
 import { gutter } from './timeline-geometry.ts';
-import { within } from './window.ts';
+import { clampWindow } from './window.ts';
 
 export function charts(context: Context): HTMLElement {
   const { report, store } = context;
@@ -68,8 +68,9 @@ const latencyData = (report: Report): uPlot.AlignedData => [
   [...report.series.p99Us],
 ];
 
-const perSec = (_: uPlot, value: number | null) => (value === null ? '–' : count(value));
-const latencyText = (_: uPlot, value: number | null) => (value === null ? '–' : duration(value));
+const perSec = (_: uPlot, value: number | null) => (value === null ? '–' : formatCount(value));
+const latencyText = (_: uPlot, value: number | null) =>
+  value === null ? '–' : formatDuration(value);
 
 function throughputChart(context: Context, theme: Theme, width: number): uPlot.Options {
   const stepped = uPlot.paths.stepped!({ align: 1 });
@@ -80,7 +81,7 @@ function throughputChart(context: Context, theme: Theme, width: number): uPlot.O
       x: timeScale(context.report),
       y: { range: (_, __, max) => [0, Math.max(1, max * 1.1)] },
     },
-    axes: [timeAxis(theme), axis(theme, (_, ticks) => ticks.map((tick) => count(tick)))],
+    axes: [timeAxis(theme), axis(theme, (_, ticks) => ticks.map((tick) => formatCount(tick)))],
     series: [
       timeSeries,
       { ...line, label: 'ok', stroke: theme.ok, fill: `${theme.ok}22`, width: 1.5 },
@@ -99,7 +100,7 @@ function latencyChart(context: Context, theme: Theme, width: number): uPlot.Opti
       timeAxis(theme),
       {
         ...axis(theme, (_, ticks) =>
-          ticks.map((tick: number | null) => (tick === null ? '' : duration(tick))),
+          ticks.map((tick: number | null) => (tick === null ? '' : formatDuration(tick))),
         ),
         splits: (_, __, min, max) => powersOfTen(min, max),
       },
@@ -171,7 +172,10 @@ function commonOptions({ report, store }: Context, theme: Theme, width: number) 
           if (selectionWidth < 2) return;
           const us = (x: number) => plot.posToVal(x, 'x') * 1e6;
           store.set({
-            window: within({ startUs: us(left), endUs: us(left + selectionWidth) }, report.range),
+            window: clampWindow(
+              { startUs: us(left), endUs: us(left + selectionWidth) },
+              report.range,
+            ),
           });
           plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
         },

@@ -3,7 +3,7 @@
  */
 import type { Fact, Report, ReportCheck, ReportFinding } from '../model.ts';
 import { el } from './dom.ts';
-import { counted } from './format.ts';
+import { countWithNoun } from './format.ts';
 import { plainName } from './glossary.ts';
 import { verdictSign } from './verdict-sign.ts';
 
@@ -17,7 +17,7 @@ export function checkLists(report: Report, buttons: readonly HTMLElement[]): HTM
   const list = (group: readonly ReportCheck[]) =>
     el('ul', { class: 'checks' }, ...group.map((check) => checkItem(check, findings, buttons)));
   const collapsed = (group: readonly ReportCheck[], name: string, label: string, open: boolean) => {
-    const summary = el('summary', {}, `${counted(group.length, 'check')} ${label}`);
+    const summary = el('summary', {}, `${countWithNoun(group.length, 'check')} ${label}`);
     return group.length === 0
       ? []
       : [el('details', { class: `folded ${name}`, open }, summary, list(group))];
@@ -87,7 +87,7 @@ function figureList(figures: readonly Fact[]): HTMLElement | undefined {
   return el(
     'details',
     { class: 'hint' },
-    el('summary', {}, counted(figures.length, 'figure')),
+    el('summary', {}, countWithNoun(figures.length, 'figure')),
     text,
   );
 }

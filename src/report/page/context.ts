@@ -5,18 +5,18 @@
  */
 import type { Report } from '../model.ts';
 import type { Mark } from '../time-model.ts';
-import { duration, moment } from './format.ts';
-import { nameOf, type Operations, outcomeNames, textOf } from './operations.ts';
-import type { Filter, Store } from './state.ts';
+import { formatDuration, moment } from './format.ts';
+import { operationName, type PageOperations, outcomeNames, operationText } from './operations.ts';
+import type { Filter, PageStore } from './state.ts';
 import type { Tooltip } from './tooltip.ts';
-import { around, within } from './window.ts';
+import { around, clampWindow } from './window.ts';
 
 export interface Context {
   readonly report: Report;
-  readonly operations: Operations;
+  readonly operations: PageOperations;
   /** Maps an operation's index to the indexes of the findings that refer to it. */
   readonly findingsOf: ReadonlyMap<number, readonly number[]>;
-  readonly store: Store;
+  readonly store: PageStore;
   readonly tooltip: Tooltip;
 }
 
@@ -27,11 +27,11 @@ export function describe({ operations }: Context, index: number): string[] {
   const key = text(index, 'keys');
   const latency = isOpen(index)
     ? 'no response until the end'
-    : duration(endUs[index]! - callUs[index]!);
+    : formatDuration(endUs[index]! - callUs[index]!);
   return [
-    textOf(operations, index),
+    operationText(operations, index),
     `${outcomeNames[outcome[index]!]} · ${latency} · at ${moment(callUs[index]!, 100)}`,
-    [nameOf(operations, index), node && `node ${node}`, key && `key ${key}`]
+    [operationName(operations, index), node && `node ${node}`, key && `key ${key}`]
       .filter((part) => part !== '')
       .join(' · '),
   ];
@@ -41,12 +41,12 @@ export function describe({ operations }: Context, index: number): string[] {
  * Whether an operation passes the reader's filter. Functions and keys are compared by their index
  * in the table of strings.
  */
-export function passes({ operations }: Context, filter: Filter, index: number): boolean {
+export function matchesFilter({ operations }: Context, filter: Filter, index: number): boolean {
   const { outcome, functionId: functionPlace, keyId: keyPlace } = operations;
   if (!filter.outcomes[outcome[index] as 0 | 1 | 2]) return false;
   if (filter.functionId !== undefined && functionPlace[index] !== filter.functionId) return false;
   if (filter.keyId !== undefined && keyPlace[index] !== filter.keyId) return false;
-  const text = () => `${nameOf(operations, index)}: ${textOf(operations, index)}`;
+  const text = () => `${operationName(operations, index)}: ${operationText(operations, index)}`;
   return filter.text === '' || text().toLowerCase().includes(filter.text);
 }
 
@@ -71,14 +71,14 @@ export function zoomToFinding({ report, operations, store }: Context, finding: n
       endUs: operations.endUs[index]!,
     })),
     ...faults.map((index) => report.faults[index]!),
-    ...eventsOf(report, finding).map(({ timeUs }) => ({ startUs: timeUs, endUs: timeUs })),
+    ...evidenceEvents(report, finding).map(({ timeUs }) => ({ startUs: timeUs, endUs: timeUs })),
   ];
   const window = around(spans);
-  if (window !== undefined) store.set({ window: within(window, report.range) });
+  if (window !== undefined) store.set({ window: clampWindow(window, report.range) });
 }
 
 /** The trace events that are a finding's evidence; empty if it has none, or none is selected. */
-export function eventsOf(report: Report, finding: number | undefined): readonly Mark[] {
+export function evidenceEvents(report: Report, finding: number | undefined): readonly Mark[] {
   const evidence = report.findings[finding ?? -1]?.evidence;
   return evidence?.shape === 'events' ? evidence.events : [];
 }

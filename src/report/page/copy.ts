@@ -21,7 +21,7 @@ export function copyButton(label: string, text: string, shown: HTMLElement): HTM
   return [el('button', { type: 'button', 'aria-label': label, click }, 'Copy'), status];
 }
 
-export function command(label: string, text: string | undefined): HTMLElement | undefined {
+export function commandRow(label: string, text: string | undefined): HTMLElement | undefined {
   if (text === undefined) return undefined;
   const code = el('code', { tabindex: 0 }, text);
   return el(

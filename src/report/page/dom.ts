@@ -3,20 +3,20 @@
  * string into markup, and the page's Content Security Policy would refuse it.
  */
 
-export type Child = Node | string | undefined;
+export type DomChild = Node | string | undefined;
 
 /**
  * Attributes by name; a function is a listener for the event with that name; undefined and false
  * omit the attribute.
  */
-export type Attributes = Readonly<
+export type DomAttributes = Readonly<
   Record<string, string | number | boolean | undefined | ((event: never) => void)>
 >;
 
 export function el<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
-  attributes: Attributes = {},
-  ...children: readonly Child[]
+  attributes: DomAttributes = {},
+  ...children: readonly DomChild[]
 ): HTMLElementTagNameMap[Tag] {
   return populate(document.createElement(tag), attributes, children);
 }
@@ -24,8 +24,8 @@ export function el<Tag extends keyof HTMLElementTagNameMap>(
 /** Like `el`, for SVG elements. */
 export function svg<Tag extends keyof SVGElementTagNameMap>(
   tag: Tag,
-  attributes: Attributes = {},
-  ...children: readonly Child[]
+  attributes: DomAttributes = {},
+  ...children: readonly DomChild[]
 ): SVGElementTagNameMap[Tag] {
   return populate(
     document.createElementNS('http://www.w3.org/2000/svg', tag),
@@ -34,14 +34,14 @@ export function svg<Tag extends keyof SVGElementTagNameMap>(
   );
 }
 
-export function fill(parent: Element, ...children: readonly Child[]): void {
+export function fill(parent: Element, ...children: readonly DomChild[]): void {
   parent.replaceChildren(...children.filter((child) => child !== undefined));
 }
 
 function populate<E extends Element>(
   element: E,
-  attributes: Attributes,
-  children: readonly Child[],
+  attributes: DomAttributes,
+  children: readonly DomChild[],
 ): E {
   for (const [name, value] of Object.entries(attributes)) {
     if (value === undefined || value === false) continue;

@@ -6,9 +6,9 @@
  * or one fault, and the reference runs show its correct results.
  */
 import type { Report, ReportFinding } from '../model.ts';
-import { command } from './copy.ts';
+import { commandRow } from './copy.ts';
 import { el } from './dom.ts';
-import { row, tableOf } from './facts.ts';
+import { row, htmlTable } from './facts.ts';
 import './styles/exploration.css';
 
 export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[] {
@@ -20,7 +20,7 @@ export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[
   ].flat();
   return [
     head &&
-      tableOf(
+      htmlTable(
         head,
         rows.map((cells) => row(cells)),
         'comparison',
@@ -29,8 +29,8 @@ export function trialParts({ trial }: ReportFinding): (HTMLElement | undefined)[
     el(
       'div',
       { class: 'commands' },
-      command('Repeat', trial.replay),
-      command('If harmless', trial.ignoreLine),
+      commandRow('Repeat', trial.replay),
+      commandRow('If harmless', trial.ignoreLine),
     ),
   ];
 }
@@ -73,5 +73,5 @@ export function coverageTable({ exploration, findings }: Report): HTMLElement {
   });
   return rows.length === 0
     ? el('p', { class: 'empty' }, 'No coverage was recorded.')
-    : tableOf(['subject', 'tried', 'result'], rows, 'coverage');
+    : htmlTable(['subject', 'tried', 'result'], rows, 'coverage');
 }

@@ -4,28 +4,32 @@
 import type { Fact, Report, ReportFault } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
-import { bytes, count, duration, moment } from './format.ts';
+import { bytes, formatCount, formatDuration, moment } from './format.ts';
 import { faultLegend, plainName } from './glossary.ts';
-import { around, within } from './window.ts';
+import { around, clampWindow } from './window.ts';
 
 export function functionTable({ functions, clock }: Report): HTMLElement | undefined {
   if (functions.length === 0) return undefined;
   const rows = functions.map(({ name, ok, fail, info, latencyUs }) => {
-    const counts = [name, count(ok), count(fail), count(info)];
+    const counts = [name, formatCount(ok), formatCount(fail), formatCount(info)];
     if (clock === 'entries') return row(counts);
     if (latencyUs === undefined) return row(counts, ['–', '–', '–', '–']);
     const { p50, p95, p99, max } = latencyUs;
-    return row(counts, [p50, p95, p99, max].map(duration));
+    return row(counts, [p50, p95, p99, max].map(formatDuration));
   });
   const latencies = clock === 'entries' ? [] : ['p50', 'p95', 'p99', 'max'];
-  return tableOf(['function', '● ok', '✕ fail', '? info (unknown)', ...latencies], rows, 'numbers');
+  return htmlTable(
+    ['function', '● ok', '✕ fail', '? info (unknown)', ...latencies],
+    rows,
+    'numbers',
+  );
 }
 
 /** Every fault, including skipped ones, with a button that shows it in the timeline. */
-export function faultTable(context: Context): HTMLElement {
+export function faultSection(context: Context): HTMLElement {
   const { faults } = context.report;
   if (faults.length === 0) return el('p', { class: 'empty' }, 'No nemesis injected a fault.');
-  const table = tableOf(
+  const table = htmlTable(
     ['at', 'for', 'fault', 'outcome', 'evidence'],
     faults.map((fault) => faultRow(context, fault)),
     'faults',
@@ -41,7 +45,7 @@ export function faultTable(context: Context): HTMLElement {
 function faultRow({ store, report }: Context, fault: ReportFault): HTMLElement {
   const evidence = fault.evidence.map(({ name, value }) => ({ name: plainName(name), value }));
   const showInTimeline = () => {
-    store.set({ window: within(around([fault])!, report.range) });
+    store.set({ window: clampWindow(around([fault])!, report.range) });
     document.querySelector('.timeline')?.scrollIntoView({ block: 'nearest' });
   };
   return el(
@@ -60,7 +64,7 @@ function faultRow({ store, report }: Context, fault: ReportFault): HTMLElement {
         moment(fault.startUs),
       ),
     ),
-    el('td', {}, fault.outcome === 'skipped' ? '–' : duration(fault.endUs - fault.startUs)),
+    el('td', {}, fault.outcome === 'skipped' ? '–' : formatDuration(fault.endUs - fault.startUs)),
     el('td', {}, `${fault.family}: ${fault.label}`),
     el('td', {}, fault.why === undefined ? fault.outcome : `${fault.outcome}: ${fault.why}`),
     el('td', {}, el('details', {}, el('summary', {}, 'show'), factList(evidence))),
@@ -92,7 +96,7 @@ export function runFacts(report: Report): HTMLElement {
 const phaseFacts = ({ phases }: Report): Fact[] =>
   phases.map((phase) => ({
     name: phase.name,
-    value: `${moment(phase.startUs)}, for ${duration(phase.endUs - phase.startUs)}`,
+    value: `${moment(phase.startUs)}, for ${formatDuration(phase.endUs - phase.startUs)}`,
   }));
 
 const factList = (facts: readonly Fact[]): HTMLElement =>
@@ -124,7 +128,7 @@ const fileList = (files: Report['files']): HTMLElement =>
 export const row = (...cells: readonly (readonly string[])[]): HTMLElement =>
   el('tr', {}, ...cells.flat().map((cell) => el('td', {}, cell)));
 
-export const tableOf = (
+export const htmlTable = (
   names: readonly string[],
   rows: readonly HTMLElement[],
   kind: string,

@@ -4,7 +4,7 @@ import { el } from './dom.ts';
 import { outcomeNames, outcomeSigns } from './operations.ts';
 import { type Filter, noFilter } from './state.ts';
 
-export function filters(context: Context): HTMLElement {
+export function operationFilters(context: Context): HTMLElement {
   const { store, operations } = context;
   const change = (filter: Partial<Filter>) =>
     store.set({ filter: { ...store.get().filter, ...filter } });

@@ -7,16 +7,16 @@ import type { ReportFinding } from '../model.ts';
 /**
  * A `wrong` operation observed the failure. A `culprit` is one whose effect was lost or repeated.
  */
-export interface Part {
+export interface EvidenceRole {
   readonly kind: 'wrong' | 'culprit';
   readonly words: string;
 }
 
-const wrong = (words: string): Part => ({ kind: 'wrong', words: ` ✕ ${words}` });
-const culprit = (words: string): Part => ({ kind: 'culprit', words: ` ← ${words}` });
+const wrong = (words: string): EvidenceRole => ({ kind: 'wrong', words: ` ✕ ${words}` });
+const culprit = (words: string): EvidenceRole => ({ kind: 'culprit', words: ` ← ${words}` });
 
 /** The roles for each type of finding, in the order of the operations in its evidence. */
-const rolesByType = new Map<string, readonly Part[]>([
+const rolesByType = new Map<string, readonly EvidenceRole[]>([
   ['lost-element', [wrong('missing'), culprit('lost')]],
   ['stale-read', [wrong('stale'), culprit('not seen')]],
   ['lost-value', [culprit('lost'), wrong('missing'), culprit('kept instead')]],
@@ -43,7 +43,7 @@ export function partIn(
   { type, checker }: Pick<ReportFinding, 'type' | 'checker'>,
   rank: number,
   f?: string,
-): Part | undefined {
+): EvidenceRole | undefined {
   if (type === 'wrong-total' && f === 'transfer')
     return culprit('has the amount of the difference');
   if (checker === 'total-queue' && type === 'duplicated-element')
@@ -54,7 +54,7 @@ export function partIn(
 }
 
 /** The role of a transaction, such as `T6`, in a lost or missed append, parsed from the summary. */
-export function partOfTransaction(summary: string, name: string): Part | undefined {
+export function partOfTransaction(summary: string, name: string): EvidenceRole | undefined {
   const [, anomaly, reader, writer] =
     /^(lost|missed) append: (T\d+) read .* which (T\d+) had appended/.exec(summary) ?? [];
   if (name === reader) return wrong('missing');

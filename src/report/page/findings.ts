@@ -8,14 +8,14 @@ import { chooseFinding, chooseOperation, type Context, zoomToFinding } from './c
 import { counterexampleFigure } from './counterexample/figure.ts';
 import { el, fill } from './dom.ts';
 import { findingLink } from './finding-links.ts';
-import { counted, moment } from './format.ts';
-import { nameOf, outcomeNames, outcomeSigns, textOf } from './operations.ts';
+import { countWithNoun, moment } from './format.ts';
+import { operationName, outcomeNames, outcomeSigns, operationText } from './operations.ts';
 import { periodsFigure } from './periods.ts';
 import { spaceTimeFigure } from './space-time/figure.ts';
 import { leadingFinding, logLines, story } from './story.ts';
 import { transactionsFigure } from './transactions/figure.ts';
 import { stepCommand } from '../../core/findings/sweep-table.ts';
-import { command } from './copy.ts';
+import { commandRow } from './copy.ts';
 
 export function findings(context: Context): HTMLElement {
   const { report, store } = context;
@@ -72,13 +72,13 @@ function findingButton(context: Context, finding: ReportFinding, i: number): HTM
     el('span', { class: 'summary' }, finding.summary),
     operationCount === 0
       ? undefined
-      : el('span', { class: 'hint' }, counted(operationCount, 'operation')),
+      : el('span', { class: 'hint' }, countWithNoun(operationCount, 'operation')),
   );
 }
 
 const evidenceOf = (context: Context, finding: ReportFinding): (HTMLElement | undefined)[] => [
   ...(finding === leadingFinding(context.report) ? [] : story(context, finding)),
-  command('This step', stepCommand(context.report.sweep, finding)),
+  commandRow('This step', stepCommand(context.report.sweep, finding)),
   drawingOf(context, finding),
   drawsAllOperations(finding) ? undefined : operationList(context, finding),
   logLines(finding),
@@ -177,11 +177,11 @@ function operationList(
         'button',
         { type: 'button', click: () => chooseOperation(context, index) },
         el('span', { class: `outcome ${outcomeNames[outcome]}` }, outcomeSigns[outcome]),
-        ` ${textOf(operations, index)} `,
+        ` ${operationText(operations, index)} `,
         el(
           'span',
           { class: 'hint' },
-          `${nameOf(operations, index)}, ${moment(operations.callUs[index]!)}`,
+          `${operationName(operations, index)}, ${moment(operations.callUs[index]!)}`,
         ),
       ),
     );

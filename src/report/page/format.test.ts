@@ -1,6 +1,6 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { afterEach, describe, expect, test } from 'vitest';
-import { bytes, counted, duration, moment, setTimeUnit, ticks } from './format.ts';
+import { bytes, countWithNoun, formatDuration, moment, setTimeUnit, ticks } from './format.ts';
 
 describe('number formatting', () => {
   test.each([
@@ -10,7 +10,7 @@ describe('number formatting', () => {
     [999_999, '1 s'],
     [1_250_000, '1.25 s'],
   ])('%i µs are %s', (us, text) => {
-    expect(duration(us)).toBe(text);
+    expect(formatDuration(us)).toBe(text);
   });
 
   test('a time has the requested precision', () => {
@@ -28,12 +28,12 @@ describe('number formatting', () => {
     test('are entries', () => {
       setTimeUnit('entries');
       expect([moment(0), moment(1_234_000, 1)]).toEqual(['entry 0', 'entry 1234']);
-      expect([duration(1000), duration(3000)]).toEqual(['1 entry', '3 entries']);
+      expect([formatDuration(1000), formatDuration(3000)]).toEqual(['1 entry', '3 entries']);
     });
   });
 
   test('one entry is singular', () => {
-    expect([counted(1, 'operation'), counted(1200, 'operation')]).toEqual([
+    expect([countWithNoun(1, 'operation'), countWithNoun(1200, 'operation')]).toEqual([
       '1 operation',
       '1,200 operations',
     ]);

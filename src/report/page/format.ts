@@ -8,7 +8,7 @@ let clock: Report['clock'] = 'time';
 export const setTimeUnit = (unit: Report['clock']): void => void (clock = unit);
 
 /** `850 µs`, `12.3 ms`, `1.25 s`: three digits are enough for comparing. */
-export function duration(us: number): string {
+export function formatDuration(us: number): string {
   if (clock === 'entries') return us === 1000 ? '1 entry' : `${threeDigits(us / 1000)} entries`;
   // Values that would round up to 1000 use the next unit.
   if (us < 999.5) return `${threeDigits(us)} µs`;
@@ -24,11 +24,11 @@ export function moment(us: number, stepUs = 1000): string {
   return `${(us / 1e6).toFixed(decimals)} s`;
 }
 
-export const count = (n: number): string => n.toLocaleString('en');
+export const formatCount = (n: number): string => n.toLocaleString('en');
 
 /** `1 operation`, `2 operations`. */
-export const counted = (n: number, noun: string): string =>
-  `${count(n)} ${noun}${n === 1 ? '' : 's'}`;
+export const countWithNoun = (n: number, noun: string): string =>
+  `${formatCount(n)} ${noun}${n === 1 ? '' : 's'}`;
 
 /** `640 B`, `12 kB`, `3.4 MB`. */
 export function bytes(n: number): string {

@@ -4,9 +4,9 @@
  */
 import { chooseFinding, type Context } from './context.ts';
 import { el, fill } from './dom.ts';
-import { duration, moment } from './format.ts';
-import { outcomeNames, outcomeSigns, textOf } from './operations.ts';
-import { around, within } from './window.ts';
+import { formatDuration, moment } from './format.ts';
+import { outcomeNames, outcomeSigns, operationText } from './operations.ts';
+import { around, clampWindow } from './window.ts';
 
 export function inspector(context: Context): HTMLElement {
   const panel = el('aside', {
@@ -39,7 +39,7 @@ function contentOf(context: Context, index: number): Element[] {
         { class: `outcome ${outcomeNames[outcome]}` },
         `${outcomeSigns[outcome]} ${outcomeNames[outcome]}`,
       ),
-      el('strong', {}, textOf(operations, index)),
+      el('strong', {}, operationText(operations, index)),
       el('button', { type: 'button', class: 'close', 'aria-label': 'Close', click: close }, '×'),
     ),
     el(
@@ -60,7 +60,9 @@ function factsOf({ operations, report }: Context, index: number): [string, strin
   const untilUs = endUs[index]!;
   const completion = completeIndex[index]!;
   const response = completion < 0 ? 'no response' : `its response is entry ${completion}`;
-  const durationText = isOpen(index) ? 'without an end' : `for ${duration(untilUs - startUs)}`;
+  const durationText = isOpen(index)
+    ? 'without an end'
+    : `for ${formatDuration(untilUs - startUs)}`;
   const faults = report.faults.filter(
     (fault) => fault.outcome !== 'skipped' && fault.startUs <= untilUs && fault.endUs >= startUs,
   );
@@ -106,7 +108,7 @@ function zoomToOperation({ operations, report, store }: Context, index: number):
   const window = around([{ startUs: operations.callUs[index]!, endUs: operations.endUs[index]! }])!;
   const marginUs = (window.endUs - window.startUs) * 3;
   store.set({
-    window: within(
+    window: clampWindow(
       { startUs: window.startUs - marginUs, endUs: window.endUs + marginUs },
       report.range,
     ),

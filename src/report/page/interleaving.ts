@@ -5,7 +5,7 @@
 import type { Interleaving, InterleavingRow } from '../../core/findings/statements.ts';
 import { mainRows, rowCount } from '../../core/findings/main-rows.ts';
 import { el, fill } from './dom.ts';
-import { duration, moment } from './format.ts';
+import { formatDuration, moment } from './format.ts';
 import { statementCell } from './statement.ts';
 import './styles/interleaving.css';
 
@@ -93,7 +93,7 @@ function tableRows(
   const timeOf = (timeNs: number): string =>
     timeNs === originNs
       ? moment(originNs / 1000)
-      : `${timeNs < originNs ? '−' : '+'}${duration(Math.abs(timeNs - originNs) / 1000)}`;
+      : `${timeNs < originNs ? '−' : '+'}${formatDuration(Math.abs(timeNs - originNs) / 1000)}`;
   // For each column, the connection of its last shown statement. A connection is named only when it
   // changes.
   const lastConnections: (string | undefined)[] = [];

@@ -4,8 +4,8 @@ import { banner, figures } from './banner.ts';
 import { charts } from './charts.ts';
 import { chooseFinding, type Context } from './context.ts';
 import { el } from './dom.ts';
-import { faultTable, functionTable, runFacts } from './facts.ts';
-import { filters } from './filters.ts';
+import { faultSection, functionTable, runFacts } from './facts.ts';
+import { operationFilters } from './filters.ts';
 import { openLinkedFinding } from './finding-links.ts';
 import { findings } from './findings.ts';
 import { setTimeUnit } from './format.ts';
@@ -13,7 +13,7 @@ import { inspector } from './inspector.ts';
 import { findingsByOperation, unpack } from './operations.ts';
 import { showChosenRun, withSmallPicture } from './small-run.ts';
 import { noFilter, stateStore } from './state.ts';
-import { table } from './table.ts';
+import { operationTable } from './table.ts';
 import { timeline } from './timeline.ts';
 import { tooltip } from './tooltip.ts';
 import { coverageTable } from './exploration.ts';
@@ -70,12 +70,14 @@ function loadParts(context: Context): (HTMLElement | undefined)[] {
     section(
       'Over time',
       report.clock === 'time' ? charts(context) : undefined,
-      hasOperations ? filters(context) : undefined,
+      hasOperations ? operationFilters(context) : undefined,
       timelineIfAny(context),
     ),
-    hasOperations ? section('Operations', functionTable(report), table(context)) : undefined,
+    hasOperations
+      ? section('Operations', functionTable(report), operationTable(context))
+      : undefined,
     report.source === 'run' || report.faults.length > 0
-      ? section('Faults', faultTable(context))
+      ? section('Faults', faultSection(context))
       : undefined,
   ];
 }

@@ -7,7 +7,7 @@
 import { running, unpackColumn } from '../columns.ts';
 import type { OperationColumns, ReportFinding, ReportLane } from '../model.ts';
 
-export interface Operations {
+export interface PageOperations {
   readonly count: number;
   readonly invokeIndex: Float64Array;
   /** -1 without a completion. */
@@ -41,7 +41,7 @@ export function unpack(
   columns: OperationColumns,
   lanes: readonly ReportLane[],
   endUs: number,
-): Operations {
+): PageOperations {
   const { count, texts } = columns;
   const column = (packed: string) => unpackColumn(packed, count);
   const invokeIndex = running(column(columns.invokeIndexSteps));
@@ -80,7 +80,7 @@ export function unpack(
 }
 
 /** `read → 4`, `write 4`, `write 4: timeout`. */
-export function textOf(operations: Operations, index: number): string {
+export function operationText(operations: PageOperations, index: number): string {
   const { text, outcome } = operations;
   const f = text(index, 'functions');
   const input = text(index, 'inputs');
@@ -91,7 +91,7 @@ export function textOf(operations: Operations, index: number): string {
 }
 
 /** `operation 321 by client 5`: the `index` of its invocation and its `process`. */
-export const nameOf = ({ invokeIndex, process }: Operations, index: number): string =>
+export const operationName = ({ invokeIndex, process }: PageOperations, index: number): string =>
   `operation ${invokeIndex[index]} by client ${process[index]}`;
 
 /** The findings that refer to each operation. */

@@ -5,7 +5,7 @@
 import type { DrawnPeriod, DrawnPeriods } from '../evidence-model.ts';
 import { chooseOperation, type Context } from './context.ts';
 import { el, svg } from './dom.ts';
-import { counted, duration, moment, ticks } from './format.ts';
+import { countWithNoun, formatDuration, moment, ticks } from './format.ts';
 
 export function periodsFigure(context: Context, found: DrawnPeriods): HTMLElement {
   const { periods, periodsLeftOut } = found;
@@ -19,7 +19,7 @@ export function periodsFigure(context: Context, found: DrawnPeriods): HTMLElemen
   const overlapBars = overlap.untilUs > overlap.fromUs ? [axis.bar(overlap, 'common')] : [];
   const caption =
     overlapBars.length > 0
-      ? `In true time. Overlap, in red: from ${moment(overlap.fromUs)} to ${moment(overlap.untilUs)}, ${duration(overlap.untilUs - overlap.fromUs)}`
+      ? `In true time. Overlap, in red: from ${moment(overlap.fromUs)} to ${moment(overlap.untilUs)}, ${formatDuration(overlap.untilUs - overlap.fromUs)}`
       : 'In true time';
   return el(
     'figure',
@@ -30,7 +30,7 @@ export function periodsFigure(context: Context, found: DrawnPeriods): HTMLElemen
     ),
     axis.scale(),
     periodsLeftOut > 0
-      ? el('p', { class: 'hint' }, `and ${counted(periodsLeftOut, 'time')} more`)
+      ? el('p', { class: 'hint' }, `and ${countWithNoun(periodsLeftOut, 'time')} more`)
       : undefined,
   );
 }

@@ -1,5 +1,5 @@
 /** A position in a drawing, in pixels. */
-export interface Point {
+export interface PixelPoint {
   readonly x: number;
   readonly y: number;
 }

@@ -6,17 +6,17 @@ import { withRunTimes } from '../../core/text/timestamps.ts';
 import type { Report, ReportFault, ReportFinding } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
-import { contradiction, type Part, partIn, partOfTransaction } from './finding-parts.ts';
-import { counted } from './format.ts';
+import { contradiction, type EvidenceRole, partIn, partOfTransaction } from './finding-parts.ts';
+import { countWithNoun } from './format.ts';
 import { faultLegend } from './glossary.ts';
-import { outcomeNames, textOf } from './operations.ts';
+import { outcomeNames, operationText } from './operations.ts';
 import { callsOf } from './space-time/calls.ts';
 import { isOf } from './transactions/layout.ts';
 
 export interface SceneRow extends TimeRange {
   readonly name: string;
   readonly text: string;
-  readonly kind: 'fault' | 'leader' | 'clue' | 'ok' | 'fail' | 'info' | Part['kind'];
+  readonly kind: 'fault' | 'leader' | 'clue' | 'ok' | 'fail' | 'info' | EvidenceRole['kind'];
 }
 
 /**
@@ -28,7 +28,7 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
   const { operations } = context;
   const roles = new Map(callsOf(context, finding).map(({ operation, part }) => [operation, part]));
   const indexes = finding.operations.filter((index) => roles.get(index) !== 'supporting');
-  const roleOf = (index: number, rank: number): Part | undefined => {
+  const roleOf = (index: number, rank: number): EvidenceRole | undefined => {
     if (roles.get(index) === 'blocked') return contradiction.blocked;
     if (finding.evidence.shape === 'counterexample')
       return indexes.length === 2 ? contradiction.other : undefined;
@@ -42,7 +42,7 @@ export function evidenceRows(context: Context, finding: ReportFinding): SceneRow
     const part = roleOf(index, rank);
     const lacksElement = rank === 0;
     const fullText = withRunTimes(
-      transactionSteps(finding, index) ?? textOf(operations, index),
+      transactionSteps(finding, index) ?? operationText(operations, index),
       finding.timestampOriginUs,
     );
     const isSetRead = isLoss(finding) && fullText.startsWith('read');
@@ -89,7 +89,7 @@ function transactionSteps({ evidence }: ReportFinding, index: number): string | 
   const keys = evidence.dependencies.flatMap(({ key }) => key ?? []);
   const relevant = all?.filter((micro) => keys.some((key) => isOf(micro, key))) ?? [];
   if (relevant.length === 0 || relevant.length === all!.length) return all?.join(' · ');
-  return `${relevant.join(' · ')} (and ${counted(all!.length - relevant.length, 'other step')})`;
+  return `${relevant.join(' · ')} (and ${countWithNoun(all!.length - relevant.length, 'other step')})`;
 }
 
 const outcomeLabels = { ok: '', fail: ' (failed)', info: ' (outcome unknown)' };

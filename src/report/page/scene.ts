@@ -8,7 +8,7 @@ import type { TimeRange } from '../time-model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
 import { leadersMatter } from './finding-parts.ts';
-import { counted, moment, ticks } from './format.ts';
+import { countWithNoun, moment, ticks } from './format.ts';
 import { clueRows, evidenceRows, faultRows, leaderRows, type SceneRow } from './scene-rows.ts';
 
 const evidenceMax = 6;
@@ -46,7 +46,11 @@ export function scene(context: Context, finding: ReportFinding): HTMLElement | u
     ...rows.flatMap((row) => [el('span', {}, row.name), track(row, x(row.startUs), x(row.endUs))]),
     el('div', { class: 'scene-times hint', 'aria-hidden': 'true' }, ...times),
     leftOut > 0
-      ? el('figcaption', { class: 'hint' }, `${counted(leftOut, 'row')} omitted: see the timeline`)
+      ? el(
+          'figcaption',
+          { class: 'hint' },
+          `${countWithNoun(leftOut, 'row')} omitted: see the timeline`,
+        )
       : undefined,
   );
 }

@@ -3,16 +3,16 @@
  * step. Positions are percentages and labels are plain text, so the diagram fits any width and
  * works with screen readers.
  */
-import type { DrawnSequence, DrawnStep } from '../sequence-model.ts';
+import type { DrawnSequence, DrawnSequenceStep } from '../sequence-model.ts';
 import { el } from './dom.ts';
-import { duration, moment } from './format.ts';
+import { formatDuration, moment } from './format.ts';
 import './styles/sequence.css';
 
 export function sequenceFigure({ lanes, steps, logs }: DrawnSequence): HTMLElement {
   const actions = [...new Set(steps.map(({ action }) => action))].filter(Boolean);
   const originUs = (steps.find(({ action }) => action !== '') ?? steps[0]!).timeUs;
   const offsetText = (us: number): string =>
-    `${us < originUs ? '−' : '+'}${duration(Math.abs(us - originUs))}`;
+    `${us < originUs ? '−' : '+'}${formatDuration(Math.abs(us - originUs))}`;
   // Lanes are spread from 5 % to 93 % of the width, which leaves room for the names of the outer
   // ones.
   const x = (lane: number): number => 5 + (88 * lane) / Math.max(1, lanes.length - 1);
@@ -62,11 +62,11 @@ function positionAt(element: HTMLElement, percent: number): HTMLElement {
   return element;
 }
 
-const fullWidthNote = ({ kind, text }: DrawnStep): HTMLElement =>
+const fullWidthNote = ({ kind, text }: DrawnSequenceStep): HTMLElement =>
   el('p', { class: `sequence-${kind}` }, text);
 
 function arrow(
-  { kind, from, to, text, action, stressed }: DrawnStep,
+  { kind, from, to, text, action, stressed }: DrawnSequenceStep,
   lanes: readonly string[],
   x: (lane: number) => number,
   namesAction: boolean,

@@ -1,6 +1,6 @@
 /** Shapes that several drawings have in common. */
 import { svg } from './dom.ts';
-import type { Point } from './point.ts';
+import type { PixelPoint } from './point.ts';
 
 /** Diagonal lines to fill a shape with; their classes are `ID-ground` and `ID-line`. */
 export const hatching = (id: string, size: number, lineWidth: number): SVGElement =>
@@ -22,7 +22,12 @@ export const hatching = (id: string, size: number, lineWidth: number): SVGElemen
   );
 
 /** The path of a triangle at the end of a line. */
-export function arrowHead(from: Point, to: Point, length: number, halfWidth: number): string {
+export function arrowHead(
+  from: PixelPoint,
+  to: PixelPoint,
+  length: number,
+  halfWidth: number,
+): string {
   const distance = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const dx = (to.x - from.x) / distance;
   const dy = (to.y - from.y) / distance;

@@ -5,7 +5,7 @@
 import type { Report } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
-import { counted } from './format.ts';
+import { countWithNoun } from './format.ts';
 import { findingsByOperation, unpack } from './operations.ts';
 import { leadingFinding, story } from './story.ts';
 import './styles/small-run.css';
@@ -80,4 +80,4 @@ function frameOf(original: Context): HTMLElement | undefined {
 }
 
 const sizeOf = ({ counts }: Report): string =>
-  `${counted(counts.operations, 'operation')}, ${counted(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;
+  `${countWithNoun(counts.operations, 'operation')}, ${countWithNoun(counts.faultsInstalled + counts.faultsIndeterminate, 'fault')}`;

@@ -4,7 +4,7 @@
  */
 import type { TimeRange } from '../time-model.ts';
 
-export interface State {
+export interface PageState {
   /** Index in the report's findings. */
   readonly finding: number | undefined;
   /** Index in the operations. */
@@ -35,16 +35,16 @@ export const noFilter: Filter = {
   text: '',
 };
 
-export interface Store {
-  get(): State;
+export interface PageStore {
+  get(): PageState;
   /** Calls all subscribers, in the order in which they were added. */
-  set(change: Partial<State>): void;
-  follow(listener: (now: State, before: State) => void): void;
+  set(change: Partial<PageState>): void;
+  follow(listener: (now: PageState, before: PageState) => void): void;
 }
 
-export function stateStore(initial: State): Store {
+export function stateStore(initial: PageState): PageStore {
   let state = initial;
-  const listeners: ((now: State, before: State) => void)[] = [];
+  const listeners: ((now: PageState, before: PageState) => void)[] = [];
   return {
     get: () => state,
     set(change) {

@@ -6,7 +6,7 @@
 import { shortened } from '../../core/text/visible-text.ts';
 import type { InterleavingRow } from '../../core/findings/statements.ts';
 import { isConflict } from '../../core/findings/main-rows.ts';
-import { type Child, el, fill } from './dom.ts';
+import { type DomChild, el, fill } from './dom.ts';
 
 export function statementCell(row: InterleavingRow, namesConnection: boolean): HTMLElement {
   const { kind = 'statement', place, callers = [] } = row;
@@ -38,7 +38,7 @@ const part = (name: string, text: string | undefined): HTMLElement | undefined =
  * Renders the statement. The short form has its parameters inlined; a button expands it to the text
  * as sent, followed by the parameters.
  */
-function textOf({ text, fullText = text, ...row }: InterleavingRow): Child[] {
+function textOf({ text, fullText = text, ...row }: InterleavingRow): DomChild[] {
   const code = el('code', {}, ...withTables(text));
   const parameters = part('parameters', row.parameters);
   if (fullText === text) return [code, parameters];
@@ -56,7 +56,7 @@ function textOf({ text, fullText = text, ...row }: InterleavingRow): Child[] {
 }
 
 /** Sets the names of tables in bold, because a conflict is found by comparing them. */
-const withTables = (text: string): Child[] =>
+const withTables = (text: string): DomChild[] =>
   text
     // The pattern has one group, so the odd pieces are the names of tables.
     .split(/(?<=\b(?:FROM|INTO|^UPDATE) )([\w."`]+)/i)

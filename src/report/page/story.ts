@@ -4,7 +4,7 @@ import { lineBreak } from '../../core/text/quoted-lines.ts';
 import type { Report, ReportFinding } from '../model.ts';
 import type { Context } from './context.ts';
 import { el } from './dom.ts';
-import { counted, moment } from './format.ts';
+import { countWithNoun, moment } from './format.ts';
 import { anomalyMeaning } from './glossary.ts';
 import { interleavingTable } from './interleaving.ts';
 import { scene } from './scene.ts';
@@ -58,7 +58,11 @@ export function logLines({ logs }: ReportFinding): HTMLElement | undefined {
   return el(
     'details',
     { class: 'logs', open: true },
-    el('summary', {}, `Logs of ${nodes}: ${counted(logs.length, 'line')} around its start and end`),
+    el(
+      'summary',
+      {},
+      `Logs of ${nodes}: ${countWithNoun(logs.length, 'line')} around its start and end`,
+    ),
     el('pre', { tabindex: 0 }, lines.join('\n')),
   );
 }

@@ -15,8 +15,8 @@ import {
   stepSigns,
 } from '../../core/findings/sweep-table.ts';
 import type { Report } from '../model.ts';
-import { command } from './copy.ts';
-import { type Child, el, fill } from './dom.ts';
+import { commandRow } from './copy.ts';
+import { type DomChild, el, fill } from './dom.ts';
 import './styles/sweep.css';
 
 export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | undefined {
@@ -31,7 +31,7 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
       findingIndex < 0
         ? el('p', {}, `Step ${step.id}: ${step.why ?? outcomeText(step)}`)
         : el('a', { href: `#finding-${findingIndex + 1}` }, findings[findingIndex]!.summary),
-      command('This step', step.replay),
+      commandRow('This step', step.replay),
     );
   };
   const cell = (step: StepResult): HTMLElement =>
@@ -59,12 +59,12 @@ export function sweepTable({ sweep: steps, findings }: Report): HTMLElement | un
     detail,
     ...notTriedOf(steps).flatMap((step) => [
       el('p', {}, el('b', {}, 'Not tried: '), notTriedText(step)),
-      command('Try it', step.replay),
+      commandRow('Try it', step.replay),
     ]),
   );
 }
 
-const bodyOf = ({ faults, rows }: StepGrid, cell: (step: StepResult) => Child): HTMLElement =>
+const bodyOf = ({ faults, rows }: StepGrid, cell: (step: StepResult) => DomChild): HTMLElement =>
   el(
     'tbody',
     {},

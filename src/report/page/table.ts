@@ -3,18 +3,18 @@
  * Only the visible rows are in the DOM, so 100,000 operations stay fast. Arrow keys move the
  * selection.
  */
-import { chooseOperation, type Context, passes } from './context.ts';
+import { chooseOperation, type Context, matchesFilter } from './context.ts';
 import { el, fill } from './dom.ts';
-import { counted, duration, moment } from './format.ts';
+import { countWithNoun, formatDuration, moment } from './format.ts';
 import { outcomeNames, outcomeSigns } from './operations.ts';
-import type { State } from './state.ts';
+import type { PageState } from './state.ts';
 
 const rowHeight = 28;
 const viewHeight = rowHeight * 12;
 const columns = ['operation', 'at', 'client', 'node', 'key', 'call', 'result', 'latency'];
 const resultColumn = columns.indexOf('result');
 
-export function table(context: Context): HTMLElement {
+export function operationTable(context: Context): HTMLElement {
   const { store } = context;
   let rows = rowsOf(context, store.get());
   const title = el('span', { class: 'count', role: 'status' });
@@ -29,7 +29,7 @@ export function table(context: Context): HTMLElement {
   const draw = () => drawRows(context, scroller, body, rows);
   const refresh = () => {
     rows = rowsOf(context, store.get());
-    fill(title, counted(rows.length, 'operation'));
+    fill(title, countWithNoun(rows.length, 'operation'));
     body.style.height = `${rows.length * rowHeight}px`;
     scroller.setAttribute('aria-rowcount', String(rows.length));
     bringIntoView(scroller, rows, store.get().operation, draw);
@@ -68,7 +68,10 @@ function onNextFrame(update: () => void): void {
 }
 
 /** Indexes of the operations to list, in the order of their invocations. */
-function rowsOf(context: Context, { scope, finding, window, filter }: State): readonly number[] {
+function rowsOf(
+  context: Context,
+  { scope, finding, window, filter }: PageState,
+): readonly number[] {
   const { operations, report } = context;
   if (scope === 'finding' && finding !== undefined)
     return report.findings[finding]!.operations.toSorted((a, b) => a - b);
@@ -77,7 +80,7 @@ function rowsOf(context: Context, { scope, finding, window, filter }: State): re
     const inView =
       scope === 'all' ||
       (operations.callUs[index]! <= window.endUs && operations.endUs[index]! >= window.startUs);
-    if (inView && passes(context, filter, index)) rows.push(index);
+    if (inView && matchesFilter(context, filter, index)) rows.push(index);
   }
   return rows;
 }
@@ -136,7 +139,7 @@ function rowOf(
     text(index, 'keys'),
     `${text(index, 'functions')} ${text(index, 'inputs')}`,
     resultOf(context, index),
-    isOpen(index) ? '–' : duration(endUs[index]! - callUs[index]!),
+    isOpen(index) ? '–' : formatDuration(endUs[index]! - callUs[index]!),
   ];
   const element = el(
     'div',

@@ -7,7 +7,7 @@
  * of it that was busy. Failed and unknown operations are drawn on top, so that they are always
  * visible.
  */
-import type { Operations } from './operations.ts';
+import type { PageOperations } from './operations.ts';
 import type { Ground } from './timeline-draw.ts';
 import { firstEndingAfter, gutter } from './timeline-geometry.ts';
 
@@ -22,7 +22,7 @@ export interface Emphasis {
 
 const barWidthMin = 2.5;
 
-export function drawBars(ground: Ground, operations: Operations, emphasis: Emphasis): void {
+export function drawBars(ground: Ground, operations: PageOperations, emphasis: Emphasis): void {
   const { pen, geometry } = ground;
   const style = barStyle(ground);
   pen.globalAlpha = emphasis.named.size > 0 ? 0.35 : 1;
@@ -69,7 +69,7 @@ interface Lane {
   readonly isShown: (index: number) => boolean;
 }
 
-function drawLane(ground: Ground, operations: Operations, lane: Lane): void {
+function drawLane(ground: Ground, operations: PageOperations, lane: Lane): void {
   const { geometry } = ground;
   // For each pixel, how much of it the narrow `ok` bars cover. Each bar adds at least a quarter.
   const busy = new Float32Array(Math.ceil(geometry.width) + 1);
@@ -109,7 +109,7 @@ function drawBusy({ pen, theme }: Ground, busy: Float32Array, { top, style }: La
 
 function drawBar(
   { pen, theme, geometry }: Ground,
-  operations: Operations,
+  operations: PageOperations,
   { top, style }: Pick<Lane, 'top' | 'style'>,
   index: number,
 ): void {
@@ -154,7 +154,7 @@ function drawUnknown({ pen, theme }: Ground, { from, top, width, style }: Box): 
 /** The operation's description, if the bar is large enough. */
 function drawLabel(
   { pen, theme }: Ground,
-  operations: Operations,
+  operations: PageOperations,
   { from, top, width, style }: Box,
   index: number,
 ): void {
@@ -176,7 +176,12 @@ function drawLabel(
 }
 
 /** Redraws an operation of the selected finding at full opacity, with an outline. */
-function emphasise(ground: Ground, operations: Operations, style: BarStyle, index: number): void {
+function emphasise(
+  ground: Ground,
+  operations: PageOperations,
+  style: BarStyle,
+  index: number,
+): void {
   const { pen, theme, geometry } = ground;
   const top = geometry.lanesTop + operations.lane[index]! * geometry.laneHeight + 1;
   const from = geometry.x(operations.callUs[index]!);
@@ -189,7 +194,11 @@ function emphasise(ground: Ground, operations: Operations, style: BarStyle, inde
 }
 
 /** A marker above the bar that is visible at any zoom. */
-function drawMarker({ pen, theme, geometry }: Ground, operations: Operations, index: number): void {
+function drawMarker(
+  { pen, theme, geometry }: Ground,
+  operations: PageOperations,
+  index: number,
+): void {
   const x = geometry.x(operations.callUs[index]!);
   const top = geometry.lanesTop + operations.lane[index]! * geometry.laneHeight;
   pen.fillStyle = theme.invalid;
@@ -201,7 +210,12 @@ function drawMarker({ pen, theme, geometry }: Ground, operations: Operations, in
 }
 
 /** Redraws a selected or pointed operation with a frame in the accent colour. */
-function drawFrame(ground: Ground, operations: Operations, style: BarStyle, index: number): void {
+function drawFrame(
+  ground: Ground,
+  operations: PageOperations,
+  style: BarStyle,
+  index: number,
+): void {
   const { pen, theme, geometry } = ground;
   const top = geometry.lanesTop + operations.lane[index]! * geometry.laneHeight + 1;
   const from = geometry.x(operations.callUs[index]!);

@@ -6,8 +6,8 @@ import type { Report } from '../model.ts';
 import type { Mark } from '../time-model.ts';
 import { moment, ticks } from './format.ts';
 import type { Theme } from './theme.ts';
-import type { Operations } from './operations.ts';
-import { clientsOf, type Geometry, gutter } from './timeline-geometry.ts';
+import type { PageOperations } from './operations.ts';
+import { laneLabel, type Geometry, gutter } from './timeline-geometry.ts';
 
 /** What every function that draws on the timeline needs. */
 export interface Ground {
@@ -16,7 +16,7 @@ export interface Ground {
   readonly geometry: Geometry;
 }
 
-export function drawGround(ground: Ground, report: Report, operations: Operations): void {
+export function drawGround(ground: Ground, report: Report, operations: PageOperations): void {
   const { pen, theme, geometry } = ground;
   pen.clearRect(0, 0, geometry.width, geometry.height);
   pen.font = `11px ${theme.font}`;
@@ -42,7 +42,7 @@ export function clipped({ pen, geometry }: Ground, draw: () => void): void {
   pen.restore();
 }
 
-function drawLanes({ pen, theme, geometry }: Ground, operations: Operations): void {
+function drawLanes({ pen, theme, geometry }: Ground, operations: PageOperations): void {
   pen.textAlign = 'right';
   // A label is 12 pixels high, so with lower lanes only every n-th has one.
   const labelEvery = Math.ceil(12 / geometry.laneHeight);
@@ -52,7 +52,7 @@ function drawLanes({ pen, theme, geometry }: Ground, operations: Operations): vo
     pen.fillRect(gutter, top + geometry.laneHeight - 0.5, geometry.width - gutter, 0.5);
     if (lane % labelEvery !== 0) continue;
     pen.fillStyle = theme.muted;
-    const name = clientsOf(operations, indexes, geometry.window);
+    const name = laneLabel(operations, indexes, geometry.window);
     // If the name does not fit, drop the word `client`. Cutting it could shorten a number, which
     // would name another client.
     const fits = pen.measureText(name).width <= gutter - 12;

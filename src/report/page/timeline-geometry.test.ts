@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ShownOperation } from '../shown-operations.ts';
 import { operationColumns } from '../operation-columns.ts';
 import { unpack } from './operations.ts';
-import { clientsOf } from './timeline-geometry.ts';
+import { laneLabel } from './timeline-geometry.ts';
 
 /** One client thread, whose first client is replaced at 20 ms and again at 40. */
 const called = [
@@ -29,7 +29,7 @@ const operations = called.map(([ms, process], i): ShownOperation => ({
 const { columns, lanes } = operationColumns(operations, 1);
 const shown = unpack(columns, lanes, 50_000);
 const nameIn = (startMs: number, endMs: number) =>
-  clientsOf(shown, shown.byLane[0]!, { startUs: startMs * 1000, endUs: endMs * 1000 });
+  laneLabel(shown, shown.byLane[0]!, { startUs: startMs * 1000, endUs: endMs * 1000 });
 
 test('a lane is named by the client that is seen on it, or the first and the last of several', () => {
   expect(nameIn(0, 19)).toBe('client 3');

@@ -5,7 +5,7 @@
 import { firstWhere } from '../../core/data/sorted.ts';
 import type { Report } from '../model.ts';
 import type { TimeRange } from '../time-model.ts';
-import type { Operations } from './operations.ts';
+import type { PageOperations } from './operations.ts';
 
 /** The width of the column of row names on the left. */
 export const gutter = 104;
@@ -116,13 +116,13 @@ export function hitAt(
 
 export interface Pointable {
   readonly report: Report;
-  readonly operations: Operations;
+  readonly operations: PageOperations;
   readonly geometry: Geometry;
   readonly isShown: (index: number) => boolean;
 }
 
 function operationAt(
-  { callUs, endUs }: Operations,
+  { callUs, endUs }: PageOperations,
   lane: readonly number[],
   { x: toX, us }: Geometry,
   x: number,
@@ -161,8 +161,8 @@ export const firstEndingAfter = (
  * The clients of a lane within the window: `client 3`, or the first and the last of several,
  * `client 3…23`. If no client is active there, the previous one.
  */
-export function clientsOf(
-  { callUs, endUs, process }: Operations,
+export function laneLabel(
+  { callUs, endUs, process }: PageOperations,
   lane: readonly number[],
   { startUs, endUs: untilUs }: TimeRange,
 ): string {

@@ -23,7 +23,7 @@ export interface TimelineInput {
 /** Beyond this distance in pixels, a press is a drag and not a click. */
 const dragMin = 4;
 
-export function listen(canvas: HTMLCanvasElement, input: TimelineInput): void {
+export function listenToTimeline(canvas: HTMLCanvasElement, input: TimelineInput): void {
   canvas.addEventListener('wheel', (event) => onWheel(canvas, input, event), { passive: false });
   canvas.addEventListener('keydown', (event) => onKey(input, event));
   canvas.addEventListener('dblclick', (event) => zoomAt(input, 0.25, event.offsetX));

@@ -3,16 +3,22 @@
  * zoomed and panned by pointer, wheel and keys.
  */
 import type { Report } from '../model.ts';
-import { chooseOperation, type Context, describe, eventsOf, passes } from './context.ts';
+import {
+  chooseOperation,
+  type Context,
+  describe,
+  evidenceEvents,
+  matchesFilter,
+} from './context.ts';
 import { el } from './dom.ts';
-import { duration, moment } from './format.ts';
+import { formatDuration, moment } from './format.ts';
 import { currentTheme, onThemeChange } from './theme.ts';
 import { drawBars } from './timeline-bars.ts';
 import { clipped, drawEvidence, drawGround } from './timeline-draw.ts';
 import { drawNodeFaults, drawNodeLanes } from './timeline-nodes.ts';
 import { geometry, type Geometry, type Hit, hitAt } from './timeline-geometry.ts';
-import { listen } from './timeline-input.ts';
-import { within, zoomed } from './window.ts';
+import { listenToTimeline } from './timeline-input.ts';
+import { clampWindow, zoomed } from './window.ts';
 
 export function timeline(context: Context): HTMLElement {
   const { store, report } = context;
@@ -24,7 +30,8 @@ export function timeline(context: Context): HTMLElement {
       'Timeline of operations by client, under the active faults. The same operations are in the table below.',
     'aria-describedby': 'timeline-keys',
   });
-  const show = (window: Geometry['window']) => store.set({ window: within(window, report.range) });
+  const show = (window: Geometry['window']) =>
+    store.set({ window: clampWindow(window, report.range) });
   const reset = () => show(report.range);
   const zoomBy = (factor: number) => () => {
     const { window } = store.get();
@@ -82,11 +89,11 @@ function createDraw(context: Context, canvas: HTMLCanvasElement): () => void {
     drawNodeLanes(ground, report);
     const { finding, operation, pointed, filter } = store.get();
     const named = new Set(finding === undefined ? [] : report.findings[finding]!.operations);
-    const isShown = (index: number) => passes(context, filter, index);
+    const isShown = (index: number) => matchesFilter(context, filter, index);
     clipped(ground, () => {
       drawNodeFaults(ground, report);
       drawBars(ground, operations, { named, selected: operation, pointed, isShown });
-      drawEvidence(ground, eventsOf(report, finding));
+      drawEvidence(ground, evidenceEvents(report, finding));
     });
   };
 }
@@ -99,11 +106,11 @@ interface Navigation {
 function listenTo(context: Context, canvas: HTMLCanvasElement, { show, reset }: Navigation): void {
   const { report, operations, store, tooltip } = context;
   const hit = (x: number, y: number): Hit | undefined => {
-    const isShown = (index: number) => passes(context, store.get().filter, index);
+    const isShown = (index: number) => matchesFilter(context, store.get().filter, index);
     const layout = geometryOf(context, canvas);
     return hitAt({ report, operations, geometry: layout, isShown }, x, y);
   };
-  listen(canvas, {
+  listenToTimeline(canvas, {
     geometry: () => geometryOf(context, canvas),
     show,
     reset,
@@ -140,5 +147,5 @@ function tooltipLines(context: Context, hit: Hit): string[] {
 const faultLines = (fault: Report['faults'][number]): string[] => [
   `${fault.family}: ${fault.label}`,
   fault.outcome,
-  `${moment(fault.startUs)} to ${moment(fault.endUs)} · ${duration(fault.endUs - fault.startUs)}`,
+  `${moment(fault.startUs)} to ${moment(fault.endUs)} · ${formatDuration(fault.endUs - fault.startUs)}`,
 ];

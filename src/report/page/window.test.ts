@@ -1,6 +1,6 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { around, panned, within, zoomed } from './window.ts';
+import { around, panned, clampWindow, zoomed } from './window.ts';
 
 const range = { startUs: 1000, endUs: 61_000 };
 const windows = fc
@@ -9,7 +9,7 @@ const windows = fc
 
 describe('the window', () => {
   propertyTest.prop([windows])('never leaves the run and is never empty', (window) => {
-    const { startUs, endUs } = within(window, range);
+    const { startUs, endUs } = clampWindow(window, range);
     expect(startUs).toBeGreaterThanOrEqual(range.startUs);
     expect(endUs).toBeLessThanOrEqual(range.endUs);
     expect(endUs - startUs).toBeGreaterThanOrEqual(50);
@@ -17,7 +17,7 @@ describe('the window', () => {
 
   test('one that lies within the run is left alone', () => {
     const window = { startUs: 2000, endUs: 3000 };
-    expect(within(window, range)).toEqual(window);
+    expect(clampWindow(window, range)).toEqual(window);
   });
 
   test('zooming keeps what is under the pointer where it is', () => {

@@ -5,7 +5,7 @@ import type { TimeRange } from '../time-model.ts';
 const lengthUsMin = 50;
 
 /** The window moved and shortened so that it lies within `range`. */
-export function within(window: TimeRange, range: TimeRange): TimeRange {
+export function clampWindow(window: TimeRange, range: TimeRange): TimeRange {
   const rangeLength = range.endUs - range.startUs;
   const length = Math.min(rangeLength, Math.max(lengthUsMin, window.endUs - window.startUs));
   const startUs = Math.min(range.endUs - length, Math.max(range.startUs, window.startUs));

@@ -13,9 +13,9 @@ import type { ReportFault } from '../model.ts';
 import { textOfLine } from '../text-table.ts';
 import type { Mark, TimeRange } from '../time-model.ts';
 import type { DrawnEvent, DrawnMessage, MessageKind, SpaceTime } from './model.ts';
-import { outagesOf } from './outages.ts';
+import { drawnOutagesOf } from './outages.ts';
 import { isRoutine } from './routine.ts';
-import { evidenceWindow, nearest, touches } from './window.ts';
+import { evidenceWindow, nearestInTime, touches } from './window.ts';
 
 /**
  * The most messages in a diagram: about as many as a reader can follow. Routine ones, such as
@@ -36,7 +36,7 @@ export interface SpaceTimeSources {
   readonly nodes: readonly string[];
 }
 
-export interface Evidence {
+export interface DiagramEvidence {
   /** The time of each piece of evidence. */
   readonly momentsUs: readonly number[];
   /** Trace events that are part of the evidence. */
@@ -45,7 +45,7 @@ export interface Evidence {
 
 /** Returns undefined if the evidence has no times, or no messages are close to it. */
 export function spaceTimeOf(
-  { momentsUs, events: evidence }: Evidence,
+  { momentsUs, events: evidence }: DiagramEvidence,
   sources: SpaceTimeSources,
 ): SpaceTime | undefined {
   const flights = sources.messages.map(toFlight);
@@ -57,14 +57,14 @@ export function spaceTimeOf(
   const lifelines = lifelinesOf(sources.nodes, shown, [...evidence, ...marks]);
   const { kinds, messages } = drawnMessages(shown, lifelines);
   const events = drawnEvents(evidence, marks, lifelines, range);
-  const shownEvents = nearest(events, ({ timeUs }) => timeUs, momentsUs, eventsMax);
+  const shownEvents = nearestInTime(events, ({ timeUs }) => timeUs, momentsUs, eventsMax);
   return {
     range,
     lifelines,
     kinds,
     messages,
     events: shownEvents,
-    outages: outagesOf(sources.marks, sources.trace, sources.originNs).filter(
+    outages: drawnOutagesOf(sources.marks, sources.trace, sources.originNs).filter(
       (outage) => touches(outage, range) && lifelines.includes(outage.node),
     ),
     faults: sources.faults.flatMap((fault, i) =>
@@ -77,7 +77,7 @@ export function spaceTimeOf(
 /** Routine messages are limited separately, so that they do not displace the others. */
 function shownFlights(flights: readonly Flight[], momentsUs: readonly number[]): Flight[] {
   const kept = [true, false].flatMap((routine) =>
-    nearest(
+    nearestInTime(
       flights.filter(({ message }) => isRoutine(message.kind) === routine),
       ({ startUs }) => startUs,
       momentsUs,

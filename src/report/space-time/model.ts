@@ -19,7 +19,7 @@ export interface SpaceTime {
   readonly messages: readonly DrawnMessage[];
   /** Trace events within the range, in order, including the finding's evidence. */
   readonly events: readonly DrawnEvent[];
-  readonly outages: readonly Outage[];
+  readonly outages: readonly DrawnOutage[];
   /** The faults that are active within the range, as indexes in the report's faults. */
   readonly faults: readonly number[];
   /** The number of messages and events within the range that are too far from the evidence. */
@@ -53,7 +53,7 @@ export interface DrawnEvent extends Mark {
 }
 
 /** A period in which a node was known to be down. */
-export interface Outage extends TimeRange {
+export interface DrawnOutage extends TimeRange {
   readonly node: string;
   readonly how: 'dead' | 'paused';
 }

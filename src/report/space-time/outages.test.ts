@@ -3,7 +3,7 @@ import type { Entry } from '../../core/history/entry.ts';
 import { nodeId } from '../../core/model/ids.ts';
 import { traceOf } from '../../core/model/trace.ts';
 import type { TrueTimeNs } from '../../core/time.ts';
-import { outagesOf } from './outages.ts';
+import { drawnOutagesOf } from './outages.ts';
 
 const originNs = 7_000_000;
 const started = (node: number, timeUs: number) => ({
@@ -36,7 +36,7 @@ const end: Draft = { us: 900, process: 'phase', type: 'info', f: 'done' };
 
 test('a killed node is down until its next start in the trace, not an earlier one', () => {
   const history = entries(struck(100, 'kill', { n1: 'dead', n2: 'running' }), healed(400, 'kill'));
-  expect(outagesOf(history, traceOf([started(1, 20), started(1, 350)]), originNs)).toEqual([
+  expect(drawnOutagesOf(history, traceOf([started(1, 20), started(1, 350)]), originNs)).toEqual([
     { node: 'n1', how: 'dead', startUs: 100, endUs: 350 },
   ]);
 });
@@ -48,7 +48,7 @@ test('a paused node is down until that pause is healed, whatever another nemesis
     healed(300, 'pause'),
     end,
   );
-  expect(outagesOf(history, traceOf([]), originNs)).toEqual([
+  expect(drawnOutagesOf(history, traceOf([]), originNs)).toEqual([
     { node: 'n3', how: 'paused', startUs: 100, endUs: 300 },
   ]);
 });
@@ -60,7 +60,9 @@ test('a server without traces is down until another nemesis has restarted it', (
     restarted,
     healed(400, 'kill'),
   );
-  expect(outagesOf(history, traceOf([]), originNs).map(({ endUs }) => endUs)).toEqual([200, 400]);
+  expect(drawnOutagesOf(history, traceOf([]), originNs).map(({ endUs }) => endUs)).toEqual([
+    200, 400,
+  ]);
 });
 
 test('a node that exited unexpectedly is down to the end', () => {
@@ -71,7 +73,7 @@ test('a node that exited unexpectedly is down to the end', () => {
     f: 'node-exited',
     value: { node: 'n2', how: 'with status 1' },
   };
-  expect(outagesOf(entries(exited, end), traceOf([]), originNs)).toEqual([
+  expect(drawnOutagesOf(entries(exited, end), traceOf([]), originNs)).toEqual([
     { node: 'n2', how: 'dead', startUs: 70, endUs: 900 },
   ]);
 });
@@ -79,5 +81,5 @@ test('a node that exited unexpectedly is down to the end', () => {
 test('other faults and damaged entries take no node down', () => {
   const strange = { ...struck(10, 'kill', {}), value: { evidence: { after: 'dead' } } };
   const cut = { ...struck(10, 'partition', {}), value: { evidence: { cut: ['n1→n2'] } } };
-  expect(outagesOf(entries(strange, cut, end), traceOf([]), originNs)).toEqual([]);
+  expect(drawnOutagesOf(entries(strange, cut, end), traceOf([]), originNs)).toEqual([]);
 });

@@ -10,13 +10,17 @@ import { evidenceOf } from '../../core/faults/evidence.ts';
 import { fields } from '../../core/data/fields.ts';
 import { type Entry, isNemesis, phaseProcess } from '../../core/history/entry.ts';
 import type { Trace } from '../../core/model/trace.ts';
-import { nodeExited } from '../marks.ts';
+import { nodeExitedEvent } from '../marks.ts';
 import { toUs } from '../micros.ts';
 import { textOfLine } from '../text-table.ts';
-import type { Outage } from './model.ts';
+import type { DrawnOutage } from './model.ts';
 
 /** Returns the outages sorted by start time. */
-export function outagesOf(entries: readonly Entry[], trace: Trace, originNs: number): Outage[] {
+export function drawnOutagesOf(
+  entries: readonly Entry[],
+  trace: Trace,
+  originNs: number,
+): DrawnOutage[] {
   const starts = [...trace.of('started')].map(({ node, timeNs }) => ({
     node: String(node),
     timeNs: timeNs - originNs,
@@ -40,8 +44,8 @@ export function outagesOf(entries: readonly Entry[], trace: Trace, originNs: num
 }
 
 /** The nodes that an entry shows to be down. */
-export function nodesDownIn(entry: Entry): [node: string, how: Outage['how']][] {
-  if (entry.process === phaseProcess && entry.f === nodeExited) {
+export function nodesDownIn(entry: Entry): [node: string, how: DrawnOutage['how']][] {
+  if (entry.process === phaseProcess && entry.f === nodeExitedEvent) {
     const { node } = fields(entry.value);
     return typeof node === 'string' ? [[node, 'dead']] : [];
   }

@@ -1,7 +1,7 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { TimeRange } from '../time-model.ts';
-import { evidenceWindow, nearest } from './window.ts';
+import { evidenceWindow, nearestInTime } from './window.ts';
 
 const range = (startUs: number, endUs: number): TimeRange => ({ startUs, endUs });
 const everyMs = (from: number, to: number) =>
@@ -29,7 +29,7 @@ describe('the window of a diagram', () => {
 
 test('of too many messages, those around each piece of the evidence are kept', () => {
   const sent = everyMs(0, 100).map(({ startUs }) => startUs);
-  const kept = nearest(sent, (us) => us, [90_000, 10_000], 6);
+  const kept = nearestInTime(sent, (us) => us, [90_000, 10_000], 6);
   expect(kept).toEqual([9000, 10_000, 11_000, 89_000, 90_000, 91_000]);
 });
 
@@ -41,7 +41,7 @@ propertyTest.prop([
   'the nearest are no farther than any that is left out, and keep their order',
   (times, momentsUs, max) => {
     const items = times.map((timeUs, place) => ({ timeUs, place }));
-    const kept = nearest(items, ({ timeUs }) => timeUs, momentsUs, max);
+    const kept = nearestInTime(items, ({ timeUs }) => timeUs, momentsUs, max);
     expect(kept.length).toBe(Math.min(max, times.length));
     expect(kept).toEqual(kept.toSorted((a, b) => a.place - b.place));
     const distances = (all: readonly { timeUs: number }[]) =>

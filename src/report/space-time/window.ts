@@ -26,7 +26,7 @@ export function evidenceWindow(
  * stale read two seconds later, this keeps the surroundings of both, and not the thousand messages
  * in between.
  */
-export function nearest<T>(
+export function nearestInTime<T>(
   items: readonly T[],
   timeUs: (item: T) => number,
   momentsUs: readonly number[],

@@ -21,7 +21,7 @@ export const annotations = (run: JudgedRun): string[] => [
     .filter(isWarning)
     .slice(0, annotationsMax)
     .map(({ summary }) =>
-      command(
+      workflowCommand(
         'warning',
         `dsp: warning: ${runName(run.plan)}`,
         `${summary} (repeat: ${run.verdict.replay})`,
@@ -33,11 +33,12 @@ export const annotations = (run: JudgedRun): string[] => [
 function verdictAnnotations({ folder, plan, verdict }: JudgedRun): string[] {
   const title = `dsp: ${verdictWords(verdict)}: ${runName(plan)}`;
   const where = `(seed ${verdict.seed}, ${folder}; repeat: ${verdict.replay})`;
-  if (verdict.verdict === 'valid') return [command('notice', title, `${verdict.summary} ${where}`)];
+  if (verdict.verdict === 'valid')
+    return [workflowCommand('notice', title, `${verdict.summary} ${where}`)];
   const violations = verdict.findings.filter((finding) => finding.kind !== 'note');
   if (violations.length === 0)
     return [
-      command(
+      workflowCommand(
         'error',
         title,
         `${explained(verdict.error ?? verdict.summary, explanationOf(verdict))} ${where}`,
@@ -50,9 +51,9 @@ function verdictAnnotations({ folder, plan, verdict }: JudgedRun): string[] {
   const more = violations.length - shown.length;
   return [
     ...shown.map(({ type, summary, story }) =>
-      command('error', title, `${type}: ${explained(summary, story)} ${where}`),
+      workflowCommand('error', title, `${type}: ${explained(summary, story)} ${where}`),
     ),
-    ...(more > 0 ? [command('error', title, `${more} more findings ${where}`)] : []),
+    ...(more > 0 ? [workflowCommand('error', title, `${more} more findings ${where}`)] : []),
   ];
 }
 
@@ -60,7 +61,7 @@ const explained = (headline: string, sentences: readonly string[] = []): string 
   sentences.length === 0 ? headline : `${headline}. ${sentences.join(' ')}`;
 
 /** Formats one workflow command. No title or message can break out of it. */
-export const command = (
+export const workflowCommand = (
   level: 'error' | 'warning' | 'notice',
   title: string,
   message: string,

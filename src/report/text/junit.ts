@@ -80,7 +80,7 @@ function caseOfRun({ verdict, folder }: JudgedRun): Case {
 }
 
 /** The JUnit element for each verdict. */
-export const outcomes = {
+export const junitOutcomes = {
   valid: 'passed',
   invalid: 'failure',
   unknown: 'error',
@@ -89,7 +89,7 @@ export const outcomes = {
 
 function caseOfCheck({ verdict }: JudgedRun, check: CheckResult, gate?: JunitGate): Case {
   // A check that does not apply to this run passes, if the other checks decided the verdict.
-  const outcome = isIgnored(verdict, check) ? 'passed' : outcomes[check.verdict.verdict];
+  const outcome = isIgnored(verdict, check) ? 'passed' : junitOutcomes[check.verdict.verdict];
   const excused = outcome !== 'passed' && gate?.isExcused(check, verdict) === true;
   const findings = check.findings.flatMap((finding) =>
     [`${finding.type} (${severityOf(finding)}): ${visibleLine(finding.summary)}`].concat(

@@ -1,6 +1,6 @@
 /** Renders each campaign with its matrix and its failures. Only the newest is expanded. */
-import { type Child, el } from '../../../report/page/dom.ts';
-import { count } from '../../../report/page/format.ts';
+import { type DomChild, el } from '../../../report/page/dom.ts';
+import { formatCount } from '../../../report/page/format.ts';
 import type { ListedCampaign, MatrixCell } from '../model.ts';
 import { addressOf, coloured, uniqueValues, overviewTable } from './parts.ts';
 
@@ -26,7 +26,7 @@ function campaign(listed: ListedCampaign, index: number): HTMLElement {
  */
 function matrix(cells: readonly MatrixCell[]): HTMLElement {
   const columns = uniqueValues(cells.map(({ column }) => column));
-  const rowOf = (name: string): Child[] => [
+  const rowOf = (name: string): DomChild[] => [
     name,
     ...columns.map((each) =>
       countsOf(cells.find(({ row, column }) => row === name && column === each)),
@@ -42,11 +42,12 @@ function matrix(cells: readonly MatrixCell[]): HTMLElement {
   );
 }
 
-function countsOf(cell: MatrixCell | undefined): Child {
+function countsOf(cell: MatrixCell | undefined): DomChild {
   if (cell === undefined) return undefined;
   const counts = (['valid', 'invalid', 'unknown', 'error'] as const)
     .filter((verdict) => cell[verdict] > 0)
-    .map((verdict) => el('div', {}, coloured(verdict, `${count(cell[verdict])} ${verdict}`)));
-  const missing = cell.runs < cell.planned ? `${count(cell.planned - cell.runs)} not made` : '';
+    .map((verdict) => el('div', {}, coloured(verdict, `${formatCount(cell[verdict])} ${verdict}`)));
+  const missing =
+    cell.runs < cell.planned ? `${formatCount(cell.planned - cell.runs)} not made` : '';
   return el('div', { title: cell.confidence }, ...counts, missing);
 }

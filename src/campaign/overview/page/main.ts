@@ -1,6 +1,6 @@
 /** The page of all runs: reads the inlined data and assembles its parts. */
 import { el, fill } from '../../../report/page/dom.ts';
-import { count, counted } from '../../../report/page/format.ts';
+import { formatCount, countWithNoun } from '../../../report/page/format.ts';
 import type { ListedRun, Overview } from '../model.ts';
 import { campaignList } from './campaigns.ts';
 import { openComparison } from './comparison.ts';
@@ -20,7 +20,7 @@ const section = (id: string, title: string, content?: HTMLElement): HTMLElement 
 
 function show(found: readonly ListedRun[]): void {
   const hint = runs.length > 1 ? ' Select two to compare them.' : '';
-  fill(status, `${count(found.length)} of ${counted(runs.length, 'run')}.${hint}`);
+  fill(status, `${formatCount(found.length)} of ${countWithNoun(runs.length, 'run')}.${hint}`);
   fill(
     lists,
     section('groups', 'Failures', groupTable(found)),
@@ -28,7 +28,11 @@ function show(found: readonly ListedRun[]): void {
   );
 }
 
-const toCampaigns = el('a', { href: '#campaigns' }, `${counted(campaigns.length, 'campaign')} ↓`);
+const toCampaigns = el(
+  'a',
+  { href: '#campaigns' },
+  `${countWithNoun(campaigns.length, 'campaign')} ↓`,
+);
 document.body.prepend(
   el(
     'main',

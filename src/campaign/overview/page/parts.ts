@@ -1,6 +1,6 @@
 /** Tables, links and verdicts, for all parts of the page. */
-import { type Child, el } from '../../../report/page/dom.ts';
-import { count } from '../../../report/page/format.ts';
+import { type DomChild, el } from '../../../report/page/dom.ts';
+import { formatCount } from '../../../report/page/format.ts';
 import type { ListedRun } from '../model.ts';
 
 export const uniqueValues = <T>(values: readonly T[]): T[] => [...new Set(values)];
@@ -18,10 +18,13 @@ export const addressOf = (path: string): string =>
 export const runLink = (run: ListedRun, text = run.started || run.folder): HTMLElement =>
   el('a', { href: addressOf(`${run.folder}/${run.hasReport ? 'report.html' : ''}`) }, text);
 
-const row = (cells: readonly Child[]): HTMLElement =>
+const row = (cells: readonly DomChild[]): HTMLElement =>
   el('tr', {}, ...cells.map((cell) => el('td', {}, cell)));
 
-export function overviewTable(head: readonly Child[], rows: readonly Child[][]): HTMLTableElement {
+export function overviewTable(
+  head: readonly DomChild[],
+  rows: readonly DomChild[][],
+): HTMLTableElement {
   const names = head.map((name) => el('th', { scope: 'col' }, name));
   return el(
     'table',
@@ -36,7 +39,7 @@ export function growingTable<T>(
   head: readonly string[],
   items: readonly T[],
   firstRows: number,
-  cellsOf: (item: T) => Child[],
+  cellsOf: (item: T) => DomChild[],
 ): HTMLElement | undefined {
   if (items.length === 0) return undefined;
   const element = overviewTable(head, []);
@@ -45,7 +48,7 @@ export function growingTable<T>(
   function growTo(length: number): void {
     body.append(...items.slice(body.rows.length, length).map(cellsOf).map(row));
     more.hidden = length >= items.length;
-    more.textContent = `Show more (${count(items.length - body.rows.length)} left)`;
+    more.textContent = `Show more (${formatCount(items.length - body.rows.length)} left)`;
   }
   more.addEventListener('click', () => {
     const shown = body.rows.length;

@@ -1,5 +1,5 @@
 /** The table of runs, and the table of their failures. Both expect the runs sorted newest first. */
-import { count, counted } from '../../../report/page/format.ts';
+import { formatCount, countWithNoun } from '../../../report/page/format.ts';
 import type { ListedRun } from '../model.ts';
 import type { RunComparison } from './comparison.ts';
 import { coloured, growingTable, nemesesOf, runLink } from './parts.ts';
@@ -33,10 +33,10 @@ export function groupTable(runs: readonly ListedRun[]): HTMLElement | undefined 
     const first = all.at(-1)!;
     const smallest = all.reduce((a, b) => (sizeOf(a) < sizeOf(b) ? a : b));
     return [
-      `${count(all.length)} ×`,
+      `${formatCount(all.length)} ×`,
       coloured(verdictOf(name), name),
       runLink(first, `seed ${first.seed}`),
-      runLink(smallest, `seed ${smallest.seed}, ${counted(sizeOf(smallest), 'operation')}`),
+      runLink(smallest, `seed ${smallest.seed}, ${countWithNoun(sizeOf(smallest), 'operation')}`),
     ];
   });
 }

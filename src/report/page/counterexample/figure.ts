@@ -7,9 +7,14 @@ import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { chooseOperation, type Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
 import { walk } from '../walk.ts';
-import { axisHeight, layOut, type Layout, stateHeight } from './layout.ts';
-import { blockedIn, longestWith, partsIn, walkOf } from './orders.ts';
-import { names, picture, type Picture } from './picture.ts';
+import {
+  axisHeight,
+  layOutCounterexample,
+  type CounterexampleLayout,
+  stateHeight,
+} from './layout.ts';
+import { blockedIn, longestWith, partsIn, navigationOrder } from './orders.ts';
+import { names, drawCounterexample, type CounterexamplePicture } from './picture.ts';
 import { orderChoice, remarks, stepLists } from './words.ts';
 
 /**
@@ -68,7 +73,7 @@ function createView(
 ) {
   // `pointed` is an index in the counterexample's operations.
   const state = { chosen: 0, shown: 0, pointed: undefined as number | undefined };
-  const drawn: { layout?: Layout; picture?: Picture } = {};
+  const drawn: { layout?: CounterexampleLayout; picture?: CounterexamplePicture } = {};
   const listeners: ((shown: number, chosen: number) => void)[] = [];
   const itemAt = (index: number) => drawn.picture!.items[index]!;
   const keys = walk(drawing, {
@@ -116,7 +121,7 @@ function createView(
   function choose(order: number): void {
     state.chosen = order;
     show(order);
-    const itemsInOrder = walkOf(counterexample, order).map(itemAt);
+    const itemsInOrder = navigationOrder(counterexample, order).map(itemAt);
     keys.follow(itemsInOrder, itemsInOrder[0], false);
   }
   /** Handles a click on an operation: selects it, and the longest order that includes it. */
@@ -144,14 +149,17 @@ function createView(
     // The width is 0 until the drawing is in the page. The first real draw scrolls to the end.
     const isFirstDraw = drawn.layout === undefined && drawing.clientWidth > 0;
     const hadFocus = keys.hasFocus();
-    const layout = layOut(counterexample, Math.max(0, drawing.clientWidth - namesWidth - 30));
-    drawn.picture = picture(context, counterexample, layout, activate);
+    const layout = layOutCounterexample(
+      counterexample,
+      Math.max(0, drawing.clientWidth - namesWidth - 30),
+    );
+    drawn.picture = drawCounterexample(context, counterexample, layout, activate);
     if (drawing.clientWidth > 0) drawn.layout = layout;
     for (const [index, { element }] of drawn.picture.items.entries())
       previewOnHover(element, index, preview);
     fill(drawing, names(layout, namesWidth), drawn.picture.drawing);
     show(state.chosen);
-    const itemsInOrder = walkOf(counterexample, state.chosen).map(itemAt);
+    const itemsInOrder = navigationOrder(counterexample, state.chosen).map(itemAt);
     keys.follow(itemsInOrder, itemAt(blockedIn(counterexample, state.chosen)), hadFocus);
     if (isFirstDraw) scrollToEnd();
   }

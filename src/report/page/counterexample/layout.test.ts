@@ -1,7 +1,7 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { DrawnOperation, DrawnPartial } from '../../evidence-model.ts';
-import { layOut } from './layout.ts';
+import { layOutCounterexample } from './layout.ts';
 
 const operation = (
   process: string,
@@ -34,7 +34,10 @@ describe('a drawn counterexample', () => {
   propertyTest.prop([operations])(
     'puts A left of B exactly when A returned before B was called',
     (all) => {
-      const { bars } = layOut({ operations: all, partials: [], initial: undefined }, 0);
+      const { bars } = layOutCounterexample(
+        { operations: all, partials: [], initial: undefined },
+        0,
+      );
       for (const [i, a] of all.entries())
         for (const [j, b] of all.entries())
           if (i !== j)
@@ -47,7 +50,7 @@ describe('a drawn counterexample', () => {
   propertyTest.prop([operations, fc.nat(1000)])(
     'is as wide as was asked, and its words fit',
     (all, widthMin) => {
-      const { bars, width } = layOut(
+      const { bars, width } = layOutCounterexample(
         { operations: all, partials: [], initial: undefined },
         widthMin,
       );
@@ -71,7 +74,7 @@ describe('a drawn counterexample', () => {
 
   test('a linearization’s marks go from left to right, each within its own operation', () => {
     const { steps } = partial('1');
-    const { bars, paths } = layOut(
+    const { bars, paths } = layOutCounterexample(
       { operations: all, partials: [partial('1')], initial: undefined },
       0,
     );
@@ -85,7 +88,7 @@ describe('a drawn counterexample', () => {
   });
 
   test('it ends at the return that it cannot pass, with room for each state before', () => {
-    const { bars, paths } = layOut(
+    const { bars, paths } = layOutCounterexample(
       { operations: all, partials: [partial('"a state"')], initial: 'null' },
       0,
     );
@@ -98,7 +101,10 @@ describe('a drawn counterexample', () => {
   });
 
   test('each call and return has its moment, at its edge of its bar', () => {
-    const { bars, moments } = layOut({ operations: all, partials: [], initial: undefined }, 0);
+    const { bars, moments } = layOutCounterexample(
+      { operations: all, partials: [], initial: undefined },
+      0,
+    );
     expect(moments.map(({ timeNs }) => timeNs)).toEqual([0, 1, 2, 4, 9, 10, 11, 12, 13, 14]);
     expect(moments[0]!.x).toBe(bars[0]!.x);
     expect(moments[3]!.x).toBe(bars[2]!.x + bars[2]!.width);

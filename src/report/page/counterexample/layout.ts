@@ -9,7 +9,7 @@
  * takes effect. A step's `place` is an index in the counterexample's operations.
  */
 import type { DrawnCounterexample, DrawnOperation, DrawnPartial } from '../../evidence-model.ts';
-import type { Point } from '../point.ts';
+import type { PixelPoint } from '../point.ts';
 import { widen } from '../widen.ts';
 
 export const rowHeight = 44;
@@ -25,7 +25,7 @@ const statePadding = 14;
 /** A state's column grows with its text up to this many characters. */
 const stateLettersMax = 12;
 
-export interface Layout {
+export interface CounterexampleLayout {
   readonly width: number;
   readonly height: number;
   /** Processes, in the order of their first calls. */
@@ -35,7 +35,7 @@ export interface Layout {
   /** One per partial linearization. */
   readonly paths: readonly Path[];
   /** The moment of each call and return, from left to right. */
-  readonly moments: readonly Moment[];
+  readonly moments: readonly AxisMoment[];
 }
 
 export interface Bar {
@@ -49,25 +49,25 @@ export interface Bar {
 /** An order of operations, drawn as a line. */
 export interface Path {
   /** Where each of its operations takes effect, in the middle of its row. */
-  readonly marks: readonly Point[];
+  readonly marks: readonly PixelPoint[];
   /** The return that blocks it. */
-  readonly end: Point;
+  readonly end: PixelPoint;
 }
 
-export interface Moment {
+export interface AxisMoment {
   readonly x: number;
   readonly timeNs: number;
 }
 
 /** Lays out the counterexample, stretching it to at least `widthMin` pixels. */
-export function layOut(
+export function layOutCounterexample(
   {
     operations,
     partials,
     initial,
   }: Pick<DrawnCounterexample, 'operations' | 'partials' | 'initial'>,
   widthMin: number,
-): Layout {
+): CounterexampleLayout {
   const { events, spans } = spansOf(operations);
   const markColumns = partials.map(({ steps }) => effectColumns(steps, spans));
   const initialStateWidth = initial === undefined ? 0 : stateWidth(initial);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { DrawnCounterexample, DrawnPartial } from '../../evidence-model.ts';
-import { longestWith, partsIn, walkOf } from './orders.ts';
+import { longestWith, partsIn, navigationOrder } from './orders.ts';
 
 const partial = (places: readonly number[], stuck: readonly number[]): DrawnPartial => ({
   steps: places.map((place, i) => ({ number: i + 1, place, state: '' })),
@@ -67,6 +67,6 @@ test('where there is no order, the blocked operation is the counterexample’s',
 });
 
 test('keys go along the order, then to what cannot follow it, and leave nothing out', () => {
-  expect(walkOf(found, 0)).toEqual([1, 0, 2, 4, 3, 5]);
-  expect(walkOf({ ...found, partials: [] }, 0)).toEqual([0, 1, 2, 3, 4, 5]);
+  expect(navigationOrder(found, 0)).toEqual([1, 0, 2, 4, 3, 5]);
+  expect(navigationOrder({ ...found, partials: [] }, 0)).toEqual([0, 1, 2, 3, 4, 5]);
 });

@@ -10,7 +10,7 @@ import type { DrawnCounterexample } from '../../evidence-model.ts';
  * continue past its return. `stuck`: it had started too but is not in the order. `outside`: it had
  * not started, or is not involved.
  */
-export type Part = 'ordered' | 'blocked' | 'stuck' | 'outside';
+export type OrderRole = 'ordered' | 'blocked' | 'stuck' | 'outside';
 
 /**
  * The index of the operation that blocks the order. Without orders, it is the operation that blocks
@@ -20,9 +20,9 @@ export const blockedIn = ({ partials, blocked }: DrawnCounterexample, order: num
   partials[order]?.stuck[0]?.place ?? blocked;
 
 /** The role of each operation in the order. */
-export function partsIn(counterexample: DrawnCounterexample, order: number): Part[] {
+export function partsIn(counterexample: DrawnCounterexample, order: number): OrderRole[] {
   const { operations, partials } = counterexample;
-  const roles = operations.map((): Part => 'outside');
+  const roles = operations.map((): OrderRole => 'outside');
   for (const { place } of partials[order]?.steps ?? []) roles[place] = 'ordered';
   for (const { place } of partials[order]?.stuck ?? []) roles[place] = 'stuck';
   roles[blockedIn(counterexample, order)] = 'blocked';
@@ -49,7 +49,7 @@ export function longestWith(
  * All operations in keyboard navigation order: the steps of the order, then the operations that
  * cannot follow it, then the others.
  */
-export function walkOf(counterexample: DrawnCounterexample, order: number): number[] {
+export function navigationOrder(counterexample: DrawnCounterexample, order: number): number[] {
   const { steps = [], stuck = [] } = counterexample.partials[order] ?? {};
   const first = [...steps, ...stuck].map(({ place }) => place);
   return [...new Set([...first, ...counterexample.operations.keys()])];

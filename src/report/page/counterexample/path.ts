@@ -5,7 +5,7 @@
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { cut } from '../cut.ts';
 import { svg } from '../dom.ts';
-import type { Point } from '../point.ts';
+import type { PixelPoint } from '../point.ts';
 import { axisHeight, barHeight, type Path, stateHeight } from './layout.ts';
 
 interface DrawnPath {
@@ -16,7 +16,7 @@ interface DrawnPath {
 }
 
 /** Draws the order with the index `order`. `height` is the total height of the rows. */
-export function pathOf(
+export function drawOrderPath(
   { partials, initial }: DrawnCounterexample,
   { marks, end }: Path,
   order: number,
@@ -60,11 +60,11 @@ export function pathOf(
   };
 }
 
-const line = (points: readonly Point[], name: string): SVGElement =>
+const line = (points: readonly PixelPoint[], name: string): SVGElement =>
   svg('polyline', { points: points.map(({ x, y }) => `${x},${y}`).join(' '), class: name });
 
 /** A number in a disc, which is widened for many digits. */
-function mark({ x, y }: Point, number: number): SVGElement {
+function mark({ x, y }: PixelPoint, number: number): SVGElement {
   const width = Math.max(18, String(number).length * 6.5 + 8);
   return svg(
     'g',
@@ -74,7 +74,7 @@ function mark({ x, y }: Point, number: number): SVGElement {
   );
 }
 
-const cross = ({ x, y }: Point): SVGElement =>
+const cross = ({ x, y }: PixelPoint): SVGElement =>
   svg(
     'g',
     { class: 'end' },

@@ -6,29 +6,35 @@
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { type Context, describe } from '../context.ts';
 import { svg } from '../dom.ts';
-import { duration, moment } from '../format.ts';
+import { formatDuration, moment } from '../format.ts';
 import { item, type Item } from '../item.ts';
 import { hatching } from '../shapes.ts';
-import { axisHeight, barHeight, type Layout, rowHeight, stateHeight } from './layout.ts';
-import type { Part } from './orders.ts';
-import { pathOf } from './path.ts';
+import {
+  axisHeight,
+  barHeight,
+  type CounterexampleLayout,
+  rowHeight,
+  stateHeight,
+} from './layout.ts';
+import type { OrderRole } from './orders.ts';
+import { drawOrderPath } from './path.ts';
 
 const rightMargin = 26;
 
-export interface Picture {
+export interface CounterexamplePicture {
   readonly drawing: SVGSVGElement;
   /** In the order of the operations. */
   readonly items: readonly Item[];
   /** Shows the order at that index, with the roles of the operations in it. */
-  readonly show: (order: number, roles: readonly Part[]) => void;
+  readonly show: (order: number, roles: readonly OrderRole[]) => void;
 }
 
-export function picture(
+export function drawCounterexample(
   context: Context,
   counterexample: DrawnCounterexample,
-  layout: Layout,
+  layout: CounterexampleLayout,
   onActivate: (index: number) => void,
-): Picture {
+): CounterexamplePicture {
   const width = layout.width + rightMargin;
   const height = axisHeight + layout.height + stateHeight;
   const items = layout.bars.map((_, index) =>
@@ -36,7 +42,7 @@ export function picture(
   );
   const labels = items.map(({ element }) => element.getAttribute('aria-label'));
   const paths = layout.paths.map((path, order) =>
-    pathOf(counterexample, path, order, layout.height),
+    drawOrderPath(counterexample, path, order, layout.height),
   );
   const drawing = svg(
     'svg',
@@ -73,7 +79,7 @@ function roleOf(
   { partials }: DrawnCounterexample,
   order: number,
   index: number,
-  roles: readonly Part[],
+  roles: readonly OrderRole[],
 ): string {
   const step = partials[order]?.steps.find((each) => each.place === index);
   if (step !== undefined) return `number ${step.number} of this order, then state ${step.state}`;
@@ -82,7 +88,7 @@ function roleOf(
 }
 
 /** The clients' names, which stay visible when the drawing is scrolled. */
-export function names({ rows, height }: Layout, width: number): SVGSVGElement {
+export function names({ rows, height }: CounterexampleLayout, width: number): SVGSVGElement {
   const totalHeight = axisHeight + height + stateHeight;
   const name = (y: number, text: string) =>
     svg('text', { x: width - 12, y, 'text-anchor': 'end', 'dominant-baseline': 'central' }, text);
@@ -104,7 +110,7 @@ const rowLine = (row: number, width: number): SVGElement => {
 const labelWidth = 78;
 
 /** The time of the first call, and the offsets of other moments that have room for a label. */
-function axis({ moments, height, width }: Layout): SVGElement[] {
+function axis({ moments, height, width }: CounterexampleLayout): SVGElement[] {
   const firstNs = moments[0]?.timeNs ?? 0;
   let nextFreeX = 0;
   return moments.flatMap(({ x, timeNs }, i) => {
@@ -120,7 +126,7 @@ function axis({ moments, height, width }: Layout): SVGElement[] {
     if (x - (leftward ? labelWidth : 0) < nextFreeX) return [tick];
     nextFreeX = x + labelWidth;
     const anchor = leftward ? { x: x - 3, 'text-anchor': 'end' } : { x: x + 3 };
-    const text = i === 0 ? moment(firstNs / 1000) : `+${duration((timeNs - firstNs) / 1000)}`;
+    const text = i === 0 ? moment(firstNs / 1000) : `+${formatDuration((timeNs - firstNs) / 1000)}`;
     return [tick, svg('text', { ...anchor, y: axisHeight - 10, class: 'time' }, text)];
   });
 }
@@ -128,7 +134,7 @@ function axis({ moments, height, width }: Layout): SVGElement[] {
 function barOf(
   context: Context,
   { operations }: DrawnCounterexample,
-  { bars }: Layout,
+  { bars }: CounterexampleLayout,
   index: number,
   onActivate: (index: number) => void,
 ): Item {

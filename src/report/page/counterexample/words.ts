@@ -5,7 +5,7 @@
  */
 import type { DrawnCounterexample } from '../../evidence-model.ts';
 import { el } from '../dom.ts';
-import { counted } from '../format.ts';
+import { countWithNoun } from '../format.ts';
 
 export interface Pointing {
   /** `index` is the operation's index in the counterexample; undefined when the pointer leaves. */
@@ -48,7 +48,8 @@ export function stepLists(
 
 /** The initial state, or the number of steps before the first one shown. */
 function initialItem({ initial }: DrawnCounterexample, first = 1): HTMLElement[] {
-  if (first > 1) return [el('li', { class: 'initial' }, `… ${counted(first - 1, 'step')} before`)];
+  if (first > 1)
+    return [el('li', { class: 'initial' }, `… ${countWithNoun(first - 1, 'step')} before`)];
   return initial === undefined ? [] : [el('li', { class: 'initial' }, `at first: ${initial}`)];
 }
 
@@ -125,7 +126,7 @@ export function remarks({
         : ['The budget ended before all orders were tried: there may be longer ones.']),
     ...(operationsLeftOut > 0
       ? [
-          `${counted(operationsLeftOut, 'operation')} more in verdict.json: only the ${operations.length} around the blocked one are drawn.`,
+          `${countWithNoun(operationsLeftOut, 'operation')} more in verdict.json: only the ${operations.length} around the blocked one are drawn.`,
         ]
       : []),
   ];

@@ -7,7 +7,7 @@ import type { Tooltip } from '../tooltip.ts';
 import { item, type Item } from '../item.ts';
 import { arrowHead } from '../shapes.ts';
 import { type Spot, spotsAlong } from './labels.ts';
-import type { Arrow, Layout } from './layout.ts';
+import type { MessageArrow, SpaceTimeLayout } from './layout.ts';
 import { describeMessage } from './tell.ts';
 
 /** The number of distinct colours. Further kinds of messages share one. */
@@ -18,7 +18,7 @@ export const colourOf = ({ kinds }: SpaceTime, kind: number): string =>
   `kind-${kinds[kind]!.routine ? colours : Math.min(kind, colours)}`;
 
 /** Draws an arrow for each visible message. */
-export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): Item[] {
+export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLayout): Item[] {
   return layout.arrows.flatMap((arrow, i) => {
     if (arrow === undefined) return [];
     const message = diagram.messages[i]!;
@@ -45,7 +45,7 @@ export function arrows(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): It
 /**
  * For each arrow, the possible positions of its label; the text is shorter if there is less room.
  */
-export function arrowSpots(diagram: SpaceTime, layout: Layout): (readonly Spot[])[] {
+export function arrowSpots(diagram: SpaceTime, layout: SpaceTimeLayout): (readonly Spot[])[] {
   return layout.arrows.map((arrow, i) =>
     arrow === undefined ? [] : spotsAlong(arrow, labelCandidates(diagram, diagram.messages[i]!)),
   );
@@ -60,7 +60,7 @@ function labelCandidates({ kinds }: SpaceTime, { kind, text }: DrawnMessage): st
  * A triangle at the receiver, a cross if the message was lost, nothing if it leaves the drawn
  * range.
  */
-function headOf({ x1, y1, x2, y2, end }: Arrow): string {
+function headOf({ x1, y1, x2, y2, end }: MessageArrow): string {
   if (end === 'leaves') return '';
   if (end === 'lost') return `M${x2 - 4.5} ${y2 - 4.5}l9 9M${x2 - 4.5} ${y2 + 4.5}l9 -9`;
   return arrowHead({ x: x1, y: y1 }, { x: x2, y: y2 }, 8, 3.4);

@@ -4,10 +4,10 @@
  * possible.
  */
 import type { TimeRange } from '../../time-model.ts';
-import type { Call } from './calls.ts';
+import type { DiagramCall } from './calls.ts';
 
 export interface CallBar {
-  readonly call: Call;
+  readonly call: DiagramCall;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -28,7 +28,7 @@ const gap = 6;
  * and `left` is the left edge of the first lane.
  */
 export function laneBars(
-  calls: readonly Call[],
+  calls: readonly DiagramCall[],
   range: TimeRange,
   y: (us: number) => number,
   left: number,
@@ -56,7 +56,7 @@ export function laneBars(
 }
 
 /** Assigns each call a free lane, preferably its client's. `calls` must be sorted by call time. */
-function lanesOf(calls: readonly Call[]): number[] {
+function lanesOf(calls: readonly DiagramCall[]): number[] {
   const lanes: { client: number; freeUs: number }[] = [];
   return calls.map(({ client, callUs, endUs, open }) => {
     const isFree = (lane: number) => (lanes[lane]?.freeUs ?? -Infinity) <= callUs;

@@ -7,10 +7,10 @@ import { svg } from '../dom.ts';
 import type { CallBar } from './bars.ts';
 import { item, type Item } from '../item.ts';
 import { cut } from '../cut.ts';
-import type { Layout } from './layout.ts';
+import type { SpaceTimeLayout } from './layout.ts';
 import { describeCall } from './tell.ts';
 
-export function callBars(context: Context, layout: Layout): Item[] {
+export function callBars(context: Context, layout: SpaceTimeLayout): Item[] {
   const { operation } = context.store.get();
   return layout.bars.map((bar) => {
     const { call, x, y, width } = bar;
@@ -44,7 +44,7 @@ export function callBars(context: Context, layout: Layout): Item[] {
  * Lines from the start and end of a bar to the clients' line, which lead to the messages that
  * belong to it.
  */
-export const callLinks = ({ bars, xs }: Layout): SVGElement[] =>
+export const callLinks = ({ bars, xs }: SpaceTimeLayout): SVGElement[] =>
   bars.flatMap(({ x, y, width, height, openAbove, openBelow }) =>
     [openAbove ? [] : [y], openBelow ? [] : [y + height]]
       .flat()

@@ -1,9 +1,9 @@
 /** The operations of a finding's evidence, prepared for a diagram: their descriptions and roles. */
 import type { ReportFinding } from '../../model.ts';
 import type { Context } from '../context.ts';
-import { nameOf, outcomeNames, textOf } from '../operations.ts';
+import { operationName, outcomeNames, operationText } from '../operations.ts';
 
-export interface Call {
+export interface DiagramCall {
   /** Index in the operations. */
   readonly operation: number;
   readonly description: string;
@@ -31,14 +31,14 @@ export function callsOf(
   const drawn = evidence.shape === 'counterexample' ? evidence.operations : [];
   const blocked = evidence.shape === 'counterexample' ? evidence.blocked : -1;
   return findingOperations
-    .map((index): Call => {
+    .map((index): DiagramCall => {
       const drawnIndex = drawn.findIndex(({ operation }) => operation === index);
       const outcome = outcomeNames[operations.outcome[index] as 0 | 1 | 2];
       return {
         operation: index,
-        description: drawn[drawnIndex]?.description ?? textOf(operations, index),
+        description: drawn[drawnIndex]?.description ?? operationText(operations, index),
         client: operations.process[index]!,
-        name: nameOf(operations, index),
+        name: operationName(operations, index),
         callUs: operations.callUs[index]!,
         endUs: operations.endUs[index]!,
         open: outcome === 'info',

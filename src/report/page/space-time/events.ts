@@ -8,10 +8,10 @@ import { svg } from '../dom.ts';
 import type { Tooltip } from '../tooltip.ts';
 import { item, type Item } from '../item.ts';
 import { type Spot, spotsBeside } from './labels.ts';
-import type { Layout } from './layout.ts';
+import type { SpaceTimeLayout } from './layout.ts';
 import { describeEvent } from './tell.ts';
 
-export function events(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): Item[] {
+export function events(tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLayout): Item[] {
   return diagram.events.map((event, i) => {
     const [x, y] = positionOf(event, layout);
     return item(
@@ -32,7 +32,7 @@ export function events(tooltip: Tooltip, diagram: SpaceTime, layout: Layout): It
 const labelWidthMax = 230;
 
 /** For each event, the possible positions of its label, to the right of its line. */
-export function eventSpots(diagram: SpaceTime, layout: Layout): (readonly Spot[])[] {
+export function eventSpots(diagram: SpaceTime, layout: SpaceTimeLayout): (readonly Spot[])[] {
   const { width } = layout;
   return diagram.events.map((event) => {
     const [x, y] = positionOf(event, layout);
@@ -43,10 +43,10 @@ export function eventSpots(diagram: SpaceTime, layout: Layout): (readonly Spot[]
   });
 }
 
-const positionOf = ({ lifeline, timeUs }: DrawnEvent, { xs, y }: Layout): [number, number] => [
-  xs[lifeline]!,
-  y(timeUs),
-];
+const positionOf = (
+  { lifeline, timeUs }: DrawnEvent,
+  { xs, y }: SpaceTimeLayout,
+): [number, number] => [xs[lifeline]!, y(timeUs)];
 
 /** A diamond for a change of role, a dot for any other event. */
 export function signOf(role: 'taken' | 'lost' | undefined, x: number, y: number): SVGElement {

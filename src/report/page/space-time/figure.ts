@@ -7,13 +7,13 @@ import type { ReportFinding } from '../../model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
 import type { Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
-import { count, counted } from '../format.ts';
-import { type Call, callsOf } from './calls.ts';
+import { formatCount, countWithNoun } from '../format.ts';
+import { type DiagramCall, callsOf } from './calls.ts';
 import { header } from './header.ts';
 import type { Item } from '../item.ts';
-import { layOut, type Layout } from './layout.ts';
+import { layOutSpaceTime, type SpaceTimeLayout } from './layout.ts';
 import { leadersIn } from './leaders.ts';
-import { picture } from './picture.ts';
+import { drawSpaceTime } from './picture.ts';
 import { kindChoice, legend } from './tools.ts';
 import { walk } from '../walk.ts';
 
@@ -32,17 +32,17 @@ export function spaceTimeFigure(context: Context, finding: ReportFinding): HTMLE
   );
   // The indexes of the kinds of messages that are visible.
   const shownKinds = new Set(initialKinds(diagram));
-  let currentLayout: Layout | undefined;
+  let currentLayout: SpaceTimeLayout | undefined;
   const keys = walk(scroller, {});
   const draw = () => {
     const isShown = (kind: number) => shownKinds.has(kind);
     const width = scroller.clientWidth - 2;
-    const layout = layOut(diagram, calls, { widthMin: width, isShown });
+    const layout = layOutSpaceTime(diagram, calls, { widthMin: width, isShown });
     // Remember the time in the middle of the view, to scroll back to it with the new layout.
     const middle = scroller.scrollTop + scroller.clientHeight / 2;
     const middleUs = currentLayout?.scale.us(middle - currentLayout.top);
     const hadFocus = keys.hasFocus();
-    const { drawing, items } = picture(context, diagram, layout);
+    const { drawing, items } = drawSpaceTime(context, diagram, layout);
     fill(names, header(diagram, layout, context.report.roles));
     fill(canvas, drawing);
     keys.follow(items, initialFocusItem(items, calls, diagram), hadFocus);
@@ -88,7 +88,7 @@ const caption =
   'Time runs downwards, not to scale: idle stretches are shortened. Point at anything for details · keys: ↑ ↓ previous and next';
 
 const labelOf = ({ messages, lifelines }: SpaceTime): string =>
-  `Space-time diagram: ${counted(messages.length, 'message')} between clients and ${counted(lifelines.length - 1, 'node')}, in the order of time. Arrow keys go from one to the next.`;
+  `Space-time diagram: ${countWithNoun(messages.length, 'message')} between clients and ${countWithNoun(lifelines.length - 1, 'node')}, in the order of time. Arrow keys go from one to the next.`;
 
 /** Routine messages are initially hidden, unless there are no others. */
 function initialKinds({ kinds }: SpaceTime): number[] {
@@ -100,20 +100,24 @@ function initialKinds({ kinds }: SpaceTime): number[] {
  * The moment to show first: the call of the blocked operation, or else the last event of the
  * evidence.
  */
-function evidenceUs(calls: readonly Call[], { events, range }: SpaceTime): number {
+function evidenceUs(calls: readonly DiagramCall[], { events, range }: SpaceTime): number {
   const blocked = calls.find(({ part }) => part === 'blocked');
   const lastEvidenceEvent = events.findLast(({ evidence }) => evidence);
   return blocked?.callUs ?? lastEvidenceEvent?.timeUs ?? calls[0]?.callUs ?? range.startUs;
 }
 
-function initialFocusItem(items: readonly Item[], calls: readonly Call[], diagram: SpaceTime) {
+function initialFocusItem(
+  items: readonly Item[],
+  calls: readonly DiagramCall[],
+  diagram: SpaceTime,
+) {
   const blocked = calls.find(({ part }) => part === 'blocked');
   const event = diagram.events.findLastIndex(({ evidence }) => evidence);
   const wanted = blocked === undefined ? `event-${event}` : `operation-${blocked.operation}`;
   return items.find(({ key }) => key === wanted) ?? items[0];
 }
 
-function remarks(diagram: SpaceTime, calls: readonly Call[]): string[] {
+function remarks(diagram: SpaceTime, calls: readonly DiagramCall[]): string[] {
   const { leftOut, range } = diagram;
   const outside = calls.filter(
     ({ callUs, endUs }) => callUs > range.endUs || endUs < range.startUs,
@@ -121,12 +125,12 @@ function remarks(diagram: SpaceTime, calls: readonly Call[]): string[] {
   return [
     ...(leftOut > 0
       ? [
-          `Only the messages and trace events nearest to the evidence are drawn; ${count(leftOut)} others are not. messages.jsonl has all messages.`,
+          `Only the messages and trace events nearest to the evidence are drawn; ${formatCount(leftOut)} others are not. messages.jsonl has all messages.`,
         ]
       : []),
     ...(outside.length > 0
       ? [
-          `${counted(outside.length, 'operation')} of the evidence not drawn: no messages were recorded at that time.`,
+          `${countWithNoun(outside.length, 'operation')} of the evidence not drawn: no messages were recorded at that time.`,
         ]
       : []),
   ];

@@ -5,17 +5,17 @@
 import type { Report } from '../../model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';
-import { duration, moment } from '../format.ts';
+import { formatDuration, moment } from '../format.ts';
 import type { Tooltip } from '../tooltip.ts';
 import { item, type Item } from '../item.ts';
 import { cut } from '../cut.ts';
-import { axisWidth, type Layout, stripWidth } from './layout.ts';
+import { axisWidth, type SpaceTimeLayout, stripWidth } from './layout.ts';
 import { type Break, ticksOf } from './scale.ts';
 import { describeFault, describeOutage } from './tell.ts';
 
 const tickSpacing = 46;
 
-export function axis({ scale, top, width }: Layout): SVGElement[] {
+export function axis({ scale, top, width }: SpaceTimeLayout): SVGElement[] {
   const ticks = ticksOf(scale, tickSpacing);
   const stepUs = ticks.every(({ us }) => us % 100 === 0) ? 100 : 1;
   return ticks.flatMap(({ us, y }) => [
@@ -25,7 +25,7 @@ export function axis({ scale, top, width }: Layout): SVGElement[] {
 }
 
 /** Draws the vertical lines, solid where time is to scale. `breaks` fills the gaps with dots. */
-export function lifelines({ xs, top, bottom, scale }: Layout): SVGElement[] {
+export function lifelines({ xs, top, bottom, scale }: SpaceTimeLayout): SVGElement[] {
   const gaps = scale.breaks.map((each) => dottedPart(top, each));
   const starts = [top - 8, ...gaps.map(({ y2 }) => y2)];
   const ends = [...gaps.map(({ y1 }) => y1), bottom + 8];
@@ -38,12 +38,12 @@ export function lifelines({ xs, top, bottom, scale }: Layout): SVGElement[] {
 }
 
 /** Dots on the lines where time is shortened, with the duration. */
-export const breaks = (layout: Layout): SVGElement[] =>
+export const breaks = (layout: SpaceTimeLayout): SVGElement[] =>
   layout.scale.breaks.map((each) => drawBreak(layout, each));
 
-function drawBreak({ top, xs }: Layout, each: Break): SVGElement {
+function drawBreak({ top, xs }: SpaceTimeLayout, each: Break): SVGElement {
   const part = dottedPart(top, each);
-  const label = `⋮ ${duration(each.lengthUs)}`;
+  const label = `⋮ ${formatDuration(each.lengthUs)}`;
   return svg(
     'g',
     { class: 'break' },
@@ -64,7 +64,7 @@ export function faultStrips(
   tooltip: Tooltip,
   report: Report,
   diagram: SpaceTime,
-  layout: Layout,
+  layout: SpaceTimeLayout,
 ): Item[] {
   const { y, stripsLeft, width } = layout;
   const { startUs, endUs } = diagram.range;
@@ -93,7 +93,7 @@ export function faultStrips(
 }
 
 /** A hatched section of a node's line while it is down, with the reason if there is room. */
-export const outages = (tooltip: Tooltip, diagram: SpaceTime, layout: Layout): Item[] =>
+export const outages = (tooltip: Tooltip, diagram: SpaceTime, layout: SpaceTimeLayout): Item[] =>
   diagram.outages.map((outage, i) => {
     const { startUs, endUs } = diagram.range;
     const x = layout.xs[diagram.lifelines.indexOf(outage.node)]!;

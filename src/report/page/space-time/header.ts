@@ -3,14 +3,14 @@ import { shortened } from '../../../core/text/visible-text.ts';
 import type { ReportRole } from '../../model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';
-import { axisWidth, type Layout } from './layout.ts';
+import { axisWidth, type SpaceTimeLayout } from './layout.ts';
 
 export const headerHeight = 30;
 
 /** As wide as the diagram below it. A band joins the names of the nodes of one role. */
 export function header(
   { lifelines }: SpaceTime,
-  { width, xs, bars, lanesLeft }: Layout,
+  { width, xs, bars, lanesLeft }: SpaceTimeLayout,
   roles: readonly ReportRole[] = [],
 ) {
   const middle = headerHeight / 2;

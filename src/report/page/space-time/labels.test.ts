@@ -1,8 +1,8 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { type Line, placeLabels, spotsAlong, spotsBeside } from './labels.ts';
+import { type LineSegment, placeLabels, spotsAlong, spotsBeside } from './labels.ts';
 
-const line = (x1: number, y1: number, x2: number, y2: number): Line => ({ x1, y1, x2, y2 });
+const line = (x1: number, y1: number, x2: number, y2: number): LineSegment => ({ x1, y1, x2, y2 });
 const lines = fc.array(
   fc.record({ x1: fc.nat(800), y1: fc.nat(300), x2: fc.nat(800), y2: fc.nat(300) }),
   { maxLength: 40 },

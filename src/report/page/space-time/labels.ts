@@ -4,7 +4,7 @@
  */
 import { cut, letterWidth, lettersMin } from '../cut.ts';
 
-export interface Box {
+export interface LabelBox {
   readonly left: number;
   readonly top: number;
   readonly right: number;
@@ -18,10 +18,10 @@ export interface Spot {
   readonly y: number;
   /** Rotation in degrees, clockwise, around the point. */
   readonly turn: number;
-  readonly box: Box;
+  readonly box: LabelBox;
 }
 
-export interface Line {
+export interface LineSegment {
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
@@ -34,9 +34,9 @@ export interface Line {
  */
 export function placeLabels(
   candidates: readonly (readonly Spot[])[],
-  lines: readonly Line[],
+  lines: readonly LineSegment[],
 ): (Spot | undefined)[] {
-  const taken: Box[] = [];
+  const taken: LabelBox[] = [];
   return candidates.map((spots) => {
     const free = spots.filter(({ box }) => !taken.some((each) => overlaps(each, box)));
     const crossings = free.map(({ box }) => lines.filter((line) => crosses(line, box)).length);
@@ -56,7 +56,7 @@ const anchors = [0.5, 0.3, 0.7].flatMap((share) => [
 ]);
 
 /** Positions along an arrow: above and below its middle, then closer to its start and its end. */
-export function spotsAlong({ x1, y1, x2, y2 }: Line, variants: readonly string[]): Spot[] {
+export function spotsAlong({ x1, y1, x2, y2 }: LineSegment, variants: readonly string[]): Spot[] {
   const length = Math.hypot(x2 - x1, y2 - y1);
   const forward = x2 >= x1;
   // The angle is measured from left to right, so that the text is never upside down.
@@ -118,13 +118,13 @@ function fittingVariants(variants: readonly string[], room: number): string[] {
     .filter((text) => text !== '');
 }
 
-const overlaps = (a: Box, b: Box): boolean =>
+const overlaps = (a: LabelBox, b: LabelBox): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 /**
  * Whether a line crosses a box: the part of the line within the box's width overlaps its height.
  */
-function crosses({ x1, y1, x2, y2 }: Line, box: Box): boolean {
+function crosses({ x1, y1, x2, y2 }: LineSegment, box: LabelBox): boolean {
   const from = Math.max(box.left, Math.min(x1, x2));
   const to = Math.min(box.right, Math.max(x1, x2));
   if (from > to) return false;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DrawnMessage, SpaceTime } from '../../space-time/model.ts';
-import type { Call } from './calls.ts';
-import { layOut } from './layout.ts';
+import type { DiagramCall } from './calls.ts';
+import { layOutSpaceTime } from './layout.ts';
 
 const message = (
   sentUs: number,
@@ -24,7 +24,7 @@ const diagram = (...messages: readonly DrawnMessage[]): SpaceTime => ({
   leftOut: 0,
 });
 
-const call = (client: number, callUs: number, endUs: number, open = false): Call => ({
+const call = (client: number, callUs: number, endUs: number, open = false): DiagramCall => ({
   operation: callUs,
   description: 'write 1',
   client,
@@ -40,7 +40,7 @@ const all = { widthMin: 900, isShown: () => true };
 
 describe('a message', () => {
   test('goes from its sender’s line down to its receiver’s', () => {
-    const { arrows, xs, y } = layOut(
+    const { arrows, xs, y } = layOutSpaceTime(
       diagram(message(2000, 2500), message(3000, 3400, [2, 0])),
       [],
       all,
@@ -53,29 +53,32 @@ describe('a message', () => {
   });
 
   test('that never arrived ends before its receiver', () => {
-    const { arrows, xs } = layOut(diagram(message(2000, null)), [], all);
+    const { arrows, xs } = layOutSpaceTime(diagram(message(2000, null)), [], all);
     expect(arrows[0]!.end).toBe('lost');
     expect(arrows[0]!.x2).toBeGreaterThan(xs[1]!);
     expect(arrows[0]!.x2).toBeLessThan(xs[2]!);
   });
 
   test('that arrives later than what is drawn leaves it, and is not taken for lost', () => {
-    const { arrows, bottom, height } = layOut(diagram(message(8900, 20_000)), [], all);
+    const { arrows, bottom, height } = layOutSpaceTime(diagram(message(8900, 20_000)), [], all);
     expect(arrows[0]).toMatchObject({ end: 'leaves' });
     expect(arrows[0]!.y2).toBeGreaterThan(bottom);
     expect(arrows[0]!.y2).toBeLessThan(height);
   });
 
   test('that was sent before what is drawn comes in over the upper edge', () => {
-    const { arrows, xs, top } = layOut(diagram(message(10, 2000)), [], all);
+    const { arrows, xs, top } = layOutSpaceTime(diagram(message(10, 2000)), [], all);
     expect(arrows[0]).toMatchObject({ y1: top, x2: xs[2], end: 'arrives' });
     expect(arrows[0]!.x1).toBeGreaterThan(xs[1]!);
   });
 
   test('of a kind that is hidden takes no room', () => {
     const messages = [message(2000, 2500), message(3000, 3500, [1, 2], 1)];
-    const shown = layOut(diagram(...messages), [], all);
-    const hidden = layOut(diagram(...messages), [], { ...all, isShown: (kind) => kind === 0 });
+    const shown = layOutSpaceTime(diagram(...messages), [], all);
+    const hidden = layOutSpaceTime(diagram(...messages), [], {
+      ...all,
+      isShown: (kind) => kind === 0,
+    });
     expect(hidden.arrows.map((arrow) => arrow !== undefined)).toEqual([true, false]);
     expect(hidden.height).toBeLessThan(shown.height);
   });
@@ -83,7 +86,11 @@ describe('a message', () => {
 
 describe('an operation', () => {
   test('is as long as it took, left of the clients’ line, and its words fit', () => {
-    const { bars, y, xs } = layOut(diagram(message(2000, 2500)), [call(1, 2000, 2010)], all);
+    const { bars, y, xs } = layOutSpaceTime(
+      diagram(message(2000, 2500)),
+      [call(1, 2000, 2010)],
+      all,
+    );
     expect(bars[0]).toMatchObject({ y: y(2000), openAbove: false, openBelow: false });
     expect(bars[0]!.height).toBeCloseTo(y(2010) - y(2000));
     expect(bars[0]!.height).toBeGreaterThanOrEqual(20);
@@ -97,25 +104,29 @@ describe('an operation', () => {
       call(1, 4500, 6000),
       call(2, 5000, 6000),
     ];
-    const { bars } = layOut(diagram(message(2000, 2500)), calls, all);
+    const { bars } = layOutSpaceTime(diagram(message(2000, 2500)), calls, all);
     expect(bars[1]!.x).toBeGreaterThan(bars[0]!.x);
     expect([bars[2]!.x, bars[3]!.x]).toEqual([bars[0]!.x, bars[1]!.x]);
   });
 
   test('without an end is open to the end of what is drawn', () => {
-    const { bars, bottom } = layOut(diagram(message(2000, 2500)), [call(1, 10, 3000, true)], all);
+    const { bars, bottom } = layOutSpaceTime(
+      diagram(message(2000, 2500)),
+      [call(1, 10, 3000, true)],
+      all,
+    );
     expect(bars[0]).toMatchObject({ openAbove: true, openBelow: true });
     expect(bars[0]!.y + bars[0]!.height).toBe(bottom);
   });
 
   test('before or after what is drawn is left out', () => {
     const calls = [call(1, 10, 20), call(1, 9500, 9600)];
-    expect(layOut(diagram(message(2000, 2500)), calls, all).bars).toEqual([]);
+    expect(layOutSpaceTime(diagram(message(2000, 2500)), calls, all).bars).toEqual([]);
   });
 });
 
 test('the diagram is as wide as requested, or as its lines need', () => {
   const one = diagram(message(2000, 2500));
-  expect(layOut(one, [], all).width).toBeCloseTo(900);
-  expect(layOut(one, [], { ...all, widthMin: 100 }).width).toBeGreaterThan(300);
+  expect(layOutSpaceTime(one, [], all).width).toBeCloseTo(900);
+  expect(layOutSpaceTime(one, [], { ...all, widthMin: 100 }).width).toBeGreaterThan(300);
 });

@@ -5,7 +5,7 @@
  */
 import type { SpaceTime } from '../../space-time/model.ts';
 import type { TimeRange } from '../../time-model.ts';
-import type { Call } from './calls.ts';
+import type { DiagramCall } from './calls.ts';
 import { type CallBar, laneBars } from './bars.ts';
 import { elasticScale, type Scale } from './scale.ts';
 
@@ -16,7 +16,7 @@ const columnWidthMin = 104;
 /** To the right of the last line; wider if its node has labels. */
 const marginRight = { empty: 44, withWords: 186 };
 
-export interface Layout {
+export interface SpaceTimeLayout {
   readonly width: number;
   readonly height: number;
   readonly top: number;
@@ -32,10 +32,10 @@ export interface Layout {
   readonly lanesLeft: number;
   readonly bars: readonly CallBar[];
   /** In the order of the messages; undefined for hidden ones. */
-  readonly arrows: readonly (Arrow | undefined)[];
+  readonly arrows: readonly (MessageArrow | undefined)[];
 }
 
-export interface Arrow {
+export interface MessageArrow {
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
@@ -50,7 +50,11 @@ export interface Choices {
 }
 
 /** Lays out the diagram, stretching it to at least `choices.widthMin` pixels. */
-export function layOut(diagram: SpaceTime, calls: readonly Call[], choices: Choices): Layout {
+export function layOutSpaceTime(
+  diagram: SpaceTime,
+  calls: readonly DiagramCall[],
+  choices: Choices,
+): SpaceTimeLayout {
   const { range, messages, events, lifelines, faults } = diagram;
   const shown = messages.filter(({ kind }) => choices.isShown(kind));
   // Time is not to scale. The scale keeps these moments apart, and each operation high enough for
@@ -131,7 +135,7 @@ const undeliveredShare = 0.6;
 function arrowOf(
   { sentUs, arrivedUs, from, to }: SpaceTime['messages'][number],
   { y, xs, range }: Axes,
-): Arrow {
+): MessageArrow {
   const fromX = xs[from]!;
   const toX = xs[to]!;
   const xAtShare = (share: number) => fromX + share * (toX - fromX);

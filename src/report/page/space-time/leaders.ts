@@ -6,7 +6,7 @@ import type { Report } from '../../model.ts';
 import type { Leadership } from '../../node-model.ts';
 import type { SpaceTime } from '../../space-time/model.ts';
 import { svg } from '../dom.ts';
-import type { Layout } from './layout.ts';
+import type { SpaceTimeLayout } from './layout.ts';
 
 export const leadersIn = ({ leaders }: Report, { range, lifelines }: SpaceTime): Leadership[] =>
   leaders.filter(
@@ -14,7 +14,11 @@ export const leadersIn = ({ leaders }: Report, { range, lifelines }: SpaceTime):
       lifelines.includes(node) && startUs < range.endUs && endUs > range.startUs,
   );
 
-export const leaderBands = (report: Report, diagram: SpaceTime, { xs, y }: Layout): SVGElement[] =>
+export const leaderBands = (
+  report: Report,
+  diagram: SpaceTime,
+  { xs, y }: SpaceTimeLayout,
+): SVGElement[] =>
   leadersIn(report, diagram).map(({ node, startUs, endUs }) => {
     const x = xs[diagram.lifelines.indexOf(node)]! - 4;
     const top = y(Math.max(startUs, diagram.range.startUs));

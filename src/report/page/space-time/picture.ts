@@ -12,16 +12,20 @@ import { axis, breaks, faultStrips, lifelines, outages } from './ground.ts';
 import type { Item } from '../item.ts';
 import { hatching } from '../shapes.ts';
 import { placeLabels, type Spot } from './labels.ts';
-import type { Layout } from './layout.ts';
+import type { SpaceTimeLayout } from './layout.ts';
 import { leaderBands } from './leaders.ts';
 
-export interface Picture {
+export interface SpaceTimePicture {
   readonly drawing: SVGSVGElement;
   /** From top to bottom. */
   readonly items: readonly Item[];
 }
 
-export function picture(context: Context, diagram: SpaceTime, layout: Layout): Picture {
+export function drawSpaceTime(
+  context: Context,
+  diagram: SpaceTime,
+  layout: SpaceTimeLayout,
+): SpaceTimePicture {
   const { tooltip, report } = context;
   const strips = faultStrips(tooltip, report, diagram, layout);
   const down = outages(tooltip, diagram, layout);
@@ -54,7 +58,7 @@ export function picture(context: Context, diagram: SpaceTime, layout: Layout): P
  * Draws the labels that fit. Those of the evidence get their positions first, then those of other
  * events, of lost messages, and of other messages.
  */
-function labels(diagram: SpaceTime, layout: Layout): SVGElement[] {
+function labels(diagram: SpaceTime, layout: SpaceTimeLayout): SVGElement[] {
   const all = [
     ...eventSpots(diagram, layout).map((spots, i) => ({
       spots,

@@ -3,9 +3,9 @@
  * readers.
  */
 import type { ReportFault } from '../../model.ts';
-import type { DrawnEvent, DrawnMessage, Outage, SpaceTime } from '../../space-time/model.ts';
-import { duration, moment } from '../format.ts';
-import type { Call } from './calls.ts';
+import type { DrawnEvent, DrawnMessage, DrawnOutage, SpaceTime } from '../../space-time/model.ts';
+import { formatDuration, moment } from '../format.ts';
+import type { DiagramCall } from './calls.ts';
 
 const preciseTime = (us: number) => moment(us, 1);
 
@@ -20,7 +20,7 @@ export function describeMessage(
     `sent ${preciseTime(sentUs)}`,
     arrivedUs === null
       ? 'never arrived'
-      : `arrived ${preciseTime(arrivedUs)}, after ${duration(arrivedUs - sentUs)}`,
+      : `arrived ${preciseTime(arrivedUs)}, after ${formatDuration(arrivedUs - sentUs)}`,
   ];
 }
 
@@ -52,10 +52,10 @@ export const describeCall = ({
   endUs,
   outcome,
   part,
-}: Call): string[] => [
+}: DiagramCall): string[] => [
   `${name}: ${description}`,
   `${outcome}, ${roleLabels[part]}`,
-  `from ${preciseTime(callUs)} to ${preciseTime(endUs)}, ${duration(endUs - callUs)}`,
+  `from ${preciseTime(callUs)} to ${preciseTime(endUs)}, ${formatDuration(endUs - callUs)}`,
 ];
 
 /** A fault, with its outcome and times. */
@@ -72,7 +72,7 @@ export const describeFault = ({
 ];
 
 /** The time during which a node was down. */
-export const describeOutage = ({ node, how, startUs, endUs }: Outage): string[] => [
+export const describeOutage = ({ node, how, startUs, endUs }: DrawnOutage): string[] => [
   `${node} is ${how}`,
   `from ${preciseTime(startUs)} to ${preciseTime(endUs)}`,
 ];

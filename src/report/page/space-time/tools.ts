@@ -1,7 +1,7 @@
 /** The controls of a space-time diagram: check boxes for the kinds of messages, and the legend. */
 import type { SpaceTime } from '../../space-time/model.ts';
 import { el, svg } from '../dom.ts';
-import { count } from '../format.ts';
+import { formatCount } from '../format.ts';
 import { colourOf } from './arrows.ts';
 import { signOf } from './events.ts';
 
@@ -22,7 +22,7 @@ export function kindChoice(
       }),
       el('span', { class: 'swatch', 'aria-hidden': 'true' }),
       el('span', { class: 'kind' }, name),
-      el('span', { class: 'hint' }, count(sent)),
+      el('span', { class: 'hint' }, formatCount(sent)),
     ),
   );
   return el('fieldset', { class: 'kinds' }, el('legend', {}, 'Messages'), ...boxes);

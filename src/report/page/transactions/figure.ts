@@ -7,11 +7,11 @@ import type { DependencyName } from '../../../core/findings/isolation.ts';
 import type { DrawnTransactions } from '../../evidence-model.ts';
 import { chooseOperation, type Context } from '../context.ts';
 import { el, fill } from '../dom.ts';
-import { counted } from '../format.ts';
+import { countWithNoun } from '../format.ts';
 import { walk } from '../walk.ts';
 import { around } from '../window.ts';
-import { isOf, layOut } from './layout.ts';
-import { picture, type Picture } from './picture.ts';
+import { isOf, layOutTransactions } from './layout.ts';
+import { drawTransactions, type TransactionsPicture } from './picture.ts';
 
 export function transactionsFigure(context: Context, anomaly: DrawnTransactions): HTMLElement {
   const { transactions, dependencies, transactionsLeftOut } = anomaly;
@@ -34,7 +34,7 @@ export function transactionsFigure(context: Context, anomaly: DrawnTransactions)
       ? el(
           'p',
           { class: 'hint' },
-          `${counted(transactionsLeftOut, 'transaction')} more in verdict.json: only the first ${transactions.length} are drawn.`,
+          `${countWithNoun(transactionsLeftOut, 'transaction')} more in verdict.json: only the first ${transactions.length} are drawn.`,
         )
       : undefined,
   );
@@ -54,7 +54,7 @@ const nothing: Highlight = { transactions: [], dependencies: [] };
 function createView(context: Context, anomaly: DrawnTransactions, drawing: HTMLElement) {
   const { transactions, dependencies } = anomaly;
   const keys = walk(drawing, {});
-  let drawn: Picture | undefined;
+  let drawn: TransactionsPicture | undefined;
   let highlighted = nothing;
 
   const byTransaction = (index: number): Highlight => ({
@@ -116,8 +116,8 @@ function createView(context: Context, anomaly: DrawnTransactions, drawing: HTMLE
   }
   function draw(): void {
     const hadFocus = keys.hasFocus();
-    const layout = layOut(anomaly, drawing.clientWidth);
-    drawn = picture(context, anomaly, layout, (index) => {
+    const layout = layOutTransactions(anomaly, drawing.clientWidth);
+    drawn = drawTransactions(context, anomaly, layout, (index) => {
       const { operation } = transactions[index]!;
       if (operation !== -1) chooseOperation(context, operation);
     });

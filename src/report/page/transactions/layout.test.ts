@@ -1,7 +1,7 @@
 import { fc, test as propertyTest } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { DrawnTransactions } from '../../evidence-model.ts';
-import { type Box, isOf, labelOf, layOut } from './layout.ts';
+import { type TransactionBox, isOf, labelOf, layOutTransactions } from './layout.ts';
 
 /** A cycle of transactions with these numbers of micro-operations. */
 const cycle = (micros: readonly number[], key = '5'): DrawnTransactions => ({
@@ -27,14 +27,17 @@ const cycles = fc
   .array(fc.integer({ min: 1, max: 12 }), { minLength: 2, maxLength: 9 })
   .map((micros) => cycle(micros));
 
-const holds = ({ x, y, width, height }: Box, at: { x: number; y: number }, air: number): boolean =>
-  at.x > x - air && at.x < x + width + air && at.y > y - air && at.y < y + height + air;
+const holds = (
+  { x, y, width, height }: TransactionBox,
+  at: { x: number; y: number },
+  air: number,
+): boolean => at.x > x - air && at.x < x + width + air && at.y > y - air && at.y < y + height + air;
 
 describe('a cycle of transactions', () => {
   propertyTest.prop([cycles, fc.integer({ min: 300, max: 2000 })])(
     'has no box on another, and all of it is within the drawing',
     (drawn, widthMax) => {
-      const { boxes, arrows, width, height } = layOut(drawn, widthMax);
+      const { boxes, arrows, width, height } = layOutTransactions(drawn, widthMax);
       for (const [i, a] of boxes.entries())
         for (const b of boxes.slice(i + 1)) {
           const apart =
@@ -54,7 +57,7 @@ describe('a cycle of transactions', () => {
   propertyTest.prop([cycles, fc.integer({ min: 300, max: 2000 })])(
     'has each arrow from the border of one to the border of the next, its label beside all boxes',
     (drawn, widthMax) => {
-      const { boxes, arrows } = layOut(drawn, widthMax);
+      const { boxes, arrows } = layOutTransactions(drawn, widthMax);
       for (const [i, { points, label }] of arrows.entries()) {
         const { from, to } = drawn.dependencies[i]!;
         expect(holds(boxes[from]!, points[0]!, 1)).toBe(true);
@@ -66,14 +69,14 @@ describe('a cycle of transactions', () => {
 
   test('is a ring where there is room, and one below the other where there is not', () => {
     const rows = (widthMax: number) =>
-      new Set(layOut(cycle([2, 2, 2, 2]), widthMax).boxes.map(({ y }) => y)).size;
+      new Set(layOutTransactions(cycle([2, 2, 2, 2]), widthMax).boxes.map(({ y }) => y)).size;
     expect(rows(1200)).toBe(2);
     expect(rows(400)).toBe(4);
-    expect(layOut(cycle([2, 2, 2, 2]), 400).width).toBeLessThanOrEqual(400);
+    expect(layOutTransactions(cycle([2, 2, 2, 2]), 400).width).toBeLessThanOrEqual(400);
   });
 
   test('two arrows in opposite directions do not overlap', () => {
-    const [there, back] = layOut(cycle([1, 1]), 1200).arrows;
+    const [there, back] = layOutTransactions(cycle([1, 1]), 1200).arrows;
     expect(Math.abs(there!.label.y - back!.label.y)).toBeGreaterThan(20);
   });
 
@@ -81,7 +84,10 @@ describe('a cycle of transactions', () => {
     const drawn = cycle([1, 1]);
     const [first, second] = drawn.transactions;
     const micros = [...Array.from({ length: 12 }, (_, i) => `append 9 ${i}`), 'read 5 → [0]'];
-    const { boxes } = layOut({ ...drawn, transactions: [{ ...first!, micros }, second!] }, 1200);
+    const { boxes } = layOutTransactions(
+      { ...drawn, transactions: [{ ...first!, micros }, second!] },
+      1200,
+    );
     const texts = boxes[0]!.lines.map(({ text }) => text);
     expect(texts).toHaveLength(8);
     expect(texts.slice(-2)).toEqual(['read 5 → [0]', '… 6 more']);

@@ -6,7 +6,7 @@
  * Indexes are those of the drawn transactions, which are in the order of the cycle.
  */
 import type { DrawnDependency, DrawnTransactions } from '../../evidence-model.ts';
-import type { Point } from '../point.ts';
+import type { PixelPoint } from '../point.ts';
 
 export const headHeight = 26;
 export const lineHeight = 17;
@@ -23,39 +23,39 @@ const labelLettersMax = 32;
 /** The distance between two arrows in opposite directions. */
 const oppositeArrowGap = 30;
 
-export interface Layout {
+export interface TransactionsLayout {
   readonly width: number;
   readonly height: number;
-  readonly boxes: readonly Box[];
+  readonly boxes: readonly TransactionBox[];
   /** One per dependency. */
-  readonly arrows: readonly Arrow[];
+  readonly arrows: readonly DependencyArrow[];
 }
 
-export interface Box {
+export interface TransactionBox {
   readonly x: number;
   readonly y: number;
   readonly width: number;
   readonly height: number;
   /** The visible micro-operations. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly MicroLine[];
 }
 
-export interface Line {
+export interface MicroLine {
   readonly text: string;
   /** Index of the micro-operation; undefined for the line that counts omitted ones. */
   readonly micro: number | undefined;
 }
 
-export interface Arrow {
+export interface DependencyArrow {
   /** At least two; the head is at the last. */
-  readonly points: readonly Point[];
+  readonly points: readonly PixelPoint[];
   /** The centre and the width of its label. */
-  readonly label: Point;
+  readonly label: PixelPoint;
   readonly labelWidth: number;
 }
 
 /** `widthMax` is exceeded only if a single transaction is wider. */
-export function layOut(drawn: DrawnTransactions, widthMax: number): Layout {
+export function layOutTransactions(drawn: DrawnTransactions, widthMax: number): TransactionsLayout {
   const lines = drawn.transactions.map((_, index) => linesOf(drawn, index));
   const width = boxWidth(drawn, lines);
   const sizes = lines.map((each) => ({
@@ -67,7 +67,7 @@ export function layOut(drawn: DrawnTransactions, widthMax: number): Layout {
   const ringWidth = columns * width + (columns - 1) * gap + 2 * margin;
   const isRing = columns > 1 && ringWidth <= widthMax;
   const corners = isRing ? ringPositions(sizes, columns, gap) : stackPositions(sizes);
-  const boxes = corners.map(({ x, y }, index): Box => {
+  const boxes = corners.map(({ x, y }, index): TransactionBox => {
     const { height } = sizes[index]!;
     return { x, y, width, height, lines: lines[index]! };
   });
@@ -87,7 +87,7 @@ export function isOf(micro: string, key: string): boolean {
  * The lines of a transaction's box: its micro-operations (single reads and writes). If there are
  * too many, those on the keys of its dependencies are preferred.
  */
-function linesOf({ transactions, dependencies }: DrawnTransactions, index: number): Line[] {
+function linesOf({ transactions, dependencies }: DrawnTransactions, index: number): MicroLine[] {
   const { micros } = transactions[index]!;
   const all = micros.map((text, micro) => ({ text, micro }));
   if (all.length <= linesMax) return all;
@@ -105,7 +105,7 @@ function linesOf({ transactions, dependencies }: DrawnTransactions, index: numbe
 
 function boxWidth(
   { transactions }: DrawnTransactions,
-  lines: readonly (readonly Line[])[],
+  lines: readonly (readonly MicroLine[])[],
 ): number {
   const letters = [
     ...lines.flat().map(({ text }) => text.length),
@@ -127,13 +127,13 @@ export function labelOf({ because, key, values }: DrawnDependency): string {
 const labelWidthOf = (dependency: DrawnDependency): number =>
   labelOf(dependency).length * letterWidth + 16;
 
-type Size = Pick<Box, 'width' | 'height'>;
+type Size = Pick<TransactionBox, 'width' | 'height'>;
 
 /**
  * The top left corner of each box in a ring. The boxes of a row are centred on one line, and a
  * lower row with fewer boxes is centred below the upper one.
  */
-function ringPositions(sizes: readonly Size[], columns: number, gap: number): Point[] {
+function ringPositions(sizes: readonly Size[], columns: number, gap: number): PixelPoint[] {
   const width = sizes[0]!.width;
   const heights = [sizes.slice(0, columns), sizes.slice(columns)].map((row) =>
     Math.max(0, ...row.map(({ height }) => height)),
@@ -147,7 +147,7 @@ function ringPositions(sizes: readonly Size[], columns: number, gap: number): Po
   });
 }
 
-function stackPositions(sizes: readonly Size[]): Point[] {
+function stackPositions(sizes: readonly Size[]): PixelPoint[] {
   let y = margin;
   return sizes.map(({ height }) => {
     const corner = { x: margin, y };
@@ -161,10 +161,10 @@ function stackPositions(sizes: readonly Size[]): Point[] {
  * the opposite direction.
  */
 function straightArrow(
-  boxes: readonly Box[],
+  boxes: readonly TransactionBox[],
   all: readonly DrawnDependency[],
   dependency: DrawnDependency,
-): Arrow {
+): DependencyArrow {
   const from = boxes[dependency.from]!;
   const to = boxes[dependency.to]!;
   const hasOpposite = all.some(
@@ -177,7 +177,7 @@ function straightArrow(
   const ux = (b.x - a.x) / length;
   const uy = (b.y - a.y) / length;
   const side = hasOpposite ? oppositeArrowGap / 2 : 0;
-  const shift = ({ x, y }: Point): Point => ({ x: x + uy * side, y: y - ux * side });
+  const shift = ({ x, y }: PixelPoint): PixelPoint => ({ x: x + uy * side, y: y - ux * side });
   const begin = shift(borderPoint(from, a, ux, uy));
   const end = shift(borderPoint(to, b, -ux, -uy));
   return {
@@ -187,13 +187,18 @@ function straightArrow(
   };
 }
 
-const middleOf = ({ x, y, width, height }: Box): Point => ({
+const middleOf = ({ x, y, width, height }: TransactionBox): PixelPoint => ({
   x: x + width / 2,
   y: y + height / 2,
 });
 
 /** Where a ray from the centre leaves the box. */
-function borderPoint({ width, height }: Box, { x, y }: Point, ux: number, uy: number): Point {
+function borderPoint(
+  { width, height }: TransactionBox,
+  { x, y }: PixelPoint,
+  ux: number,
+  uy: number,
+): PixelPoint {
   const distance = Math.min(
     ux === 0 ? Infinity : width / 2 / Math.abs(ux),
     uy === 0 ? Infinity : height / 2 / Math.abs(uy),
@@ -205,7 +210,10 @@ function borderPoint({ width, height }: Box, { x, y }: Point, ux: number, uy: nu
  * Straight down to the next box; other arrows go around on the right, each further out than the
  * previous one.
  */
-function stackArrows(boxes: readonly Box[], all: readonly DrawnDependency[]): Arrow[] {
+function stackArrows(
+  boxes: readonly TransactionBox[],
+  all: readonly DrawnDependency[],
+): DependencyArrow[] {
   // The right edge of the outermost arrow's label so far.
   let outX = 0;
   return all.map((dependency) => {
@@ -232,7 +240,7 @@ function stackArrows(boxes: readonly Box[], all: readonly DrawnDependency[]): Ar
   });
 }
 
-function extentOf(boxes: readonly Box[], arrows: readonly Arrow[]): Size {
+function extentOf(boxes: readonly TransactionBox[], arrows: readonly DependencyArrow[]): Size {
   const rights = [
     ...boxes.map(({ x, width }) => x + width),
     ...arrows.map(({ label, labelWidth }) => label.x + labelWidth / 2),

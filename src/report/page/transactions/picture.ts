@@ -9,16 +9,16 @@ import { item, type Item } from '../item.ts';
 import { outcomeSigns, outcomeNames } from '../operations.ts';
 import { arrowHead } from '../shapes.ts';
 import {
-  type Arrow,
-  type Box,
+  type DependencyArrow,
+  type TransactionBox,
   headHeight,
   labelHeight,
   labelOf,
-  type Layout,
+  type TransactionsLayout,
   lineHeight,
 } from './layout.ts';
 
-export interface Picture {
+export interface TransactionsPicture {
   readonly drawing: SVGSVGElement;
   /** One for each transaction. */
   readonly items: readonly Item[];
@@ -26,12 +26,12 @@ export interface Picture {
   readonly arrows: readonly SVGGElement[];
 }
 
-export function picture(
+export function drawTransactions(
   context: Context,
   { transactions, dependencies }: DrawnTransactions,
-  layout: Layout,
+  layout: TransactionsLayout,
   onActivate: (transaction: number) => void,
-): Picture {
+): TransactionsPicture {
   const { width, height } = layout;
   const items = transactions.map((transaction, index) =>
     boxOf(context, transaction, layout.boxes[index]!, { index, act: () => onActivate(index) }),
@@ -49,7 +49,7 @@ export function picture(
 function boxOf(
   context: Context,
   { operation, name, process, outcome, micros }: DrawnTransaction,
-  { x, y, width, height, lines }: Box,
+  { x, y, width, height, lines }: TransactionBox,
   { index, act }: { readonly index: number; readonly act: () => void },
 ): Item {
   const details = operation === -1 ? micros : describe(context, operation).slice(1);
@@ -89,7 +89,7 @@ function boxOf(
 
 const arrowOf = (
   dependency: DrawnDependency,
-  { points, label, labelWidth }: Arrow,
+  { points, label, labelWidth }: DependencyArrow,
 ): SVGGElement => {
   const polyline = points.map(({ x, y }) => `${x},${y}`).join(' ');
   return svg(
