@@ -17,7 +17,7 @@ import { builtIn } from '../src/run/plan/definitions.ts';
 import { familiesOf } from '../src/run/plan/families.ts';
 import { makePlan } from '../src/run/plan/plan.ts';
 import { simulate } from '../src/run/simulate.ts';
-import { kindOf } from '../src/runtimes/capabilities.ts';
+import { nodeKindOf } from '../src/runtimes/capabilities.ts';
 import { temporaryFolder } from '../src/runtimes/leftovers/temporary-folder.ts';
 import { builtDsp } from './built-dsp.ts';
 
@@ -61,7 +61,7 @@ async function speedOf(nodes: number, seed: string): Promise<number> {
 function measureCampaign(): void {
   using out = temporaryFolder();
   const system = builtIn.systems['replicated-log']!;
-  const nemeses = familiesOf('sim', kindOf(system), system).join(',');
+  const nemeses = familiesOf('sim', nodeKindOf(system), system).join(',');
   const flags = `--runtime sim --nemesis ${nemeses} --time-limit 30 --no-vary --seed 1 --workers 1 -q`;
   const cpuSeconds = cpuSecondsOfDsp([
     'campaign',

@@ -2,7 +2,7 @@
  * Accumulates a campaign's code coverage in its `coverage` folder. Loaded only with `--coverage`.
  */
 import { join } from 'node:path';
-import { writeReports } from '../runtimes/coverage/reports.ts';
+import { writeCoverageReports } from '../runtimes/coverage/reports.ts';
 import type { FileCoverage } from '../runtimes/coverage/run-coverage.ts';
 import {
   coverageSummary,
@@ -39,7 +39,7 @@ export function openCoverage(campaignFolder: string): CampaignCoverage {
     finish() {
       totals.save(folder);
       const files = parsedFiles(totals);
-      if (files.length > 0) writeReports(files, folder);
+      if (files.length > 0) writeCoverageReports(files, folder);
       return coverageSummary(files, totals.runs);
     },
   };

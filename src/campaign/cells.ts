@@ -17,7 +17,7 @@ import { makePlan, nemesisOf, withDefaultOptions } from '../run/plan/plan.ts';
 import type { Plan } from '../core/model/plan.ts';
 import { modeTraitsOf } from '../core/model/mode-traits.ts';
 import { runName } from '../report/text/judged-run.ts';
-import { kindOf } from '../runtimes/capabilities.ts';
+import { nodeKindOf } from '../runtimes/capabilities.ts';
 import type { CampaignCell } from './campaign.ts';
 import { familyPairs, variationOf, type IsFree } from './variation.ts';
 import { type Widening, wideVariation } from './wide-variation.ts';
@@ -62,7 +62,7 @@ export function cellsOf(
   const entryPlans = [...entries.systems].flatMap(([system, workloads]) => {
     // For an unknown system, `makePlan` throws the error.
     const systemDefinition = definitions.systems[system];
-    const kind = systemDefinition ? kindOf(systemDefinition) : 'server';
+    const kind = systemDefinition ? nodeKindOf(systemDefinition) : 'server';
     // Custom nemeses run the user's commands, which are not written for the built-in systems.
     const isBuiltIn = Object.hasOwn(builtIn.systems, system);
     const custom = isBuiltIn ? [] : Object.values(definitions.nemeses ?? {});

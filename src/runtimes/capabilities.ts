@@ -90,7 +90,7 @@ export const runtimeProfiles: Readonly<Record<RuntimeName, RuntimeProfile>> = {
 /** Whether nodes are programs written against Env, or unmodified servers. */
 export type NodeKind = 'program' | 'server';
 
-export const kindOf = (system: System): NodeKind => (usesEnv(system) ? 'program' : 'server');
+export const nodeKindOf = (system: System): NodeKind => (usesEnv(system) ? 'program' : 'server');
 
 /**
  * Whether faults may target a database that the simulator runs as a real server (`stepped`). Such a
@@ -108,7 +108,7 @@ export const missingCapabilities = (
   // A system that lists its own capabilities overrides those of the runtime.
   const declared = typeof target === 'string' ? undefined : target.capabilities;
   if (declared !== undefined) return needs.filter((need) => !declared.has(need));
-  const kind = typeof target === 'string' ? target : kindOf(target);
+  const kind = typeof target === 'string' ? target : nodeKindOf(target);
   const ofKind = kind === 'program' ? programCapabilities : serverCapabilities;
   const lacksDisks = isVirtual && typeof target !== 'string' && hasRealDisks(target);
   return needs.filter(

@@ -6,7 +6,7 @@ import { usesEnv } from '../core/model/roles.ts';
 import type { System } from '../core/seams/system.ts';
 import { StartError } from '../core/host/start-error.ts';
 import { isAddressProblem } from './error-line.ts';
-import { hasPlaceholder } from './network/egress/names.ts';
+import { hasPlaceholderAddress } from './network/egress/names.ts';
 
 /** One failed start of a node, as described in messages. */
 export interface FailedStart {
@@ -53,7 +53,7 @@ const unknownHost =
 
 /** Whether the line reports an unknown host name, or has one of dsp's placeholder addresses. */
 export const isUnknownHost = (line: string): boolean =>
-  unknownHost.test(line) || hasPlaceholder(line);
+  unknownHost.test(line) || hasPlaceholderAddress(line);
 
 /** The messages of Python, Node.js and Ruby for a missing package. */
 const missingPackage =

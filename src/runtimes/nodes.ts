@@ -24,7 +24,7 @@ import { Exits } from './exits.ts';
 import { diedAtStart } from './failed-start.ts';
 import {
   allowingSlowStart,
-  type Question,
+  type ReadinessProbe,
   type Startup,
   untilFinished,
   untilReady,
@@ -204,7 +204,7 @@ export function launchedNodes(
 
   const waitUntilReady = async (
     startup: Startup,
-    probe: Question,
+    probe: ReadinessProbe,
     signal?: AbortSignal,
   ): Promise<void> => {
     if (!(await untilReady(startup, probe, signal))) return;

@@ -66,7 +66,7 @@ export function allowingSlowStart(
 }
 
 /** The request that decides whether a node is ready. Resolves with undefined if it is not. */
-export type Question = (node: NodeId) => Promise<unknown>;
+export type ReadinessProbe = (node: NodeId) => Promise<unknown>;
 
 /**
  * Resolves with true when the node responds. Resolves with false if a nemesis has paused it, or it
@@ -74,7 +74,7 @@ export type Question = (node: NodeId) => Promise<unknown>;
  */
 export async function untilReady(
   startup: Startup,
-  probe: Question,
+  probe: ReadinessProbe,
   signal?: AbortSignal,
 ): Promise<boolean> {
   const { node, system, started, clock, timeoutMs } = startup;

@@ -9,7 +9,7 @@ import type { NodeId } from '../core/model/ids.ts';
 import type { ClusterSpec } from '../core/seams/runtime.ts';
 import { stdioCluster, stdioSettingsOf } from '../runtimes/stdio/cluster.ts';
 import { deliveryOf } from '../runtimes/stdio/deliveries.ts';
-import { echo } from '../runtimes/stdio/processes.ts';
+import { echoToTerminal } from '../runtimes/stdio/processes.ts';
 import { asNodeCall, dataVariable, executableOf } from '../runtimes/stdio/program.ts';
 import { virtualClock, type VirtualTime } from './clock/virtual-time.ts';
 import { parseCommand } from './command/command.ts';
@@ -38,7 +38,7 @@ export async function stdioNodes(
     clock: virtualClock(time),
     jitterMs,
     onTransit: onDelivery && ((transit) => onDelivery(deliveryOf(transit))),
-    echo,
+    echo: echoToTerminal,
   });
   const { lost, connect, links, ...otherClusterMembers } = cluster.members;
   // Aborted, which ends the run, when a program uses a feature that is not simulated.
@@ -95,7 +95,7 @@ const echoing = (env: Env): Env => ({
   ...env,
   log(line) {
     env.log(line);
-    echo(`${env.node}: ${line}`);
+    echoToTerminal(`${env.node}: ${line}`);
   },
 });
 

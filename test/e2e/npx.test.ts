@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { expect, test, vi } from 'vitest';
-import { groupState, membersOf } from '../../src/runtimes/supervisor/group.ts';
+import { groupState, groupMembersOf } from '../../src/runtimes/supervisor/group.ts';
 import { launcher } from '../support/dsp.ts';
 
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
@@ -21,7 +21,7 @@ async function serving(command: string, args: readonly string[], env = {}) {
   });
   const [line] = await once(started.stdout, 'data');
   expect(String(line)).toContain('http://127.0.0.1:');
-  return { started, processes: membersOf(started.pid!) };
+  return { started, processes: groupMembersOf(started.pid!) };
 }
 
 const running = (processes: readonly number[]) =>

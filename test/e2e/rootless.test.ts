@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { readRecord, type RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
+import { readRunRecord, type RunRecord } from '../../src/runtimes/leftovers/run-record.ts';
 import { isolatedFolder, launcher, nothingLeft } from '../support/dsp.ts';
 import { asUser, hasNetworks, hasUserNamespaces } from '../support/networks.ts';
 
@@ -32,7 +32,7 @@ function recordWithNodes(): RunRecord | undefined {
   const temporary = join(folder, 'tmp');
   return readdirSync(temporary, { recursive: true, encoding: 'utf8' })
     .filter((path) => /^dsp-[^/]+\/[^/]+\.json$/.test(path))
-    .flatMap((path) => readRecord(join(temporary, path)))
+    .flatMap((path) => readRunRecord(join(temporary, path)))
     .find(({ groups }) => groups.some(({ what }) => what === 'n3'));
 }
 

@@ -48,7 +48,7 @@ export class Clean extends DspCommand {
     let status: number = exitStatus.valid;
     if (flags.undone) {
       for (const record of unfinished) {
-        records.forget(record);
+        records.removeUndoRecord(record);
         print(`${record.folder}: forgot ${record.faults.map(({ name }) => name).join(', ')}`);
       }
     } else if (unfinished.length > 0) {

@@ -8,7 +8,7 @@ import { hasProgram, isAvailable } from '../../../test/support/needs.ts';
 import { nodeIds } from '../../core/model/ids.ts';
 import { scratchFolder } from '../../core/host/scratch-folder.ts';
 import { hostDate } from '../../core/time.ts';
-import { startNode } from '../process/node-process.ts';
+import { startNodeProcess } from '../process/node-process.ts';
 import { signalNode } from '../supervisor/group.ts';
 import { superviseRun } from '../supervisor/supervisor.ts';
 import { type ProcessClocks, processClocks } from './clocks.ts';
@@ -179,7 +179,7 @@ describe.runIf(canRun)('a C program with a skewed clock', { timeout: 30_000 }, (
     const places = { dataFolder: folder.path, folder: folder.path };
     const address = { host: '127.0.0.1', port: 1, others: {} };
     const command = { node, file: dates, arguments: [], environment: {}, address, ...places };
-    const started = startNode(command, supervisor, clocks.launcher);
+    const started = startNodeProcess(command, supervisor, clocks.launcher);
     clocks.started(node, started.pid);
     await clocks.check();
     const tracer = Number(clocks.launcher[1]);

@@ -5,9 +5,9 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { eachMapping, originalPositionFor, sourceContentFor } from '@jridgewell/trace-mapping';
-import { mapOf, type Mapped, parseMap } from './source-map.ts';
+import { loadSourceMap, type Mapped, parseMap } from './source-map.ts';
 import { columnAfter, type Insertion, lineStartsOf } from './positions.ts';
-import { textOf, withoutBom } from './text-of.ts';
+import { readSource, withoutBom } from './text-of.ts';
 
 /** A script as V8 has compiled it. */
 export interface Script {
@@ -35,9 +35,11 @@ export interface Origin {
 
 /** Returns the wanted source files of a script, each with its mapping to offsets in the script. */
 export function originsOf(script: Script, isWanted: (path: string) => boolean): Origin[] {
-  const source = script.source ?? textOf(script.path) ?? '';
+  const source = script.source ?? readSource(script.path) ?? '';
   const scriptMap =
-    script.map === undefined ? mapOf(script.path, source) : parseMap(script.map, script.path);
+    script.map === undefined
+      ? loadSourceMap(script.path, source)
+      : parseMap(script.map, script.path);
   if (scriptMap === undefined) return isWanted(script.path) ? [{ path: script.path, source }] : [];
   // `sourcesOfMap(map)(name)` loads a source file that a map names, once. A source of the script's
   // own map may be compiled output itself, and then has an `innerMap`.
@@ -45,9 +47,9 @@ export function originsOf(script: Script, isWanted: (path: string) => boolean): 
     memoized((name: string) => {
       const path = resolve(mapped.folder, name.startsWith('file:') ? fileURLToPath(name) : name);
       if (!isWanted(path)) return undefined;
-      const text = withoutBom(sourceContentFor(mapped.map, name)) ?? textOf(path);
+      const text = withoutBom(sourceContentFor(mapped.map, name)) ?? readSource(path);
       if (text === undefined) return undefined;
-      const innerMap = mapped === scriptMap ? mapOf(path, text) : undefined;
+      const innerMap = mapped === scriptMap ? loadSourceMap(path, text) : undefined;
       const pairs: [number, number][] = [];
       return { path, source: text, lineStarts: lineStartsOf(text), innerMap, pairs };
     }),

@@ -5,7 +5,7 @@
  */
 import { calleeOf, childrenOf, isNode, parse, type SyntaxNode } from './syntax.ts';
 
-export interface Point {
+export interface CoveragePoint {
   readonly kind: 'statement' | 'function' | 'branch' | 'catch';
   /** `start` and `end` delimit the range that a report shows. */
   readonly start: number;
@@ -25,23 +25,23 @@ export interface Point {
   readonly name?: string;
 }
 
-type Nesting = Pick<Point, 'depth' | 'parent'>;
+type Nesting = Pick<CoveragePoint, 'depth' | 'parent'>;
 
 const statement =
   /^(Expression|Return|Throw|Break|Continue|If|Switch|Try|For|ForIn|ForOf|While|DoWhile)Statement$|^VariableDeclaration$/;
 const functions = /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/;
 
 /** Returns the points in a fixed order, parents first. A file that cannot be parsed has none. */
-export function pointsOf(path: string, source: string): Point[] {
-  const points: Point[] = [];
+export function pointsOf(path: string, source: string): CoveragePoint[] {
+  const points: CoveragePoint[] = [];
   // The syntax nodes that are passed as error callbacks. A call is visited before its arguments.
   const handlers = new Set<unknown>();
   // Adds a point, and returns the nesting for the code inside it.
   const add = (
-    kind: Point['kind'],
+    kind: CoveragePoint['kind'],
     node: SyntaxNode,
     nesting: Nesting,
-    overrides: Partial<Point> = {},
+    overrides: Partial<CoveragePoint> = {},
   ) => {
     const { start, end } = node;
     const parent = points.push({ kind, start, end, at: start, ...nesting, ...overrides }) - 1;

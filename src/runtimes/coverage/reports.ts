@@ -3,11 +3,11 @@ import { resolve } from 'node:path';
 import libCoverage, { type FileCoverageData } from 'istanbul-lib-coverage';
 import libReport from 'istanbul-lib-report';
 import reports from 'istanbul-reports';
-import type { Point } from './points.ts';
+import type { CoveragePoint } from './points.ts';
 import type { ParsedFile } from './summary.ts';
 import { positionAt } from './positions.ts';
 
-export function writeReports(files: readonly ParsedFile[], folder: string): void {
+export function writeCoverageReports(files: readonly ParsedFile[], folder: string): void {
   const coverageMap = libCoverage.createCoverageMap();
   const sources = new Map(files.map(({ path, source }) => [safePath(path), source]));
   for (const file of files) coverageMap.addFileCoverage(inIstanbulFormat(file));
@@ -24,12 +24,13 @@ const safePath = (path: string): string => resolve(path.replaceAll(/[<>"'&\p{Cc}
  * format, in which `s`, `f` and `b` hold the counts for the three maps.
  */
 function inIstanbulFormat({ path, points, counts, lineStarts }: ParsedFile): FileCoverageData {
-  const rangeOf = ({ start, end }: Pick<Point, 'start' | 'end'>) => ({
+  const rangeOf = ({ start, end }: Pick<CoveragePoint, 'start' | 'end'>) => ({
     start: positionAt(lineStarts, start),
     end: positionAt(lineStarts, end),
   });
   const counted = points.map((point, index) => ({ point, count: counts[index]! }));
-  const ofKind = (kind: Point['kind']) => counted.filter(({ point }) => point.kind === kind);
+  const ofKind = (kind: CoveragePoint['kind']) =>
+    counted.filter(({ point }) => point.kind === kind);
   const statements = ofKind('statement');
   const functions = ofKind('function');
   // The branches, grouped by the `if`, `switch` or expression that they belong to.

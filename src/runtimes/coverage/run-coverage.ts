@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { isAbsolute, relative } from 'node:path';
 import { pathInDsp } from '../../core/host/origin.ts';
-import { textOf } from './text-of.ts';
+import { readSource } from './text-of.ts';
 import type { SourceCounts } from './script-counter.ts';
 
 export interface FileCoverage {
@@ -57,7 +57,7 @@ export const hashOf = (source: string): string => hash('sha256', source).slice(0
 function shownPath(path: string, source: string): string {
   // The sources of dsp's demo systems are in a `nodes` folder, and are shown relative to dsp.
   if (/\/nodes\//.test(path) && pathInDsp(path) !== undefined) return pathInDsp(path)!;
-  if (textOf(path) === source) return relative('.', path);
+  if (readSource(path) === source) return relative('.', path);
   const suffixes = path.split('/').map((_, at, parts) => parts.slice(at).join('/'));
-  return suffixes.find((suffix) => !isAbsolute(suffix) && textOf(suffix) === source) ?? path;
+  return suffixes.find((suffix) => !isAbsolute(suffix) && readSource(suffix) === source) ?? path;
 }

@@ -4,7 +4,7 @@
  * one pass over its ranges.
  */
 import { type Origin, originsOf, type Script, scriptOffset } from './origins.ts';
-import { type Point, pointsOf } from './points.ts';
+import { type CoveragePoint, pointsOf } from './points.ts';
 import { countBelow, lineStartsOf, positionAt } from './positions.ts';
 
 /** V8's format: the first range is the whole function, and later ranges nest in earlier ones. */
@@ -65,13 +65,17 @@ const outerFirst = ({ ranges: [a] }: FunctionCounts, { ranges: [b] }: FunctionCo
   a!.startOffset - b!.startOffset || b!.endOffset - a!.endOffset;
 
 /** A missing `else` ran as often as its `if` statement, minus the runs of the `then` branch. */
-const withMissingElse = (points: readonly Point[], counts: readonly number[]): number[] =>
+const withMissingElse = (points: readonly CoveragePoint[], counts: readonly number[]): number[] =>
   points.map(({ instead }, index) =>
     Math.max(0, counts[index]! - (instead === undefined ? 0 : counts[instead]!)),
   );
 
 /** Returns each point's offset in the script, or -1 for code that a bundler removed as unused. */
-function offsetsOf(points: readonly Point[], { source, pairs }: Origin, script: Script): number[] {
+function offsetsOf(
+  points: readonly CoveragePoint[],
+  { source, pairs }: Origin,
+  script: Script,
+): number[] {
   if (pairs === undefined) {
     const lineStarts = lineStartsOf(source);
     return points

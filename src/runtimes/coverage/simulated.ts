@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { isDspFile } from '../../core/host/origin.ts';
 import type { Script } from './origins.ts';
-import { textOf } from './text-of.ts';
+import { readSource } from './text-of.ts';
 import { type ScriptCounter, scriptCounter, type SourceCounts } from './script-counter.ts';
 import { compiledAs, takeCounts } from './session.ts';
 import { lineStartsOf } from './positions.ts';
@@ -61,6 +61,6 @@ function scriptAt(path: string, scriptId: string, wanted: Wanted): Script | unde
   const compiled = compiledAs(scriptId);
   if (compiled !== undefined) return wanted.has(path) ? compiled : undefined;
   // A `.js` file may be a bundle of the package that contains wanted modules.
-  const source = wanted.has(path) || path.endsWith('.js') ? textOf(path) : undefined;
+  const source = wanted.has(path) || path.endsWith('.js') ? readSource(path) : undefined;
   return source === undefined ? undefined : { path, source, lineStarts: lineStartsOf(source) };
 }

@@ -1,7 +1,7 @@
 /** Finds and parses the source maps of compiled files. */
 import { dirname, resolve } from 'node:path';
 import { AnyMap, type TraceMap } from '@jridgewell/trace-mapping';
-import { textOf } from './text-of.ts';
+import { readSource } from './text-of.ts';
 
 export interface Mapped {
   readonly map: TraceMap;
@@ -10,12 +10,12 @@ export interface Mapped {
 }
 
 /** Loads the map that the file's last comment names or contains, or else `<path>.map`. */
-export function mapOf(path: string, source: string): Mapped | undefined {
+export function loadSourceMap(path: string, source: string): Mapped | undefined {
   const [, named = `${path}.map`] = /\/\/# sourceMappingURL=(\S+)\s*$/.exec(source) ?? [];
   const [, inline] = /^data:.*;base64,(.*)$/.exec(named) ?? [];
   if (inline !== undefined) return parseMap(Buffer.from(inline, 'base64').toString(), path);
   const file = resolve(dirname(path), named);
-  return parseMap(textOf(file), file);
+  return parseMap(readSource(file), file);
 }
 
 /** Returns undefined for a missing or invalid map. The compiled file is then reported as is. */

@@ -3,8 +3,8 @@
  * entered, and the growth. A point is a statement, function, branch or `catch` that is counted.
  */
 import { shortened } from '../../core/text/visible-text.ts';
-import { textOf } from './text-of.ts';
-import { type Point, pointsOf } from './points.ts';
+import { readSource } from './text-of.ts';
+import { type CoveragePoint, pointsOf } from './points.ts';
 import { hashOf } from './run-coverage.ts';
 import { countBelow, lineStartsOf, positionAt } from './positions.ts';
 import type { CoverageTotals, FileTotals } from './totals.ts';
@@ -37,7 +37,7 @@ export interface NotEntered {
 
 export interface ParsedFile extends FileTotals {
   readonly source: string;
-  readonly points: readonly Point[];
+  readonly points: readonly CoveragePoint[];
   readonly lineStarts: readonly number[];
 }
 
@@ -46,7 +46,7 @@ export const parsedFiles = ({ files }: CoverageTotals): ParsedFile[] =>
   files.flatMap((file) => parsedFile(file) ?? []);
 
 function parsedFile(file: FileTotals): ParsedFile | undefined {
-  const source = file.source ?? textOf(file.path);
+  const source = file.source ?? readSource(file.path);
   if (source === undefined || hashOf(source) !== file.hash) return undefined;
   const points = pointsOf(file.path, source);
   if (points.length === 0 || points.length !== file.counts.length) return undefined;
@@ -54,7 +54,7 @@ function parsedFile(file: FileTotals): ParsedFile | undefined {
 }
 
 export function coverageSummary(files: readonly ParsedFile[], runs: number): CoverageSummary {
-  const shareOf = (isCounted: (point: Point) => boolean): Share => {
+  const shareOf = (isCounted: (point: CoveragePoint) => boolean): Share => {
     const counts = files.flatMap((file) =>
       file.counts.filter((_, index) => isCounted(file.points[index]!)),
     );
@@ -92,7 +92,7 @@ const notEnteredIn = ({ path, source, points, counts, lineStarts }: ParsedFile):
 
 /** Samples the coverage after 1, 3, 10, 30 … runs, in the order of the campaign's matrix. */
 function growthOf(files: readonly ParsedFile[]): CoverageSummary['growth'] {
-  const isCounted = ({ kind }: Point): boolean => kind === 'statement' || kind === 'branch';
+  const isCounted = ({ kind }: CoveragePoint): boolean => kind === 'statement' || kind === 'branch';
   // For each entered point, the index of the first run that entered it.
   const firstRunIndexes = files
     .flatMap(({ firstRuns, points }) =>

@@ -5,7 +5,7 @@ export const withoutBom = (text: string | null | undefined): string | undefined 
   text?.replace(/^\uFEFF/, '');
 
 /** Returns undefined if the file cannot be read. */
-export function textOf(path: string): string | undefined {
+export function readSource(path: string): string | undefined {
   try {
     return withoutBom(readFileSync(path, 'utf8'));
   } catch {

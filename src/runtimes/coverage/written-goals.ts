@@ -7,7 +7,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { type Assertion, assertionKey, messageLengthMax } from '../../core/model/assertions.ts';
 import { shortened } from '../../core/text/visible-text.ts';
-import { textOf } from './text-of.ts';
+import { readSource } from './text-of.ts';
 import { lineStartsOf, positionAt } from './positions.ts';
 import type { SyntaxNode } from './syntax.ts';
 
@@ -19,7 +19,7 @@ const skipped = /^(\..*|node_modules|results|coverage|tests?|__tests__)$|\.(test
 export async function writtenGoals(folders: readonly string[]): Promise<Assertion[]> {
   const goals = new Map<string, Assertion>();
   for (const path of sourcesIn(folders)) {
-    const source = statSync(path).size > fileBytesMax ? undefined : textOf(path);
+    const source = statSync(path).size > fileBytesMax ? undefined : readSource(path);
     if (source?.includes('dsp-harness/assert') !== true) continue;
     // If a goal occurs in both a TypeScript file and its compiled output, prefer the former.
     for (const goal of await goalsIn(path, source))

@@ -11,7 +11,7 @@ import { relayFor } from '../network/start-relay.ts';
 import type { Agent } from './agent.ts';
 import { hostedNodes, listeningPortsOf } from './connections.ts';
 import { isPodman } from './daemon.ts';
-import { nameOf, type NetworkedRun } from './docker-run.ts';
+import { dockerName, type NetworkedRun } from './docker-run.ts';
 import { startProxyContainer } from './proxy-container.ts';
 import { closeBridge, type Keepers, startKeepers } from './keepers.ts';
 import {
@@ -50,7 +50,7 @@ export async function connectByProxyContainer(
   // A keeper is an idle container that owns a node's network namespace, and so keeps its IP address
   // across restarts. Keepers start after the proxy, so `hostOf` reads the variable lazily.
   let keepers: Keepers | undefined;
-  const hostOf = (node: NodeId) => keepers?.ipAddresses.get(node) ?? nameOf(runId, node);
+  const hostOf = (node: NodeId) => keepers?.ipAddresses.get(node) ?? dockerName(runId, node);
   const proxy = starting.use(await startProxyContainer(run, hostOf, signal));
   const addressing = addressingBehindProxy(proxy, run);
   // Keepers are needed to hold the firewall rules of a closed network. Podman needs their fixed

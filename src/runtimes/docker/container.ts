@@ -7,7 +7,7 @@ import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { environmentError } from '../../core/errors.ts';
 import type { NodeState } from '../../core/seams/runtime.ts';
-import { daemonMessage, type Docker, type DockerContainer, isGone } from './daemon.ts';
+import { daemonMessage, type Docker, type DockerContainer, isGoneError } from './daemon.ts';
 import type { Labels } from './labels.ts';
 
 export interface ContainerSpec {
@@ -115,7 +115,7 @@ export async function killContainer({ container, ended }: RunningContainer): Pro
     if ((await stateOf(container)) === 'paused') {
       await container.unpause();
       await kill().catch(() => {});
-    } else if (!isGone(error)) throw error;
+    } else if (!isGoneError(error)) throw error;
   }
   await ended;
 }
@@ -125,7 +125,7 @@ export async function signalContainer(container: DockerContainer, name?: string)
   const { Config } = await container.inspect();
   const signal = name ?? (Config as { StopSignal?: string }).StopSignal ?? 'SIGTERM';
   await container.kill({ signal }).catch((error: unknown) => {
-    if (!isGone(error)) throw error;
+    if (!isGoneError(error)) throw error;
   });
   return signal;
 }

@@ -17,7 +17,7 @@ import { realPath } from '../../core/host/paths.ts';
 import { copyFiles, entriesOf, type Entry, resultsAround } from '../files/copy.ts';
 import { copiesFolder } from '../leftovers/disks.ts';
 import { daemonMessage, isPodman } from './daemon.ts';
-import { type DaemonTraits, type DockerRun, nameOf } from './docker-run.ts';
+import { type DaemonTraits, type DockerRun, dockerName } from './docker-run.ts';
 import { label } from './labels.ts';
 
 type ByMountPoint = Readonly<Record<string, string>>;
@@ -113,7 +113,7 @@ async function copyIntoVolume(
   image: string,
   path = '.',
 ): Promise<string> {
-  const name = nameOf(runId, suffix);
+  const name = dockerName(runId, suffix);
   // dsp's own results folder is left out of the copy.
   const entries = entriesOf(source, [resultsAround(spec.runFolder)]);
   const Labels = { ...labels, [label.role]: `copy of ${source}` };

@@ -21,12 +21,12 @@ export interface CourierApi {
   activate(nodes: readonly NodeId[], fault: ActiveFailpoints): void;
   deactivate(nodes: readonly NodeId[]): void;
   /** Returns new assertions and trace data, and after `finish` all other files too. */
-  collect(): Delivery;
+  collect(): CourierBatch;
   /** Called when all nodes have ended. */
   finish(): void;
 }
 
-export interface Delivery {
+export interface CourierBatch {
   /** The new lines that the nodes' assertions have written. */
   readonly lines: readonly { readonly node: NodeId; readonly line: string }[];
   /** New bytes, which the controller appends to its copy of each file. */
@@ -46,7 +46,7 @@ export interface Chunk {
 
 /** `root` has one folder for each node. */
 export function courierService(root: string, chunkBytesMax = 2 ** 20): CourierApi {
-  const lines: Delivery['lines'][number][] = [];
+  const lines: CourierBatch['lines'][number][] = [];
   const folders = new NodeFolders(
     (node) => join(root, node),
     (line, node) => lines.push({ node, line }),

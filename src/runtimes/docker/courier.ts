@@ -22,7 +22,7 @@ import { recorderName, recorderSource } from '../coverage/place-recorder.ts';
 import { startContainer } from './container.ts';
 import { type Chunk, type CourierApi, traceName, volumesMount } from './courier-service.ts';
 import { createVolume } from './disks.ts';
-import { type DockerRun, nameOf, sidecarSpec } from './docker-run.ts';
+import { type DockerRun, dockerName, sidecarSpec } from './docker-run.ts';
 import { openChannel } from './exec.ts';
 import type { NodeFiles } from './node-files.ts';
 
@@ -41,7 +41,7 @@ export async function filesByCourier(
 ): Promise<NodeFiles> {
   const { spec } = run;
   const { nodes } = spec.topology;
-  const volumeOf = (node: NodeId): string => nameOf(run.runId, `_files-${node}`);
+  const volumeOf = (node: NodeId): string => dockerName(run.runId, `_files-${node}`);
   await Promise.all(nodes.map((node) => createVolume(run, volumeOf(node), 'files', node)));
   const mounts = nodes.map((node) => [`${volumesMount}/${node}`, volumeOf(node)] as const);
   const courier = await startCourier(run, image, Object.fromEntries(mounts));

@@ -161,7 +161,7 @@ export const daemonMessage = (thrown: unknown): string =>
     .trim();
 
 /** Whether the object does not exist, or is already being removed. */
-export const isGone = (thrown: unknown): boolean =>
+export const isGoneError = (thrown: unknown): boolean =>
   [404, 409].includes((thrown as { readonly statusCode?: number }).statusCode ?? 0) ||
   // Podman's equivalent of 409 has the status 500.
   messageOf(thrown).includes('container state improper');

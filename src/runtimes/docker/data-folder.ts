@@ -11,8 +11,8 @@ import { type LaunchSpec, launchSpec, trialPlacement } from '../launch-spec.ts';
 /** The default `dataFolder` of servers, and the data folder of dsp's own nodes. */
 export const defaultDataFolder = '/data';
 
-/** Where a server finds its `temporaryFolder`. */
-export const temporaryFolder = '/tmp/dsp';
+/** Where a server finds its `containerTemporaryFolder`. */
+export const containerTemporaryFolder = '/tmp/dsp';
 
 /**
  * Returns the role's `dataFolder` if it has one. Otherwise infers the folder from the paths in the
@@ -24,7 +24,10 @@ export function dataFolderIn(spec: ClusterSpec, role: string, declared: readonly
   if (module !== undefined || dataFolder !== undefined) return dataFolder ?? defaultDataFolder;
   // Work out how the role's first node would be launched, with placeholder addresses.
   const node = spec.topology.roles.find(({ name }) => name === role)!.nodes[0]!;
-  const placement = { ...trialPlacement(spec, node, 'docker', defaultDataFolder), temporaryFolder };
+  const placement = {
+    ...trialPlacement(spec, node, 'docker', defaultDataFolder),
+    temporaryFolder: containerTemporaryFolder,
+  };
   const launched = launchSpec(spec, node, placement);
   // Volumes that the role mounts itself are shared between nodes, and so are not candidates.
   const volumes = declared.filter((folder) => !launched.container.volumes?.[folder]);

@@ -3,12 +3,12 @@ import { environmentError } from '../../core/errors.ts';
 import type { NodeId } from '../../core/model/ids.ts';
 import { daemonMessage } from './daemon.ts';
 import { startContainer } from './container.ts';
-import { type DockerRun, nameOf, sidecarSpec } from './docker-run.ts';
+import { type DockerRun, dockerName, sidecarSpec } from './docker-run.ts';
 import { label } from './labels.ts';
 
 /** The name of the node's volume. */
 export const diskName = ({ runId }: Pick<DockerRun, 'runId'>, node: NodeId): string =>
-  nameOf(runId, node);
+  dockerName(runId, node);
 
 /** All disks as mounts below one folder, by the nodes' names. */
 export const disksIn = (run: DockerRun, folder: string): Readonly<Record<string, string>> =>

@@ -56,7 +56,7 @@ export interface NetworkedRun extends DockerRun {
 }
 
 /** The name of a container, network or volume of the run. Toxiproxy finds nodes by it. */
-export const nameOf = (runId: string, suffix: string): string => `dsp-${runId}-${suffix}`;
+export const dockerName = (runId: string, suffix: string): string => `dsp-${runId}-${suffix}`;
 
 /** The absolute path of a file in the run's folder: Docker requires absolute paths. */
 export const runFile = ({ runFolder }: ClusterSpec, ...path: readonly string[]): string =>
@@ -69,7 +69,7 @@ export const sidecarSpec = (
 ): Pick<ContainerSpec, 'name' | 'role' | 'labels' | 'output'> => {
   const log = runFile(spec, 'docker.log');
   return {
-    name: nameOf(runId, role),
+    name: dockerName(runId, role),
     role,
     labels,
     output: { stdout: log, stderr: log },

@@ -12,12 +12,12 @@ import { closeEgress, type Egress } from '../network/egress/egress.ts';
 import { guardProgram } from '../network/egress/guard.ts';
 import { type ContainerSpec, type RunningContainer, startContainer } from './container.ts';
 import { daemonMessage, isPodman } from './daemon.ts';
-import { type DockerRun, nameOf, type NetworkedRun, sidecarSpec } from './docker-run.ts';
+import { type DockerRun, dockerName, type NetworkedRun, sidecarSpec } from './docker-run.ts';
 import { execProgram } from './exec.ts';
 import type { ContainerAddressing } from './node-containers.ts';
 
 export const keeperName = ({ runId }: DockerRun, node: NodeId): string =>
-  nameOf(runId, `${node}-network`);
+  dockerName(runId, `${node}-network`);
 
 /**
  * Starts the keeper of one node. Its hosts file and resolver apply to all containers that share its

@@ -3,7 +3,7 @@
  * others.
  */
 import { unmountFrom } from '../disks/served/mount.ts';
-import { type Docker, isGone } from './daemon.ts';
+import { type Docker, isGoneError } from './daemon.ts';
 import { label, type Labels } from './labels.ts';
 
 /** One container, network or volume. */
@@ -64,7 +64,7 @@ export async function removeResources(resources: readonly DockerResource[]): Pro
     // network are gone.
     const refused = ofKind.filter((_, index) => firstOutcomes[index]!.status === 'rejected');
     for (const outcome of await Promise.allSettled(refused.map((resource) => resource.remove()))) {
-      if (outcome.status === 'rejected' && !isGone(outcome.reason)) throw outcome.reason;
+      if (outcome.status === 'rejected' && !isGoneError(outcome.reason)) throw outcome.reason;
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Finds volumes that were removed during the run, as by `docker system prune --volumes`. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { isGone } from './daemon.ts';
+import { isGoneError } from './daemon.ts';
 import { createDisks, diskName } from './disks.ts';
 import type { DockerRun } from './docker-run.ts';
 import { label } from './labels.ts';
@@ -41,7 +41,7 @@ async function reportLostVolumes(run: DockerRun, isClosed: () => boolean): Promi
       const isLost = await run.docker
         .getVolume(name)
         .inspect()
-        .then(({ Labels }) => Labels?.[label.run] !== run.runId, isGone);
+        .then(({ Labels }) => Labels?.[label.run] !== run.runId, isGoneError);
       if (isLost && !isClosed())
         storage?.report(`the disk of ${node}`, `the volume ${name} was removed`);
     }),

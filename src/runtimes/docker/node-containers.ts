@@ -30,13 +30,13 @@ import {
 } from './container.ts';
 import { copiesFor, readOnlyFilesFor } from './copies.ts';
 import { traceName } from './courier-service.ts';
-import { defaultDataFolder, temporaryFolder } from './data-folder.ts';
+import { defaultDataFolder, containerTemporaryFolder } from './data-folder.ts';
 import { diskName, emptyDiskOf } from './disks.ts';
 import {
   type DockerRun,
   type NetworkedRun,
   everyAddress,
-  nameOf,
+  dockerName,
   runFile,
   imageAt,
   userOfNodes,
@@ -224,7 +224,7 @@ function containerOf(
     ? demoContainer(module, run, support, node)
     : serverContainer(run, addressing, node, version);
   return {
-    name: nameOf(runId, node),
+    name: dockerName(runId, node),
     role: `node ${node}`,
     labels: run.labels,
     image: imageAt(run, node)[version],
@@ -283,7 +283,7 @@ function serverContainer(
     listenHost: everyAddress,
     clientAddress: addressing.client(node),
     dataFolder,
-    temporaryFolder,
+    temporaryFolder: containerTemporaryFolder,
     ipAddressOf: (to) => addressing.ipAddress({ from: node, to }),
   };
   const { command, environment, container } = launchSpec(run.spec, node, placement, version);
@@ -301,6 +301,6 @@ function serverContainer(
     ...present({ command, arguments: commandArguments }),
     environment,
     mounts: { [dataFolder]: diskName(run, node) },
-    temporaryFolder,
+    temporaryFolder: containerTemporaryFolder,
   };
 }

@@ -10,7 +10,7 @@
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { removeLockOf, removeRun } from '../leftovers/leftovers.ts';
-import { readRecord } from '../leftovers/run-record.ts';
+import { readRunRecord } from '../leftovers/run-record.ts';
 
 /** How many times the removal must succeed. */
 const passes = 8;
@@ -21,7 +21,7 @@ const failuresMax = 120;
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {});
 
 // The argument is the path of the file that describes the run. It is gone if the run has ended.
-const [run] = readRecord(process.argv[2]!);
+const [run] = readRunRecord(process.argv[2]!);
 const input = await text(process.stdin).catch(() => '');
 if (run === undefined || input.trim() === 'done') process.exit(0);
 

@@ -40,7 +40,7 @@ import { connectDocker, daemonMessage } from './daemon.ts';
 import { probeDaemon } from './daemon-probe.ts';
 import { watchDaemon } from './daemon-watch.ts';
 import { emptyDiskOf } from './disks.ts';
-import { type DockerRun, nameOf, type NewRun, userOfNodes } from './docker-run.ts';
+import { type DockerRun, dockerName, type NewRun, userOfNodes } from './docker-run.ts';
 import { nodeVersions } from '../versions.ts';
 import { type ContainerFaults, containerFaults } from './host-faults.ts';
 import { hiddenProcesses, pidOf } from './pid.ts';
@@ -232,7 +232,7 @@ async function prepare(run: NewRun, choice: ChosenNetwork, signal: AbortSignal):
   const network =
     choice === 'own'
       ? undefined
-      : await createNetwork(docker, nameOf(runId, 'network'), networkLabels);
+      : await createNetwork(docker, dockerName(runId, 'network'), networkLabels);
   const base = baseImageOf(spec);
   const triesPause = spec.needs.includes('nodes.pause');
   const daemon = await probeDaemon(run, { image: base, network: network?.name, triesPause });

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { environmentError } from '../../core/errors.ts';
 import type { SharedVolume } from '../../core/seams/role.ts';
 import { daemonMessage } from './daemon.ts';
-import { type DockerRun, nameOf } from './docker-run.ts';
+import { type DockerRun, dockerName } from './docker-run.ts';
 import { label } from './labels.ts';
 
 type ByMountPoint<T> = Readonly<Record<string, T>>;
@@ -22,7 +22,7 @@ export function sharedVolumesFor(
   return async (volumes, image) => {
     const mounts: Record<string, string> = {};
     for (const [target, volume] of Object.entries(volumes)) {
-      const name = names.get(volume.name) ?? nameOf(run.runId, `_shared-${names.size}`);
+      const name = names.get(volume.name) ?? dockerName(run.runId, `_shared-${names.size}`);
       names.set(volume.name, name);
       const key = volume.isEmpty ? name : `${name} ${image} ${target}`;
       if (!prepared.has(key)) {

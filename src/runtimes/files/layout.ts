@@ -9,7 +9,7 @@ import { isWithin } from '../../core/host/paths.ts';
 import type { HostMount } from '../../core/seams/role.ts';
 
 /** A file or folder that lasts as long as the run. */
-export interface Store {
+export interface MountStore {
   readonly path: string;
   /** Undefined for a folder that starts empty. */
   readonly copyOf: string | undefined;
@@ -21,7 +21,7 @@ export interface Bind {
 }
 
 export interface Layout {
-  readonly stores: readonly Store[];
+  readonly stores: readonly MountStore[];
   readonly binds: ReadonlyMap<NodeId, readonly Bind[]>;
 }
 
@@ -31,7 +31,7 @@ export function layoutOf(
   folder: string,
   diskOf: (node: NodeId) => string,
 ): Layout {
-  const stores = new Map<string, Store>();
+  const stores = new Map<string, MountStore>();
   // Returns the path of the store with this key, and plans a new store on first use.
   const storeFor = (key: string, copyOf?: string): string => {
     if (!stores.has(key)) stores.set(key, { path: join(folder, String(stores.size)), copyOf });

@@ -12,14 +12,14 @@ import { environmentError } from '../../core/errors.ts';
 import { isWithin } from '../../core/host/paths.ts';
 import type { Supervisor } from '../supervisor/supervisor.ts';
 import { copyFiles } from './copy.ts';
-import type { Store } from './layout.ts';
+import type { MountStore } from './layout.ts';
 
 /**
  * Returns the prefix of a command that enters the namespace, which ends with the supervisor.
  * Without root it is nested in the user namespace that `networkPrefix` enters.
  */
 export async function createStores(
-  stores: readonly Store[],
+  stores: readonly MountStore[],
   excluded: readonly string[],
   supervisor: Pick<Supervisor, 'started'>,
   networkPrefix: readonly string[],

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { startOf } from '../supervisor/group.ts';
+import { startTimeOf } from '../supervisor/group.ts';
 import { endedController, unusedPid } from './controller.fixture.ts';
 import { controllerState, thisController } from './controller.ts';
 import { isOnLocalDisk, thisKernel } from './kernel.ts';
@@ -86,7 +86,7 @@ describe.runIf(isOnLocalDisk(tmpdir()))('on a local disk', () => {
   const here = `@${hostname()}:${pidNamespace}`;
 
   test.each([
-    ['is alive', `${process.pid}:${startOf(process.pid)}${here}`, 'running'],
+    ['is alive', `${process.pid}:${startTimeOf(process.pid)}${here}`, 'running'],
     ['wrote its start in another zone', `${process.pid}:Mon Jan 1 09:00:00 2024${here}`, 'running'],
     ['has no process', `${unusedPid}:1${here}`, 'ended'],
     ['is on another host', `${unusedPid}:1@elsewhere:${pidNamespace}`, 'unknown'],

@@ -47,7 +47,7 @@ export function controllerState(controller: string, foundAt: string): Controller
   return probe(Number.parseInt(controller, 10)) === 'ESRCH' ? 'ended' : 'running';
 }
 
-export const isGone = (controller: string, foundAt: string): boolean =>
+export const hasControllerEnded = (controller: string, foundAt: string): boolean =>
   controllerState(controller, foundAt) === 'ended';
 
 /** Whether the pids that the controller has recorded mean the same processes here. */

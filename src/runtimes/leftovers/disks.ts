@@ -5,7 +5,7 @@
  */
 import { globSync, lstatSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { isGone, thisController } from './controller.ts';
+import { hasControllerEnded, thisController } from './controller.ts';
 
 const markerPath = (runFolder: string): string => join(runFolder, 'nodes', 'controller');
 
@@ -30,7 +30,7 @@ export const abandonedDisks = (outFolder: string): string[] =>
     { cwd: outFolder },
   )
     .map((mark) => join(outFolder, mark, '..', '..'))
-    .filter((run) => isGone(ownerOfDisks(run) ?? '', run));
+    .filter((run) => hasControllerEnded(ownerOfDisks(run) ?? '', run));
 
 /** The controller that the mark names; undefined if there is no readable mark. */
 export function ownerOfDisks(runFolder: string): string | undefined {

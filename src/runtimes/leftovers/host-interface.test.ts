@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { signalNode, startOf } from '../supervisor/group.ts';
+import { signalNode, startTimeOf } from '../supervisor/group.ts';
 import { connectHost, openNamespaces } from '../network/namespaces/namespaces.ts';
 import { endedController } from './controller.fixture.ts';
 import { keepersGroup, removeHostInterface } from './host-interface.ts';
@@ -27,7 +27,7 @@ test.runIf(hasNetworks)(
     const onHost = `/sys/class/net/dsp${await connectHost(hub, process.pid)}`;
     removeHostInterface(recordOf(hub, 'of an earlier process'));
     expect(existsSync(onHost)).toBe(true);
-    removeHostInterface(recordOf(hub, startOf(hub)!));
+    removeHostInterface(recordOf(hub, startTimeOf(hub)!));
     expect(existsSync(onHost)).toBe(false);
   },
 );

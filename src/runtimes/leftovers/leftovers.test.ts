@@ -13,13 +13,13 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { groupState, startOf } from '../supervisor/group.ts';
+import { groupState, startTimeOf } from '../supervisor/group.ts';
 import { endedController } from './controller.fixture.ts';
 import { thisController } from './controller.ts';
 import { abandonedDisks, diskBytes, markDisks, removeDisks } from './disks.ts';
 import { removeLeftovers } from './leftovers.ts';
 import { privateFolder, privateFolders } from './own-folder.ts';
-import { abandonedRuns, recordRun, writeRecord } from './run-record.ts';
+import { abandonedRuns, recordRun, writeRunRecord } from './run-record.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 import { unfinishedRecords } from './undo-record.ts';
 
@@ -40,9 +40,9 @@ describe('the next run', () => {
   async function recorded(controller: string, start?: string) {
     const sleeper = spawn('sleep', ['60'], { detached: true, stdio: 'ignore' });
     const pid = sleeper.pid!;
-    await vi.waitUntil(() => startOf(pid) !== undefined);
-    const groups = [{ pid, start: start ?? startOf(pid)!, what: 'n1' }];
-    writeRecord({ ...recordRun('process', 'test', folder), controller, groups });
+    await vi.waitUntil(() => startTimeOf(pid) !== undefined);
+    const groups = [{ pid, start: start ?? startTimeOf(pid)!, what: 'n1' }];
+    writeRunRecord({ ...recordRun('process', 'test', folder), controller, groups });
     return pid;
   }
 
@@ -68,8 +68,8 @@ describe('the next run', () => {
   test('logs a leftover that cannot be measured or removed, and removes the others', async () => {
     const broken = join(folder, 'loop');
     symlinkSync(broken, broken);
-    writeRecord({ ...recordRun('process', 'broken', broken), controller: gone });
-    writeRecord({ ...recordRun('process', 'intact', folder), controller: gone });
+    writeRunRecord({ ...recordRun('process', 'broken', broken), controller: gone });
+    writeRunRecord({ ...recordRun('process', 'intact', folder), controller: gone });
     const lines: string[] = [];
     await removeLeftovers((line) => lines.push(line));
     expect(lines).toEqual([

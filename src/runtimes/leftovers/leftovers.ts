@@ -6,7 +6,7 @@
 import { messageOf } from '../../core/errors.ts';
 import { signalNode } from '../supervisor/group.ts';
 import { runTag, signalTagged } from '../supervisor/tags.ts';
-import { controllerState, isGone } from './controller.ts';
+import { controllerState, hasControllerEnded } from './controller.ts';
 import { abandonedDisks, diskBytes, ownerOfDisks, removeDisks } from './disks.ts';
 import { removeHostInterface } from './host-interface.ts';
 import { removeEndedLocks } from './lock.ts';
@@ -80,7 +80,7 @@ export async function removeLeftovers(log: (line: string) => void): Promise<void
   removeLeftoverLocks();
 }
 
-export const removeLeftoverLocks = (): void => removeEndedLocks(isGone);
+export const removeLeftoverLocks = (): void => removeEndedLocks(hasControllerEnded);
 
 /** For a reaper, which knows that its controller has ended. */
 export const removeLockOf = (controller: string): void =>

@@ -6,8 +6,13 @@
  */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { startOf } from '../supervisor/group.ts';
-import { isGone, isOutsideThisContainer, sharesPids, thisController } from './controller.ts';
+import { startTimeOf } from '../supervisor/group.ts';
+import {
+  hasControllerEnded,
+  isOutsideThisContainer,
+  sharesPids,
+  thisController,
+} from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
 import { privateEntries, privateFolder } from './own-folder.ts';
 
@@ -35,7 +40,7 @@ export function recordRun(runtime: RunRecord['runtime'], runId: string, folder: 
   const path = join(privateFolder(), runId + suffix);
   const controller = thisController();
   const record = { path, runId, runtime, controller, folder: resolve(folder), groups: [] };
-  writeRecord(record);
+  writeRunRecord(record);
   return record;
 }
 
@@ -47,7 +52,7 @@ export const temporaryFolderOf = ({ path }: Pick<RunRecord, 'path'>): string =>
   join(dirname(path), `t${basename(path).slice(0, 7)}`);
 
 /** Replaces the record atomically. */
-export function writeRecord(record: RunRecord): void {
+export function writeRunRecord(record: RunRecord): void {
   writeFileSync(`${record.path}.tmp`, JSON.stringify(record));
   renameSync(`${record.path}.tmp`, record.path);
 }
@@ -60,10 +65,10 @@ export function removeRecord({ path }: Pick<RunRecord, 'path'>): void {
 export const readRecords = (): RunRecord[] =>
   privateEntries()
     .filter((path) => path.endsWith(suffix))
-    .flatMap(readRecord);
+    .flatMap(readRunRecord);
 
 /** Empty if the run has ended in the meantime, or the file is not a record. */
-export function readRecord(path: string): RunRecord[] {
+export function readRunRecord(path: string): RunRecord[] {
   try {
     const record = { ...(JSON.parse(readFileSync(path, 'utf8')) as RunRecord), path };
     const { runId, controller, folder, groups } = record;
@@ -80,11 +85,13 @@ export function readRecord(path: string): RunRecord[] {
  */
 export const abandonedRuns = (): RunRecord[] =>
   readRecords().filter(
-    ({ controller, path }) => isGone(controller, path) && !isOutsideThisContainer(controller),
+    ({ controller, path }) =>
+      hasControllerEnded(controller, path) && !isOutsideThisContainer(controller),
   );
 
 /** The groups of a record that certainly still run, in this process's pid namespace. */
 export const liveGroups = ({ controller, groups }: RunRecord): RecordedGroup[] =>
   sharesPids(controller) ? groups.filter(({ pid, start }) => isAlive(pid, start)) : [];
 
-const isAlive = (pid: number, start: string): boolean => Boolean(start) && startOf(pid) === start;
+const isAlive = (pid: number, start: string): boolean =>
+  Boolean(start) && startTimeOf(pid) === start;

@@ -1,7 +1,7 @@
 /** Temporary folders of runs. A folder's name identifies the process that owns it. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { isGone, thisController } from './controller.ts';
+import { hasControllerEnded, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
 import { privateEntries, privateFolder } from './own-folder.ts';
 
@@ -30,7 +30,7 @@ export function temporaryFolder(): Disposable & { readonly path: string } {
 /** The folders whose process has ended. */
 export const abandonedFolders = (): string[] =>
   privateEntries().filter(
-    (path) => basename(path).includes(separator) && isGone(ownerOfFolder(path), path),
+    (path) => basename(path).includes(separator) && hasControllerEnded(ownerOfFolder(path), path),
   );
 
 export const ownerOfFolder = (path: string): string =>

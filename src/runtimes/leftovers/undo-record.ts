@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { environmentError } from '../../core/errors.ts';
-import { isGone, isThisController, thisController } from './controller.ts';
+import { hasControllerEnded, isThisController, thisController } from './controller.ts';
 import { releaseUnusedLocks } from './lock.ts';
 import { privateEntries, privateFolder } from './own-folder.ts';
 
@@ -43,13 +43,13 @@ export function claimNodes(folder: string, addresses: readonly string[]): Claim 
     (each) => each.path !== path && each.addresses.some((one) => addresses.includes(one)),
   );
   if (other !== undefined) {
-    forget(record);
+    removeUndoRecord(record);
     throw refusal(other);
   }
   return {
     save: (faults) => write((record = { ...record, faults })),
     release: () =>
-      record.faults.length === 0 ? forget(record) : write({ ...record, hasEnded: true }),
+      record.faults.length === 0 ? removeUndoRecord(record) : write({ ...record, hasEnded: true }),
   };
 }
 
@@ -74,10 +74,11 @@ export const unfinishedRecords = (alsoOwn = false): UndoRecord[] =>
 
 /** Removes the records of runs that were killed while no fault was active. */
 export function removeEmptyRecords(): void {
-  for (const record of readAll()) if (record.faults.length === 0 && isOver(record)) forget(record);
+  for (const record of readAll())
+    if (record.faults.length === 0 && isOver(record)) removeUndoRecord(record);
 }
 
-export function forget({ path }: UndoRecord): void {
+export function removeUndoRecord({ path }: UndoRecord): void {
   rmSync(path, { force: true });
   releaseUnusedLocks();
 }
@@ -90,7 +91,7 @@ export const undoLines = (records: readonly UndoRecord[]): string[] =>
   ]);
 
 const isOver = ({ hasEnded, controller, path }: UndoRecord): boolean =>
-  hasEnded || isGone(controller, path);
+  hasEnded || hasControllerEnded(controller, path);
 
 function write(record: UndoRecord): void {
   writeFileSync(`${record.path}.tmp`, JSON.stringify(record), { mode: 0o600 });

@@ -10,7 +10,7 @@ import { nodeIds, type NodeId } from '../../core/model/ids.ts';
 import type { ServerNode, Role } from '../../core/seams/role.ts';
 import type { NodeConfig } from '../../core/seams/system.ts';
 import { nodeFolder } from '../nodes.ts';
-import { commandOf, dataFolderOf, withoutNames } from './commands.ts';
+import { nodeCommandOf, dataFolderOf, withoutNames } from './commands.ts';
 import { noHostsFile } from './hosts-file.ts';
 import type { AddressPlan } from '../network/places.ts';
 
@@ -52,7 +52,7 @@ describe('the command of a server', () => {
   const of = (server: Partial<Role> = {}) => {
     const node = { ports, command, ...server };
     const system = withServer(replicatedLog, node);
-    return commandOf(
+    return nodeCommandOf(
       clusterSpec({ system, runFolder: folder, options: { fast: 'true' } }),
       places,
       n1,
@@ -128,15 +128,15 @@ test('a server finds its temporary folder empty at each start', () => {
   const node = { ports: { client: 1, peers: [] }, command: () => ['true'] };
   const spec = clusterSpec({ system: withServer(replicatedLog, node), runFolder: folder });
   const temporary = join(folder, 'tmp');
-  commandOf(spec, places, n1, temporary);
+  nodeCommandOf(spec, places, n1, temporary);
   writeFileSync(join(temporary, 'n1', 'server.sock'), '');
-  commandOf(spec, places, n1, temporary);
+  nodeCommandOf(spec, places, n1, temporary);
   expect(readdirSync(join(temporary, 'n1'))).toEqual([]);
 });
 
 test("the command of a program of ours tells it its links' addresses, and to end with the controller", () => {
   const spec = clusterSpec({ system: replicatedLog, runFolder: folder });
-  const { file, environment } = commandOf(spec, places, n2, join(folder, 'tmp'));
+  const { file, environment } = nodeCommandOf(spec, places, n2, join(folder, 'tmp'));
   expect(file).toBe(process.execPath);
   expect(JSON.parse(environment['DSP_NODE']!) as NodeConfig).toMatchObject({
     id: n2,

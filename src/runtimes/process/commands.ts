@@ -28,7 +28,7 @@ export const dataFolderOf = ({ runFolder }: Pick<ClusterSpec, 'runFolder'>, node
  * Builds the command that starts the node. `temporaryFolder` belongs to the run, and each server
  * gets a subfolder in it.
  */
-export function commandOf(
+export function nodeCommandOf(
   spec: ClusterSpec,
   addressPlan: AddressPlan,
   node: NodeId,

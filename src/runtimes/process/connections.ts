@@ -1,7 +1,7 @@
 /** Looks up the TCP sockets of a process group in /proc. Linux only. */
 import { readdirSync, readlinkSync } from 'node:fs';
 import { readTcpListeners, readTcpTable, tcpTablesOf } from '../tcp-table.ts';
-import { membersOf } from '../supervisor/group.ts';
+import { groupMembersOf } from '../supervisor/group.ts';
 
 /** The remote hosts of the group's established connections. */
 export const connectedHosts = (leader: number): readonly string[] =>
@@ -14,7 +14,7 @@ function ofGroup<Socket extends { readonly inode: string }>(
   leader: number,
   read: (table: string) => readonly Socket[],
 ): readonly Socket[] {
-  const sockets = new Set(membersOf(leader).flatMap(socketsOf));
+  const sockets = new Set(groupMembersOf(leader).flatMap(socketsOf));
   return read(tcpTablesOf(process.pid)).filter(({ inode }) => sockets.has(inode));
 }
 

@@ -70,7 +70,7 @@ export interface NodeProcess extends RunningNode {
 }
 
 /** Starts the command, through `launcher`. The caller has to wait until the node is ready. */
-export function startNode(
+export function startNodeProcess(
   command: NodeCommand,
   supervisor: Supervisor,
   launcher: readonly string[] = [],

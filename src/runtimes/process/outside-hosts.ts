@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { NodeId } from '../../core/model/ids.ts';
 import { hostNamesOf } from '../../core/model/roles.ts';
 import type { ClusterSpec } from '../../core/seams/runtime.ts';
-import { placeholder } from '../network/egress/names.ts';
+import { placeholderAddress } from '../network/egress/names.ts';
 import { allowedNames } from '../network/egress/policy.ts';
 import { nodeFolder } from '../nodes.ts';
 import { withoutNames } from './commands.ts';
@@ -21,7 +21,7 @@ export function addOutsideHosts(spec: ClusterSpec, node: NodeId): void {
   const roleNames = spec.topology.nodes.flatMap((each) => hostNamesOf(spec, each));
   const names = allowed.filter((name) => !roleNames.some((each) => each.toLowerCase() === name));
   const file = join(nodeFolder(spec.runFolder, node), 'hosts');
-  const added = names.map((name) => `${placeholder(allowed.indexOf(name))} ${name}`);
+  const added = names.map((name) => `${placeholderAddress(allowed.indexOf(name))} ${name}`);
   const others = withoutNames(readFileSync(file, 'utf8'), names);
   writeFileSync(file, `${[...others, ...added].join('\n')}\n`);
 }

@@ -36,11 +36,11 @@ import { dataSince, nodeFolder } from '../nodes.ts';
 import { besideLinks } from './beside-links.ts';
 import { clocksOfServers } from '../clocks/clocks.ts';
 import { nodeVersions } from '../versions.ts';
-import { commandOf, dataFolderOf } from './commands.ts';
+import { nodeCommandOf, dataFolderOf } from './commands.ts';
 import { type DisksOfServers, disksOfServers } from '../disks/served/disks-of-servers.ts';
 import { refuseFewFiles } from './file-limit.ts';
 import { foreignPathIn } from './foreign-files.ts';
-import { type NodeCommand, type NodeProcess, startNode } from './node-process.ts';
+import { type NodeCommand, type NodeProcess, startNodeProcess } from './node-process.ts';
 import { hasHostsFiles, noHostsFile } from './hosts-file.ts';
 import { addOutsideHosts } from './outside-hosts.ts';
 import { forbidsNetworks, addressPlanForServices } from './service-ports.ts';
@@ -136,7 +136,7 @@ async function openBackend(
     launch: withSnapshots(spec, { links, files, disks, isolated }, async (node, variables) => {
       if (roleAt(spec, node).external) return launchExternal(node);
       const version = versions.of(node);
-      const command = commandOf(
+      const command = nodeCommandOf(
         spec,
         addressPlan,
         node,
@@ -148,7 +148,7 @@ async function openBackend(
       assertions.beforeStart(node);
       const mounted = (await disks?.mounted(command)) ?? command;
       const environment = { ...mounted.environment, ...variables };
-      const started = startNode(
+      const started = startNodeProcess(
         { ...mounted, environment, ...daemons },
         supervisor,
         clocks?.launcher,

@@ -2,7 +2,7 @@
 import type { DspError } from '../../core/errors.ts';
 import { clientsHost, type NodeId } from '../../core/model/ids.ts';
 import type { MessageBody, MessageCalls, ResponseFields } from '../../core/seams/stdio.ts';
-import { exactBody, type Message, messageOf, protocolError } from './message.ts';
+import { exactBody, type Message, createMessage, protocolError } from './message.ts';
 import type { MessageNetwork } from './network.ts';
 
 export interface MessageClient extends MessageCalls {
@@ -46,7 +46,7 @@ export function messageClient(
       const current = { id: ++lastId, type: body.type, fields, resolve };
       pending = current;
       signal.addEventListener('abort', abort);
-      network.send(clientsHost, messageOf(name, node, { ...body, msg_id: current.id }));
+      network.send(clientsHost, createMessage(name, node, { ...body, msg_id: current.id }));
       try {
         return await promise;
       } finally {

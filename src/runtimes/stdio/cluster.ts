@@ -11,7 +11,7 @@ import { StartError } from '../../core/host/start-error.ts';
 import { nsPerMs } from '../../core/time.ts';
 import type { HealthChecks } from '../health.ts';
 import { messageClient } from './client.ts';
-import { type Message, messageOf, protocolPage } from './message.ts';
+import { type Message, createMessage, protocolPage } from './message.ts';
 import { MessageNetwork, type NetworkOptions } from './network.ts';
 
 /** The callbacks through which a runtime reports on one process of a node. */
@@ -199,7 +199,7 @@ function explainStartError(
       `${exitHint?.() ?? 'a node must read stdin for as long as it is open'}; ${logs}`,
     );
   const { type } = awaited;
-  const { line } = messageOf('c1', node, { ...awaited, msg_id: 1 });
+  const { line } = createMessage('c1', node, { ...awaited, msg_id: 1 });
   const quoted = type === 'init' ? ` ${line}` : ` the message ${type}`;
   return environmentError(
     `${node} did not respond to${quoted} within ${spec.readyTimeoutMs / 1000} s: expected ${type}_ok with its msg_id as in_reply_to`,

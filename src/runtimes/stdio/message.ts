@@ -51,7 +51,7 @@ const noFields: Readonly<Record<string, unknown>> = {};
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-export const messageOf = (src: string, dest: string, body: MessageBody): Message => ({
+export const createMessage = (src: string, dest: string, body: MessageBody): Message => ({
   src,
   dest,
   body,

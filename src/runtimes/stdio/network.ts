@@ -8,8 +8,8 @@ import type { ClusterSpec, Links } from '../../core/seams/runtime.ts';
 import type { MessageBody, MessageCounts, StdioSettings } from '../../core/seams/stdio.ts';
 import { type Clock, nsPerMs } from '../../core/time.ts';
 import { networkFaults, type NetworkFaults } from './faults.ts';
-import { exactBody, type Message, messageOf, parseMessage, protocolError } from './message.ts';
-import { type Service, servicesOf } from './services.ts';
+import { exactBody, type Message, createMessage, parseMessage, protocolError } from './message.ts';
+import { type MaelstromService, servicesOf } from './services.ts';
 
 export interface Transit {
   readonly from: HostId;
@@ -30,7 +30,7 @@ export interface NetworkOptions {
 }
 
 /** Delivers a message to a client or a node. Returns false if it cannot accept the message. */
-export type Receiver = (message: Message, sender: HostId) => boolean;
+export type MessageReceiver = (message: Message, sender: HostId) => boolean;
 
 export class MessageNetwork {
   readonly #settings: StdioSettings;
@@ -38,8 +38,8 @@ export class MessageNetwork {
   readonly #nodes: ReadonlySet<string>;
   readonly #random: Random;
   readonly #faults: NetworkFaults;
-  readonly #services: ReadonlyMap<string, Service>;
-  readonly #receivers = new Map<string, Receiver>();
+  readonly #services: ReadonlyMap<string, MaelstromService>;
+  readonly #receivers = new Map<string, MessageReceiver>();
   readonly #counts = { clients: 0, servers: 0, dropped: 0 };
   /** The arrival time of the last message, by sender and receiver. Used to preserve order. */
   readonly #lastArrivalMs = new Map<string, number>();
@@ -66,7 +66,7 @@ export class MessageNetwork {
   }
 
   /** Without a receiver, messages to the name are lost. */
-  listen(name: string, receiver: Receiver | undefined): void {
+  listen(name: string, receiver: MessageReceiver | undefined): void {
     if (receiver === undefined) this.#receivers.delete(name);
     else this.#receivers.set(name, receiver);
   }
@@ -163,7 +163,7 @@ export class MessageNetwork {
       ...service(message.src, request),
       in_reply_to: request['msg_id'],
     };
-    this.send(to, messageOf(to, message.src, response));
+    this.send(to, createMessage(to, message.src, response));
   }
 
   #report(transit: Transit): void {

@@ -12,7 +12,7 @@ import { emptyFolder, hasFileNewerThan } from '../disks/model/empty-folder.ts';
 import { markDisks } from '../leftovers/disks.ts';
 import { nodeFolder } from '../nodes.ts';
 import { dataFolderOf } from '../process/commands.ts';
-import { type NodeProcess, startNode } from '../process/node-process.ts';
+import { type NodeProcess, startNodeProcess } from '../process/node-process.ts';
 import type { Delivery } from '../delivery.ts';
 import { superviseRun, type Supervisor } from '../supervisor/supervisor.ts';
 import { stdioCluster, type StdioCluster, stdioSettingsOf } from './cluster.ts';
@@ -31,7 +31,7 @@ export const withStdioNodes = (runtime: Runtime, onDelivery: OnDelivery): Runtim
       : startCluster(spec, async (resources) => openBackend(spec, onDelivery, resources), signal),
 });
 
-export const echo = (line: string): void =>
+export const echoToTerminal = (line: string): void =>
   void process.stderr.write(`${visibleLine(redactor().text(line))}\n`);
 
 function openBackend(
@@ -47,7 +47,9 @@ function openBackend(
   const supervisor = resources.use(superviseRun(runFolder));
   for (const node of settings.echoed.has('stderr') ? topology.nodes : [])
     resources.use(
-      echoLog(join(nodeFolder(runFolder, node), 'stderr.log'), (line) => echo(`${node}: ${line}`)),
+      echoLog(join(nodeFolder(runFolder, node), 'stderr.log'), (line) =>
+        echoToTerminal(`${node}: ${line}`),
+      ),
     );
   const cluster = resources.use(
     stdioCluster(
@@ -57,7 +59,7 @@ function openBackend(
         clock: hostClock,
         jitterMs: 0,
         onTransit: onDelivery && ((transit) => onDelivery(deliveryOf(transit))),
-        echo,
+        echo: echoToTerminal,
       },
       () => interpreterHint(command[0]!),
     ),
@@ -91,7 +93,7 @@ function launch(
   supervisor: Supervisor,
 ): NodeProcess {
   const dataFolder = resolve(dataFolderOf(spec, node));
-  const started = startNode(
+  const started = startNodeProcess(
     {
       node,
       file: file!,

@@ -9,12 +9,12 @@ import { type Clock, nsPerMs } from '../../core/time.ts';
 import { isObject } from './message.ts';
 
 /** Returns the body of the response, without `in_reply_to`. */
-export type Service = (client: string, request: MessageBody) => MessageBody;
+export type MaelstromService = (client: string, request: MessageBody) => MessageBody;
 
 export const servicesOf = (
   random: Random,
   clock: Pick<Clock, 'now'>,
-): ReadonlyMap<string, Service> =>
+): ReadonlyMap<string, MaelstromService> =>
   new Map([
     ['lin-kv', linearizableStore()],
     ['seq-kv', sequentialStore(random.fork('seq-kv'))],
@@ -52,7 +52,7 @@ const error = (code: number, text: string): MessageBody => ({ type: 'error', cod
  */
 function store(
   handle: (client: string, key: string, request: MessageBody) => MessageBody,
-): Service {
+): MaelstromService {
   return (client, request) => {
     if (!['read', 'write', 'cas'].includes(request.type))
       return error(10, `this service has read, write and cas, not ${canonicalJson(request.type)}`);
@@ -70,7 +70,7 @@ const canonicalJson = (value: unknown): string =>
       : each,
   );
 
-function linearizableStore(): Service {
+function linearizableStore(): MaelstromService {
   const cells = new Map<string, Cell>();
   return store((_, key, request) => {
     const [response, cell] = apply(request, cells.get(key));
@@ -87,7 +87,7 @@ const lagMax = 32;
  * Only a request that would change that state runs on the newest one instead, so rewriting an old
  * value does not bring a client up to date.
  */
-function sequentialStore(random: Random): Service {
+function sequentialStore(random: Random): MaelstromService {
   // The store's states are numbered, and each change creates the next one. `versions` has each
   // key's recent values with the state in which they were written, and `seen` has the last state
   // that each client saw.
@@ -127,7 +127,7 @@ interface Replicated {
 }
 
 /** `lww-kv`. Each request goes to a random replica. Gossip is simulated when a key is used. */
-function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): Service {
+function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): MaelstromService {
   const keys = new Map<string, Replicated>();
   const anyReplica = (): number => random.integer(0, replicaCount - 1);
   const empty = { writtenMs: -Infinity, cell: undefined };
@@ -160,7 +160,7 @@ function lastWriteWinsStore(random: Random, clock: Pick<Clock, 'now'>): Service 
   });
 }
 
-function timestampOracle(): Service {
+function timestampOracle(): MaelstromService {
   let next = 0;
   return (_, { type }) =>
     type === 'ts'

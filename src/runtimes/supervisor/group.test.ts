@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { spawn } from 'node:child_process';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { groupState, membersOf, signalLeader, signalNode } from './group.ts';
+import { groupState, groupMembersOf, signalLeader, signalNode } from './group.ts';
 import { psRows } from './process-table.ts';
 
 const server = `
@@ -21,7 +21,7 @@ test.runIf(process.platform === 'linux')(
       const [printed] = (await once(leader.stdout, 'data')) as [Buffer];
       const backend = Number(printed.toString());
       const both = () => [pid, backend].map(groupState);
-      expect(new Set(membersOf(pid))).toEqual(new Set([pid, backend]));
+      expect(new Set(groupMembersOf(pid))).toEqual(new Set([pid, backend]));
       signalNode(pid, 'SIGSTOP');
       await vi.waitUntil(() => both().every((state) => state === 'stopped'));
       signalNode(pid, 'SIGCONT');

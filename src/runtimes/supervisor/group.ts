@@ -10,7 +10,7 @@ export type GroupState = 'running' | 'stopped' | 'gone';
 /** Sends a signal to every process of the node and returns their pids. */
 export function signalNode(leader: number, signal: NodeJS.Signals): readonly number[] {
   if (stopsFirst(signal)) send(-leader, 'SIGSTOP');
-  const members = signalAll(() => membersOf(leader), signal);
+  const members = signalAll(() => groupMembersOf(leader), signal);
   send(-leader, signal);
   return members;
 }
@@ -36,7 +36,7 @@ const stopsFirst = (signal: NodeJS.Signals): boolean =>
  * gets the signal, because `unshare` ignores SIGINT and SIGTERM and forwards nothing.
  */
 export function signalLeader(leader: number, signal: NodeJS.Signals): void {
-  const members = fromProc(leader)?.name === 'unshare' ? membersOf(leader) : [];
+  const members = fromProc(leader)?.name === 'unshare' ? groupMembersOf(leader) : [];
   send(members.find((pid) => parentOf(pid) === leader) ?? leader, signal);
 }
 
@@ -95,7 +95,7 @@ function stateOf(letter: string | undefined): GroupState {
 }
 
 /** The processes of the group and all their descendants. */
-export function membersOf(leader: number): readonly number[] {
+export function groupMembersOf(leader: number): readonly number[] {
   const all = allProcesses();
   const members = new Set<number>();
   // Repeat until no descendant is added, because a child may be listed before its parent.
@@ -109,7 +109,7 @@ export function membersOf(leader: number): readonly number[] {
 
 /** The CPU time of a node's processes and of their finished children. Linux only. */
 export function cpuSecondsOf(leader: number): number {
-  const members = process.platform === 'linux' ? membersOf(leader) : [];
+  const members = process.platform === 'linux' ? groupMembersOf(leader) : [];
   return members.reduce((sum, pid) => sum + (fromProc(pid)?.cpuTicks ?? 0), 0) / ticksPerSecond;
 }
 
@@ -119,7 +119,7 @@ const ticksPerSecond = 100;
  * The start time of a process, which distinguishes it from a later one with the same pid. Undefined
  * if it cannot be read, and for a process that has ended, including a zombie.
  */
-export function startOf(pid: number): string | undefined {
+export function startTimeOf(pid: number): string | undefined {
   const status = processStatus(pid);
   return stateOf(status?.state) === 'gone' ? undefined : status?.start || undefined;
 }

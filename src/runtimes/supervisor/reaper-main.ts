@@ -9,7 +9,7 @@
 import { createInterface } from 'node:readline';
 import { removeHostInterface } from '../leftovers/host-interface.ts';
 import { removeLockOf, removeRun } from '../leftovers/leftovers.ts';
-import { readRecord } from '../leftovers/run-record.ts';
+import { readRunRecord } from '../leftovers/run-record.ts';
 import { writersOfLogs } from '../leftovers/unrecorded.ts';
 import { signalNode } from './group.ts';
 import { fromProc } from './process-table.ts';
@@ -27,7 +27,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 
 // There is no record after an orderly end, or if a dsp in another container was faster.
 const path = process.argv[2]!;
-const [run] = readRecord(path);
+const [run] = readRunRecord(path);
 if (run !== undefined) {
   removeHostInterface(run);
   // A process that was started but not reported yet is found by the log file that it writes.

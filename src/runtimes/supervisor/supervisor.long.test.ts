@@ -15,7 +15,7 @@ import {
 } from '../leftovers/run-record.ts';
 import { startReaper } from '../reaper.ts';
 import { groupState } from './group.ts';
-import { startNode } from '../process/node-process.ts';
+import { startNodeProcess } from '../process/node-process.ts';
 import { superviseRun, type Supervisor } from './supervisor.ts';
 
 const program = (name: string) =>
@@ -26,7 +26,7 @@ beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-test-'))));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const start = (name: string, supervisor: Supervisor, nodeFolder = folder) =>
-  startNode(
+  startNodeProcess(
     {
       node: nodeId(1),
       file: process.execPath,

@@ -10,10 +10,10 @@ import {
   recordRun,
   type RunRecord,
   temporaryFolderOf,
-  writeRecord,
+  writeRunRecord,
 } from '../leftovers/run-record.ts';
 import { startReaper } from '../reaper.ts';
-import { signalNode, startOf } from './group.ts';
+import { signalNode, startTimeOf } from './group.ts';
 import { nodeTag } from './tags.ts';
 
 export interface Supervisor extends AsyncDisposable {
@@ -43,7 +43,7 @@ export function superviseRun(folder: string): Supervisor {
     temporaryFolder: temporaryFolderOf(record),
     started(pid, description) {
       reaper.stdin.write(`+${pid}\n`);
-      groups.set(pid, { pid, start: startOf(pid) ?? '', what: description });
+      groups.set(pid, { pid, start: startTimeOf(pid) ?? '', what: description });
       updateRecord(current());
     },
     ended(pid) {
@@ -70,7 +70,7 @@ export function superviseRun(folder: string): Supervisor {
  */
 function updateRecord(record: RunRecord): void {
   try {
-    writeRecord(record);
+    writeRunRecord(record);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }

@@ -3,7 +3,7 @@
  * seccomp filter that stops a thread for the tracer at exactly these calls.
  */
 import { calls, realtime, wallClocks } from './kernel.ts';
-import { argumentRegisters, register, type Registers } from './thread.ts';
+import { argumentRegisters, registerIndex, type Registers } from './thread.ts';
 
 /** Holds if the masked lower 32 bits of an argument have the value. */
 interface Condition {
@@ -75,7 +75,7 @@ export function datedCallOf(registers: Registers): DatedCall | undefined {
     const half = BigInt.asIntN(32, argumentOf(registers, argument));
     return (Number(half) & mask) === value;
   };
-  const callNumber = Number(registers[register.call]);
+  const callNumber = Number(registers[registerIndex.call]);
   return datedCalls.find(({ number, when }) => number === callNumber && when.every(holds));
 }
 
@@ -141,7 +141,7 @@ function assemble(block: readonly Instruction[]): Buffer {
 }
 
 /** An array of `struct sock_filter`. */
-export const filter: Buffer = Buffer.concat([
+export const seccompFilter: Buffer = Buffer.concat([
   // Calls of other architectures are allowed.
   assemble([
     [load, architectureAt],

@@ -1,5 +1,5 @@
 /** Executes system calls inside a stopped thread for the tracer, and then restores the thread. */
-import { argumentRegisters, Killed, register, type Stop, type Thread } from './thread.ts';
+import { argumentRegisters, Killed, registerIndex, type Stop, type Thread } from './thread.ts';
 
 /** Resolves with the negated `errno` after a failure. */
 export type Inject = (number: number, ...args: readonly number[]) => Promise<number>;
@@ -20,17 +20,17 @@ export async function injecting(
   thread.blockedSignals = allSignals;
   await work(async (number, ...args) => {
     const changed = registers.slice();
-    changed[register.instruction] = BigInt(instruction);
+    changed[registerIndex.instruction] = BigInt(instruction);
     // rax holds the call's number on entry, and its result on exit.
-    changed[register.result] = BigInt(number);
+    changed[registerIndex.result] = BigInt(number);
     // Keeps the kernel from restarting the call that the trap has interrupted.
-    changed[register.call] = -1n;
+    changed[registerIndex.call] = -1n;
     for (const [n, index] of argumentRegisters.entries()) changed[index] = BigInt(args[n] ?? 0);
     thread.registers = changed;
     // The thread stops twice: when it enters the call, and when it leaves it.
     await runUntil(thread, 'system-call');
     await runUntil(thread, 'system-call');
-    return Number(thread.registers[register.result]);
+    return Number(thread.registers[registerIndex.result]);
   });
   thread.registers = registers;
   // The kernel restarts an interrupted call on its way out of a trap, and not out of other stops.

@@ -12,7 +12,7 @@ import { messageOf } from '../../../core/errors.ts';
 import { serveParent } from '../../../core/host/rpc.ts';
 import { otherFaults, type TracerApi, type TracerFailure } from '../messages.ts';
 import { loadNative } from './kernel.ts';
-import { Tracer } from './tracer.ts';
+import { ClockTracer } from './tracer.ts';
 
 const advanceMs = 50;
 
@@ -20,7 +20,7 @@ const fail = (why: string, hint = otherFaults): void =>
   void process.send!({ why, hint } satisfies TracerFailure, () => {});
 const onError = (error: unknown): void =>
   fail(`the clocks of servers cannot be changed: ${messageOf(error)}`);
-const tracer = new Tracer(fail);
+const tracer = new ClockTracer(fail);
 
 process.on('uncaughtException', onError);
 let lastCall: Promise<unknown> = Promise.resolve();

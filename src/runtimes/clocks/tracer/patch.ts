@@ -10,7 +10,7 @@
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { changesOffset, settingsBytes, stateBytes, stateOffset } from '../settings.ts';
-import { filter } from './dated-calls.ts';
+import { seccompFilter } from './dated-calls.ts';
 import type { Inject } from './inject.ts';
 import { calls, words } from './kernel.ts';
 import type { Memory } from './memory.ts';
@@ -144,8 +144,8 @@ export class Patch {
   async installFilter(inject: Inject): Promise<void> {
     // A 16-byte `struct sock_fprog`: the number of 8-byte instructions, and their address, which is
     // directly behind it.
-    const program = words(BigInt(filter.length / 8), BigInt(this.scratch + 16));
-    this.memory.write(this.scratch, Buffer.concat([program, filter]));
+    const program = words(BigInt(seccompFilter.length / 8), BigInt(this.scratch + 16));
+    this.memory.write(this.scratch, Buffer.concat([program, seccompFilter]));
     const install = () => inject(calls.seccomp, setModeFilter, filterFlags, this.scratch);
     let result = await install();
     if (result === -constants.errno.EACCES) {

@@ -58,7 +58,7 @@ export function nextStop(): Stop | undefined {
 }
 
 /** Indexes into `user_regs_struct`, which has 27 registers: rax, orig_rax and rip. */
-export const register = { result: 10, call: 15, instruction: 16 } as const;
+export const registerIndex = { result: 10, call: 15, instruction: 16 } as const;
 /** The indexes of a system call's six arguments: rdi, rsi, rdx, r10, r8 and r9. */
 export const argumentRegisters: readonly number[] = [14, 13, 12, 7, 9, 8];
 export type Registers = BigInt64Array;

@@ -36,7 +36,7 @@ export function clockOfTimer(thread: number, call: number, id: number): number |
   }
 }
 
-export class Timers {
+export class AbsoluteTimers {
   readonly #timers = new Map<string, Timer>();
 
   add(timer: Timer): void {

@@ -17,8 +17,8 @@ import { type Inject, injecting } from './inject.ts';
 import { nsOf } from './kernel.ts';
 import { Memory } from './memory.ts';
 import { hasClockFunctions, isInsideJump, Patch } from './patch.ts';
-import { Killed, register, type Stop, type Thread } from './thread.ts';
-import { Timers } from './timers.ts';
+import { Killed, registerIndex, type Stop, type Thread } from './thread.ts';
+import { AbsoluteTimers } from './timers.ts';
 import { firstExpiry, momentOf, restartFromTheBeginning, translate } from './translate.ts';
 import { readVdso, type Vdso } from './vdso.ts';
 
@@ -37,7 +37,7 @@ export class TracedProcess {
   #patch: Patch | undefined;
   /** Why the clock of this program cannot be skewed, if it cannot. */
   #obstacle: Obstacle | undefined;
-  #timers = new Timers();
+  #timers = new AbsoluteTimers();
   /** Whether some timers were armed under an earlier skew. */
   #hasStaleTimers = false;
   #isWorking = false;
@@ -74,7 +74,7 @@ export class TracedProcess {
   forget(): void {
     this.#memory?.close();
     this.#memory = this.#vdso = this.#patch = this.#obstacle = undefined;
-    this.#timers = new Timers();
+    this.#timers = new AbsoluteTimers();
     this.#hasStaleTimers = false;
   }
 
@@ -92,9 +92,9 @@ export class TracedProcess {
 
   /** Returns undefined if the process has exited, or is still waiting to be patched. */
   read(): ProcessClock | undefined {
-    const clock = { node: this.node, name: nameOf(this.pid), obstacle: this.#obstacle };
+    const clock = { node: this.node, name: processName(this.pid), obstacle: this.#obstacle };
     if (this.#obstacle !== undefined)
-      return isGone(this.pid) ? undefined : { ...clock, settings: undefined };
+      return hasProcessExited(this.pid) ? undefined : { ...clock, settings: undefined };
     if (this.#patch === undefined) return undefined;
     const settings = this.#patch.readSettings();
     // The memory is gone as soon as an exit or an exec begins.
@@ -133,7 +133,8 @@ export class TracedProcess {
     const held = all.filter((thread) => thread.held !== undefined);
     // The work waits for every thread that is not held yet, except a main thread that has ended:
     // the kernel reports its exit only after that of the other threads.
-    const isAwaited = ({ id, held: trap }: Thread) => !trap && (id !== this.pid || !isGone(id));
+    const isAwaited = ({ id, held: trap }: Thread) =>
+      !trap && (id !== this.pid || !hasProcessExited(id));
     if (held.length === 0 || all.some(isAwaited)) return;
     this.#isWorking = true;
     void this.#work(held)
@@ -153,13 +154,13 @@ export class TracedProcess {
   async #work(held: readonly Thread[]): Promise<void> {
     // Prefer a thread in a system call: it is not in a restartable sequence (rseq), which an
     // injected call would break.
-    const thread = held.find((each) => each.registers[register.call]! >= 0n) ?? held[0]!;
+    const thread = held.find((each) => each.registers[registerIndex.call]! >= 0n) ?? held[0]!;
     if (this.#memory === undefined) this.#open(thread.id);
     const vdso = this.#vdso;
     if (vdso === undefined) return;
     // Patching is postponed while a thread is inside the bytes that would be overwritten.
     const isInTheWay = (each: Thread): boolean =>
-      isInsideJump(vdso, Number(each.registers[register.instruction]));
+      isInsideJump(vdso, Number(each.registers[registerIndex.instruction]));
     if (this.#patch === undefined && held.some(isInTheWay)) return;
     if (!this.#hasFilter) held.forEach(repeatWait);
     await injecting(thread, vdso.systemCall, async (inject) => {
@@ -202,15 +203,17 @@ function repeatWait(thread: Thread): void {
   thread.registers = registers;
 }
 
-export const isGone = (pid: number): boolean => groupState(pid) === 'gone';
+export const hasProcessExited = (pid: number): boolean => groupState(pid) === 'gone';
 
 /** An exiting thread gives up its memory long before it counts as gone. */
-export const isDying = (thread: number): boolean => !/^VmSize:/m.test(fromProc(thread, 'status'));
+export const isDying = (thread: number): boolean =>
+  !/^VmSize:/m.test(readProcFile(thread, 'status'));
 
-export const nameOf = (pid: number): string => fromProc(pid, 'comm').trim() || `process ${pid}`;
+export const processName = (pid: number): string =>
+  readProcFile(pid, 'comm').trim() || `process ${pid}`;
 
 /** Empty for a process that has ended. */
-export function fromProc(pid: number, file: string): string {
+export function readProcFile(pid: number, file: string): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'latin1');
   } catch {

@@ -7,17 +7,23 @@ import { readdirSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { messageOf } from '../../../core/errors.ts';
 import type { NodeId } from '../../../core/model/ids.ts';
-import { membersOf } from '../../supervisor/group.ts';
+import { groupMembersOf } from '../../supervisor/group.ts';
 import { launcherName, type ProcessClock, waitingName } from '../messages.ts';
 import { Killed, nextStop, type Stop, Thread } from './thread.ts';
-import { fromProc, isDying, isGone, nameOf, TracedProcess } from './traced-process.ts';
+import {
+  readProcFile,
+  isDying,
+  hasProcessExited,
+  processName,
+  TracedProcess,
+} from './traced-process.ts';
 
 /** How long `read` waits for new programs to be patched. In a paused container they never are. */
 const settleMsMax = 500;
 /** Limits the work per event loop turn, so that requests are served even if stops never cease. */
 const stopsPerTurn = 256;
 
-export class Tracer {
+export class ClockTracer {
   readonly #onFailure: (why: string, hint?: string) => void;
   /** The encoded clock skew of each node. */
   readonly #settings = new Map<NodeId, Buffer>();
@@ -43,18 +49,18 @@ export class Tracer {
     if (leader <= 1) return;
     // A node may start through a launcher, which permits tracing, renames itself to `waitingName`,
     // and waits for the tracer. Attaching must wait for that permission.
-    while (nameOf(leader) === launcherName && !isGone(leader)) await pause(1);
+    while (processName(leader) === launcherName && !hasProcessExited(leader)) await pause(1);
     const seen = new Set<number>();
     // Threads may be created during the scan, so it is repeated until it finds no new ones.
     for (let previousCount = -1; previousCount < seen.size;) {
       previousCount = seen.size;
-      for (const pid of new Set([leader, ...membersOf(leader)]))
+      for (const pid of new Set([leader, ...groupMembersOf(leader)]))
         for (const id of threadsOf(pid).filter((each) => !seen.has(each))) {
           seen.add(id);
           this.#seize(node, pid, new Thread(id));
         }
     }
-    if (this.#denied.has(leader) && nameOf(leader) === waitingName)
+    if (this.#denied.has(leader) && processName(leader) === waitingName)
       this.#onFailure(
         'this host does not let dsp trace the processes that it starts',
         'set kernel.yama.ptrace_scope to 0 or 1, and run dsp outside a debugger or strace',
@@ -66,11 +72,11 @@ export class Tracer {
     const all = [...this.#processes.values()];
     const isSettled = () => all.every((each) => !each.isDue || each.threads.size === 0);
     for (let ms = 0; ms < settleMsMax && !isSettled(); ms++) await pause(1);
-    for (const pid of this.#denied.keys()) if (isGone(pid)) this.#denied.delete(pid);
+    for (const pid of this.#denied.keys()) if (hasProcessExited(pid)) this.#denied.delete(pid);
     return [
       ...[...this.#processes.values()].flatMap((each) => each.read() ?? []),
       ...Array.from(this.#denied, ([pid, node]): ProcessClock => {
-        return { node, name: nameOf(pid), settings: undefined, obstacle: 'denied' };
+        return { node, name: processName(pid), settings: undefined, obstacle: 'denied' };
       }),
     ];
   }
@@ -175,7 +181,7 @@ export class Tracer {
   #fail({ pid, node, threads }: TracedProcess, error: unknown): void {
     if (error instanceof Killed || [...threads].every(({ id }) => isDying(id))) return;
     this.#onFailure(
-      `the clock of ${node} cannot be changed in ${nameOf(pid)}: ${messageOf(error)}`,
+      `the clock of ${node} cannot be changed in ${processName(pid)}: ${messageOf(error)}`,
     );
   }
 }
@@ -189,6 +195,6 @@ function threadsOf(pid: number): readonly number[] {
 }
 
 function statusField(thread: number, name: string): number | undefined {
-  const value = new RegExp(`^${name}:\\t(\\d+)`, 'm').exec(fromProc(thread, 'status'))?.[1];
+  const value = new RegExp(`^${name}:\\t(\\d+)`, 'm').exec(readProcFile(thread, 'status'))?.[1];
   return value === undefined ? undefined : Number(value);
 }

@@ -20,14 +20,14 @@ import {
 } from './kernel.ts';
 import type { Patch } from './patch.ts';
 import { hostDateOf, type Moment, nodeDate } from './skew.ts';
-import { argumentRegisters, register, type Registers, type Thread } from './thread.ts';
-import { clockOfTimer, type Timer, type Timers } from './timers.ts';
+import { argumentRegisters, registerIndex, type Registers, type Thread } from './thread.ts';
+import { clockOfTimer, type Timer, type AbsoluteTimers } from './timers.ts';
 
 /** The process that makes the call. */
 export interface Caller {
   /** Gives access to the process's memory, and to slots in it for converted dates. */
   readonly patch: Patch;
-  readonly timers: Timers;
+  readonly timers: AbsoluteTimers;
   readonly skew: () => Skew;
   /** Called when the skew changed while a timer was being armed. */
   readonly onStaleTimer: () => void;
@@ -82,7 +82,7 @@ const timer: Translation = (thread, registers, call, { patch, timers, skew, onSt
   };
   const bytes = Buffer.concat([interval, timespecOf(hostDate)]);
   substitute(thread, registers, call, patch, bytes, (after) => {
-    if (after[register.result] !== 0n) return;
+    if (after[registerIndex.result] !== 0n) return;
     timers.add(armed);
     if (skew() !== skewAtEntry) onStaleTimer();
   });
@@ -103,11 +103,11 @@ export function firstExpiry(date: bigint, interval: bigint, skew: Skew, now: Mom
 const reading: Translation = (thread, registers, call, { patch, skew }) => {
   const address = Number(argumentOf(registers, call.date));
   thread.atExit = (after) => {
-    if (after[register.result]! < 0n) return;
+    if (after[registerIndex.result]! < 0n) return;
     const date = nodeDate(skew(), momentOf(call.clock ?? realtime));
     const seconds = date / second;
     const ns = date % second;
-    if (call.number === calls.time) after[register.result] = seconds;
+    if (call.number === calls.time) after[registerIndex.result] = seconds;
     const fraction = call.number === calls.gettimeofday ? ns / 1000n : ns;
     const bytes = call.number === calls.time ? words(seconds) : words(seconds, fraction);
     patch.memory.write(address, bytes);
@@ -164,5 +164,6 @@ const repeatCall = -514n;
  * with its old deadline, without passing the filter again.
  */
 export function restartFromTheBeginning(registers: Registers): void {
-  if (registers[register.result] === continueWait) registers[register.result] = repeatCall;
+  if (registers[registerIndex.result] === continueWait)
+    registers[registerIndex.result] = repeatCall;
 }

@@ -1,33 +1,33 @@
 /** A set of block numbers, kept as ranges because files have few holes and many blocks. */
 
 /** Includes `start` and excludes `end`. */
-export type Range = readonly [start: number, end: number];
+export type BlockRange = readonly [start: number, end: number];
 
 export class BlockSet {
   /** Ascending, and no two of them touch. */
-  readonly #ranges: Range[] = [];
+  readonly #ranges: BlockRange[] = [];
 
-  covers([start, end]: Range): boolean {
+  covers([start, end]: BlockRange): boolean {
     if (start >= end) return true;
     const range = this.#ranges[this.#firstEndingFrom(end)];
     return range !== undefined && range[0] <= start;
   }
 
-  add([start, end]: Range): void {
+  add([start, end]: BlockRange): void {
     if (this.covers([start, end])) return;
     const [index, touching] = this.#touching([start, end]);
-    const merged: Range = [
+    const merged: BlockRange = [
       Math.min(start, touching[0]?.[0] ?? start),
       Math.max(end, touching.at(-1)?.[1] ?? end),
     ];
     this.#ranges.splice(index, touching.length, merged);
   }
 
-  delete([start, end]: Range): void {
+  delete([start, end]: BlockRange): void {
     if (start >= end) return;
     const [index, touching] = this.#touching([start, end]);
     // The parts of the first and last touched ranges that stick out on either side.
-    const remainders: Range[] = [
+    const remainders: BlockRange[] = [
       [touching[0]?.[0] ?? start, start],
       [end, touching.at(-1)?.[1] ?? end],
     ];
@@ -35,7 +35,7 @@ export class BlockSet {
   }
 
   /** Returns the ranges that overlap or adjoin this one, and the index of the first. */
-  #touching([start, end]: Range): [index: number, ranges: readonly Range[]] {
+  #touching([start, end]: BlockRange): [index: number, ranges: readonly BlockRange[]] {
     const first = this.#firstEndingFrom(start);
     let after = first;
     while (after < this.#ranges.length && this.#ranges[after]![0] <= end) after += 1;

@@ -2,7 +2,7 @@
  * Tracks which parts of a file have space on the disk. As on ext4, a block is a hole, reserved by
  * `fallocate`, or written. Positions are in bytes.
  */
-import { BlockSet, type Range } from './block-set.ts';
+import { BlockSet, type BlockRange } from './block-set.ts';
 
 export const blockBytes = 4096;
 
@@ -77,11 +77,11 @@ export class FileSpace {
 }
 
 /** The blocks that the byte range overlaps. */
-const touched = (start: number, end: number): Range =>
+const touched = (start: number, end: number): BlockRange =>
   start < end ? [Math.floor(start / blockBytes), Math.ceil(end / blockBytes)] : [0, 0];
 
 /** The blocks that lie entirely within the byte range. */
-const enclosed = (start: number, end: number): Range => [
+const enclosed = (start: number, end: number): BlockRange => [
   Math.ceil(start / blockBytes),
   Math.floor(end / blockBytes),
 ];

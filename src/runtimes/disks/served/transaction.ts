@@ -12,7 +12,7 @@ import type { Inode } from '../model/inodes.ts';
 /** `layout` changes are needed to read the data: the file's existence, size and blocks. */
 type Change = 'layout' | 'attributes';
 
-export class Transaction {
+export class JournalTransaction {
   #changed = new WeakMap<Inode, Change>();
   /** Files with delayed allocation: their new blocks join the transaction at write-back. */
   #delayed = new WeakSet<Inode>();

@@ -14,13 +14,13 @@ import type { NameChange } from '../model/name-journal.ts';
 import { FileSpace } from './file-space.ts';
 import { FileStore, StoredBytes } from './file-store.ts';
 import { OperationError } from './fuse/protocol.ts';
-import { Transaction } from './transaction.ts';
+import { JournalTransaction } from './transaction.ts';
 
 export class Volume {
   readonly store: FileStore;
   readonly disk: SimulatedDisk;
   /** Models ext4's journal, to decide whether a file's sync also makes names durable. */
-  readonly transaction = new Transaction();
+  readonly transaction = new JournalTransaction();
   /** Which blocks each changed file occupies. */
   readonly #spaces = new Map<FileInode, FileSpace>();
   /** The inodes that the kernel references, with their FUSE look-up counts. */

@@ -14,7 +14,7 @@ import { attemptsIn } from './attempts.ts';
 import { dnsResponse } from './dns.ts';
 import type { FromGuard, GuardConfig, ToGuard } from './guard.ts';
 import { OutsideNames } from './names.ts';
-import { isLoopback, type Route } from './policy.ts';
+import { isLoopback, type EgressRoute } from './policy.ts';
 import { egressRules, egressTable, type Redirect } from './rules.ts';
 import { Tunnel } from './tunnel.ts';
 
@@ -62,7 +62,7 @@ function addressesOf(name: string): readonly string[] {
  * Listens on a loopback port for the connections of one allowed route, whose index is `index`.
  * Returns the firewall's redirect to that port, or none for `::1` without IPv6.
  */
-async function listenFor(route: Route, index: number): Promise<readonly Redirect[]> {
+async function listenFor(route: EgressRoute, index: number): Promise<readonly Redirect[]> {
   const { address } = route;
   if (address === '::1' && !networkInterfaces()['lo']?.some(({ family }) => family === 'IPv6'))
     return [];

@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers';
 import type { BlockedTarget } from '../../../core/model/blocked-calls.ts';
 import { formatOutside } from '../../../core/model/outside.ts';
 import type { HostEntry } from '../host-entries.ts';
-import type { EgressPolicy, Route } from './policy.ts';
+import type { EgressPolicy, EgressRoute } from './policy.ts';
 import { Tunnel, type TunnelMessage } from './tunnel.ts';
 
 export const guardProgram = new URL(`./guard-main${extname(import.meta.url)}`, import.meta.url);
@@ -46,13 +46,13 @@ const responseMsMax = 30_000;
  */
 export function attachGuard(
   { stdin, stdout, stderr }: GuardProcess,
-  routes: readonly Route[],
+  routes: readonly EgressRoute[],
   warn: (line: string) => void,
 ): Guard {
   stdin.on('error', () => {});
   const send = (message: ToGuard): void => void stdin.write(`${JSON.stringify(message)}\n`);
   const tunnel = new Tunnel(send);
-  const open = (id: number, { target }: Route): void => {
+  const open = (id: number, { target }: EgressRoute): void => {
     const onFailure = ({ code }: NodeJS.ErrnoException): void =>
       warn(`${formatOutside(target)} is in outside, but this host cannot connect to it: ${code}`);
     const socket = connect(target, () => socket.off('error', onFailure));

@@ -8,9 +8,9 @@
  * The placeholder address with this number. It is from 240.0.0.0/4, which is reserved and never
  * routed.
  */
-export const placeholder = (index: number): string => `240.${index >>> 8}.${index & 255}.1`;
+export const placeholderAddress = (index: number): string => `240.${index >>> 8}.${index & 255}.1`;
 
-export const hasPlaceholder = (line: string): boolean => /\b240\.\d\.\d+\.1\b/.test(line);
+export const hasPlaceholderAddress = (line: string): boolean => /\b240\.\d\.\d+\.1\b/.test(line);
 
 /** The most unknown names that are recorded. Further ones do not resolve. */
 const namesMax = 1024;
@@ -49,7 +49,7 @@ export class OutsideNames {
   }
 
   #assign(name: string): string {
-    const address = placeholder(this.#addresses.size);
+    const address = placeholderAddress(this.#addresses.size);
     this.#addresses.set(name, address);
     this.#names.set(address, name);
     return address;

@@ -5,7 +5,7 @@
 import { isIP } from 'node:net';
 import type { OutsideAddress } from '../../../core/model/outside.ts';
 import type { Address } from '../../../core/seams/system.ts';
-import { placeholder } from './names.ts';
+import { placeholderAddress } from './names.ts';
 
 export interface Boundary {
   /** The addresses of the run. */
@@ -19,13 +19,13 @@ export interface EgressPolicy extends Boundary {
    * The allowed host names. The node's DNS resolves each to the placeholder address of its index.
    */
   readonly names: readonly string[];
-  readonly routes: readonly Route[];
+  readonly routes: readonly EgressRoute[];
   /** The declared ports of the node itself. */
   readonly ownPorts: readonly number[];
 }
 
 /** Connections to `address` at the target's port are forwarded to `target` from this host. */
-export interface Route {
+export interface EgressRoute {
   readonly address: string;
   readonly target: Address;
 }
@@ -44,7 +44,7 @@ export function egressPolicy(
 ): EgressPolicy {
   const names = allowedNames(outside);
   const addressOf = (host: string): string =>
-    isIP(host) === 0 ? placeholder(names.indexOf(host)) : host;
+    isIP(host) === 0 ? placeholderAddress(names.indexOf(host)) : host;
   // The developer's machine is reachable as loopback, as `host.docker.internal`, and at the host's
   // address in the subnet.
   const addressesOf = (host: string): readonly string[] => {

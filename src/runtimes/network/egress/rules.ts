@@ -2,11 +2,11 @@
  * The `nft` rules that close one node's network to the outside. They act only on the first packet
  * of connections that the node opens, so they affect neither replies to clients nor link faults.
  */
-import type { Boundary, Route } from './policy.ts';
+import type { Boundary, EgressRoute } from './policy.ts';
 
 export const egressTable = 'dsp_egress';
 
-export interface Redirect extends Route {
+export interface Redirect extends EgressRoute {
   /** The loopback port at which the guard listens for this route. */
   readonly listenPort: number;
 }

@@ -12,7 +12,7 @@ import type { OpenLinks } from '../../../network/links/links.ts';
 import { createMutex } from '../../../network/links/mutex.ts';
 import { inNetwork } from './namespaces.ts';
 import type { Network } from './network.ts';
-import { elementsOf } from './set-elements.ts';
+import { readFirewallSet } from './set-elements.ts';
 import { addPair, type FirewallSet, removeAll, removePair } from './rules.ts';
 
 /** The set of the firewall that a fault of this kind belongs to. */
@@ -47,7 +47,10 @@ export function withCuts(links: OpenLinks, { namespaces, addresses, gateway }: N
       if (from === clientsHost || setFor[kind] === undefined) return links.wasUsed(link, kind);
       const isListed = () => contacted.get(from)?.includes(addresses.of(to)) === true;
       if (!isListed())
-        contacted.set(from, await elementsOf(namespaces.nodes.get(from)!, 'inet', 'contacted'));
+        contacted.set(
+          from,
+          await readFirewallSet(namespaces.nodes.get(from)!, 'inet', 'contacted'),
+        );
       return isListed();
     },
     async install(pair, fault) {

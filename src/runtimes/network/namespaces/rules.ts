@@ -15,7 +15,7 @@ import { type HostPair, type Link, type NodeId } from '../../../core/model/ids.t
 import type { ProxyAddresses } from '../../../network/links/links.ts';
 import { type NetworkAddresses, probeSource } from './addresses.ts';
 
-export const table = 'dsp';
+export const firewallTable = 'dsp';
 
 /** A link with the proxies through which its connections are led. */
 export interface LedLink {
@@ -48,7 +48,7 @@ export function hubRules(
   // hub.
   const direct = nodes.map((node) => `${addresses.direct(node)} : ${addresses.of(node)}`);
   const viaHub = nodes.map((node) => `${addresses.direct(node)} : ${hub}`);
-  return `table ip ${table} {
+  return `table ip ${firewallTable} {
   set cut { type ipv4_addr . ipv4_addr; counter; }
   set refused { type ipv4_addr . ipv4_addr; }
   ${map('proxies', 'ipv4_addr . ipv4_addr . inet_service : ipv4_addr . inet_service', proxied)}
@@ -95,7 +95,7 @@ export const nodeRules = (
   { subnet }: NetworkAddresses,
   address: string,
   asLocalhost: boolean,
-): string => `table inet ${table} {
+): string => `table inet ${firewallTable} {
   set contacted { type ipv4_addr; flags dynamic; size 256; }
   chain leaving {
     type filter hook output priority filter;
@@ -116,13 +116,13 @@ export type FirewallSet = 'cut' | 'refused';
 
 /** The command that adds a sender and receiver to a set. Adding an existing element is harmless. */
 export const addPair = (set: FirewallSet, addresses: NetworkAddresses, link: HostPair): string =>
-  `add element ip ${table} ${set} { ${pair(addresses, link)} }\n`;
+  `add element ip ${firewallTable} ${set} { ${pair(addresses, link)} }\n`;
 
 /** Deleting a missing element fails, so this command adds the pair first. */
 export const removePair = (set: FirewallSet, addresses: NetworkAddresses, link: HostPair): string =>
-  `${addPair(set, addresses, link)}delete element ip ${table} ${set} { ${pair(addresses, link)} }\n`;
+  `${addPair(set, addresses, link)}delete element ip ${firewallTable} ${set} { ${pair(addresses, link)} }\n`;
 
-export const removeAll = (set: FirewallSet): string => `flush set ip ${table} ${set}\n`;
+export const removeAll = (set: FirewallSet): string => `flush set ip ${firewallTable} ${set}\n`;
 
 const pair = (addresses: NetworkAddresses, { from, to }: HostPair): string =>
   `${addresses.of(from)} . ${addresses.of(to)}`;

@@ -22,7 +22,7 @@ import { inNetworkOf } from '../namespaces/namespaces.ts';
 import { toxiproxyPort } from '../places.ts';
 import { HostPorts } from './host-ports.ts';
 import { ListeningPorts } from './listening-ports.ts';
-import { startRelay } from './relay.ts';
+import { startGatewayRelay } from './relay.ts';
 
 export interface Gateway extends Disposable {
   /** The first three bytes of the network's addresses. */
@@ -52,7 +52,7 @@ const pollMs = 20;
 
 /** `hub` is a process in the hub's namespace. `onSpawn` receives the relay's process. */
 export async function openGateway(hub: number, onSpawn: (pid: number) => void): Promise<Gateway> {
-  const relay = await startRelay([...inNetworkOf(hub), 'unshare', '--net'], onSpawn);
+  const relay = await startGatewayRelay([...inNetworkOf(hub), 'unshare', '--net'], onSpawn);
   const ports = new HostPorts((accepted, target) => relay.forward(accepted, target));
   const prefix = await reserveSubnet(ports);
   const mirrors = new Map<NodeId, Mirror>();

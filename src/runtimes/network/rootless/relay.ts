@@ -20,7 +20,7 @@ export interface Relay {
 const program = fileURLToPath(new URL(`./relay-main${extname(import.meta.url)}`, import.meta.url));
 
 /** Starts the relay in a new process group. `prefix` selects its namespace. */
-export async function startRelay(
+export async function startGatewayRelay(
   prefix: readonly string[],
   onSpawn: (pid: number) => void,
 ): Promise<Relay> {

@@ -10,8 +10,8 @@ import { relative, resolve } from 'node:path';
 import { originalPositionFor } from '@jridgewell/trace-mapping';
 import { isDspFile } from '../../../core/host/origin.ts';
 import { memoize } from '../../../core/data/memoize.ts';
-import { mapOf } from '../../../runtimes/coverage/source-map.ts';
-import { textOf } from '../../../runtimes/coverage/text-of.ts';
+import { loadSourceMap } from '../../../runtimes/coverage/source-map.ts';
+import { readSource } from '../../../runtimes/coverage/text-of.ts';
 import { originOf } from '../stack-traces.ts';
 
 /** How many application frames are reported, and how many frames of the stack are searched. */
@@ -38,7 +38,7 @@ export class ApplicationFrames {
   /** Caches source lines by script and offset. */
   readonly #lines = memoize(() => new Map<number, string | undefined>());
   /** The source map of a file, or null if it has none. */
-  readonly #mapOf = memoize((path: string) => mapOf(path, textOf(path) ?? '') ?? null);
+  readonly #mapOf = memoize((path: string) => loadSourceMap(path, readSource(path) ?? '') ?? null);
 
   /** Innermost first: `src/orders.ts:40`. Undefined if only a library is running. */
   onStack(): readonly string[] | undefined {
@@ -113,7 +113,7 @@ const lineText = (path: string, line: number): string =>
 
 function dependenciesOf(folder: string): string[] {
   try {
-    const manifest = JSON.parse(textOf(`${folder}/package.json`)!) as { dependencies?: object };
+    const manifest = JSON.parse(readSource(`${folder}/package.json`)!) as { dependencies?: object };
     return Object.keys(manifest.dependencies ?? {});
   } catch {
     return [];

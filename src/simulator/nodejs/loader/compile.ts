@@ -9,7 +9,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { memoize } from '../../../core/data/memoize.ts';
 import { lineStartsOf, positionAt } from '../../../runtimes/coverage/positions.ts';
 import { noteCompiled } from '../../../runtimes/coverage/session.ts';
-import { textOf } from '../../../runtimes/coverage/text-of.ts';
+import { readSource } from '../../../runtimes/coverage/text-of.ts';
 import { mapStackTraces } from '../stack-traces.ts';
 import { Edits } from './edits.ts';
 import { type ModuleShape, rewriteModule } from './es-syntax.ts';
@@ -83,7 +83,7 @@ const isInModulePackage = memoize((folder): boolean => {
   const manifest = join(folder, 'package.json');
   if (!existsSync(manifest))
     return folder !== dirname(folder) && isInModulePackage(dirname(folder));
-  return (JSON.parse(textOf(manifest) ?? '{}') as { type?: string }).type === 'module';
+  return (JSON.parse(readSource(manifest) ?? '{}') as { type?: string }).type === 'module';
 });
 
 function withoutTypes(path: string, source: string): Pick<JavaScript, 'code' | 'map'> {

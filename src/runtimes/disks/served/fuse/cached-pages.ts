@@ -13,7 +13,7 @@ import { pageBytes } from '../../model/unwritten-pages.ts';
 import { BlockSet } from '../block-set.ts';
 import type { Volume } from '../volume.ts';
 import { decodeChanges } from './attributes.ts';
-import { encodeInvalidation, type Request, uint64 } from './protocol.ts';
+import { encodeInvalidation, type FuseRequest, uint64 } from './protocol.ts';
 
 /** Bounds the wait, because the kernel may have evicted a page, which is then locked after all. */
 const dropMsMax = 100;
@@ -32,7 +32,7 @@ export class CachedPages {
   }
 
   /** Must see every request before it is carried out. */
-  note(request: Request): void {
+  note(request: FuseRequest): void {
     const { operation, inode, body } = request;
     if (operation === 'read' || operation === 'write')
       this.#pagesOf(inode).add(pagesOf(request, operation === 'read' ? 'touched' : 'covered'));
@@ -41,7 +41,7 @@ export class CachedPages {
   }
 
   /** Invalidates the pages of a failed write. Resolves when the error reply may be sent. */
-  async drop(request: Request): Promise<void> {
+  async drop(request: FuseRequest): Promise<void> {
     const pages = this.#pagesOf(request.inode);
     const [first, after] = pagesOf(request, 'touched');
     // Leave out the last page unless it is cached, because the kernel keeps it locked.
@@ -74,7 +74,7 @@ export class CachedPages {
  * partly affected pages, and `covered` does not. Both requests have the position at offset 8 and
  * the size at 16.
  */
-function pagesOf({ body }: Request, which: 'touched' | 'covered'): readonly [number, number] {
+function pagesOf({ body }: FuseRequest, which: 'touched' | 'covered'): readonly [number, number] {
   const start = uint64(body, 8) / pageBytes;
   const end = start + body.readUInt32LE(16) / pageBytes;
   return which === 'touched'

@@ -10,7 +10,7 @@ import {
   type ErrorName,
   isMappedWrite,
   OperationError,
-  type Request,
+  type FuseRequest,
 } from './protocol.ts';
 
 /** Room for the largest write and its headers. The kernel refuses a smaller buffer. */
@@ -51,7 +51,7 @@ function handleRequest(
   device: number,
   served: Served,
   cached: CachedPages,
-  request: Request,
+  request: FuseRequest,
 ): void {
   const { operation } = request;
   const reply = (body?: Uint8Array | void, error?: ErrorName): void => {
@@ -83,7 +83,7 @@ function handleRequest(
  */
 function runWatched(
   { volume: { disk }, syncWatch }: Served,
-  request: Request,
+  request: FuseRequest,
   run: () => ReturnType<Operation>,
 ): ReturnType<Operation> {
   const { writes } = disk;

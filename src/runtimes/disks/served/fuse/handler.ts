@@ -1,10 +1,10 @@
 /** The signature of a handler of FUSE requests, and the state that handlers share. */
 import type { SyncWatch } from '../sync-watch.ts';
 import type { Volume } from '../volume.ts';
-import type { OperationName, Request } from './protocol.ts';
+import type { OperationName, FuseRequest } from './protocol.ts';
 
 /** Returns the body of the reply, or throws an `OperationError`. */
-export type Operation = (served: Served, request: Request) => Reply | Promise<Reply>;
+export type Operation = (served: Served, request: FuseRequest) => Reply | Promise<Reply>;
 
 export type Operations = Partial<Readonly<Record<OperationName, Operation>>>;
 

@@ -39,7 +39,7 @@ const namesByNumber = new Map<number, OperationName>(
 );
 
 /** One request of the kernel. `body` is only valid until the next one is read. */
-export interface Request {
+export interface FuseRequest {
   /** Undefined for operations that this file system does not implement. */
   readonly operation: OperationName | undefined;
   readonly id: bigint;
@@ -54,7 +54,7 @@ const requestHeaderBytes = 40;
 const replyHeaderBytes = 16;
 
 /** Decodes a `struct fuse_in_header`, whose first field is the length of the whole request. */
-export function decodeRequest(bytes: Buffer): Request {
+export function decodeRequest(bytes: Buffer): FuseRequest {
   return {
     operation: namesByNumber.get(bytes.readUInt32LE(4)),
     id: bytes.readBigUInt64LE(8),
@@ -66,7 +66,7 @@ export function decodeRequest(bytes: Buffer): Request {
 }
 
 /** Whether the kernel writes pages that a program has changed in memory: `FUSE_WRITE_CACHE`. */
-export const isMappedWrite = ({ operation, body }: Request): boolean =>
+export const isMappedWrite = ({ operation, body }: FuseRequest): boolean =>
   operation === 'write' && (body.readUInt32LE(20) & 1) !== 0;
 
 /** `error` is a name such as `ENOENT`. */
