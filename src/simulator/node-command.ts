@@ -11,7 +11,7 @@ export const isNodeJs = (program: string | undefined): boolean =>
  * the command cannot be computed without them, which defers the check to startup. Returns undefined
  * for a role without a command.
  */
-export function programOf(spec: Launched, node: NodeId): string | undefined {
+export function commandExecutableOf(spec: Launched, node: NodeId): string | undefined {
   try {
     // `trialPlacement` is a dummy for the node's addresses and folders.
     return launchSpec(spec, node, trialPlacement(spec, node, 'sim', unwritable)).command?.[0];

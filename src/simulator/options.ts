@@ -4,7 +4,7 @@
  */
 import { usageError } from '../core/errors.ts';
 import { drawConditions, quietConditions, type Conditions } from './conditions.ts';
-import type { Limits } from './nodejs/limits.ts';
+import type { ProgramLimits } from './nodejs/limits.ts';
 
 type Options = Readonly<Record<string, string>>;
 
@@ -80,7 +80,7 @@ function shareOf(name: string, options: Options, defaultShare: number): number {
 }
 
 /** The limits on a program's CPU time and memory. A value below 1 is raised to 1. */
-export function limitsOf(options: Options): Limits {
+export function limitsOf(options: Options): ProgramLimits {
   const optionValue = (name: string, example: number): number | undefined =>
     options[name] === undefined
       ? undefined

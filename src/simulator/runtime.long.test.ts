@@ -11,7 +11,7 @@ import { usesEnv } from '../core/model/roles.ts';
 import type { Cluster } from '../core/seams/runtime.ts';
 import { nsPerSecond, sleep } from '../core/time.ts';
 import { outputInMemory } from './output.ts';
-import { notSimulated, simRuntime } from './runtime.ts';
+import { whyNotSimulated, simRuntime } from './runtime.ts';
 
 const correct = simulatedSystems['replicated-log']!;
 const never = new AbortController().signal;
@@ -141,10 +141,10 @@ describe('which systems can be simulated', () => {
   test('all whose nodes are built-in programs', () => {
     const programs = Object.values(systems).filter(usesEnv);
     expect(programs).not.toEqual([]);
-    expect(programs.flatMap((system) => notSimulated(system) ?? [])).toEqual([]);
+    expect(programs.flatMap((system) => whyNotSimulated(system) ?? [])).toEqual([]);
   });
 
   test('no other server: the refusal says which runtimes can run it', () => {
-    expect(notSimulated(systems.etcd)).toMatch(/^etcd is started by etcd,.*--runtime process/);
+    expect(whyNotSimulated(systems.etcd)).toMatch(/^etcd is started by etcd,.*--runtime process/);
   });
 });

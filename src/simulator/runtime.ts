@@ -36,21 +36,21 @@ import { simulatedErrors, simulatedReplies } from './network/replies.ts';
 import type { SimulatedNetwork } from './network/network.ts';
 import { conditionsOf } from './options.ts';
 import { mayStartNodeJs, onlyNodeJs } from './command/launchers.ts';
-import { programOf } from './node-command.ts';
+import { commandExecutableOf } from './node-command.ts';
 import { type NodeOutput, outputInFolder, type SimulationOutput } from './output.ts';
 import { handleUncaughtErrors } from './process/uncaught-errors.ts';
 import type { ClientsHost } from './nodejs/clients.ts';
 import { Simulation, type SimulatedProgram } from './simulation.ts';
-import type { Databases } from './stepped/databases.ts';
+import type { SteppedDatabases } from './stepped/databases.ts';
 
 /** Why this system's nodes cannot be simulated; undefined if they can. */
-export function notSimulated(system: System): string | undefined {
+export function whyNotSimulated(system: System): string | undefined {
   if (usesEnv(system) && Object.hasOwn(simulatedSystems, system.name)) return undefined;
   const topology = topologyOf({ nodes: 1, roles: system.plannedRoles });
   for (const { name, nodes } of topology.roles) {
     // A role with `stepped` is a database that the simulator can run step by step.
     if (system.roles[name]!.stepped !== undefined) continue;
-    const program = programOf({ system, topology, seed: '', options: {} }, nodes[0]!);
+    const program = commandExecutableOf({ system, topology, seed: '', options: {} }, nodes[0]!);
     if (mayStartNodeJs(program)) continue;
     const problem = program === undefined ? 'has no command' : `is started by ${program}`;
     return `${nameOfRole(system, name)} ${problem}, and ${onlyNodeJs}; --runtime process or docker runs it`;
@@ -68,7 +68,7 @@ export interface SimulatedNodes extends Pick<Cluster, 'connect' | 'lost' | 'clie
   readonly members?: Partial<
     Pick<Cluster, 'explain' | 'messageCounts' | 'toxiproxy' | 'listeningPorts'>
   >;
-  readonly databases?: Databases;
+  readonly databases?: SteppedDatabases;
   /** Called once, before any node starts. */
   join(simulation: Simulation, resources: AsyncDisposableStack): void;
 }
@@ -220,7 +220,7 @@ const withLastLines = (output: NodeOutput, logs: Map<NodeId, string[]>): NodeOut
  * when the workload runs. Otherwise a migration, or a single action with hundreds of queries, would
  * fail although the user's code is correct.
  */
-function withDatabases({ versions }: Databases, network: SimulatedNetwork): WithDatabases {
+function withDatabases({ versions }: SteppedDatabases, network: SimulatedNetwork): WithDatabases {
   network.allowLosses(false);
   return { servers: versions, onLoad: (isRunning) => network.allowLosses(isRunning) };
 }

@@ -33,7 +33,7 @@ import { enforceLimits } from './nodejs/limits.ts';
 import { ProgramCode } from './nodejs/loader/program-code.ts';
 import { causes } from './nodejs/calls/cause.ts';
 import { type ClientsHost, directName } from './nodejs/clients.ts';
-import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
+import { type NodeJsCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
 import { fileDelayOf, limitsOf, splitShareOf } from './options.ts';
 import {
@@ -146,7 +146,7 @@ function nameResolver(spec: ClusterSpec): (name: string) => NodeId | undefined {
 }
 
 /** The commands of the Node.js nodes, which are all nodes except the stepped databases. */
-async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeCommand>> {
+async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId, NodeJsCommand>> {
   // Older plans replay with the roles that were derived from a Compose file without its images.
   const { followsImages } = rulesOf(plannedSpec);
   const roles = followsImages ? undefined : plannedSpec.system.legacyRoles?.();
@@ -155,7 +155,7 @@ async function commandsOf(plannedSpec: ClusterSpec): Promise<ReadonlyMap<NodeId,
   const mountsOf = (id: NodeId) => (rulesOf(spec).mounts && roleAt(spec, id).mounts?.(id)) || [];
   const shared = followsImages ? sharedFiles(nodes.map(mountsOf)) : undefined;
   const nodeJsNodes = nodes.filter((node) => roleAt(spec, node).stepped === undefined);
-  const commands = nodeJsNodes.map(async (id): Promise<[NodeId, NodeCommand]> => {
+  const commands = nodeJsNodes.map(async (id): Promise<[NodeId, NodeJsCommand]> => {
     const { ports, workingFolder = '.' } = roleAt(spec, id);
     const folders = { dataFolder: `/var/lib/${id}`, temporaryFolder: `/tmp/${id}` };
     const { command, environment } = launchSpec(spec, id, {

@@ -16,7 +16,7 @@ import { parseCommand } from './command/command.ts';
 import type { Delivery } from '../runtimes/delivery.ts';
 import { ProgramCode } from './nodejs/loader/program-code.ts';
 import { enforceLimits } from './nodejs/limits.ts';
-import { type NodeCommand, nodeJsProgram } from './nodejs/program.ts';
+import { type NodeJsCommand, nodeJsProgram } from './nodejs/program.ts';
 import { refusalError } from './nodejs/refusal-error.ts';
 import { simulatedHost, type SimulatedClusterContext } from './nodejs/simulated-host.ts';
 import { fileDelayOf, limitsOf } from './options.ts';
@@ -100,7 +100,7 @@ const echoing = (env: Env): Env => ({
 });
 
 /** Parses and compiles the command once, and returns a function that gives each node's copy. */
-async function commandsFor(command: readonly string[]): Promise<(node: NodeId) => NodeCommand> {
+async function commandsFor(command: readonly string[]): Promise<(node: NodeId) => NodeJsCommand> {
   const words = asNodeCall(command);
   if (words === undefined) {
     // Throws for a missing file, which is the likelier error and has a better message.

@@ -17,7 +17,7 @@ import { whyInapplicable } from '../../src/run/plan/families.ts';
 import { makePlan } from '../../src/run/plan/plan.ts';
 import { bindCalls } from '../../src/run/clients/session-calls.ts';
 import { judgeSimulated, simulate } from '../../src/run/simulate.ts';
-import { notSimulated } from '../../src/simulator/runtime.ts';
+import { whyNotSimulated } from '../../src/simulator/runtime.ts';
 import { workloads } from '../../workloads/registry.ts';
 import { scaled } from '../support/size.ts';
 
@@ -53,7 +53,7 @@ async function verdictOf(system: System, workload: string, option: Options, isCa
   return judgeSimulated(plan, await simulate(plan, builtIn));
 }
 
-describe.each(systems.filter((system) => notSimulated(system) === undefined))(
+describe.each(systems.filter((system) => whyNotSimulated(system) === undefined))(
   '$name is valid',
   (system) => {
     const all = [{}, ...(system.samples ?? [])].flatMap((option, at) =>

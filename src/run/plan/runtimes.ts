@@ -5,7 +5,7 @@ import type { System } from '../../core/seams/system.ts';
 import { runtimeProfiles, type RuntimeProfile } from '../../runtimes/capabilities.ts';
 import { dockerRuntime, notAContainer } from '../../runtimes/docker/runtime.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
-import { notSimulated, simRuntime } from '../../simulator/runtime.ts';
+import { whyNotSimulated, simRuntime } from '../../simulator/runtime.ts';
 import { simOptions, conditionsOf } from '../../simulator/options.ts';
 import { notAProcess, processRuntime } from '../../runtimes/process/runtime.ts';
 import { withStdioNodes } from '../../runtimes/stdio/processes.ts';
@@ -49,7 +49,7 @@ export const runtimes = {
       conditionsOf(options, seed);
       if (system.clientProgram !== undefined)
         return `the client of ${system.name} is a program, which cannot use the simulator's network and time; use --runtime process or docker, or write connect in TypeScript`;
-      return system.stdio ? undefined : notSimulated(system);
+      return system.stdio ? undefined : whyNotSimulated(system);
     },
     make: (_, onDelivery) => simRuntime({ onDelivery }),
   },

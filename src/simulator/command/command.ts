@@ -5,12 +5,12 @@ import { join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { shellWords } from '../../core/text/shell-words.ts';
 import { usageError } from '../../core/errors.ts';
-import type { Entry } from '../nodejs/program-entry.ts';
+import type { ProgramEntry } from '../nodejs/program-entry.ts';
 import { type NodeCall, nodeCallOf } from './launchers.ts';
 import { type NodeOptions, nodeOptionsOf } from './node-options.ts';
 
 export interface ParsedCommand {
-  readonly entry: Entry;
+  readonly entry: ProgramEntry;
   readonly argv: readonly string[];
   readonly execArgv: readonly string[];
   readonly env: NodeJS.ProcessEnv;

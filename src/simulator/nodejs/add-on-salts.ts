@@ -5,10 +5,10 @@
 
 export type NativeCall = (...args: unknown[]) => unknown;
 /** The functions that a native add-on exports, by name. */
-export type Binding = Readonly<Record<string, NativeCall>>;
+export type AddOnExports = Readonly<Record<string, NativeCall>>;
 
 /** Returns replacements for the functions of `@node-rs/bcrypt` that draw a salt. */
-export function seededBcrypt(real: Binding, newSalt: () => Buffer): Binding {
+export function seededBcrypt(real: AddOnExports, newSalt: () => Buffer): AddOnExports {
   return {
     ...replace(real, 'hash', (hash, [password, cost, salt, ...rest]) =>
       hash(password, cost, salt ?? newSalt(), ...rest),
@@ -26,7 +26,7 @@ export function seededBcrypt(real: Binding, newSalt: () => Buffer): Binding {
 }
 
 /** Returns replacements for the functions of `@node-rs/argon2` that draw a salt. */
-export function seededArgon2(real: Binding, newSalt: () => Buffer): Binding {
+export function seededArgon2(real: AddOnExports, newSalt: () => Buffer): AddOnExports {
   const withSalt = (userOptions: unknown): { readonly salt: Uint8Array } => {
     const options = Object(userOptions) as { readonly salt?: Uint8Array };
     return Object.create(options, { salt: { value: options.salt ?? newSalt() } });
@@ -51,10 +51,10 @@ export function seededArgon2(real: Binding, newSalt: () => Buffer): Binding {
 
 /** Replaces a function and its synchronous form. */
 const replace = (
-  real: Binding,
+  real: AddOnExports,
   name: string,
   call: (original: NativeCall, args: unknown[]) => unknown,
-): Binding =>
+): AddOnExports =>
   Object.fromEntries(
     [name, `${name}Sync`].map((each) => [each, (...args: unknown[]) => call(real[each]!, args)]),
   );

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { setImmediate } from 'node:timers/promises';
 import { clientsHost } from '../../core/model/ids.ts';
-import { type Binding, type NativeCall, seededArgon2, seededBcrypt } from './add-on-salts.ts';
+import { type AddOnExports, type NativeCall, seededArgon2, seededBcrypt } from './add-on-salts.ts';
 import type { NodeJsHost } from './host.ts';
 import { wayAround } from './refusal-error.ts';
 import { userCallSite } from './stack-traces.ts';
@@ -15,7 +15,7 @@ import { userCallSite } from './stack-traces.ts';
  * The functions to replace, by package. `bcrypt` and `argon2` need none, because they get their
  * salts from the simulated `node:crypto`.
  */
-const supported = new Map<string, (real: Binding, salt: () => Buffer) => Binding>([
+const supported = new Map<string, (real: AddOnExports, salt: () => Buffer) => AddOnExports>([
   ['bcrypt', () => ({})],
   ['argon2', () => ({})],
   ['@node-rs/bcrypt', seededBcrypt],
@@ -64,7 +64,7 @@ export function loadAddOn(host: NodeJsHost, file: string): unknown {
     const message = `${description} is not simulated${isEnabled ? `: ${wayAround(description)}` : ''}`;
     throw Object.assign(new Error(message), { code: 'ERR_DLOPEN_FAILED' });
   }
-  const real = createRequire(file)(file) as Binding;
+  const real = createRequire(file)(file) as AddOnExports;
   const salt = (): Buffer =>
     Buffer.from(Array.from({ length: saltBytes }, () => host.random.integer(0, 255)));
   return inVirtualTime(host, { ...real, ...replacements(real, salt) });
@@ -86,7 +86,7 @@ function packageOf(file: string): string {
 }
 
 /** Wraps an add-on's functions so that their asynchronous results arrive deterministically. */
-function inVirtualTime(host: NodeJsHost, binding: Binding): object {
+function inVirtualTime(host: NodeJsHost, binding: AddOnExports): object {
   const deliver = host.id === clientsHost ? inCallOrder(host) : asEvents(host);
   const wrap =
     (call: NativeCall): NativeCall =>

@@ -18,7 +18,7 @@ const decoders: Readonly<Record<string, () => Transform>> = {
   zstd: () => zlib.createZstdDecompress(),
 };
 
-export function decoded(message: IncomingMessage): Readable {
+export function decodeBody(message: IncomingMessage): Readable {
   const encodings = message.headers['content-encoding'];
   if (encodings === undefined) return message;
   const names = encodings.split(',').map((name) => name.trim().toLowerCase());

@@ -7,7 +7,7 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { outside, type NodeJsHost } from './host.ts';
-import { decoded } from './decoded.ts';
+import { decodeBody } from './decoded.ts';
 import type { SimulatedHttp } from './http.ts';
 import { withoutTrace } from './system-error.ts';
 
@@ -205,7 +205,7 @@ class SimulatedResponse extends Base {
     const { statusCode: status = 200, statusMessage: statusText = '', rawHeaders } = message;
     super(null, { status, statusText });
     this.#rawHeaders = rawHeaders;
-    this.#message = withoutBody.has(status) ? message : decoded(message);
+    this.#message = withoutBody.has(status) ? message : decodeBody(message);
     this.#url = url;
     this.#isRedirected = isRedirected;
     // `rules.httpSemantics` is off for plans recorded by older versions, which keep the raw error.

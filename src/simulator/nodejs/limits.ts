@@ -13,7 +13,7 @@ import { exitImmediately } from '../../core/host/fatal.ts';
 import { userCallSite } from './stack-traces.ts';
 import { currentProcess } from '../process/node-process.ts';
 
-export interface Limits {
+export interface ProgramLimits {
   /** The CPU time that one event may take. */
   readonly busySeconds: number;
   /** The resident memory of the whole process. Undefined for the default. */
@@ -85,7 +85,7 @@ function leakConfirmer(): (culprit: string, bytes: number) => boolean {
 }
 
 /** Enforces the limits until the result is disposed of. */
-export function enforceLimits(limits: Limits): Disposable {
+export function enforceLimits(limits: ProgramLimits): Disposable {
   watcher ??= new Worker(workerSource, { eval: true, workerData: state, execArgv: [] })
     // If Node.js has no inspector, the run continues without limits.
     .on('error', () => {});

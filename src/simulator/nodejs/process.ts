@@ -14,7 +14,7 @@ import { endingOf, Exited } from './ending.ts';
 import type { NodeJsHost } from './host.ts';
 import { refusal } from './refusing.ts';
 
-export interface ProcessSpec {
+export interface SimulatedProcessSpec {
   readonly argv: readonly string[];
   /** The options of Node.js itself. */
   readonly execArgv?: readonly string[];
@@ -40,7 +40,7 @@ const pid = 100;
  * `Object.assign`, later parts override the refused functions. The checks of `host.rules` are false
  * for plans recorded by older versions, so that those replay unchanged.
  */
-export function processOf(host: NodeJsHost, spec: ProcessSpec) {
+export function processOf(host: NodeJsHost, spec: SimulatedProcessSpec) {
   const { argv, execArgv = [], cwd, log, exit, raise, module } = spec;
   const stdout = lineWriter(spec.output ?? log, 1);
   const stderr = lineWriter(log, 2);
@@ -103,7 +103,7 @@ export function processOf(host: NodeJsHost, spec: ProcessSpec) {
  * Implements `process.abort`. It ends the node without calling listeners for `exit` or the signal.
  * Older plans get exit code 134, which is how a shell reports SIGABRT.
  */
-function abort(host: NodeJsHost, exit: ProcessSpec['exit']): never {
+function abort(host: NodeJsHost, exit: SimulatedProcessSpec['exit']): never {
   const node = currentProcess();
   if (host.rules.abortsBySignal && node !== undefined) node.endBySignal('SIGABRT');
   else exit(134);
@@ -206,7 +206,7 @@ function warningOf(warning: string | Error, kind?: string | WarningOptions, code
 
 /** `process.kill` for the program itself. Shutdown hooks such as NestJS's re-send their signal. */
 const killOf =
-  (host: NodeJsHost, raise: ProcessSpec['raise']) =>
+  (host: NodeJsHost, raise: SimulatedProcessSpec['raise']) =>
   (target: unknown, signal: unknown = 'SIGTERM'): true => {
     if (Number(target) !== pid) host.refuse('process.kill of another process');
     // Signal 0 only tests that the process exists. Any other may be given by name or by number.

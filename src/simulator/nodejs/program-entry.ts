@@ -1,6 +1,6 @@
 /** Where a Node.js program starts, and how its imports are resolved. */
 
-export interface Entry {
+export interface ProgramEntry {
   /** The program's first file. */
   readonly file: string;
   /** Modules that are evaluated before it. Their names are resolved from `cwd`. */

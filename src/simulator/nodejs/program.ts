@@ -20,12 +20,15 @@ import { mountAll, type SharedFiles } from './fs/mounts.ts';
 import type { Handles } from './handles.ts';
 import type { NodeJsHost } from './host.ts';
 import { nodeJsOn } from './modules.ts';
-import { processOf, type ProcessSpec } from './process.ts';
+import { processOf, type SimulatedProcessSpec } from './process.ts';
 import { exitWhenIdle, signalHandler } from './signals.ts';
 import { withHandles } from './with-handles.ts';
 
 /** How to start the program of one node. */
-export interface NodeCommand extends Pick<ProcessSpec, 'argv' | 'execArgv' | 'env' | 'cwd'> {
+export interface NodeJsCommand extends Pick<
+  SimulatedProcessSpec,
+  'argv' | 'execArgv' | 'env' | 'cwd'
+> {
   readonly code: ProgramCode;
   readonly dataFolder: string;
   readonly temporaryFolder: string;
@@ -46,7 +49,7 @@ type Pipes = (process: NodeProcess, input: (text: string) => void) => (line: str
 /** `hostOf` extends the node's Env with a network, a disk and the rest of a `NodeJsHost`. */
 export const nodeJsProgram =
   (
-    commandOf: (node: NodeId) => NodeCommand,
+    commandOf: (node: NodeId) => NodeJsCommand,
     hostOf: (env: Env, process: NodeProcess) => NodeJsHost,
     pipes?: Pipes,
   ) =>

@@ -8,13 +8,13 @@ import { usageError } from '../../core/errors.ts';
 import { handleUncaughtErrors } from '../process/uncaught-errors.ts';
 import { Simulation } from '../simulation.ts';
 import { ProgramCode } from './loader/program-code.ts';
-import type { Entry } from './program-entry.ts';
+import type { ProgramEntry } from './program-entry.ts';
 import { nodeJsProgram } from './program.ts';
 import { guardBuiltIns } from './realm/built-ins.ts';
 import { simulatedHost } from './simulated-host.ts';
 
 export interface ProgramOptions {
-  readonly entry?: Omit<Entry, 'file'>;
+  readonly entry?: Omit<ProgramEntry, 'file'>;
   readonly rules?: number;
   readonly splitShare?: number;
   readonly fileDelayMs?: number;

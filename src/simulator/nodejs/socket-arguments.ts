@@ -41,13 +41,13 @@ export function validPort(value: unknown): number {
   throw codedError(RangeError, 'ERR_SOCKET_BAD_PORT', message);
 }
 
-export interface Part {
+export interface WrittenChunk {
   readonly chunk: Buffer | string;
   readonly encoding: BufferEncoding;
 }
 
 /** Joins written chunks into a copy, because the program may reuse its buffer before delivery. */
-export const bytesOf = (parts: readonly Part[]): Buffer =>
+export const bytesOf = (parts: readonly WrittenChunk[]): Buffer =>
   parts.length === 1
     ? copied(parts[0]!)
     : Buffer.concat(
@@ -56,5 +56,5 @@ export const bytesOf = (parts: readonly Part[]): Buffer =>
         ),
       );
 
-const copied = ({ chunk, encoding }: Part): Buffer =>
+const copied = ({ chunk, encoding }: WrittenChunk): Buffer =>
   typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);

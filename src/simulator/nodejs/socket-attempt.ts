@@ -5,7 +5,7 @@ import type { StreamPart, StreamSender } from '../network/stream-part.ts';
 import type { SocketWatch } from './calls/tracing.ts';
 import { SendWindow } from './send-window.ts';
 
-export class Attempt {
+export class ConnectionState {
   /** The async context in which the connection was opened. Its events run there. */
   readonly context = new AsyncResource('TCP');
   /** Flow control for the bytes that this end sends. */
@@ -30,14 +30,14 @@ export class Attempt {
 }
 
 /** Retries the blocked write, if there is one. */
-export function unblock(attempt: Attempt): void {
+export function unblock(attempt: ConnectionState): void {
   const { blocked } = attempt;
   attempt.blocked = undefined;
   blocked?.();
 }
 
 /** Frees room in the peer's send window for the bytes that the program has taken. */
-export function reportRead(attempt: Attempt): void {
+export function reportRead(attempt: ConnectionState): void {
   attempt.peer?.wasRead(attempt.unreadBytes);
   attempt.unreadBytes = 0;
 }

@@ -1,7 +1,7 @@
 /**
  * `net.Socket` on a simulated host: a Duplex over a simulated connection.
  *
- * The state of the current connection is an `Attempt`, because a closed socket may connect again.
+ * The state of the current connection is an `ConnectionState`, because a closed socket may connect again.
  * The switches in `host.rules` are off for plans recorded by older versions, so that they replay
  * unchanged. `tcpSemantics` adds flow control, resets, and reads that are split or merged.
  */
@@ -20,11 +20,11 @@ import { Segments } from './segments.ts';
 import {
   bytesOf,
   connectArguments,
-  type Part,
+  type WrittenChunk,
   type SocketOptions,
   validPort,
 } from './socket-arguments.ts';
-import { Attempt, reportRead, unblock } from './socket-attempt.ts';
+import { ConnectionState, reportRead, unblock } from './socket-attempt.ts';
 import { codedError, systemError } from './system-error.ts';
 
 type Done = (error?: Error | null) => void;
@@ -55,7 +55,7 @@ export class SimulatedSocket extends Duplex {
   _server: CountingServer | undefined;
   /** Called before the program gets data. */
   _beforeData: (() => void) | undefined;
-  #attempt: Attempt | undefined;
+  #attempt: ConnectionState | undefined;
   /** Whether the stream has ever requested data. */
   #hasRead = false;
   /** The time of the latest traffic, for the idle timeout. */
@@ -218,7 +218,7 @@ export class SimulatedSocket extends Duplex {
   }
 
   /** Several writes that were waiting become one, as on a real socket. */
-  override _writev(parts: readonly Part[], done: Done): void {
+  override _writev(parts: readonly WrittenChunk[], done: Done): void {
     const attempt = this.#attempt;
     if (attempt === undefined)
       return done(codedError(Error, 'ERR_SOCKET_CLOSED', 'Socket is closed'));
@@ -253,13 +253,13 @@ export class SimulatedSocket extends Duplex {
   }
 
   /** Starts a new connection. `watch` records its traffic if the run is traced. */
-  #begin(watch: SocketWatch | undefined): Attempt {
+  #begin(watch: SocketWatch | undefined): ConnectionState {
     this.#host.handles?.open(this);
-    this.#attempt = Object.assign(new Attempt(), { watch });
+    this.#attempt = Object.assign(new ConnectionState(), { watch });
     return this.#attempt;
   }
 
-  #isCurrent(attempt: Attempt): boolean {
+  #isCurrent(attempt: ConnectionState): boolean {
     return this.#attempt === attempt && !this.destroyed;
   }
 
@@ -268,7 +268,7 @@ export class SimulatedSocket extends Duplex {
    * `Segments`, which splits and merges reads, enters the async context in which the connection was
    * opened, and goes through the tracing wrapper if there is one.
    */
-  #eventsOf(attempt: Attempt, opened: () => void, closed: (reason: string) => void) {
+  #eventsOf(attempt: ConnectionState, opened: () => void, closed: (reason: string) => void) {
     const { context, watch } = attempt;
     const frame = (part: Frame): void => this.#received(attempt, part);
     const handlers = { opened, closed, frame, released: () => freeParser(this as WithParser) };
@@ -288,7 +288,7 @@ export class SimulatedSocket extends Duplex {
     };
   }
 
-  #received(attempt: Attempt, part: Frame): void {
+  #received(attempt: ConnectionState, part: Frame): void {
     if (!isStreamPart(part) || !this.#isCurrent(attempt)) return;
     if (part.isReset === true) return this.#closed(attempt, 'reset');
     if (attempt.backlog !== undefined) return void attempt.backlog.push(part);
@@ -305,13 +305,13 @@ export class SimulatedSocket extends Duplex {
     if (part.isLast) this.#ended(attempt);
   }
 
-  #readBacklog(attempt: Attempt): void {
+  #readBacklog(attempt: ConnectionState): void {
     const { backlog = [] } = attempt;
     attempt.backlog = undefined;
     for (const part of backlog) this.#received(attempt, part);
   }
 
-  #ended(attempt: Attempt): void {
+  #ended(attempt: ConnectionState): void {
     attempt.hasPeerEnded = true;
     this.push(null);
     // Emits `end` even if the program does not read.
@@ -319,7 +319,7 @@ export class SimulatedSocket extends Duplex {
   }
 
   /** The other end has closed or died, or the network has reset the connection. */
-  #closed(attempt: Attempt, reason: string): void {
+  #closed(attempt: ConnectionState, reason: string): void {
     this.#readBacklog(attempt);
     if (!this.#isCurrent(attempt)) return;
     attempt.isPeerGone = true;
@@ -335,14 +335,14 @@ export class SimulatedSocket extends Duplex {
    * Runs a send or close, in order. If the program has been charged virtual time for computing
    * (`isBusy`), the action waits until that time has passed.
    */
-  #whenFree({ outbox }: Attempt, action: () => void): void {
+  #whenFree({ outbox }: ConnectionState, action: () => void): void {
     if (outbox.length === 0 && this.#host.isBusy?.() !== true) return action();
     outbox.push(action);
     this.#host.after(0, () => outbox.shift()!());
   }
 
   /** Sends as much as the flow control window allows. The rest, and `done`, wait for room. */
-  #send(attempt: Attempt, pendingBytes: Buffer, done: Done): void {
+  #send(attempt: ConnectionState, pendingBytes: Buffer, done: Done): void {
     if (attempt.isPeerGone) return done(systemError('EPIPE', 'write'));
     const { window: sender, context, connection } = attempt;
     const fits = !this.#host.rules.tcpSemantics || pendingBytes.length <= sender.freeBytes;

@@ -62,12 +62,16 @@ function formatFrame(frame: NodeJS.CallSite & { toString(): string }): string {
   if (!changes.has(script)) return frame.toString();
   const line = frame.getLineNumber()!;
   const column = frame.getColumnNumber()!;
-  const origin = originOf(script, line, column).join(':');
+  const origin = sourcePositionOf(script, line, column).join(':');
   return frame.toString().replace(`${script}:${line}:${column}`, () => origin);
 }
 
 /** Maps a position in compiled code to its file, line and column in the source, counted from 1. */
-export function originOf(path: string, line: number, column: number): [string, number, number] {
+export function sourcePositionOf(
+  path: string,
+  line: number,
+  column: number,
+): [string, number, number] {
   const fileChanges = changes.get(path);
   if (fileChanges === undefined) return [path, line, column];
   const originalColumn = columnBefore(fileChanges.insertions, line, column - 1) + 1;
@@ -92,7 +96,7 @@ export const callingFile = (): string | undefined =>
  */
 export function userCallSite(): string {
   const frames = getCallSites(framesMax, { sourceMap: false })
-    .map((site) => originOf(site.scriptName, site.lineNumber, site.columnNumber))
+    .map((site) => sourcePositionOf(site.scriptName, site.lineNumber, site.columnNumber))
     // Line 0 is the loader's wrapper.
     .filter(([path, line]) => line > 0 && path.startsWith('/') && !isDspFile(path));
   // Frames are listed innermost first. The user's code is whatever lies outside `node_modules`.

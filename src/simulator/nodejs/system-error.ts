@@ -2,7 +2,7 @@
 import { constants } from 'node:os';
 import { getSystemErrorMap } from 'node:util';
 
-export type Code = keyof typeof constants.errno;
+export type ErrnoCode = keyof typeof constants.errno;
 
 export interface SystemErrorFields {
   readonly address?: string | undefined;
@@ -13,7 +13,7 @@ export interface SystemErrorFields {
 
 /** `connect ECONNREFUSED 10.0.0.1:80`, with the fields that programs look at. */
 export function systemError(
-  code: Code,
+  code: ErrnoCode,
   syscall: string,
   fields: SystemErrorFields = {},
 ): NodeJS.ErrnoException {
@@ -50,7 +50,7 @@ export function withoutTrace<T>(create: () => T): T {
 
 /** `ENOENT: no such file or directory, open 'a.json'`, with the paths as the program gave them. */
 export function fileError(
-  code: Code,
+  code: ErrnoCode,
   syscall: string,
   path?: string,
   dest?: string,

@@ -24,10 +24,10 @@ import { launchSpec } from '../../runtimes/launch-spec.ts';
 import { temporaryFolder } from '../../runtimes/leftovers/temporary-folder.ts';
 import { ipAddressAt } from '../nodejs/simulated-host.ts';
 import { holdShareOf, limitsOf } from '../options.ts';
-import type { Database } from './server-process.ts';
+import type { SteppedDatabase } from './server-process.ts';
 
-export interface Databases extends AsyncDisposable {
-  readonly byNode: ReadonlyMap<NodeId, Database>;
+export interface SteppedDatabases extends AsyncDisposable {
+  readonly byNode: ReadonlyMap<NodeId, SteppedDatabase>;
   /** The servers' names and versions, by node. */
   readonly versions: Readonly<Record<string, string>>;
 }
@@ -40,16 +40,16 @@ export async function openDatabases(
   spec: ClusterSpec,
   nodes: readonly NodeId[],
   lose: (error: DspError) => void,
-): Promise<Databases> {
+): Promise<SteppedDatabases> {
   await using opening = new AsyncDisposableStack();
-  const byNode = new Map<NodeId, Database>();
+  const byNode = new Map<NodeId, SteppedDatabase>();
   const versions: Record<string, string> = {};
   const { busySeconds } = limitsOf(spec.options);
   // A hold delays a random share of the requests, to provoke races. Plans recorded by older
   // versions lack the rule `wireLayer`, and replay with the old implementation.
   const createHolds = rulesOf(spec).wireLayer ? holdsOf : legacyHolds;
   const share = holdShareOf(spec.options);
-  const holds: Database['holds'] = (random) => createHolds(random, share);
+  const holds: SteppedDatabase['holds'] = (random) => createHolds(random, share);
   for (const node of nodes) {
     const server = roleAt(spec, node).stepped!;
     // `template` is an initialized data folder, from which each node gets a copy.
@@ -90,7 +90,7 @@ export async function openDatabases(
  * the requests that the network has parsed from the part, and the first one that gets a hold
  * decides. A hold starts when the server could have read the requests.
  */
-function holdsOf(random: Random, share: number): ReturnType<Database['holds']> {
+function holdsOf(random: Random, share: number): ReturnType<SteppedDatabase['holds']> {
   const policy = holdPolicy(random, share);
   return ({ chunk }, nowMs) => {
     let holdMs = 0;

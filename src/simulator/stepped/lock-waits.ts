@@ -8,7 +8,7 @@
  */
 import { briefOf } from '../../core/wire/brief.ts';
 import type { Exchange } from '../../core/wire/exchange.ts';
-import type { Call, Conversation } from '../nodejs/calls/conversation.ts';
+import type { TracedCall, Conversation } from '../nodejs/calls/conversation.ts';
 
 export class LockWaits {
   /**
@@ -17,9 +17,9 @@ export class LockWaits {
    */
   readonly conversations = new Map<number, Conversation>();
   /** The calls (requests) that started in the current step. */
-  #started = new Set<Call>();
+  #started = new Set<TracedCall>();
   /** The calls that ended in the current step. */
-  #ended: Call[] = [];
+  #ended: TracedCall[] = [];
   /** The first connection that closed in the current step. */
   #closed: Conversation | undefined;
 

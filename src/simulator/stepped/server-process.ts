@@ -21,7 +21,7 @@ import { heldQueue } from '../../network/wire/holds.ts';
 import { causes } from '../nodejs/calls/cause.ts';
 import { LockWaits } from './lock-waits.ts';
 
-export interface Database {
+export interface SteppedDatabase {
   readonly server: SteppedServer;
   readonly version: string;
   readonly conductor: Conductor;
@@ -40,7 +40,7 @@ export interface Database {
 const uptimeUs = 1e9;
 
 export class ServerProcess {
-  readonly #database: Database;
+  readonly #database: SteppedDatabase;
   readonly #env: Env;
   readonly #process: NodeProcess;
   readonly #network: HostNetwork;
@@ -56,7 +56,7 @@ export class ServerProcess {
   /** For the message about a step that does not end. */
   #lastRequest: StreamPart | undefined;
 
-  constructor(database: Database, env: Env, process: NodeProcess, network: HostNetwork) {
+  constructor(database: SteppedDatabase, env: Env, process: NodeProcess, network: HostNetwork) {
     this.#database = database;
     this.#env = env;
     this.#process = process;

@@ -45,7 +45,7 @@ export interface Request {
 }
 
 /** The server's clocks in whole microseconds, and a random number for the order of its tasks. */
-export interface Moment {
+export interface StepContext {
   readonly wallUs: number;
   readonly monotonicUs: number;
   readonly chance: number;
@@ -127,7 +127,7 @@ export class Conductor implements AsyncDisposable {
    * Sends a request, and reads events until `idle`, which says that all of the server's threads
    * wait again.
    */
-  step(request: Request, moment: Moment): Step {
+  step(request: Request, moment: StepContext): Step {
     if (this.#isClosed) return { events: [], deadlineUs: undefined };
     const message = encodeRequest(request, moment);
     try {
@@ -191,7 +191,7 @@ export class Conductor implements AsyncDisposable {
  * Encodes a request: six 32-bit words, the IPv4 address at offset 24, the two clocks as doubles at
  * 32 and 40, and then the payload.
  */
-function encodeRequest(request: Request, { wallUs, monotonicUs, chance }: Moment): Buffer {
+function encodeRequest(request: Request, { wallUs, monotonicUs, chance }: StepContext): Buffer {
   const { kind, connection = 0, argument = 0, address, clientPort = 0, bytes } = request;
   const length = bytes?.length ?? 0;
   const message = Buffer.allocUnsafe(requestBytes + length).fill(0, 0, requestBytes);

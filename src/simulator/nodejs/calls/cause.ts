@@ -6,7 +6,7 @@
  * frames have left the stack, so they are captured whenever the application creates a promise.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { Conversation, Owner, Recording, Reply } from './conversation.ts';
+import type { Conversation, CallOwner, Recording, Reply } from './conversation.ts';
 import type { ApplicationFrames } from './frames.ts';
 
 /** The state of one traced simulation. */
@@ -20,7 +20,7 @@ export interface Tracer extends Recording {
   readonly conversations: Map<number, Conversation>;
 }
 
-export interface Cause extends Owner {
+export interface Cause extends CallOwner {
   readonly tracer: Tracer;
   /** The reply, or the failure, that a database driver or other client is handling right now. */
   readonly handling?: Reply | undefined;
@@ -38,7 +38,7 @@ export function noteFrames(): Cause | undefined {
 }
 
 /** Captures the application's frames, if the action is wanted. Each call uses up budget. */
-export function framesOnStack({ tracer, action }: Cause): Owner['frames'] {
+export function framesOnStack({ tracer, action }: Cause): CallOwner['frames'] {
   if (action === undefined) return undefined;
   if (tracer.spareStacks > 0) tracer.wanted.add(action);
   tracer.spareStacks -= 1;

@@ -21,7 +21,7 @@ import { firstWord } from '../../network/describe-bytes.ts';
 export interface Recording {
   nowNs: () => number;
   /** In the order in which they reached their receivers. */
-  readonly calls: Call[];
+  readonly calls: TracedCall[];
   /** The links with traffic that dsp could not parse. */
   readonly unread: UnreadLink[];
   /** How many promises and connections the run has created so far. */
@@ -30,18 +30,18 @@ export interface Recording {
 }
 
 /** The action on whose behalf code runs, and the application's stack frames that led there. */
-export interface Owner {
+export interface CallOwner {
   readonly action?: number | undefined;
   readonly frames?: readonly string[] | undefined;
 }
 
-export interface Writer extends Owner {
+export interface Writer extends CallOwner {
   /** True if the frames were on the stack of the write itself, which is the most exact source. */
   readonly isOnStack?: boolean;
 }
 
 /** One request, with what is known about its origin and its reply. */
-export interface Call {
+export interface TracedCall {
   readonly exchange: Writable<Exchange>;
   /** The request as the tap parsed it. Absent for an unknown protocol. */
   readonly request?: OpenExchange;
@@ -59,10 +59,10 @@ export interface Call {
 
 /** The event that completes calls for their sender: a write of the receiver, or a close. */
 export interface Reply {
-  readonly calls: readonly Call[];
+  readonly calls: readonly TracedCall[];
   readonly endOffset: number;
   /** The owners of the promises that it has settled, in their order. */
-  readonly settled: Owner[];
+  readonly settled: CallOwner[];
   readNs?: number;
 }
 
@@ -81,13 +81,13 @@ export class Conversation {
   /** The sender's writes that the receiver has not read completely. */
   readonly #writes: { readonly endOffset: number; readonly action: number | undefined }[] = [];
   /** Calls that the receiver has not read yet. */
-  readonly #inTransit: Call[] = [];
+  readonly #inTransit: TracedCall[] = [];
   /** Calls that the receiver has read and is handling. */
-  readonly #running = new Map<Exchange, Call>();
+  readonly #running = new Map<Exchange, TracedCall>();
   /** Replies that the sender has not read yet. */
   readonly #replies: Reply[] = [];
   /** Calls that the receiver's current write has completed. They become the next reply. */
-  readonly #ended: Call[] = [];
+  readonly #ended: TracedCall[] = [];
   #isUnknownProtocol = false;
 
   constructor(recording: Recording, link: Link) {
@@ -141,7 +141,7 @@ export class Conversation {
   }
 
   /** The receiver reads more bytes. Returns the calls that they complete. */
-  arrived(length: number, heldMs = 0): readonly Call[] {
+  arrived(length: number, heldMs = 0): readonly TracedCall[] {
     if (length > 0) this.serving = this.#writes[0]?.action;
     this.#bytes.arrived += length;
     takeUpTo(this.#writes, this.#bytes.arrived);
@@ -157,7 +157,7 @@ export class Conversation {
   }
 
   /** The receiver writes. Returns the calls that this ends. */
-  answered(bytes: Uint8Array): readonly Call[] {
+  answered(bytes: Uint8Array): readonly TracedCall[] {
     this.tap.fromReceiver(bytes);
     const [oldest] = this.#running.values();
     if (this.#isUnknownProtocol && oldest !== undefined) {

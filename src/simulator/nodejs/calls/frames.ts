@@ -12,7 +12,7 @@ import { isDspFile } from '../../../core/host/origin.ts';
 import { memoize } from '../../../core/data/memoize.ts';
 import { loadSourceMap } from '../../../runtimes/coverage/source-map.ts';
 import { readSource } from '../../../runtimes/coverage/text-of.ts';
-import { originOf } from '../stack-traces.ts';
+import { sourcePositionOf } from '../stack-traces.ts';
 
 /** How many application frames are reported, and how many frames of the stack are searched. */
 const framesMax = 3;
@@ -106,7 +106,7 @@ function isOrmPatch(site: NodeJS.CallSite, caller: NodeJS.CallSite | undefined):
 }
 
 const originOfSite = (site: NodeJS.CallSite) =>
-  originOf(site.getFileName() ?? '', site.getLineNumber()!, site.getColumnNumber()!);
+  sourcePositionOf(site.getFileName() ?? '', site.getLineNumber()!, site.getColumnNumber()!);
 
 const lineText = (path: string, line: number): string =>
   `${packageFolderOf(path) ? afterNodeModules(path) : relative(process.cwd(), path)}:${line}`;

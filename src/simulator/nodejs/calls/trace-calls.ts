@@ -10,7 +10,7 @@ import { promiseHooks } from 'node:v8';
 import { present } from '../../../core/data/present.ts';
 import type { Exchange, UnreadLink } from '../../../core/wire/exchange.ts';
 import { causes, noteFrames, type Tracer } from './cause.ts';
-import type { Call, Owner } from './conversation.ts';
+import type { TracedCall, CallOwner } from './conversation.ts';
 import { ApplicationFrames } from './frames.ts';
 
 interface Traced<T> {
@@ -63,7 +63,7 @@ export async function traceCalls<T>(
  * its owner is added to `reply.settled`, from which `ownerOf` finds the call's action.
  */
 function watchPromises(tracer: Tracer): Disposable {
-  const owners = new WeakMap<object, Owner & { readonly number: number }>();
+  const owners = new WeakMap<object, CallOwner & { readonly number: number }>();
   const stop = promiseHooks.createHook({
     init(promise) {
       if (causes.getStore()?.tracer !== tracer) return;
@@ -84,7 +84,7 @@ function watchPromises(tracer: Tracer): Disposable {
 }
 
 /** Builds the final record of a call: its exchange, any injected error, its action and frames. */
-function exchangeOf(call: Call): Exchange {
+function exchangeOf(call: TracedCall): Exchange {
   const { exchange, writer, tapped } = call;
   if (tapped?.injectedBy !== undefined) {
     const { injectedBy, replacedStatus, result, isError, isReplyLost } = tapped;
@@ -108,7 +108,7 @@ function exchangeOf(call: Call): Exchange {
  * of several actions settles one promise per command, in order. Otherwise the last promise decides,
  * because a pool hands its connection on before it delivers the result.
  */
-function ownerOf(call: Call): Owner | undefined {
+function ownerOf(call: TracedCall): CallOwner | undefined {
   const { calls = [], settled = [] } = call.reply ?? {};
   if (settled.length === calls.length) return settled[calls.indexOf(call)];
   // Without one promise per call, the owner is known only if all calls came from one write.

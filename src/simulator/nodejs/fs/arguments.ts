@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
 /** Converts a path argument to a string. It is not resolved, because errors show it as written. */
-export function pathOf(path: unknown): string {
+export function pathArgument(path: unknown): string {
   if (typeof path === 'string' && !path.includes('\0')) return path;
   if (path instanceof URL) return fileURLToPath(path);
   if (path instanceof Uint8Array) return Buffer.from(path).toString();
@@ -13,7 +13,7 @@ export function pathOf(path: unknown): string {
   throw invalidType('path', 'of type string', path);
 }
 
-export interface Options {
+export interface FsOptions {
   readonly encoding?: BufferEncoding | 'buffer' | null;
   readonly flag?: string | number;
   readonly mode?: number | string;
@@ -29,7 +29,7 @@ export interface Options {
 }
 
 /** Options may be given as an encoding alone. */
-export function optionsOf(options: unknown): Options {
+export function optionsOf(options: unknown): FsOptions {
   if (typeof options === 'string') return { encoding: options as BufferEncoding };
   return typeof options === 'object' && options !== null ? options : {};
 }
@@ -41,7 +41,7 @@ export function bytesOf(data: unknown, encoding: unknown = 'utf8'): Buffer {
   throw invalidType('data', expected, data);
 }
 
-export const textOrBytes = (bytes: Buffer, { encoding }: Options): string | Buffer =>
+export const textOrBytes = (bytes: Buffer, { encoding }: FsOptions): string | Buffer =>
   typeof encoding === 'string' && encoding !== 'buffer' ? bytes.toString(encoding) : bytes;
 
 /** The permissions of a new file: `0o644` or `'644'`. */

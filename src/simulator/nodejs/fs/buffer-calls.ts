@@ -5,17 +5,17 @@
  */
 import { bytesOf } from './arguments.ts';
 import type { OpenFiles } from './open-files.ts';
-import type { Operation } from './operation.ts';
+import type { FsOperation } from './operation.ts';
 import { positionOf, slotOf } from './slots.ts';
 
 type Buffers = readonly NodeJS.ArrayBufferView[];
 
 export const bufferCalls = (files: OpenFiles) => ({
-  *read(fd: unknown, ...args: readonly unknown[]): Operation<number> {
+  *read(fd: unknown, ...args: readonly unknown[]): FsOperation<number> {
     const { bytes, position } = slotOf(args);
     return yield* files.read(fd, bytes, position);
   },
-  *readv(fd: unknown, buffers: Buffers, position?: unknown): Operation<number> {
+  *readv(fd: unknown, buffers: Buffers, position?: unknown): FsOperation<number> {
     // Reads once into a single buffer, and then distributes the bytes.
     const bytes = Buffer.alloc(buffers.reduce((sum, { byteLength }) => sum + byteLength, 0));
     const length = yield* files.read(fd, bytes, positionOf(position));
@@ -28,7 +28,7 @@ export const bufferCalls = (files: OpenFiles) => ({
     return length;
   },
   /** `fd, buffer, offset, length, position` or `fd, text, position, encoding`. */
-  *write(fd: unknown, data: unknown, ...args: readonly unknown[]): Operation<number> {
+  *write(fd: unknown, data: unknown, ...args: readonly unknown[]): FsOperation<number> {
     if (typeof data === 'string')
       return yield* files.write(fd, bytesOf(data, args[1]), positionOf(args[0]));
     const { bytes, position } = slotOf([bytesOf(data), ...args]);

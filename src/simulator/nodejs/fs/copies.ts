@@ -3,8 +3,8 @@
  * `yield` waits for a step of the simulated disk (see `operation.ts`).
  */
 import { join } from 'node:path';
-import { pathOf } from './arguments.ts';
-import { cached, type Operation } from './operation.ts';
+import { pathArgument } from './arguments.ts';
+import { cached, type FsOperation } from './operation.ts';
 import type { Storage } from './storage.ts';
 
 interface CopyOptions {
@@ -16,13 +16,13 @@ interface CopyOptions {
 
 /** The other `fs` calls from which a copy is built. */
 interface Steps {
-  readonly mkdir: (path: string, options: object) => Operation<unknown>;
-  readonly copyFile: (from: string, to: string) => Operation<void>;
+  readonly mkdir: (path: string, options: object) => FsOperation<unknown>;
+  readonly copyFile: (from: string, to: string) => FsOperation<void>;
 }
 
 export const copyCalls = (storage: Storage, steps: Steps) => ({
-  cp: (from: unknown, to: unknown, options?: CopyOptions): Operation<void> =>
-    copy(storage, steps, pathOf(from), pathOf(to), options ?? {}),
+  cp: (from: unknown, to: unknown, options?: CopyOptions): FsOperation<void> =>
+    copy(storage, steps, pathArgument(from), pathArgument(to), options ?? {}),
 });
 
 function* copy(
@@ -31,7 +31,7 @@ function* copy(
   from: string,
   to: string,
   options: CopyOptions,
-): Operation<void> {
+): FsOperation<void> {
   const { recursive = false, force = true, errorOnExist = false, filter } = options;
   const { paths: places, disk } = storage;
   if (filter?.(from, to) === false) return;

@@ -6,11 +6,11 @@
 import type { Dirent } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Attributes, FolderInode } from '../../../runtimes/disks/model/inodes.ts';
-import { millisecondsOf, optionsOf, pathOf } from './arguments.ts';
+import { millisecondsOf, optionsOf, pathArgument } from './arguments.ts';
 import { notifyModified } from './file-events.ts';
 import { FolderReader } from './folder-reader.ts';
 import { permissionsOf } from './open-file-calls.ts';
-import { cached, type Operation } from './operation.ts';
+import { cached, type FsOperation } from './operation.ts';
 import { failed } from './places.ts';
 import { direntOf, statsOf } from './stats.ts';
 import type { Storage } from './storage.ts';
@@ -18,14 +18,14 @@ import type { Storage } from './storage.ts';
 export const lookUpCalls = (storage: Storage) => ({
   stat: (path: unknown, options?: unknown) => stat(storage, 'stat', path, options),
   lstat: (path: unknown, options?: unknown) => stat(storage, 'lstat', path, options),
-  *access(path: unknown): Operation<void> {
-    const call = { syscall: 'access', path: pathOf(path) };
+  *access(path: unknown): FsOperation<void> {
+    const call = { syscall: 'access', path: pathArgument(path) };
     yield cached;
     storage.paths.existing(call.path, call);
   },
-  *readdir(path: unknown, options?: unknown): Operation<readonly unknown[]> {
+  *readdir(path: unknown, options?: unknown): FsOperation<readonly unknown[]> {
     const { withFileTypes, recursive, encoding } = optionsOf(options);
-    const call = { syscall: 'scandir', path: pathOf(path) };
+    const call = { syscall: 'scandir', path: pathArgument(path) };
     yield cached;
     const folder = storage.paths.folder(call.path, call);
     const found = [...entriesOf(storage, folder, call.path, recursive === true)];
@@ -33,20 +33,20 @@ export const lookUpCalls = (storage: Storage) => ({
     const names = found.map(({ parentPath, name }) => relative(call.path, join(parentPath, name)));
     return encoding === 'buffer' ? names.map((name) => Buffer.from(name)) : names;
   },
-  *opendir(path: unknown, options?: unknown): Operation<FolderReader> {
-    const call = { syscall: 'opendir', path: pathOf(path) };
+  *opendir(path: unknown, options?: unknown): FsOperation<FolderReader> {
+    const call = { syscall: 'opendir', path: pathArgument(path) };
     yield cached;
     const folder = storage.paths.folder(call.path, call);
     const isRecursive = optionsOf(options).recursive === true;
     return new FolderReader(call.path, [...entriesOf(storage, folder, call.path, isRecursive)]);
   },
-  *realpath(path: unknown): Operation<string> {
-    const call = { syscall: 'realpath', path: pathOf(path) };
+  *realpath(path: unknown): FsOperation<string> {
+    const call = { syscall: 'realpath', path: pathArgument(path) };
     yield cached;
     return storage.paths.existing(call.path, call).realPath;
   },
-  *readlink(path: unknown): Operation<never> {
-    const call = { syscall: 'readlink', path: pathOf(path) };
+  *readlink(path: unknown): FsOperation<never> {
+    const call = { syscall: 'readlink', path: pathArgument(path) };
     yield cached;
     // The simulated tree has no symbolic links, so an existing path is never one.
     storage.paths.existing(call.path, call);
@@ -71,9 +71,9 @@ function* stat(
   syscall: string,
   path: unknown,
   options: unknown,
-): Operation<object | undefined> {
+): FsOperation<object | undefined> {
   const { bigint, throwIfNoEntry } = optionsOf(options);
-  const call = { syscall, path: pathOf(path) };
+  const call = { syscall, path: pathArgument(path) };
   yield cached;
   const toleratedCodes = throwIfNoEntry === false ? (['ENOENT', 'ENOTDIR'] as const) : [];
   const entry = places.existingOr(toleratedCodes, call.path, call);
@@ -85,8 +85,8 @@ function* changeAttributes(
   syscall: string,
   path: unknown,
   change: (attributes: Attributes) => void,
-): Operation<void> {
-  const call = { syscall, path: pathOf(path) };
+): FsOperation<void> {
+  const call = { syscall, path: pathArgument(path) };
   yield cached;
   const entry = places.existing(call.path, call);
   change(entry.inode.attributes);

@@ -4,41 +4,41 @@
  * describes the system call for error messages.
  */
 import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
-import { modeOf, optionsOf, pathOf } from './arguments.ts';
+import { modeOf, optionsOf, pathArgument } from './arguments.ts';
 import { notifyEntry, notifyMoved } from './file-events.ts';
-import { cached, type Operation } from './operation.ts';
-import { type Call, failed, type PathEntry } from './places.ts';
+import { cached, type FsOperation } from './operation.ts';
+import { type SyscallInfo, failed, type PathEntry } from './places.ts';
 import { type Storage, touch } from './storage.ts';
 
 type Name = Pick<PathEntry, 'folder' | 'name'>;
-type PathCall = Call & { readonly path: string };
+type PathCall = SyscallInfo & { readonly path: string };
 
 export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
-  *mkdir(path: unknown, optionsOrMode?: unknown): Operation<string | undefined> {
+  *mkdir(path: unknown, optionsOrMode?: unknown): FsOperation<string | undefined> {
     const options =
       typeof optionsOrMode === 'object'
         ? optionsOf(optionsOrMode)
         : { mode: optionsOrMode as number };
-    const call = { syscall: 'mkdir', path: pathOf(path) };
+    const call = { syscall: 'mkdir', path: pathArgument(path) };
     const mode = modeOf(options.mode, 0o777);
     yield cached;
     if (options.recursive === true) return makeFolders(storage, call, mode);
     makeFolder(storage, call, mode);
     return undefined;
   },
-  *mkdtemp(prefix: unknown): Operation<string> {
-    const path = `${pathOf(prefix)}${randomSuffix()}`;
+  *mkdtemp(prefix: unknown): FsOperation<string> {
+    const path = `${pathArgument(prefix)}${randomSuffix()}`;
     yield cached;
     makeFolder(storage, { syscall: 'mkdtemp', path }, 0o700);
     return path;
   },
-  *rename(from: unknown, to: unknown): Operation<void> {
-    const call = { syscall: 'rename', path: pathOf(from), dest: pathOf(to) };
+  *rename(from: unknown, to: unknown): FsOperation<void> {
+    const call = { syscall: 'rename', path: pathArgument(from), dest: pathArgument(to) };
     yield cached;
     rename(storage, call);
   },
-  *link(from: unknown, to: unknown): Operation<void> {
-    const call = { syscall: 'link', path: pathOf(from), dest: pathOf(to) };
+  *link(from: unknown, to: unknown): FsOperation<void> {
+    const call = { syscall: 'link', path: pathArgument(from), dest: pathArgument(to) };
     yield cached;
     const { inode } = storage.paths.existing(call.path, call);
     const target = storage.paths.find(call.dest, call);
@@ -46,24 +46,24 @@ export const nameCalls = (storage: Storage, randomSuffix: () => string) => ({
     if (inode.kind === 'folder') throw failed('EPERM', call);
     setEntry(storage, target, inode);
   },
-  *unlink(path: unknown): Operation<void> {
-    const call = { syscall: 'unlink', path: pathOf(path) };
+  *unlink(path: unknown): FsOperation<void> {
+    const call = { syscall: 'unlink', path: pathArgument(path) };
     yield cached;
     const entry = storage.paths.existing(call.path, call);
     if (entry.inode.kind === 'folder') throw failed('EISDIR', call);
     setEntry(storage, entry, undefined);
   },
-  *rmdir(path: unknown): Operation<void> {
-    const call = { syscall: 'rmdir', path: pathOf(path) };
+  *rmdir(path: unknown): FsOperation<void> {
+    const call = { syscall: 'rmdir', path: pathArgument(path) };
     yield cached;
     const entry = storage.paths.existing(call.path, call);
     if (entry.inode.kind === 'file') throw failed('ENOTDIR', call);
     requireEmpty(storage, entry.inode, call);
     setEntry(storage, entry, undefined);
   },
-  *rm(path: unknown, options?: unknown): Operation<void> {
+  *rm(path: unknown, options?: unknown): FsOperation<void> {
     const { recursive, force } = optionsOf(options);
-    const call = { syscall: 'lstat', path: pathOf(path) };
+    const call = { syscall: 'lstat', path: pathArgument(path) };
     yield cached;
     const entry = storage.paths.existingOr(force === true ? ['ENOENT'] : [], call.path, call);
     if (entry === undefined) return;
@@ -107,7 +107,7 @@ function makeFolders(storage: Storage, call: PathCall, mode: number): string | u
   return first;
 }
 
-function rename(storage: Storage, call: Required<Call>): void {
+function rename(storage: Storage, call: Required<SyscallInfo>): void {
   const { disk, paths: places, nowMs } = storage;
   const from = places.find(call.path, call);
   const to = places.find(call.dest, call);
@@ -130,12 +130,12 @@ function rename(storage: Storage, call: Required<Call>): void {
   notifyMoved(from.inode, from, to);
 }
 
-function requireEmpty({ disk }: Storage, folder: FolderInode, call: Call): void {
+function requireEmpty({ disk }: Storage, folder: FolderInode, call: SyscallInfo): void {
   if (disk.tree.names(folder).length > 0) throw failed('ENOTEMPTY', call);
 }
 
 /** Removes one entry per step, so a crash can leave a folder partly removed. */
-function* removeAll(storage: Storage, entry: Name): Operation<void> {
+function* removeAll(storage: Storage, entry: Name): FsOperation<void> {
   const { tree } = storage.disk;
   const inode = tree.child(entry.folder, entry.name);
   if (inode?.kind === 'folder')

@@ -5,7 +5,7 @@
 import { millisecondsOf, optionsOf } from './arguments.ts';
 import { notifyModified } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';
-import type { Operation } from './operation.ts';
+import type { FsOperation } from './operation.ts';
 import { statsOf } from './stats.ts';
 
 export const openFileCalls = (files: OpenFiles) => ({
@@ -14,21 +14,21 @@ export const openFileCalls = (files: OpenFiles) => ({
   fsync: (fd: unknown) => files.sync(fd),
   fdatasync: (fd: unknown) => files.sync(fd, 'fdatasync'),
   ftruncate: (fd: unknown, length?: unknown) => files.resize(fd, Number(length ?? 0)),
-  *fstat(fd: unknown, options?: unknown): Operation<object> {
+  *fstat(fd: unknown, options?: unknown): FsOperation<object> {
     return statsOf(yield* files.inode(fd, 'fstat'), optionsOf(options).bigint);
   },
-  *futimes(fd: unknown, accessed: unknown, modified: unknown): Operation<void> {
+  *futimes(fd: unknown, accessed: unknown, modified: unknown): FsOperation<void> {
     const inode = yield* files.inode(fd, 'futime');
     inode.attributes.accessedMs = millisecondsOf(accessed);
     inode.attributes.modifiedMs = millisecondsOf(modified);
     notifyModified(inode);
   },
-  *fchmod(fd: unknown, mode: unknown): Operation<void> {
+  *fchmod(fd: unknown, mode: unknown): FsOperation<void> {
     const inode = yield* files.inode(fd, 'fchmod');
     inode.attributes.mode = (inode.attributes.mode & ~0o7777) | permissionsOf(mode);
     notifyModified(inode);
   },
-  *fchown(fd: unknown): Operation<void> {
+  *fchown(fd: unknown): FsOperation<void> {
     // Owners are not simulated, so this only checks the descriptor.
     yield* files.inode(fd, 'fchown');
   },

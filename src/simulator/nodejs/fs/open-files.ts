@@ -6,11 +6,11 @@
 import { constants } from 'node:fs';
 import type { SimulatedFile } from '../../../runtimes/disks/model/file.ts';
 import type { FileInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
-import { flagsOf, invalidType, modeOf, pathOf } from './arguments.ts';
+import { flagsOf, invalidType, modeOf, pathArgument } from './arguments.ts';
 import type { Device } from './devices.ts';
 import { notifyEntry, rememberEntry } from './file-events.ts';
-import { cached, type Operation } from './operation.ts';
-import { type Call, failed } from './places.ts';
+import { cached, type FsOperation } from './operation.ts';
+import { type SyscallInfo, failed } from './places.ts';
 import { attempt, type Storage, touch } from './storage.ts';
 
 interface OpenFile {
@@ -33,8 +33,8 @@ export class OpenFiles {
     this.#storage = storage;
   }
 
-  *open(path: unknown, flagsArgument?: unknown, mode?: unknown): Operation<number> {
-    const call = { syscall: 'open', path: pathOf(path) };
+  *open(path: unknown, flagsArgument?: unknown, mode?: unknown): FsOperation<number> {
+    const call = { syscall: 'open', path: pathArgument(path) };
     const flags = flagsOf(flagsArgument);
     yield cached;
     const { devices, paths: places, disk, nowMs } = this.#storage;
@@ -51,7 +51,7 @@ export class OpenFiles {
     return fd;
   }
 
-  *close(fd: unknown): Operation<void> {
+  *close(fd: unknown): FsOperation<void> {
     validateDescriptor(fd);
     yield cached;
     this.#fileOf(fd, 'close');
@@ -59,7 +59,7 @@ export class OpenFiles {
   }
 
   /** Reads from `position`, or else from where the last read ended. */
-  *read(fd: unknown, bytes: Buffer, position?: number): Operation<number> {
+  *read(fd: unknown, bytes: Buffer, position?: number): FsOperation<number> {
     const call = { syscall: 'read' };
     yield this.#workOn(fd);
     const file = this.#fileOf(fd, 'read');
@@ -76,7 +76,7 @@ export class OpenFiles {
     return found.length;
   }
 
-  *write(fd: unknown, bytes: Buffer, position?: number): Operation<number> {
+  *write(fd: unknown, bytes: Buffer, position?: number): FsOperation<number> {
     const call = { syscall: 'write' };
     yield this.#workOn(fd);
     if (fd === 1 || fd === 2) {
@@ -100,7 +100,7 @@ export class OpenFiles {
     return bytes.length;
   }
 
-  *sync(fd: unknown, syscall = 'fsync'): Operation<void> {
+  *sync(fd: unknown, syscall = 'fsync'): FsOperation<void> {
     const { disk } = this.#storage;
     // `beginSync` returns how long the sync takes.
     yield { ...this.#workOn(fd), ms: disk.beginSync() };
@@ -111,7 +111,7 @@ export class OpenFiles {
     );
   }
 
-  *resize(fd: unknown, length: number): Operation<void> {
+  *resize(fd: unknown, length: number): FsOperation<void> {
     const call = { syscall: 'ftruncate' };
     yield this.#workOn(fd);
     const { inode, flags } = this.#fileOf(fd, 'ftruncate');
@@ -119,7 +119,7 @@ export class OpenFiles {
     this.#resize(inode, Math.max(0, length), call);
   }
 
-  *inode(fd: unknown, syscall: string): Operation<Inode> {
+  *inode(fd: unknown, syscall: string): FsOperation<Inode> {
     validateDescriptor(fd);
     yield cached;
     return this.#fileOf(fd, syscall).inode;
@@ -140,7 +140,7 @@ export class OpenFiles {
     return file;
   }
 
-  #resize(inode: FileInode, length: number, call: Call): void {
+  #resize(inode: FileInode, length: number, call: SyscallInfo): void {
     attempt(call, () => this.#storage.disk.resize(inode.content(), length));
     touch(inode, this.#storage.nowMs());
   }
@@ -163,7 +163,7 @@ function validateDescriptor(fd: unknown): number {
 /** The file to open, created if the flags allow it. */
 function inodeFor(
   storage: Storage,
-  call: Call & { readonly path: string },
+  call: SyscallInfo & { readonly path: string },
   flags: number,
   mode: number,
 ): Inode {

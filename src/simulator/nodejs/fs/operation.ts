@@ -13,7 +13,7 @@ export interface Work {
   readonly file?: SimulatedFile | undefined;
 }
 
-export type Operation<T> = Generator<Work, T, undefined>;
+export type FsOperation<T> = Generator<Work, T, undefined>;
 
 type Done<T> = (error: unknown, value?: T) => void;
 
@@ -21,7 +21,7 @@ type Done<T> = (error: unknown, value?: T) => void;
 export const cached: Work = { ms: 0.02 };
 
 /** Runs an operation to its end without waiting. `spend` gets the duration of each step. */
-export function runAtOnce<T>(operation: Operation<T>, spend?: (ms: number) => void): T {
+export function runAtOnce<T>(operation: FsOperation<T>, spend?: (ms: number) => void): T {
   for (;;) {
     const step = operation.next();
     if (step.done === true) return step.value;
@@ -34,8 +34,8 @@ export interface Scheduler {
    * Runs an operation in virtual time, and then calls `done`. Throws synchronously if the operation
    * fails before its first step, as it does for invalid arguments.
    */
-  readonly start: <T>(operation: Operation<T>, done: Done<T>) => void;
-  readonly promise: <T>(operation: Operation<T>) => Promise<T>;
+  readonly start: <T>(operation: FsOperation<T>, done: Done<T>) => void;
+  readonly promise: <T>(operation: FsOperation<T>) => Promise<T>;
 }
 
 /**
@@ -67,7 +67,7 @@ export function schedulerOn(host: HostOfScheduler): Scheduler {
     if (step.file === undefined) useDisk({ ms: delayMs + step.ms }, next);
     else host.after(delayMs, () => useDisk(step, next));
   };
-  const resume = <T>(operation: Operation<T>, done: Done<T>): void => {
+  const resume = <T>(operation: FsOperation<T>, done: Done<T>): void => {
     let step: IteratorResult<Work, T>;
     try {
       step = operation.next();
@@ -77,7 +77,7 @@ export function schedulerOn(host: HostOfScheduler): Scheduler {
     if (step.done === true) done(null, step.value);
     else wait(step.value, () => resume(operation, done));
   };
-  const start = <T>(operation: Operation<T>, done: Done<T>): void => {
+  const start = <T>(operation: FsOperation<T>, done: Done<T>): void => {
     const first = operation.next();
     if (first.done === true) host.after(0, () => done(null, first.value));
     else wait(first.value, () => resume(operation, done));

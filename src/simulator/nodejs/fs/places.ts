@@ -2,7 +2,7 @@
 import { join, resolve, sep } from 'node:path';
 import type { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import type { FolderInode, Inode } from '../../../runtimes/disks/model/inodes.ts';
-import { type Code, fileError } from '../system-error.ts';
+import { type ErrnoCode, fileError } from '../system-error.ts';
 
 /** A resolved path: a name in an existing folder, and its inode if the entry exists. */
 export interface PathEntry {
@@ -18,29 +18,35 @@ export interface ExistingPathEntry extends PathEntry {
 }
 
 /** A system call and its paths as the program wrote them, for error messages. */
-export interface Call {
+export interface SyscallInfo {
   readonly syscall: string;
   readonly path?: string;
   readonly dest?: string;
 }
 
-export const failed = (code: Code, { syscall, path, dest }: Call): NodeJS.ErrnoException =>
-  fileError(code, syscall, path, dest);
+export const failed = (
+  code: ErrnoCode,
+  { syscall, path, dest }: SyscallInfo,
+): NodeJS.ErrnoException => fileError(code, syscall, path, dest);
 
 export interface PathResolver {
   /** Throws if the path's folder does not exist. */
-  find(path: string, call: Call): PathEntry;
+  find(path: string, call: SyscallInfo): PathEntry;
   /** Undefined if it fails with one of these codes. */
-  existingOr(codes: readonly Code[], path: string, call: Call): ExistingPathEntry | undefined;
+  existingOr(
+    codes: readonly ErrnoCode[],
+    path: string,
+    call: SyscallInfo,
+  ): ExistingPathEntry | undefined;
   /** Throws if nothing is there. */
-  existing(path: string, call: Call): ExistingPathEntry;
-  folder(path: string, call: Call): FolderInode;
+  existing(path: string, call: SyscallInfo): ExistingPathEntry;
+  folder(path: string, call: SyscallInfo): FolderInode;
   absolute(path: string): string;
 }
 
 export function pathResolverFor(tree: FileTree, cwd: () => string): PathResolver {
   const absolute = (path: string): string => resolve(cwd(), path);
-  const find = (path: string, call: Call): PathEntry => {
+  const find = (path: string, call: SyscallInfo): PathEntry => {
     if (path === '') throw failed('ENOENT', call);
     const names = absolute(path).split(sep).filter(Boolean);
     let entry: PathEntry = { folder: tree.root, name: '', inode: tree.root, realPath: '/' };
@@ -54,7 +60,7 @@ export function pathResolverFor(tree: FileTree, cwd: () => string): PathResolver
     if (path.endsWith(sep) && entry.inode?.kind === 'file') throw failed('ENOTDIR', call);
     return entry;
   };
-  const existing = (path: string, call: Call): ExistingPathEntry => {
+  const existing = (path: string, call: SyscallInfo): ExistingPathEntry => {
     const { inode, ...entry } = find(path, call);
     if (inode === undefined) throw failed('ENOENT', call);
     return { ...entry, inode };
@@ -63,7 +69,7 @@ export function pathResolverFor(tree: FileTree, cwd: () => string): PathResolver
     try {
       return existing(path, call);
     } catch (error) {
-      if (codes.includes((error as { readonly code: Code }).code)) return undefined;
+      if (codes.includes((error as { readonly code: ErrnoCode }).code)) return undefined;
       throw error;
     }
   };

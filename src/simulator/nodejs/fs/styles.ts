@@ -4,18 +4,18 @@
  */
 import { promisify } from 'node:util';
 import { invalidType } from './arguments.ts';
-import { type Operation, runAtOnce, type Scheduler } from './operation.ts';
+import { type FsOperation, runAtOnce, type Scheduler } from './operation.ts';
 import { slotOf } from './slots.ts';
 
 /** The calls validate their own arguments, because programs may pass anything. */
-type Call = (...args: never[]) => Operation<unknown>;
+type Call = (...args: never[]) => FsOperation<unknown>;
 export type Calls = Readonly<Record<string, Call>>;
 
 type Callback = (error: unknown, ...values: readonly unknown[]) => void;
 type Args = readonly unknown[];
 
-const invoke = (call: Call, args: Args): Operation<unknown> =>
-  Reflect.apply(call, undefined, args) as Operation<unknown>;
+const invoke = (call: Call, args: Args): FsOperation<unknown> =>
+  Reflect.apply(call, undefined, args) as FsOperation<unknown>;
 
 /** Creates the `…Sync` forms. They do not wait, and pass each step's duration to `spend`. */
 export const synchronous = (calls: Calls, spend: (ms: number) => void): object =>

@@ -1,6 +1,6 @@
 /** `fs.watchFile` and `fs.unwatchFile`, which poll a path in virtual time. */
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
-import { invalidType, type Options, optionsOf, pathOf } from './arguments.ts';
+import { invalidType, type FsOptions, optionsOf, pathArgument } from './arguments.ts';
 import { cached } from './operation.ts';
 import { statsOf } from './stats.ts';
 import type { Storage } from './storage.ts';
@@ -14,7 +14,7 @@ export function watchFileCalls(host: WatcherHost, { paths: places, disk }: Stora
   const watchers = new Map<string, StatWatcher>();
   return {
     watchFile(file: unknown, second?: unknown, third?: unknown): Watcher {
-      const path = places.absolute(pathOf(file));
+      const path = places.absolute(pathArgument(file));
       const listener = typeof second === 'object' && second !== null ? third : second;
       if (typeof listener !== 'function')
         throw invalidType('listener', 'of type function', listener);
@@ -27,7 +27,7 @@ export function watchFileCalls(host: WatcherHost, { paths: places, disk }: Stora
       return watcher.on('change', listener as () => void);
     },
     unwatchFile(file: unknown, listener?: unknown): void {
-      const path = places.absolute(pathOf(file));
+      const path = places.absolute(pathArgument(file));
       const watcher = watchers.get(path);
       if (typeof listener === 'function') watcher?.off('change', listener as () => void);
       else watcher?.removeAllListeners('change');
@@ -41,7 +41,12 @@ export function watchFileCalls(host: WatcherHost, { paths: places, disk }: Stora
 /** Polls one path, and emits `change` with the current and the previous stats. */
 class StatWatcher extends Watcher {
   /** `find` looks up the path. `missing` holds the all-zero stats that stand for a missing file. */
-  constructor(host: WatcherHost, options: Options, find: () => Inode | undefined, missing: object) {
+  constructor(
+    host: WatcherHost,
+    options: FsOptions,
+    find: () => Inode | undefined,
+    missing: object,
+  ) {
     super(host, options.persistent);
     // As in libuv, a file that reappears is compared with its state before the removal.
     let lastFound = missing;

@@ -4,7 +4,7 @@ import { basename, join, matchesGlob } from 'node:path';
 import type { FileTree } from '../../../runtimes/disks/model/file-tree.ts';
 import type { Inode } from '../../../runtimes/disks/model/inodes.ts';
 import { throwIfAborted } from '../system-error.ts';
-import { type Options, optionsOf, pathOf, textOrBytes } from './arguments.ts';
+import { type FsOptions, optionsOf, pathArgument, textOrBytes } from './arguments.ts';
 import { type FileEventType, subscribe } from './file-events.ts';
 import { cached } from './operation.ts';
 import type { Storage } from './storage.ts';
@@ -12,7 +12,7 @@ import { Watcher, type WatcherHost } from './watcher.ts';
 
 type Pattern = string | RegExp | ((name: string) => boolean);
 
-interface WatchOptions extends Options {
+interface WatchOptions extends FsOptions {
   readonly ignore?: Pattern | readonly Pattern[];
 }
 
@@ -26,7 +26,7 @@ interface WatchCalls {
 }
 
 export function watchCalls(host: WatcherHost, { paths: places, disk }: Storage): WatchCalls {
-  const find = (path: string, { throwIfNoEntry }: Options): Inode | undefined => {
+  const find = (path: string, { throwIfNoEntry }: FsOptions): Inode | undefined => {
     try {
       const tolerated = throwIfNoEntry === false ? (['ENOENT'] as const) : [];
       return places.existingOr(tolerated, path, { syscall: 'watch', path })?.inode;
@@ -35,7 +35,7 @@ export function watchCalls(host: WatcherHost, { paths: places, disk }: Storage):
     }
   };
   const watch = (file: unknown, ...args: readonly unknown[]): FSWatcher => {
-    const path = pathOf(file);
+    const path = pathArgument(file);
     const options = optionsOf(args[0]);
     const inode = find(path, options);
     const watcher = new FSWatcher(host, basename(path), options, (report) => {

@@ -4,10 +4,10 @@
  * it waits for the disk (see `operation.ts`).
  */
 import { constants } from 'node:fs';
-import { bytesOf, optionsOf, pathOf, textOrBytes } from './arguments.ts';
+import { bytesOf, optionsOf, pathArgument, textOrBytes } from './arguments.ts';
 import { notifyEntry, rememberEntry } from './file-events.ts';
 import type { OpenFiles } from './open-files.ts';
-import { cached, type Operation } from './operation.ts';
+import { cached, type FsOperation } from './operation.ts';
 import { failed } from './places.ts';
 import { attempt, type Storage, touch } from './storage.ts';
 
@@ -16,7 +16,7 @@ type CheckSignal = (signal: AbortSignal | undefined) => void;
 
 /** Without `check`, the option `signal` is ignored, as in the synchronous calls of Node.js. */
 export const wholeFileCalls = (storage: Storage, files: OpenFiles, check?: CheckSignal) => ({
-  readFile(file: unknown, encodingOrOptions?: unknown): Operation<string | Buffer> {
+  readFile(file: unknown, encodingOrOptions?: unknown): FsOperation<string | Buffer> {
     const options = optionsOf(encodingOrOptions);
     return withFile(
       files,
@@ -36,8 +36,8 @@ export const wholeFileCalls = (storage: Storage, files: OpenFiles, check?: Check
     write(files, file, data, options, { flag: 'a', check }),
   truncate: (file: unknown, length?: unknown) =>
     withFile(files, file, { flag: 'r+' }, (fd) => files.resize(fd, Number(length ?? 0))),
-  *copyFile(from: unknown, to: unknown, mode: unknown = 0): Operation<void> {
-    const call = { syscall: 'copyfile', path: pathOf(from), dest: pathOf(to) };
+  *copyFile(from: unknown, to: unknown, mode: unknown = 0): FsOperation<void> {
+    const call = { syscall: 'copyfile', path: pathArgument(from), dest: pathArgument(to) };
     yield cached;
     copy(storage, call, (Number(mode) & constants.COPYFILE_EXCL) !== 0);
   },
@@ -55,8 +55,8 @@ function* withFile<T>(
   files: OpenFiles,
   file: unknown,
   { flag, mode, signal, check }: FileOptions,
-  use: (fd: unknown) => Operation<T>,
-): Operation<T> {
+  use: (fd: unknown) => FsOperation<T>,
+): FsOperation<T> {
   if (check !== undefined && signal?.aborted === true) {
     // An error before the first step would be thrown instead of passed to the callback.
     yield cached;
@@ -78,7 +78,7 @@ function* write(
   data: unknown,
   options: unknown,
   { flag: defaultFlag, check }: FileOptions,
-): Operation<void> {
+): FsOperation<void> {
   const { flag = defaultFlag, mode, encoding, flush, signal } = optionsOf(options);
   const bytes = bytesOf(data, encoding);
   yield* withFile(files, file, { flag, mode, signal, check }, function* (fd) {

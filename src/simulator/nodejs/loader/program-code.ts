@@ -11,7 +11,7 @@ import { inRunningCopy, isDspFile } from '../../../core/host/origin.ts';
 import { isCounting } from '../../../runtimes/coverage/session.ts';
 import { withoutBom } from '../../../runtimes/coverage/text-of.ts';
 import { noteProgress } from '../limits.ts';
-import type { Entry } from '../program-entry.ts';
+import type { ProgramEntry } from '../program-entry.ts';
 import { compile, type CompiledFile, type CompileOptions } from './compile.ts';
 import { oxc } from './oxc.ts';
 import {
@@ -37,7 +37,7 @@ const modulesOfDsp = new Map<string, unknown>();
 export const isCode = (path: string): boolean => !/\.(json|node)$/.test(path);
 
 export class ProgramCode {
-  readonly entry: Entry;
+  readonly entry: ProgramEntry;
   readonly resolver: Resolver;
   /** The modules of `--require` and `--import`, which run before the entry file. */
   readonly preloads: Resolved[] = [];
@@ -47,7 +47,7 @@ export class ProgramCode {
   readonly #texts = new Map<string, string>();
 
   /** Throws a usage error for a missing preload, or a syntax error in a static import. */
-  static async of(entry: Entry, runsOn: 'node' | 'clients'): Promise<ProgramCode> {
+  static async of(entry: ProgramEntry, runsOn: 'node' | 'clients'): Promise<ProgramCode> {
     // Loaded now, so that nothing of it is attributed to a simulated program.
     oxc();
     // Only the code of nodes counts for coverage, and only while coverage is being collected.
@@ -57,7 +57,7 @@ export class ProgramCode {
     return code;
   }
 
-  private constructor(entry: Entry, isCounted: boolean) {
+  private constructor(entry: ProgramEntry, isCounted: boolean) {
     this.entry = entry;
     this.resolver = resolverFor(entry);
     this.#options = { hasTypeScriptLoader: entry.hasTypeScriptLoader ?? false, isCounted };

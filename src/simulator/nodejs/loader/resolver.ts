@@ -6,7 +6,7 @@ import Module, { registerHooks } from 'node:module';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { memoize } from '../../../core/data/memoize.ts';
-import type { Entry } from '../program-entry.ts';
+import type { ProgramEntry } from '../program-entry.ts';
 import { helperNamed, isTypeScript, typeScriptResolver } from './oxc.ts';
 
 /** The part of a CommonJS module that resolution depends on. */
@@ -25,7 +25,7 @@ export const nodeModulePaths: (folder: string) => readonly string[] = memoize((f
   internals._nodeModulePaths(folder),
 );
 
-type Settings = Pick<Entry, 'conditions' | 'nodePath' | 'hasTypeScriptLoader'>;
+type Settings = Pick<ProgramEntry, 'conditions' | 'nodePath' | 'hasTypeScriptLoader'>;
 type Kind = 'import' | 'require';
 
 export interface Resolved {
@@ -37,7 +37,11 @@ export interface Resolved {
 /** One resolver, with its caches, for each combination of settings. */
 const resolvers = memoize((settings) => new Resolver(JSON.parse(settings) as Settings));
 
-export const resolverFor = ({ conditions, nodePath, hasTypeScriptLoader }: Entry): Resolver =>
+export const resolverFor = ({
+  conditions,
+  nodePath,
+  hasTypeScriptLoader,
+}: ProgramEntry): Resolver =>
   resolvers(JSON.stringify({ conditions, nodePath, hasTypeScriptLoader }));
 
 export const resolvedFile = memoize((path): Resolved => ({ url: pathToFileURL(path).href, path }));

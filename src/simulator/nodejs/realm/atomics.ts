@@ -1,7 +1,7 @@
 /** `Atomics.wait`, `waitAsync` and `notify` in virtual time, for single-threaded programs. */
 import { currentProcess } from '../../process/node-process.ts';
 import type { NodeJsHost } from '../host.ts';
-import { programOf } from './programs.ts';
+import { realmProgramOf } from './programs.ts';
 
 type Wait = (array: Int32Array, index: number, value: number, timeoutMs?: number) => unknown;
 
@@ -14,7 +14,7 @@ interface Waiter {
 /** The host of the simulated node that is running. Undefined for all other code. */
 function nodeHost(): NodeJsHost | undefined {
   const process = currentProcess();
-  return process && programOf(process)?.host;
+  return process && realmProgramOf(process)?.host;
 }
 
 const offsetOf = (array: Int32Array, index: number): number =>

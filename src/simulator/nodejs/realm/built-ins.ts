@@ -18,7 +18,13 @@ import { takeLastProcess } from '../../process/node-process.ts';
 import { messageClasses } from '../http.ts';
 import { SimulatedSocket } from '../socket.ts';
 import { patchBuiltIns } from './patches.ts';
-import { addProgram, forgetPrograms, nodePrograms, type Program, programOf } from './programs.ts';
+import {
+  addProgram,
+  forgetPrograms,
+  nodePrograms,
+  type RealmProgram,
+  realmProgramOf,
+} from './programs.ts';
 import { SharedObject } from './shared-object.ts';
 
 /** The classes whose prototypes are checked for additions before every event. */
@@ -59,7 +65,7 @@ let runs = 0;
 export const sharedObjectOf = (object: unknown): SharedObject | undefined => shared?.get(object);
 
 /** Runs a program's startup code, and attributes its changes of built-in objects to the program. */
-export function startProgram<T>(program: Program, evaluate: () => T): T {
+export function startProgram<T>(program: RealmProgram, evaluate: () => T): T {
   // Changes that predate this program belong to the nodes that are already running.
   if (shared === undefined) watch();
   else collect(nodePrograms());
@@ -86,7 +92,7 @@ export function guardBuiltIns(time: VirtualTime): Disposable {
     // so belongs to the process that ran last.
     const lastProcess = takeLastProcess();
     if (hasEnumerableAddition(lastProcess === undefined ? arrayProbes : coreProbes))
-      collect([programOf(lastProcess)].filter((each) => each !== undefined));
+      collect([realmProgramOf(lastProcess)].filter((each) => each !== undefined));
     // The author of any other late change is not known, so all running nodes get it.
     else if (++events % eventsPerCollection === 0) collect(nodePrograms());
   };
@@ -120,7 +126,7 @@ function watch(): void {
 }
 
 /** Finds the changes since the last call, and makes them visible only to `owners`. */
-function collect(owners: readonly Program[]): void {
+function collect(owners: readonly RealmProgram[]): void {
   for (const each of shared?.values() ?? []) each.collect(owners);
 }
 

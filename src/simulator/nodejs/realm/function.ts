@@ -4,7 +4,7 @@
  */
 import { currentProcess } from '../../process/node-process.ts';
 import { globalNames } from '../global-names.ts';
-import { programOf } from './programs.ts';
+import { realmProgramOf } from './programs.ts';
 
 /** Matches source that mentions a simulated global or `import`. */
 const usesGlobals = new RegExp(`\\b(?:${globalNames.join('|')}|import)\\b`);
@@ -21,7 +21,7 @@ export function simulatedFunction(): FunctionConstructor {
     const compiled = Reflect.construct(Real, parts, derived ?? Real) as Compiled;
     // Subclasses, and code outside of nodes, get the real result.
     const process = currentProcess();
-    const program = process && derived === undefined ? programOf(process) : undefined;
+    const program = process && derived === undefined ? realmProgramOf(process) : undefined;
     if (program === undefined) return compiled;
     const source = String(compiled);
     // Compiles the source again, this time with the program's globals in scope.

@@ -5,7 +5,7 @@
  */
 import { globalNames, type Globals } from '../global-names.ts';
 import { sharedObjectOf } from './built-ins.ts';
-import { programOf } from './programs.ts';
+import { realmProgramOf } from './programs.ts';
 
 export interface GlobalScope {
   readonly globalObject: object;
@@ -55,7 +55,7 @@ export function globalScopeWith(initial: Omit<Globals, 'globalThis' | 'global'>)
    * in proxy traps.
    */
   const propagate = (key: PropertyKey): true => {
-    const program = programOf();
+    const program = realmProgramOf();
     if (simulatedNames.has(key)) for (const each of followers) each(globals as Globals);
     else if (isShared(key) && program !== undefined)
       sharedObjectOf(real)?.define(key, Object.getOwnPropertyDescriptor(globals, key), [program]);

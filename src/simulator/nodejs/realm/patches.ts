@@ -6,7 +6,7 @@
 import { currentProcess } from '../../process/node-process.ts';
 import { simulatedAtomics } from './atomics.ts';
 import { simulatedFunction } from './function.ts';
-import { programOf } from './programs.ts';
+import { realmProgramOf } from './programs.ts';
 import { type SharedObject, sharedSetting } from './shared-object.ts';
 
 /** For a built-in object, returns the tracker that gives each program its own property values. */
@@ -64,7 +64,7 @@ const definer = <T>(
 ): typeof original =>
   function defineProperty(object, key, property) {
     const shared = sharedOf(object);
-    const program = shared && programOf();
+    const program = shared && realmProgramOf();
     // `sharedSetting` is `Error.stackTraceLimit`, which cannot have a value per program.
     if (!shared || !program || key === sharedSetting) return original(object, key, property);
     if ('value' in property || 'get' in property) shared.define(key, { ...property }, [program]);
@@ -80,7 +80,7 @@ function objectFunctions(sharedOf: SharedOf): object {
     const original = Object[name] as (object: unknown) => unknown;
     return (object: unknown): unknown => {
       const shared = sharedOf(object);
-      if (shared !== undefined) programOf()?.host.refuse(`Object.${name}(${shared.name})`);
+      if (shared !== undefined) realmProgramOf()?.host.refuse(`Object.${name}(${shared.name})`);
       return original(object);
     };
   };
@@ -105,7 +105,7 @@ function objectFunctions(sharedOf: SharedOf): object {
 function dateFormats(): object {
   const { format, formatToParts } = Object.getOwnPropertyDescriptors(Intl.DateTimeFormat.prototype);
   const orNow = (date: unknown): unknown =>
-    date === undefined ? programOf(currentProcess())?.host.wallNow() : date;
+    date === undefined ? realmProgramOf(currentProcess())?.host.wallNow() : date;
   return {
     get format() {
       const bound = (format.get as Method).call(this) as (date: unknown) => string;
@@ -129,7 +129,7 @@ function lastModifiedGetter(): (this: File) => number {
   const stamps = new WeakMap<File, number>();
   return function () {
     const ms = (lastModified.get as Method).call(this) as number;
-    const host = programOf()?.host;
+    const host = realmProgramOf()?.host;
     // `rules.indirectDates` is off for plans recorded by older versions, which keep the real stamp.
     if (!host?.rules.indirectDates || ms < performance.timeOrigin || ms > realNow()) return ms;
     if (!stamps.has(this)) stamps.set(this, Math.floor(host.wallNow()));

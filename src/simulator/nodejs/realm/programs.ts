@@ -2,7 +2,7 @@
 import { currentProcess, type NodeProcess } from '../../process/node-process.ts';
 import type { NodeJsHost } from '../host.ts';
 
-export interface Program {
+export interface RealmProgram {
   /** Undefined for the clients' code. */
   readonly process: NodeProcess | undefined;
   readonly host: NodeJsHost;
@@ -11,9 +11,9 @@ export interface Program {
   readonly globalObject: object;
 }
 
-const byProcess = new Map<NodeProcess | undefined, Program>();
+const byProcess = new Map<NodeProcess | undefined, RealmProgram>();
 
-export function addProgram(program: Program): void {
+export function addProgram(program: RealmProgram): void {
   for (const process of byProcess.keys()) if (process?.state === 'dead') byProcess.delete(process);
   byProcess.set(program.process, program);
 }
@@ -24,8 +24,8 @@ export const forgetPrograms = (): void => byProcess.clear();
  * The program of a node's process. Outside of all nodes it is the clients' program, even while
  * dsp's own code runs.
  */
-export const programOf = (process = currentProcess()): Program | undefined =>
+export const realmProgramOf = (process = currentProcess()): RealmProgram | undefined =>
   byProcess.get(process);
 
-export const nodePrograms = (): Program[] =>
+export const nodePrograms = (): RealmProgram[] =>
   [...byProcess.values()].filter(({ process }) => process !== undefined);

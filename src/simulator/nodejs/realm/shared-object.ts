@@ -3,11 +3,11 @@
  * process share. A property that a program adds or replaces is isolated: it becomes an accessor
  * whose value depends on the running program. Other programs still see the original.
  */
-import { type Program, programOf } from './programs.ts';
+import { type RealmProgram, realmProgramOf } from './programs.ts';
 
 const { defineProperty, getOwnPropertyDescriptor } = Object;
 
-type ByProgram = WeakMap<Program, PropertyDescriptor>;
+type ByProgram = WeakMap<RealmProgram, PropertyDescriptor>;
 
 export class SharedObject {
   /** For messages, such as `Array.prototype`. */
@@ -28,7 +28,7 @@ export class SharedObject {
 
   /** Whether the running program has its own value for the property. */
   isOwn(key: PropertyKey): boolean {
-    return this.#isolated.get(key)?.values.has(programOf()!) === true;
+    return this.#isolated.get(key)?.values.has(realmProgramOf()!) === true;
   }
 
   /** Whether it exists only because some program has added it. */
@@ -42,9 +42,10 @@ export class SharedObject {
   define(
     key: PropertyKey,
     descriptor: PropertyDescriptor | undefined,
-    owners: readonly Program[],
+    owners: readonly RealmProgram[],
   ): void {
-    const values = this.#isolated.get(key)?.values ?? new WeakMap<Program, PropertyDescriptor>();
+    const values =
+      this.#isolated.get(key)?.values ?? new WeakMap<RealmProgram, PropertyDescriptor>();
     for (const owner of owners) {
       if (descriptor === undefined) values.delete(owner);
       else values.set(owner, descriptor);
@@ -59,7 +60,7 @@ export class SharedObject {
   /**
    * Finds the properties that changed since the last call, and isolates them for these programs.
    */
-  collect(owners: readonly Program[]): void {
+  collect(owners: readonly RealmProgram[]): void {
     for (const key of this.#keys()) {
       const current = getOwnPropertyDescriptor(this.#object, key)!;
       if (current.configurable === true && this.#isChanged(key, current))
@@ -117,13 +118,13 @@ export class SharedObject {
     const original = object === globalThis && before ? { value: valueOf(before, object) } : before;
     return {
       get: function (this: unknown): unknown {
-        const found = values.get(programOf()!) ?? original;
+        const found = values.get(realmProgramOf()!) ?? original;
         if (found !== undefined) return valueOf(found, this);
         const parent = Object.getPrototypeOf(object) as object | null;
         return parent === null ? undefined : Reflect.get(parent, key, this);
       },
       set: function (this: unknown, value: unknown): void {
-        const program = programOf();
+        const program = realmProgramOf();
         const descriptor = { value, configurable: true, enumerable: true, writable: true };
         const found = values.get(program!);
         if (found?.set !== undefined) found.set.call(this, value);
