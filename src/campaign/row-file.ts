@@ -9,7 +9,7 @@ import { appendFileSync, existsSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { environmentError, messageOf } from '../core/errors.ts';
-import { piecesOfFile } from '../store/lines.ts';
+import { wholeLineChunksOf } from '../store/lines.ts';
 import { checked, parseJson } from '../store/read-json.ts';
 import { runNumberOf, type CampaignSpec } from './campaign.ts';
 import { campaignFiles, readCampaign } from './campaign-folder.ts';
@@ -35,7 +35,7 @@ export function dropIncompleteRow(folder: string): void {
   if (!existsSync(path)) return;
   let end = 0;
   // The pieces hold only whole lines, so their total length is where the last whole line ends.
-  for (const piece of piecesOfFile(path)) end += piece.length;
+  for (const piece of wholeLineChunksOf(path)) end += piece.length;
   if (end < statSync(path).size) truncateSync(path, end);
 }
 
@@ -68,7 +68,7 @@ export function* storedRows(
   const seen = openRunSet(campaign);
   let line = 0;
   let offset = 0;
-  for (const piece of piecesOfFile(path)) {
+  for (const piece of wholeLineChunksOf(path)) {
     for (let start = 0, end; (end = piece.indexOf('\n', start)) >= 0; start = end + 1) {
       line += 1;
       const location = `${path}:${line}`;

@@ -6,7 +6,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataError, DspError, usageError } from '../core/errors.ts';
 import { present } from '../core/data/present.ts';
-import { candidatesIn } from '../store/formats/folders.ts';
+import { historyCandidatesIn } from '../store/formats/folders.ts';
 import { standardInput } from '../store/formats/read-history.ts';
 import {
   checkFileBy,
@@ -89,7 +89,7 @@ export const isDspFolder = (path: string): boolean =>
 function isOfOtherTool(folder: string): boolean {
   if (isRunFolder(folder) || existsSync(join(folder, runFiles.history))) return false;
   try {
-    return candidatesIn(folder).length > 0;
+    return historyCandidatesIn(folder).length > 0;
   } catch {
     // Reading the folder later will report why it cannot be listed.
     return true;

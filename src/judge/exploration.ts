@@ -6,10 +6,10 @@ import { fields } from '../core/data/fields.ts';
 import { exploreDetailsOf } from '../core/findings/explore.ts';
 import type { Finding } from '../core/findings/verdict.ts';
 import type { Entry } from '../core/history/entry.ts';
-import type { Exploration, VerdictFile } from '../store/verdict-file.ts';
+import type { ExplorationSummary, VerdictFile } from '../store/verdict-file.ts';
 import { explorationSchema } from '../store/verdict-schema.ts';
 
-export function explorationOf(marks: readonly Entry[]): Exploration {
+export function explorationOf(marks: readonly Entry[]): ExplorationSummary {
   const { coverage, seconds } = fields(marks.find(({ f }) => f === 'explore-ended')?.value);
   return explorationSchema.safeParse({ coverage, seconds }).data ?? { coverage: [], seconds: 0 };
 }

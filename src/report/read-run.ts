@@ -10,7 +10,7 @@ import type { RecordedHistory } from '../core/history/entry.ts';
 import type { Plan } from '../core/model/plan.ts';
 import type { BackgroundFaults } from '../core/model/simulated-record.ts';
 import type { Trace } from '../core/model/trace.ts';
-import { type Message, readMessages } from '../store/messages.ts';
+import { type StoredMessage, readMessages } from '../store/messages.ts';
 import { readHistory } from '../store/read-history.ts';
 import { readPlan, readVerdict } from '../store/read-run.ts';
 import { runFiles } from '../store/run-folder.ts';
@@ -31,7 +31,7 @@ export interface RunOnDisk {
   readonly history: RecordedHistory | undefined;
   readonly trace: Trace;
   /** Absent if the runtime does not see messages. */
-  readonly messages: readonly Message[] | undefined;
+  readonly messages: readonly StoredMessage[] | undefined;
   /** What the simulator did at random, without a nemesis, such as connection resets. */
   readonly injected?: BackgroundFaults | undefined;
   readonly logs: LogsAround;
@@ -105,7 +105,7 @@ function noteDamage(label: string, thrown: unknown, notices: string[]): void {
   if (!notices.includes(notice)) notices.push(notice);
 }
 
-function messagesOf(folder: string, notices: string[]): readonly Message[] | undefined {
+function messagesOf(folder: string, notices: string[]): readonly StoredMessage[] | undefined {
   try {
     return readMessages(folder);
   } catch (thrown) {

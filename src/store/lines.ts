@@ -36,7 +36,7 @@ export function* everyLineOf(path: string, lengthMax?: number): Generator<string
  * Yields the whole lines of a file in pieces, without an incomplete last line. A piece is
  * overwritten by the next one.
  */
-export function* piecesOfFile(path: string): Generator<Buffer, void> {
+export function* wholeLineChunksOf(path: string): Generator<Buffer, void> {
   const file = openSync(path, 'r');
   try {
     let buffer = Buffer.allocUnsafe(smallPieceBytes);
@@ -58,7 +58,7 @@ export function* piecesOfFile(path: string): Generator<Buffer, void> {
 const lineEnd = 10;
 const pieceBytes = 2 ** 18;
 /**
- * The piece size of `piecesOfFile`. It is small, because the objects parsed from a larger piece
+ * The piece size of `wholeLineChunksOf`. It is small, because the objects parsed from a larger piece
  * would survive garbage collections, which must copy them.
  */
 const smallPieceBytes = 2 ** 15;

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { nodeId } from '../core/model/ids.ts';
-import { type Message, readMessages, writeMessages } from './messages.ts';
+import { type StoredMessage, readMessages, writeMessages } from './messages.ts';
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'dsp-test-'))));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const append: Message = {
+const append: StoredMessage = {
   sentNs: 1_200_300,
   arrivedNs: 1_700_300,
   from: nodeId(1),
@@ -17,7 +17,13 @@ const append: Message = {
   kind: 'append',
   text: 'generation 3, index 12',
 };
-const lost: Message = { ...append, sentNs: 1_300_000, arrivedNs: null, from: 'clients', text: '' };
+const lost: StoredMessage = {
+  ...append,
+  sentNs: 1_300_000,
+  arrivedNs: null,
+  from: 'clients',
+  text: '',
+};
 
 describe('the messages of a run', () => {
   test('are read as they were written, the lost ones too, and nothing else is left behind', () => {

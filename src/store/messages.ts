@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { HostId } from '../core/model/ids.ts';
 import { runFiles } from './run-folder.ts';
 
-export interface Message {
+export interface StoredMessage {
   /** True time from the run's origin, like a history's `timeNs`. */
   readonly sentNs: number;
   /**
@@ -29,7 +29,7 @@ export interface Message {
  * Writes the file atomically, so that a reader never sees a part of it. `messages` must be in the
  * order of their sending.
  */
-export function writeMessages(folder: string, messages: readonly Message[]): void {
+export function writeMessages(folder: string, messages: readonly StoredMessage[]): void {
   const path = join(folder, runFiles.messages);
   writeFileSync(`${path}.tmp`, messages.map(lineOf).join(''));
   renameSync(`${path}.tmp`, path);
@@ -39,7 +39,7 @@ export function writeMessages(folder: string, messages: readonly Message[]): voi
  * The messages of the run in `folder`, in the order of their sending; undefined if it has no such
  * file.
  */
-export function readMessages(folder: string): readonly Message[] | undefined {
+export function readMessages(folder: string): readonly StoredMessage[] | undefined {
   const path = join(folder, runFiles.messages);
   if (!existsSync(path)) return undefined;
   return readFileSync(path, 'utf8')
@@ -49,10 +49,10 @@ export function readMessages(folder: string): readonly Message[] | undefined {
 }
 
 /** Field by field, so that the file has only the documented fields. */
-const lineOf = ({ sentNs, arrivedNs, from, to, kind, text }: Message): string =>
+const lineOf = ({ sentNs, arrivedNs, from, to, kind, text }: StoredMessage): string =>
   `${JSON.stringify({ sentNs, arrivedNs, from, to, kind, text })}\n`;
 
-function messageOfLine(line: string): Message[] {
+function messageOfLine(line: string): StoredMessage[] {
   try {
     const value: unknown = JSON.parse(line);
     return isMessage(value) ? [value] : [];
@@ -61,8 +61,10 @@ function messageOfLine(line: string): Message[] {
   }
 }
 
-function isMessage(value: unknown): value is Message {
-  const { sentNs, arrivedNs, from, to, kind, text } = { ...(value as Partial<Message> | null) };
+function isMessage(value: unknown): value is StoredMessage {
+  const { sentNs, arrivedNs, from, to, kind, text } = {
+    ...(value as Partial<StoredMessage> | null),
+  };
   const isTime = (timeNs: unknown) => typeof timeNs === 'number' && Number.isFinite(timeNs);
   return (
     isTime(sentNs) &&

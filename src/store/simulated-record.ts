@@ -16,7 +16,7 @@ const injectedSchema = object({ slowShare: amount, resets: z.array(reset) });
 /** Writes nothing if nothing was injected. */
 export function writeInjected(folder: string, injected: BackgroundFaults | undefined): void {
   if (injected !== undefined && (injected.slowShare > 0 || injected.resets.length > 0))
-    writeRecord(join(folder, runFiles.injected), injected);
+    writeRedactedJson(join(folder, runFiles.injected), injected);
 }
 
 export const readSimulatedRecord = (folder: string): SimulatedRecord => ({
@@ -24,7 +24,7 @@ export const readSimulatedRecord = (folder: string): SimulatedRecord => ({
 });
 
 /** Writes a value as redacted JSON, atomically. */
-export function writeRecord(path: string, value: unknown): void {
+export function writeRedactedJson(path: string, value: unknown): void {
   writeFileSync(`${path}.tmp`, `${JSON.stringify(redactRecord(value))}\n`);
   renameSync(`${path}.tmp`, path);
 }

@@ -18,7 +18,7 @@ import { TornTrace, type Traced } from '../core/model/trace.ts';
 import { QuickEvents } from './quick-events.ts';
 import { numberedPiecesOf } from './unnumbered-traces.ts';
 
-export interface TraceFile {
+export interface StoredTrace {
   readonly path: string;
   /** Its name in messages. */
   readonly name: string;
@@ -30,8 +30,8 @@ export interface TraceFile {
  * Yields the wanted events in batches, with a `TornTrace` where an event is missing or damaged.
  * Reading ends there, unless the damage concerns only one kind of event.
  */
-export function* eventsIn(
-  file: TraceFile,
+export function* traceEventsIn(
+  file: StoredTrace,
   wanted: ReadonlySet<string>,
 ): Generator<readonly (Traced | Error)[], void> {
   if (!existsSync(file.path)) return yield [new TornTrace(`a trace is missing: ${file.name}`)];
@@ -157,7 +157,7 @@ const timeOf = (text: string): number =>
   Number.parseInt(textBetween(text, '"timeNs":', ','), 10) || Number.NEGATIVE_INFINITY;
 
 /** The error for a trace that is, or may be, shorter than at the end of the run. */
-function earlyEnd({ path, name, bytes }: TraceFile, lastNs: number): TornTrace | undefined {
+function earlyEnd({ path, name, bytes }: StoredTrace, lastNs: number): TornTrace | undefined {
   if (bytes === undefined) return undefined;
   const { size } = statSync(path);
   if (bytes === 'unknown') {

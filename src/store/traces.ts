@@ -10,7 +10,7 @@ import type { Plan } from '../core/model/plan.ts';
 import { topologyOf, type Sized } from '../core/model/topology.ts';
 import { TornTrace, type Trace, type Traced, type TraceEventName } from '../core/model/trace.ts';
 import { readTraceEnds, tracePath } from './trace-ends.ts';
-import { eventsIn, type TraceFile } from './trace-events.ts';
+import { traceEventsIn, type StoredTrace } from './trace-events.ts';
 
 /**
  * The traces of the run in `folder`. Iterating throws a `data` error for an event that no pattern
@@ -23,7 +23,7 @@ export function readTraces(
 ): Trace {
   // The length of each node's trace at the end of the run, if the controller recorded them.
   const ends = readTraceEnds(folder);
-  const files = topologyOf(plan).nodes.flatMap((node): TraceFile[] => {
+  const files = topologyOf(plan).nodes.flatMap((node): StoredTrace[] => {
     const path = tracePath(folder, node);
     // Without recorded lengths, every node must have a trace, unless the plan checks no invariants,
     // as for servers that do not trace.
@@ -39,12 +39,12 @@ export function readTraces(
 type OnTorn = (torn: TornTrace) => void;
 
 /** The merged events of all files, each of which has the events of one node in order. */
-export function readTraceFiles(files: readonly TraceFile[], onTorn?: OnTorn): Trace {
-  const merge = (wanted: ReadonlySet<string>, read: typeof eventsIn) =>
+export function readTraceFiles(files: readonly StoredTrace[], onTorn?: OnTorn): Trace {
+  const merge = (wanted: ReadonlySet<string>, read: typeof traceEventsIn) =>
     merged(files.map((file) => read(file, wanted)));
   return {
-    of: repeatable((names) => throwOnError(merge(names, eventsIn))),
-    withErrors: (names) => ({ [Symbol.iterator]: () => merge(names, eventsIn) }),
+    of: repeatable((names) => throwOnError(merge(names, traceEventsIn))),
+    withErrors: (names) => ({ [Symbol.iterator]: () => merge(names, traceEventsIn) }),
     remains: { of: repeatable((names) => throwOnError(merge(names, untilTorn(onTorn)))) },
   };
 }
@@ -63,9 +63,9 @@ function* throwOnError(items: Iterable<Traced | Error>): Generator<Traced, void>
 }
 
 /** Reads a file up to where events are missing. */
-const untilTorn = (onTorn?: OnTorn): typeof eventsIn =>
+const untilTorn = (onTorn?: OnTorn): typeof traceEventsIn =>
   function* available(file, wanted) {
-    for (const events of eventsIn(file, wanted)) {
+    for (const events of traceEventsIn(file, wanted)) {
       const end = events.findIndex((event) => event instanceof TornTrace);
       yield end < 0 ? events : events.slice(0, end);
       if (end < 0) continue;

@@ -3,12 +3,12 @@
  * numbered from 0 at each start of the node, and those had no numbers. Adding them here lets
  * readers support only one format.
  */
-import { linesOfFile, piecesOfFile } from './lines.ts';
+import { linesOfFile, wholeLineChunksOf } from './lines.ts';
 
 /** The whole lines of a trace in pieces, each of which the next one may overwrite. */
 export function* numberedPiecesOf(path: string): Generator<Buffer, void> {
   const first = Iterator.from(linesOfFile(path)).find((line) => eventOf(line) !== undefined);
-  if (first === undefined || eventOf(first)!.number !== undefined) yield* piecesOfFile(path);
+  if (first === undefined || eventOf(first)!.number !== undefined) yield* wholeLineChunksOf(path);
   else for (const line of withNumbers(linesOfFile(path))) yield Buffer.from(`${line}\n`);
 }
 

@@ -40,7 +40,7 @@ export interface VerdictFile {
   /** The steps of `--nemesis sweep`, in their order; absent for other runs. */
   readonly sweep?: readonly StepResult[];
   /** The coverage of `dsp explore`; absent for other runs. */
-  readonly exploration?: Exploration;
+  readonly exploration?: ExplorationSummary;
   /** The nodes' assertions that should hold at least once in a campaign; absent for none. */
   readonly goals?: readonly Goal[];
   /** The start of each phase, in true time from the origin. */
@@ -54,7 +54,7 @@ export interface VerdictFile {
 }
 
 /** What `dsp explore` has tried. */
-export interface Exploration {
+export interface ExplorationSummary {
   /** By subject. Empty if the exploration did not reach its end. */
   readonly coverage: readonly Coverage[];
   readonly seconds: number;

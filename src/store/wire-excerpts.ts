@@ -8,7 +8,7 @@ import { isServiceCall } from '../core/protocols/registry.ts';
 import { briefOf } from '../core/wire/brief.ts';
 import type { Exchange } from '../core/wire/exchange.ts';
 import { runFiles } from './run-folder.ts';
-import { writeRecord } from './simulated-record.ts';
+import { writeRedactedJson } from './simulated-record.ts';
 
 const exchangesMax = 5000;
 
@@ -25,7 +25,7 @@ export function writeExcerpts(
   const isOfActions = ({ action }: Exchange): boolean =>
     action !== undefined && ids.includes(action);
   const calls = log.filter(isOfActions).slice(0, exchangesMax).map(callOf);
-  writeRecord(join(folder, runFiles.calls), calls);
+  writeRedactedJson(join(folder, runFiles.calls), calls);
   const statements = log.flatMap((exchange) => {
     const { protocol = 'http', frames, ...rest } = exchange;
     const mentions = rest.action === undefined ? mentionedIn(exchange, ids) : undefined;
@@ -33,7 +33,7 @@ export function writeExcerpts(
     return isWanted ? [{ ...rest, mentions, place: frames?.[0] }] : [];
   });
   if (statements.length > 0)
-    writeRecord(join(folder, runFiles.statements), statements.slice(0, exchangesMax));
+    writeRedactedJson(join(folder, runFiles.statements), statements.slice(0, exchangesMax));
 }
 
 const mentionedIn = ({ parameters }: Exchange, ids: readonly number[]): number | undefined =>

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { guessProtocol, protocolNames } from '../core/protocols/registry.ts';
 import type { Exchange, UnreadLink, WireLog } from '../core/wire/exchange.ts';
-import { piecesOfFile } from './lines.ts';
+import { wholeLineChunksOf } from './lines.ts';
 import { amount, object, readJson, text, stringList } from './read-json.ts';
 import { runFiles } from './run-folder.ts';
 
@@ -59,7 +59,7 @@ function openLog(path: string): WireLog | undefined {
   let offset = 0;
   let lastPart = 0;
   let full: { fullAtNs: number } | undefined;
-  for (const piece of piecesOfFile(path)) {
+  for (const piece of wholeLineChunksOf(path)) {
     const block = { offset, length: piece.length, fromNs: Infinity, toNs: -Infinity, lastPart };
     for (const line of piece.toString().split('\n')) {
       const [key, value] = headOf(line);

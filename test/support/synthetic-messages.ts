@@ -8,7 +8,7 @@ import { type Operation, pair } from '../../src/core/history/operation.ts';
 import { type HostId, type NodeId, nodeIds } from '../../src/core/model/ids.ts';
 import { type Random, seededRandom } from '../../src/core/random.ts';
 import { nsPerMs } from '../../src/core/time.ts';
-import type { Message } from '../../src/store/messages.ts';
+import type { StoredMessage } from '../../src/store/messages.ts';
 import type { SyntheticFault } from './synthetic-history.ts';
 
 /** However long an operation waits, its messages do not. */
@@ -26,7 +26,7 @@ export function syntheticMessages(
   nodes: number,
   { entries, faults }: { entries: readonly Entry[]; faults: readonly SyntheticFault[] },
   { fromNs, toNs }: { fromNs: number; toNs: number },
-): Message[] {
+): StoredMessage[] {
   const network = { nodes: nodeIds(nodes), faults, random: seededRandom(seed).fork('messages') };
   const { operations } = pair(entries);
   return [
@@ -55,7 +55,7 @@ function send(
   [from, to]: readonly [HostId, HostId],
   kind: string,
   text = '',
-): Message {
+): StoredMessage {
   const isolated = faultAt(network, sentNs)?.isolated ?? [];
   const side = (host: HostId) => host !== 'clients' && isolated.includes(host);
   const cut = from !== 'clients' && to !== 'clients' && side(from) !== side(to);
@@ -73,7 +73,7 @@ function ofOperation(
   network: Network,
   { callNs, completeIndex, outcome, f, key, input, output }: Operation,
   entries: readonly Entry[],
-): Message[] {
+): StoredMessage[] {
   const completion = completeIndex === undefined ? undefined : entries[completeIndex];
   const node = completion?.node ?? network.nodes[0]!;
   const endNs = completion?.timeNs ?? callNs;
@@ -117,8 +117,8 @@ function ofOperation(
 }
 
 /** The leader's, every 50 ms, and their answers. */
-function beats(network: Network, fromNs: number, toNs: number): Message[] {
-  const messages: Message[] = [];
+function beats(network: Network, fromNs: number, toNs: number): StoredMessage[] {
+  const messages: StoredMessage[] = [];
   for (let beatNs = fromNs; beatNs < toNs; beatNs += 50 * nsPerMs) {
     const leader = leaderAt(network, beatNs);
     for (const peer of network.nodes.filter((each) => each !== leader)) {
@@ -132,7 +132,7 @@ function beats(network: Network, fromNs: number, toNs: number): Message[] {
   return messages;
 }
 
-function election(network: Network, { startNs }: SyntheticFault): Message[] {
+function election(network: Network, { startNs }: SyntheticFault): StoredMessage[] {
   const candidate = network.nodes.at(-1)!;
   return network.nodes
     .filter((node) => node !== candidate)

@@ -10,7 +10,7 @@ import type { Entry, History } from '../../src/core/history/entry.ts';
 import { nodeIds } from '../../src/core/model/ids.ts';
 import type { Plan } from '../../src/core/model/plan.ts';
 import { nsPerSecond } from '../../src/core/time.ts';
-import { type Message, writeMessages } from '../../src/store/messages.ts';
+import { type StoredMessage, writeMessages } from '../../src/store/messages.ts';
 import type { VerdictFile } from '../../src/store/verdict-file.ts';
 import {
   loadStartNs,
@@ -65,7 +65,7 @@ function messagesOf(
   { entries }: History,
   faults: readonly SyntheticFault[],
   hostile: string | undefined,
-): Message[] {
+): StoredMessage[] {
   const window = { fromNs: loadStartNs, toNs: loadStartNs + seconds * nsPerSecond };
   return syntheticMessages(seed, nodes, { entries, faults }, window).map((message, i) =>
     hostile === undefined || i % 5 !== 0

@@ -14,7 +14,7 @@ import { worstStatus } from '../verdict-status.ts';
 import { findConfig } from '../../config/load.ts';
 import { exitStatus, usageError } from '../../core/errors.ts';
 import { present } from '../../core/data/present.ts';
-import { candidatesIn } from '../../store/formats/folders.ts';
+import { historyCandidatesIn } from '../../store/formats/folders.ts';
 import type { Independent } from '../../store/formats/independent.ts';
 import { parseRenames } from '../../store/formats/rename.ts';
 import type { CheckRow } from '../../judge/check-files.ts';
@@ -210,7 +210,7 @@ const standardInputs = new Set(['/dev/stdin', '/dev/fd/0', '/proc/self/fd/0']);
  */
 const meansRun = (path: string): boolean =>
   path === runDefault
-    ? !isFile(path) && !(existsSync(path) && candidatesIn(path).length > 0)
+    ? !isFile(path) && !(existsSync(path) && historyCandidatesIn(path).length > 0)
     : /^\d+$/.test(path) && !existsSync(path);
 
 const isFile = (path: string): boolean =>

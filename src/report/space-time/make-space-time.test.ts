@@ -3,7 +3,7 @@ import type { Entry } from '../../core/history/entry.ts';
 import { type HostId, nodeId, nodeIds } from '../../core/model/ids.ts';
 import type { TrueTimeNs } from '../../core/time.ts';
 import { traceOf } from '../../core/model/trace.ts';
-import type { Message } from '../../store/messages.ts';
+import type { StoredMessage } from '../../store/messages.ts';
 import type { ReportFault } from '../model.ts';
 import {
   lifelinesMax,
@@ -13,7 +13,7 @@ import {
 } from './make-space-time.ts';
 
 const originNs = 5_000_000_000;
-const message = (sentUs: number, rest: Partial<Message> = {}): Message => ({
+const message = (sentUs: number, rest: Partial<StoredMessage> = {}): StoredMessage => ({
   sentNs: sentUs * 1000,
   arrivedNs: (sentUs + 500) * 1000,
   from: nodeId(1),
@@ -40,7 +40,7 @@ const fault = (startUs: number, endUs: number, outcome: ReportFault['outcome']):
   evidence: [],
 });
 
-const make = (messages: readonly Message[], more: Partial<SpaceTimeSources> = {}) =>
+const make = (messages: readonly StoredMessage[], more: Partial<SpaceTimeSources> = {}) =>
   spaceTimeOf(
     { momentsUs: [10_000], events: [] },
     { messages, trace: traceOf([]), marks: [], faults: [], originNs, nodes: nodeIds(3), ...more },

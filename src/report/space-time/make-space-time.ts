@@ -6,7 +6,7 @@ import { eventsShownIn } from '../../../nodes/patterns/registry.ts';
 import { clientsHost } from '../../core/model/ids.ts';
 import type { Entry } from '../../core/history/entry.ts';
 import type { Trace } from '../../core/model/trace.ts';
-import type { Message } from '../../store/messages.ts';
+import type { StoredMessage } from '../../store/messages.ts';
 import { markOf, runMarkOf } from '../marks.ts';
 import { toUs } from '../micros.ts';
 import type { ReportFault } from '../model.ts';
@@ -27,7 +27,7 @@ const eventsMax = 300;
 export const lifelinesMax = 24;
 
 export interface SpaceTimeSources {
-  readonly messages: readonly Message[];
+  readonly messages: readonly StoredMessage[];
   readonly trace: Trace;
   /** The entries of nemeses and phases. */
   readonly marks: readonly Entry[];
@@ -89,10 +89,10 @@ function shownFlights(flights: readonly Flight[], momentsUs: readonly number[]):
 
 /** A message with the period in which it was in flight. */
 interface Flight extends TimeRange {
-  readonly message: Message;
+  readonly message: StoredMessage;
 }
 
-const toFlight = (message: Message): Flight => ({
+const toFlight = (message: StoredMessage): Flight => ({
   startUs: toUs(message.sentNs),
   endUs: toUs(message.arrivedNs ?? message.sentNs),
   message,

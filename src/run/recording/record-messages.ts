@@ -18,7 +18,7 @@ import type { Traced } from '../../core/model/trace.ts';
 import type { Finding } from '../../core/findings/verdict.ts';
 import { describeFrame } from '../../simulator/network/describe-frame.ts';
 import type { Delivery } from '../../runtimes/delivery.ts';
-import { writeMessages, type Message } from '../../store/messages.ts';
+import { writeMessages, type StoredMessage } from '../../store/messages.ts';
 import { readHistory } from '../../store/read-history.ts';
 import type { Definitions } from '../plan/definitions.ts';
 import { mayHaveSecrets } from './redaction.ts';
@@ -78,7 +78,7 @@ export async function recordMessages(
   const times = evidenceTimes(findings, history);
   if (times.length === 0) return;
   const periods = periodsAround(times);
-  const messages: Message[] = [];
+  const messages: StoredMessage[] = [];
   const { roles } = definitions.systems[plan.system]!;
   const topology = topologyOf(plan);
   // Only the roles of databases have a `stepped` server. Their messages are treated as private.
@@ -152,7 +152,7 @@ function periodsAround(times: readonly number[]): Period[] {
 const messageOf = (
   { from, to, sentMs, arrivedMs, frame }: Delivery,
   isPrivate: boolean,
-): Message => ({
+): StoredMessage => ({
   sentNs: Math.round(sentMs * nsPerMs),
   arrivedNs: arrivedMs === undefined ? null : Math.round(arrivedMs * nsPerMs),
   from: from as HostId,

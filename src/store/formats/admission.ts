@@ -12,7 +12,7 @@ import { absent, type GrowingColumns, typeNumbers } from '../../core/history/ent
 import { type Entry, isClient, type Key, type ProcessId } from '../../core/history/entry.ts';
 import { larger } from '../../core/data/larger.ts';
 import { knownNumberOf } from '../../core/data/numbering.ts';
-import { at } from './foreign.ts';
+import { errorAtLine } from './foreign.ts';
 import type { ProblemLog } from './problems.ts';
 
 export interface Admission {
@@ -33,7 +33,7 @@ export interface Admission {
 }
 
 /** There is no invocation. */
-export const none = -1;
+export const noInvocation = -1;
 /** The operation does not become an entry. */
 export const leftOut = -2;
 
@@ -64,26 +64,26 @@ export function admissionOf(
   const unreliable = new Set<ProcessId>();
   const openInvocationOf = (process: ProcessId): number => {
     const number = knownNumberOf(columns.numberings.processes, process);
-    return number === undefined ? none : (openRowPlusOne[number] ?? 0) - 1;
+    return number === undefined ? noInvocation : (openRowPlusOne[number] ?? 0) - 1;
   };
   /** If the process still has an open operation, ends that as unknown and distrusts the process. */
   const invoke = (process: ProcessId, line: number): void => {
     const pending = openInvocationOf(process);
-    if (pending === none) return;
+    if (pending === noInvocation) return;
     const problem = `process ${process} invokes while its operation of line ${entries.lineOf(pending)} is open`;
-    if (!unreliable.has(process)) log.note(at(source, line, problem), 'weakens');
+    if (!unreliable.has(process)) log.note(errorAtLine(source, line, problem), 'weakens');
     unreliable.add(process);
     entries.abandon(pending, line);
   };
   const noteUninvoked = ({ process, type }: Admitted, line: number): void => {
     const problem = `process ${process} completes an operation that it did not invoke`;
-    log.note(at(source, line, problem), type === 'fail' ? 'weakens' : 'misleads');
+    log.note(errorAtLine(source, line, problem), type === 'fail' ? 'weakens' : 'misleads');
   };
   /** Returns the row of the matching invocation, or `leftOut` if there is none. */
   const complete = ({ process, type, f, key }: Admitted, line: number): number => {
     if (unreliable.has(process)) return leftOut;
     const pending = openInvocationOf(process);
-    if (pending === none) {
+    if (pending === noInvocation) {
       noteUninvoked({ process, type, f }, line);
       return leftOut;
     }
@@ -92,23 +92,23 @@ export function admissionOf(
     if (invokedF === f && (key === undefined || key === invokedKey)) return pending;
     entries.abandon(pending, line);
     const problem = `process ${process} completes ${describeCall(f, key)} but invoked ${describeCall(invokedF, invokedKey)}`;
-    log.note(at(source, line, problem), type === 'fail' ? 'weakens' : 'misleads');
+    log.note(errorAtLine(source, line, problem), type === 'fail' ? 'weakens' : 'misleads');
     return leftOut;
   };
   return {
     noteUninvoked,
     admit(operation, line) {
       const { process, type } = operation;
-      if (!isClient(process)) return none;
+      if (!isClient(process)) return noInvocation;
       if (type !== 'invoke') return complete(operation, line);
       invoke(process, line);
-      return none;
+      return noInvocation;
     },
     admitNumbers(process, type, f, key) {
       if (unreliable.size > 0 && unreliable.has(columns.processes[process]!)) return leftOut;
       const pending = (openRowPlusOne[process] ?? 0) - 1;
-      if (type === typeNumbers.invoke) return pending === none ? none : leftOut;
-      if (pending === none || columns.f[pending] !== f) return leftOut;
+      if (type === typeNumbers.invoke) return pending === noInvocation ? noInvocation : leftOut;
+      if (pending === noInvocation || columns.f[pending] !== f) return leftOut;
       return key === absent || key === columns.key[pending] ? pending : leftOut;
     },
     added(row) {

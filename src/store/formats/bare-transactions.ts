@@ -3,17 +3,17 @@
  * separate client and overlaps all others, so that the order of the file implies nothing.
  */
 import type { InProgress } from './in-progress.ts';
-import type { Held } from './uninvoked.ts';
+import type { HeldCompletion } from './uninvoked.ts';
 
 /** One step of a transaction ("mop"), such as `['r', key, value]`. */
 export type MicroOperation = readonly [f: string, key: unknown, value?: unknown];
 
-/** `Held` is a completion that was held back because the file has shown no invocation. */
-export const isBareTransaction = ({ fields: { f, value } }: Held): boolean =>
+/** `HeldCompletion` is a completion that was held back because the file has shown no invocation. */
+export const isBareTransaction = ({ fields: { f, value } }: HeldCompletion): boolean =>
   isTransaction(value) && (value.length > 0 || f === 'txn');
 
 /** Adds invocations for all transactions first, and then all completions. */
-export function addBareTransactions(held: readonly Held[], { add }: InProgress): void {
+export function addBareTransactions(held: readonly HeldCompletion[], { add }: InProgress): void {
   for (const [process, { fields, line }] of held.entries()) {
     const value = withoutResults(fields.value as MicroOperation[]);
     add({ process, type: 'invoke', f: fields.f, value }, line);

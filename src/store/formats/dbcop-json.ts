@@ -8,7 +8,7 @@
  */
 import { dataError } from '../../core/errors.ts';
 import type { MicroOperation } from './bare-transactions.ts';
-import { isTooDeep, parseExactly } from './exact-json.ts';
+import { isTooDeep, parseJsonExactly } from './exact-json.ts';
 import { isKey, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import type { Pieces } from './pieces.ts';
@@ -41,7 +41,7 @@ export function readDbcopJson(pieces: Pieces, builder: HistoryBuilder): void {
 function parse(text: string, source: string): unknown {
   if (isTooDeep(text)) throw dataError(`${source}: values are nested more than 200 deep`);
   try {
-    return parseExactly(text, (parsed) => [parsed]);
+    return parseJsonExactly(text, (parsed) => [parsed]);
   } catch {
     throw dataError(`${source}: is not JSON, or is cut off`);
   }

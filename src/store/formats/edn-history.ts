@@ -5,10 +5,10 @@
  * `:type`, `:process`, `:f`, `:value`, `:key`, `:error`, `:time` and `:final?` are read.
  * Transactions without an `:f` are given `txn`; entries without a `:process` belong to one client.
  */
-import { type EdnValue, readValue, skipSpace } from './edn.ts';
+import { type EdnValue, readValue, skipEdnSpace } from './edn.ts';
 import type { Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
-import { at, type RawOperation, shortJson } from './foreign.ts';
+import { errorAtLine, type RawOperation, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperations } from './operations.ts';
 import type { Pieces } from './pieces.ts';
@@ -16,7 +16,7 @@ import type { Pieces } from './pieces.ts';
 export const readEdnHistory = (pieces: Pieces, builder: HistoryBuilder): void =>
   readOperations(pieces, builder, {
     opening,
-    skipSpace,
+    skipSpace: skipEdnSpace,
     readOperation: readEdnOperation,
     begins: /[ \t,]*(?:\{|#[a-zA-Z])/y,
     quick: { notation: 'edn' },
@@ -31,14 +31,14 @@ const opening =
 
 /** Reads the map of one operation; throws a `data` error for any other value. */
 export function readEdnOperation(scan: Scan): RawOperation {
-  skipSpace(scan);
+  skipEdnSpace(scan);
   const { source, line } = scan;
   scan.hasJavaObject = false;
   const value = readValue(scan);
   if (!isMap(value))
-    throw at(source, line, `expected the map of an operation, found ${shortJson(value)}`);
+    throw errorAtLine(source, line, `expected the map of an operation, found ${shortJson(value)}`);
   const operation = withLowerCaseFields(value, (name) =>
-    at(source, line, `has the key ${name} twice`),
+    errorAtLine(source, line, `has the key ${name} twice`),
   );
   refuseJavaObjects(operation, scan, line);
   return operation;
@@ -57,7 +57,11 @@ export function refuseJavaObjects(
   if (!scan.hasJavaObject || typeof process === 'string' || type === 'fail' || type === 'info')
     return;
   if (/"#(?:object|<)/.test(JSON.stringify([key, value])))
-    throw at(scan.source, line, 'the key or value has a Java object, which cannot be compared');
+    throw errorAtLine(
+      scan.source,
+      line,
+      'the key or value has a Java object, which cannot be compared',
+    );
 }
 
 const isMap = (value: EdnValue): value is Readonly<Record<string, EdnValue>> =>

@@ -120,7 +120,7 @@ function numberOf(token: string, scan: Scan): number | string {
 }
 
 /** Reads a string literal. The position must be at its opening quote. */
-export function readText(scan: Scan): string {
+export function readEdnString(scan: Scan): string {
   const { text, line: firstLine } = scan;
   const begin = scan.at + 1;
   const parts: string[] = [];

@@ -11,7 +11,7 @@ import {
   broken,
   isSpace,
   readCharacter,
-  readText,
+  readEdnString,
   readToken,
   type Scan,
   tokenEnd,
@@ -28,7 +28,7 @@ export type EdnValue =
 
 /** Reads the next value; throws a `data` error if it is missing or malformed. */
 export function readValue(scan: Scan): EdnValue {
-  skipSpace(scan);
+  skipEdnSpace(scan);
   const character = scan.text[scan.at];
   switch (character) {
     case undefined:
@@ -40,7 +40,7 @@ export function readValue(scan: Scan): EdnValue {
     case '{':
       return readMap(scan);
     case '"':
-      return readText(scan);
+      return readEdnString(scan);
     case '\\':
       return readCharacter(scan);
     case '#':
@@ -60,7 +60,7 @@ const semicolon = 59;
 const underscore = 95;
 
 /** Skips space, commas, line comments, and `#_` with the value that it discards. */
-export function skipSpace(scan: Scan): void {
+export function skipEdnSpace(scan: Scan): void {
   const { text } = scan;
   for (;;) {
     const code = text.charCodeAt(scan.at);
@@ -82,14 +82,14 @@ export function skipSpace(scan: Scan): void {
   }
 }
 
-export function atEnd(scan: Scan): boolean {
-  skipSpace(scan);
+export function isAtEndOfEdn(scan: Scan): boolean {
+  skipEdnSpace(scan);
   return scan.at >= scan.text.length;
 }
 
 /** Skips space, and consumes `character` if it comes next. */
 export function take(scan: Scan, character: string): boolean {
-  skipSpace(scan);
+  skipEdnSpace(scan);
   if (scan.text[scan.at] !== character) return false;
   scan.at++;
   return true;

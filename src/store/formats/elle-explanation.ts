@@ -11,7 +11,7 @@
  */
 import { type MicroOperation, withoutResults } from './bare-transactions.ts';
 import { parseProof, type ProofTransaction, transactionDefinition } from './elle-proof.ts';
-import { at } from './foreign.ts';
+import { errorAtLine } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import type { Pieces } from './pieces.ts';
 import { allBytes } from './unpack.ts';
@@ -92,7 +92,8 @@ function eventsOf(
       transaction.invokeIndex ?? beforeAll,
       lastEnds.get(process) ?? beforeAll,
     );
-    if (begin > end) throw at(source, transaction.line, 'the transaction ends before it begins');
+    if (begin > end)
+      throw errorAtLine(source, transaction.line, 'the transaction ends before it begins');
     lastEnds.set(process, end);
     events.push(
       { transaction, process, isInvocation: true, index: begin },

@@ -7,7 +7,7 @@
 import { isTransaction, type MicroOperation } from './bare-transactions.ts';
 import { readEdnOperation } from './edn-history.ts';
 import { scanOf } from './edn-tokens.ts';
-import { at, type RawOperation } from './foreign.ts';
+import { errorAtLine, type RawOperation } from './foreign.ts';
 
 export interface ProofTransaction {
   readonly completion: RawOperation;
@@ -48,7 +48,7 @@ export function parseProof(text: string, source: string): Proof {
   for (let index = 0; index < parts.length; index += 2) {
     const part = parts[index + 1]!;
     const completion = readEdnOperation(scanOf(part, source, line));
-    if (!isTransaction(completion.value)) throw at(source, line, 'expected a transaction');
+    if (!isTransaction(completion.value)) throw errorAtLine(source, line, 'expected a transaction');
     // A transaction may be on several cycles.
     const content = JSON.stringify(completion);
     if (!byContent.has(content))

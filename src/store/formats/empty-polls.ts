@@ -4,7 +4,7 @@
  * returned. These must not be taken for polls that found nothing, which are `[[:poll {}]]`.
  */
 import { typeNumbers, valueAt } from '../../core/history/entry-columns.ts';
-import { at } from './foreign.ts';
+import { errorAtLine } from './foreign.ts';
 import type { InProgress } from './in-progress.ts';
 import type { ProblemLog } from './problems.ts';
 
@@ -22,7 +22,7 @@ export function weakenPollsWithoutRecords(
     if (!Array.isArray(value) || !value.some(lacksRecords)) continue;
     columns.type[row] = typeNumbers.info;
     const problem = "a poll lacks its records; check the test's folder, whose history.txt has them";
-    log.note(at(source, lines.lineOf(row), problem), 'weakens');
+    log.note(errorAtLine(source, lines.lineOf(row), problem), 'weakens');
   }
 }
 

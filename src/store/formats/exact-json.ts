@@ -17,7 +17,7 @@ const closeBrace = 125;
  * Parses with `JSON.parse`, and again with a slow reviver only if one of the values that
  * `comparedIn` selects has an inexact number or unsorted keys. Throws as `JSON.parse` does.
  */
-export function parseExactly(
+export function parseJsonExactly(
   text: string,
   comparedIn: (parsed: unknown) => readonly unknown[],
 ): unknown {

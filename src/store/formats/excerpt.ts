@@ -7,19 +7,19 @@
  * remains is real, and the absence of one proves nothing.
  */
 import type { ProcessId } from '../../core/history/entry.ts';
-import { at, type Fields, isKey } from './foreign.ts';
+import { errorAtLine, type OperationFields, isKey } from './foreign.ts';
 import type { InProgress } from './in-progress.ts';
 import type { Independent } from './independent.ts';
 import type { ProblemLog } from './problems.ts';
 import { renamed, type Renames } from './rename.ts';
-import type { Held } from './uninvoked.ts';
+import type { HeldCompletion } from './uninvoked.ts';
 
 /**
  * Adds the completions to the history, each with an invented invocation. `independent` says whether
  * values are `[key value]` pairs, or that this must be guessed (`auto`).
  */
 export function addExcerpt(
-  completions: readonly Held[],
+  completions: readonly HeldCompletion[],
   { add }: InProgress,
   {
     source,
@@ -28,7 +28,7 @@ export function addExcerpt(
   }: { readonly source: string; readonly log: ProblemLog; readonly rename: Renames },
   independent: Independent,
 ): void {
-  const functionOf = ({ f }: Fields): string => renamed(f, rename);
+  const functionOf = ({ f }: OperationFields): string => renamed(f, rename);
   const all = completions.map(({ fields }) => fields);
   // Step 1: split `[key value]` pairs. They are guessed only if the excerpt has a write: otherwise
   // a pair may be the arguments of a compare-and-set, or a set of two elements.
@@ -43,13 +43,13 @@ export function addExcerpt(
   const earlier = earlierWrites(all, functionOf);
   const firstLine = completions[0]!.line;
   const problem = 'the file has no invocations, so it is read as an excerpt';
-  log.note(at(source, firstLine, problem), earlier === undefined ? 'misleads' : 'weakens');
+  log.note(errorAtLine(source, firstLine, problem), earlier === undefined ? 'misleads' : 'weakens');
   let lastProcess = all.reduce((most, { process }) => Math.max(most, process as number), 0);
   for (const write of earlier ?? [])
     add({ ...write, process: ++lastProcess, type: 'invoke' }, firstLine);
   // Step 3: invoke each client's first operation, and its next one after each completion. `pending`
   // has each client's operations that are not invoked yet, the next one last.
-  const pending = new Map<ProcessId, Held[]>();
+  const pending = new Map<ProcessId, HeldCompletion[]>();
   for (const [process, ofProcess] of Map.groupBy(completions, ({ fields }) => fields.process))
     pending.set(process, ofProcess.toReversed());
   const invokeNext = (client: ProcessId): void => {
@@ -70,18 +70,18 @@ const reads: ReadonlySet<string> = new Set(['read', 'get']);
 const writes: ReadonlySet<string> = new Set(['write', 'put']);
 const swaps: ReadonlySet<string> = new Set(['cas', 'compare-and-set']);
 
-const hasPair = ({ key, value }: Fields): boolean =>
+const hasPair = ({ key, value }: OperationFields): boolean =>
   key === undefined && Array.isArray(value) && value.length === 2 && isKey(value[0]);
 
-type Write = Pick<Fields, 'f' | 'key' | 'value'>;
+type Write = Pick<OperationFields, 'f' | 'key' | 'value'>;
 
 /**
  * The writes to assume before the excerpt. Undefined for a workload, such as a counter, whose past
  * cannot be assumed.
  */
 function earlierWrites(
-  all: readonly Fields[],
-  functionOf: (fields: Fields) => string,
+  all: readonly OperationFields[],
+  functionOf: (fields: OperationFields) => string,
 ): Write[] | undefined {
   const results = all.filter((each) => reads.has(functionOf(each)) && each.type === 'ok');
   const others = all.filter((each) => !reads.has(functionOf(each)));
@@ -112,7 +112,7 @@ interface Access {
   readonly written: readonly unknown[];
 }
 
-function registerAccess({ type, value }: Fields, f: string): Access {
+function registerAccess({ type, value }: OperationFields, f: string): Access {
   if (writes.has(f)) return { seen: [], written: [value] };
   if (reads.has(f)) return { seen: type === 'ok' && value !== null ? [value] : [], written: [] };
   return Array.isArray(value)
@@ -125,7 +125,11 @@ function registerAccess({ type, value }: Fields, f: string): Access {
  * twice, values are not unique, so every value that is read may also have been written before the
  * excerpt, and gets a write.
  */
-function assumedWrites(f: string, all: readonly Fields[], accessOf: (fields: Fields) => Access) {
+function assumedWrites(
+  f: string,
+  all: readonly OperationFields[],
+  accessOf: (fields: OperationFields) => Access,
+) {
   const allRead = new Map<string, Write>();
   const readBeforeWritten = new Map<string, Write>();
   const written = new Set<string>();

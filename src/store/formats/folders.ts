@@ -34,7 +34,7 @@ const isEtcdWatch = (path: string): boolean => /(?:^|\/)client-\d+\/watch\.json$
  * The relative paths of the files that may hold a history. If `folder` is Jepsen's `store`, those
  * of its latest test.
  */
-export function candidatesIn(folder: string): string[] {
+export function historyCandidatesIn(folder: string): string[] {
   const existing = (names: string[]) => names.filter((name) => existsSync(join(folder, name)));
   const known = [...historyNames, ...binaryNames];
   const ofClients = readdirSync(folder).flatMap((name) =>

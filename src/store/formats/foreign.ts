@@ -25,7 +25,7 @@ export interface RawOperation {
 export const finalFlag = 'final?';
 
 /** A validated operation that has not been added to the history yet. */
-export interface Fields {
+export interface OperationFields {
   readonly process: ProcessId;
   readonly type: EntryType;
   readonly f: string;
@@ -39,11 +39,11 @@ export interface Fields {
  * Throws a `data` error that names what is wrong. `f` defaults to `txn`, `process` to client 0.
  * `source` and `line` are separate arguments so that valid lines need no formatted position.
  */
-export function toFields(raw: RawOperation, source: string, line: number): Fields {
+export function toFields(raw: RawOperation, source: string, line: number): OperationFields {
   const { f, key, value, error } = raw;
   const type = entryType(raw.type, source, line);
   if (key !== undefined && key !== null && !isKey(key))
-    throw at(source, line, `key is ${shortJson(key)}: expected a number or a string`);
+    throw errorAtLine(source, line, `key is ${shortJson(key)}: expected a number or a string`);
   return {
     type,
     process: processId(raw.process, type, source, line),
@@ -55,8 +55,12 @@ export function toFields(raw: RawOperation, source: string, line: number): Field
 }
 
 /** A `data` error with file and line. */
-export const at = (source: string, line: number, problem: string, hint?: string): DspError =>
-  dataError(`${source}:${line}: ${problem}`, hint);
+export const errorAtLine = (
+  source: string,
+  line: number,
+  problem: string,
+  hint?: string,
+): DspError => dataError(`${source}:${line}: ${problem}`, hint);
 
 /** Whether the value can name an object of a history. */
 export const isKey = (value: unknown): value is Key =>
@@ -66,7 +70,11 @@ function entryType(word: unknown, source: string, line: number): EntryType {
   const name = plainName(word);
   const type = entryTypes.find((each) => each === name);
   if (type === undefined)
-    throw at(source, line, `type is ${shortJson(word)}: expected invoke, ok, fail or info`);
+    throw errorAtLine(
+      source,
+      line,
+      `type is ${shortJson(word)}: expected invoke, ok, fail or info`,
+    );
   return type;
 }
 
@@ -79,9 +87,13 @@ function processId(value: unknown, type: EntryType, source: string, line: number
   if (typeof value === 'number' && Number.isSafeInteger(value)) return value;
   const name = plainName(value);
   if (typeof name !== 'string' || name === '' || /^[-+]?\d+$/.test(name))
-    throw at(source, line, `process is ${shortJson(value)}: expected a whole number or a name`);
+    throw errorAtLine(
+      source,
+      line,
+      `process is ${shortJson(value)}: expected a whole number or a name`,
+    );
   if (type !== 'info' && !name.startsWith('nemesis'))
-    throw at(
+    throw errorAtLine(
       source,
       line,
       `process is ${shortJson(value)} of type ${type}: clients are whole numbers`,
@@ -91,7 +103,8 @@ function processId(value: unknown, type: EntryType, source: string, line: number
 
 function functionName(f: unknown, source: string, line: number): string {
   const name = plainName(f);
-  if (typeof name !== 'string') throw at(source, line, `f is ${shortJson(f)}: expected a name`);
+  if (typeof name !== 'string')
+    throw errorAtLine(source, line, `f is ${shortJson(f)}: expected a name`);
   return nameAt(name, 0, name.length);
 }
 

@@ -24,18 +24,24 @@ import {
   isClient,
   type EntryColumns,
 } from '../../core/history/entry.ts';
-import { leftOut, none } from './admission.ts';
+import { leftOut, noInvocation } from './admission.ts';
 import { isBareTransaction, addBareTransactions } from './bare-transactions.ts';
 import { weakenPollsWithoutRecords } from './empty-polls.ts';
 import { addExcerpt } from './excerpt.ts';
-import { at, type Fields, finalFlag, type RawOperation, toFields } from './foreign.ts';
+import {
+  errorAtLine,
+  type OperationFields,
+  finalFlag,
+  type RawOperation,
+  toFields,
+} from './foreign.ts';
 import { type InProgress, inProgress, type Room } from './in-progress.ts';
 import { type Independent, splitIfKeyed, splitPair } from './independent.ts';
 import { needsValue } from './needed-values.ts';
 import { problemLog, type ProblemLog, type Problems } from './problems.ts';
 import { renameFunctions, type Renames } from './rename.ts';
 import { settleTimes, timeReader } from './times.ts';
-import { type Held, uninvokedOf } from './uninvoked.ts';
+import { type HeldCompletion, uninvokedOf } from './uninvoked.ts';
 
 /** A history from a file, with the file's problems and the line of each entry. */
 export interface ReadHistory extends History {
@@ -95,7 +101,9 @@ export function historyBuilder(source: string, options: BuilderOptions): History
       const fields = readFields(raw, source, line, log);
       // Completions are held back for as long as the file has shown no invocation.
       if (fields !== undefined && uninvoked.holds(fields, line)) return;
-      noteOrder(entries, raw.index, (problem) => log.note(at(source, line, problem), 'misleads'));
+      noteOrder(entries, raw.index, (problem) =>
+        log.note(errorAtLine(source, line, problem), 'misleads'),
+      );
       if (fields === undefined) return;
       // The row of a completion's invocation; `none` for an invocation or a fault injector's entry.
       const invocation = admission.admit(fields, line);
@@ -112,15 +120,18 @@ export function historyBuilder(source: string, options: BuilderOptions): History
       if (problem === undefined) return add(fields, line, timeOf(raw.time));
       // The entry is unusable: leave it out, and end its operation as unknown.
       log.note(
-        at(source, line, problem),
-        lacksValue && invocation !== none ? 'weakens' : 'misleads',
+        errorAtLine(source, line, problem),
+        lacksValue && invocation !== noInvocation ? 'weakens' : 'misleads',
       );
-      if (invocation !== none) entries.abandon(invocation, line);
+      if (invocation !== noInvocation) entries.abandon(invocation, line);
     },
     addEntry(entry, line) {
       const expected = entries.lastIndex + 1;
       if (entry.index !== expected)
-        log.note(at(source, line, `index is ${entry.index}: expected ${expected}`), 'misleads');
+        log.note(
+          errorAtLine(source, line, `index is ${entry.index}: expected ${expected}`),
+          'misleads',
+        );
       entries.lastIndex = entry.index;
       if (admission.admit(entry, line) !== leftOut) add(entry, line, entry.timeNs);
     },
@@ -150,7 +161,7 @@ function finishForeign(
   entries: InProgress,
   header: HistoryHeader,
   independent: Independent,
-  uninvoked: readonly Held[],
+  uninvoked: readonly HeldCompletion[],
 ): HistoryHeader {
   const { source, log, rename } = builder;
   const { columns, admission } = entries;
@@ -188,7 +199,7 @@ function readFields(
   source: string,
   line: number,
   log: ProblemLog,
-): Fields | undefined {
+): OperationFields | undefined {
   try {
     return toFields(operation, source, line);
   } catch (thrown) {

@@ -19,8 +19,8 @@ import {
 import type { Key } from '../../core/history/entry.ts';
 import { isList, itemOfList, plainAt, sizeOfList } from '../../core/history/lists.ts';
 import { internedNumberOf } from '../../core/data/numbering.ts';
-import { none } from './admission.ts';
-import { type Fields, isKey, shortJson } from './foreign.ts';
+import { noInvocation } from './admission.ts';
+import { type OperationFields, isKey, shortJson } from './foreign.ts';
 
 /** `auto` applies the rule above; with `yes` a value that is not a pair is a problem. */
 export type Independent = 'auto' | 'yes' | 'no';
@@ -30,13 +30,14 @@ export type Independent = 'auto' | 'yes' | 'no';
  * is one. `invocation` is the row of a completion's invocation, or `none`.
  */
 export function splitPair(
-  fields: Fields,
+  fields: OperationFields,
   invocation: number,
   { key, keys }: GrowingColumns,
 ): string | undefined {
   const { value, type } = fields;
   if (isPair(value)) {
-    const invokedKey = invocation === none ? value[0] : (keys[key[invocation]!] ?? value[0]);
+    const invokedKey =
+      invocation === noInvocation ? value[0] : (keys[key[invocation]!] ?? value[0]);
     if (invokedKey !== value[0])
       return `key is ${shortJson(value[0])}: the invocation has ${shortJson(invokedKey)}`;
     [fields.key, fields.value] = value;

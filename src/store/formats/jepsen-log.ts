@@ -6,10 +6,10 @@
  * traces and plain-text errors span many lines. Prose is skipped with a remark. A line that may be
  * a damaged operation is a problem of the file, since skipping it could change the verdict.
  */
-import { at, shortJson } from './foreign.ts';
+import { errorAtLine, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperationLines } from './lines.ts';
-import { isComment, operationWords, plainLine, toOperation } from './log-line.ts';
+import { isComment, operationWords, plainLine, operationOfLogLine } from './log-line.ts';
 import type { Pieces } from './pieces.ts';
 import { isGap, isProse, noteProse } from './prose.ts';
 
@@ -37,7 +37,7 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
       hasOperationLogger ||= isFromOperationLogger;
       lastOperation = { text, line };
       isInMessage = false;
-      const operation = toOperation(words, source, line);
+      const operation = operationOfLogLine(words, source, line);
       // An error in plain text, unlike a keyword, may continue in the next lines.
       isInMessage = typeof operation.error === 'string' && !text.endsWith(`:${operation.error}`);
       return operation;
@@ -54,12 +54,17 @@ export function readJepsenLog(pieces: Pieces, builder: HistoryBuilder): void {
           ? typeAndFunction.test(text)
           : isDamaged(text, lastOperation.text) && !(isInMessage && isPrintedEllipsis(text));
     if (mayBeOperation || !(isInMessage || isProse(text)))
-      throw at(source, line, `is not a line of a Jepsen log: ${shortJson(text)}`);
+      throw errorAtLine(source, line, `is not a line of a Jepsen log: ${shortJson(text)}`);
     if (!isInMessage) noteProse(builder, text, line);
     return undefined;
   });
   if (lastOperation.line === 0 && builder.log.problems.count === 0)
-    throw at(source, 1, 'the log has no operations', 'expected lines such as: 0 :invoke :write 1');
+    throw errorAtLine(
+      source,
+      1,
+      'the log has no operations',
+      'expected lines such as: 0 :invoke :write 1',
+    );
   // A last line without a line break may be cut off: `:ok :read 2` may have been `:ok :read 23`.
   if (lastOperation.line === last.line)
     builder.log.remark(

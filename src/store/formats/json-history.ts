@@ -3,10 +3,10 @@
  * usually one per line. The fields are those of Jepsen's operations; see `edn-history.ts`.
  */
 import { comment, strictJson, textEnd } from '../../core/text/json-comments.ts';
-import { comparedFields, hasNameTwice, isTooDeep, parseExactly } from './exact-json.ts';
+import { comparedFields, hasNameTwice, isTooDeep, parseJsonExactly } from './exact-json.ts';
 import { isSpace, type Scan } from './edn-tokens.ts';
 import { withLowerCaseFields } from './field-names.ts';
-import { at, type RawOperation, shortJson } from './foreign.ts';
+import { errorAtLine, type RawOperation, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperations } from './operations.ts';
 import type { Pieces } from './pieces.ts';
@@ -46,7 +46,7 @@ function commentEnd(scan: Scan, from: number): number {
   comment.lastIndex = from;
   const found = comment.exec(scan.text)?.[0];
   if (found === undefined)
-    throw at(scan.source, scan.line, `is not JSON: ${restOfLine(scan.text, from)}`);
+    throw errorAtLine(scan.source, scan.line, `is not JSON: ${restOfLine(scan.text, from)}`);
   scan.line += found.split('\n').length - 1;
   return from + found.length - 1;
 }
@@ -55,7 +55,7 @@ function readObject(scan: Scan): RawOperation {
   const { text, at: from, line, source } = scan;
   if (text[from] !== '{') {
     const found = shortJson(restOfLine(text, from));
-    throw at(source, line, `expected the object of an operation, found ${found}`);
+    throw errorAtLine(source, line, `expected the object of an operation, found ${found}`);
   }
   skipObject(scan);
   return parseOperation(strictJson(text.slice(from, scan.at)), source, line);
@@ -63,17 +63,24 @@ function readObject(scan: Scan): RawOperation {
 
 /** Parses one object; throws a `data` error with file and line. */
 export function parseOperation(text: string, source: string, line: number): RawOperation {
-  if (isTooDeep(text)) throw at(source, line, 'values are nested more than 200 deep');
+  if (isTooDeep(text)) throw errorAtLine(source, line, 'values are nested more than 200 deep');
   let parsed: unknown;
   try {
-    parsed = parseExactly(text, comparedFields);
+    parsed = parseJsonExactly(text, comparedFields);
   } catch {
-    throw at(source, line, `is not JSON: ${text.slice(0, 60)}`);
+    throw errorAtLine(source, line, `is not JSON: ${text.slice(0, 60)}`);
   }
-  if (hasNameTwice(text, parsed)) throw at(source, line, `has a name twice: ${text.slice(0, 60)}`);
+  if (hasNameTwice(text, parsed))
+    throw errorAtLine(source, line, `has a name twice: ${text.slice(0, 60)}`);
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
-    throw at(source, line, `expected the object of an operation, found ${shortJson(parsed)}`);
-  return withLowerCaseFields(parsed, (name) => at(source, line, `has the name ${name} twice`));
+    throw errorAtLine(
+      source,
+      line,
+      `expected the object of an operation, found ${shortJson(parsed)}`,
+    );
+  return withLowerCaseFields(parsed, (name) =>
+    errorAtLine(source, line, `has the name ${name} twice`),
+  );
 }
 
 /**
@@ -96,7 +103,7 @@ function skipObject(scan: Scan): void {
       if (text.charCodeAt(end + 1) === openBrace) break;
     }
   }
-  throw at(source, line, `is not JSON: ${restOfLine(text, from)}`);
+  throw errorAtLine(source, line, `is not JSON: ${restOfLine(text, from)}`);
 }
 
 const restOfLine = (text: string, from: number): string =>

@@ -5,10 +5,10 @@
  */
 import { stripVTControlCharacters } from 'node:util';
 import { DspError } from '../../core/errors.ts';
-import { atEnd, type EdnValue, readValue } from './edn.ts';
+import { isAtEndOfEdn, type EdnValue, readValue } from './edn.ts';
 import { refuseJavaObjects } from './edn-history.ts';
 import { scanOf } from './edn-tokens.ts';
-import { at, type RawOperation, shortJson } from './foreign.ts';
+import { errorAtLine, type RawOperation, shortJson } from './foreign.ts';
 import { isBalanced } from './prose.ts';
 import { dateIn } from './times.ts';
 
@@ -65,7 +65,11 @@ const operation =
   /(?<![^\s:|>\]])(-?\d+|:(?!type\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+|$)/i;
 
 /** Throws a `data` error for a damaged value. */
-export function toOperation(words: OperationWords, source: string, line: number): RawOperation {
+export function operationOfLogLine(
+  words: OperationWords,
+  source: string,
+  line: number,
+): RawOperation {
   const operation = parseWords(words, source, line);
   const time = words.prefix === '' ? undefined : dateIn(words.prefix);
   return time === undefined ? operation : { ...operation, time };
@@ -89,7 +93,7 @@ function parseWords(words: OperationWords, source: string, line: number): RawOpe
   const after = rest.slice(scan.at);
   const isUnsuccessful = type === 'fail' || type === 'info';
   if (after !== '' && (anotherOperation.test(after) || (!isUnsuccessful && continuesValue(after))))
-    throw at(source, line, `has more than a value and an error: ${shortJson(rest)}`);
+    throw errorAtLine(source, line, `has more than a value and an error: ${shortJson(rest)}`);
   // A failure may have a keyword instead of its value, as in `:fail :read :timeout`: the error.
   return isUnsuccessful && rest.startsWith(':')
     ? { process, type, f, value: null, error: value }
@@ -113,9 +117,9 @@ const continuesValue = (after: string): boolean =>
 function errorOf(text: string): unknown {
   const scan = scanOf(text, '');
   try {
-    if (atEnd(scan)) return undefined;
+    if (isAtEndOfEdn(scan)) return undefined;
     const error = readValue(scan);
-    if (atEnd(scan)) return error;
+    if (isAtEndOfEdn(scan)) return error;
   } catch (thrown) {
     if (!(thrown instanceof DspError)) throw thrown;
   }

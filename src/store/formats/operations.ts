@@ -6,7 +6,7 @@
  */
 import { DspError } from '../../core/errors.ts';
 import type { Scan } from './edn-tokens.ts';
-import { at, type RawOperation } from './foreign.ts';
+import { errorAtLine, type RawOperation } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import type { Pieces } from './pieces.ts';
 import { isProse, noteProse } from './prose.ts';
@@ -64,7 +64,7 @@ export function readOperations(
     builder.addRaw(operation, line);
   }
   const problem = problemAtEnd(scan, section, brackets.at(-1));
-  if (problem !== undefined) log.unreadable(at(source, scan.line, problem));
+  if (problem !== undefined) log.unreadable(errorAtLine(source, scan.line, problem));
 }
 
 /** Where the reader is, relative to the operations. */
@@ -82,7 +82,7 @@ interface Bracket {
 function problemOfLine(thrown: unknown, source: string, line: number): DspError {
   if (!(thrown instanceof DspError)) throw thrown;
   const isHere = thrown.message.startsWith(`${source}:${line}:`);
-  return isHere ? thrown : at(source, line, `the operation has no end: ${thrown.message}`);
+  return isHere ? thrown : errorAtLine(source, line, `the operation has no end: ${thrown.message}`);
 }
 
 function problemAtEnd(scan: Scan, section: Section, open: Bracket | undefined): string | undefined {

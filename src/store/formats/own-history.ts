@@ -9,7 +9,7 @@ import { DspError } from '../../core/errors.ts';
 import { decodeEntry, decodeHeader } from '../../core/history/codec.ts';
 import type { Scan } from './edn-tokens.ts';
 import { isTooDeep } from './exact-json.ts';
-import { at } from './foreign.ts';
+import { errorAtLine } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readJsonHistory } from './json-history.ts';
 import { eachLine } from './lines.ts';
@@ -34,7 +34,7 @@ export function readOwnHistory(pieces: Pieces, builder: HistoryBuilder): void {
       return;
     }
     try {
-      if (isTooDeep(text)) throw at(source, line, 'values are nested more than 200 deep');
+      if (isTooDeep(text)) throw errorAtLine(source, line, 'values are nested more than 200 deep');
       builder.addEntry(decodeEntry(text, source, line), line);
     } catch (thrown) {
       if (!(thrown instanceof DspError)) throw thrown;
@@ -44,6 +44,7 @@ export function readOwnHistory(pieces: Pieces, builder: HistoryBuilder): void {
   };
   const form = { notation: 'json', isByLine: true, isOwn: true } as const;
   const last = eachLine(pieces, source, onLine, quickReader(builder.entries, form));
-  if (last.line === 1) throw at(source, 1, 'is not a dsp history: it has no complete first line');
+  if (last.line === 1)
+    throw errorAtLine(source, 1, 'is not a dsp history: it has no complete first line');
   if (last.rest !== '') builder.setTorn();
 }

@@ -2,10 +2,10 @@
  * Reads Porcupine's key-value logs: one EDN map per line, with a get, put or append on a `:key`.
  */
 import { nearestHint } from '../../core/text/nearest.ts';
-import { atEnd } from './edn.ts';
+import { isAtEndOfEdn } from './edn.ts';
 import { readEdnOperation } from './edn-history.ts';
 import type { Scan } from './edn-tokens.ts';
-import { at, type RawOperation, shortJson } from './foreign.ts';
+import { errorAtLine, type RawOperation, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { readOperationLines } from './lines.ts';
 import type { Pieces } from './pieces.ts';
@@ -18,17 +18,18 @@ export function readPorcupineKv(pieces: Pieces, builder: HistoryBuilder): void {
   const { source } = builder;
   const read = (scan: Scan): RawOperation | undefined => {
     const { line } = scan;
-    if (atEnd(scan)) return undefined;
+    if (isAtEndOfEdn(scan)) return undefined;
     if (isProse(scan.text)) {
       noteProse(builder, scan.text, line);
       return undefined;
     }
     const operation = readEdnOperation(scan);
-    if (!atEnd(scan)) throw at(source, line, 'unexpected text after the map of the operation');
+    if (!isAtEndOfEdn(scan))
+      throw errorAtLine(source, line, 'unexpected text after the map of the operation');
     const { key, f } = operation;
-    if (key === undefined || key === null) throw at(source, line, 'has no :key');
+    if (key === undefined || key === null) throw errorAtLine(source, line, 'has no :key');
     if (!functions.includes(f))
-      throw at(
+      throw errorAtLine(
         source,
         line,
         `${typeof f === 'string' ? f : shortJson(f)} is not get, put or append`,

@@ -8,14 +8,19 @@
 import { dataError, DspError } from '../../core/errors.ts';
 import { watchedField } from '../../core/history/etcd-watched.ts';
 import { etcdWatches } from './etcd-watches.ts';
-import { isTooDeep, parseExactly } from './exact-json.ts';
-import { at, shortJson } from './foreign.ts';
+import { isTooDeep, parseJsonExactly } from './exact-json.ts';
+import { errorAtLine, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import type { Pieces } from './pieces.ts';
-import { fieldsOf, isVersioned, type Request, requestOf } from './porcupine-requests.ts';
+import {
+  normalisedFieldsOf,
+  isVersionedRequest,
+  type PorcupineRequest,
+  porcupineRequestOf,
+} from './porcupine-requests.ts';
 import { allBytes } from './unpack.ts';
 
-interface Interval extends Request {
+interface Interval extends PorcupineRequest {
   readonly line: number;
   readonly client: number;
   readonly called: bigint;
@@ -38,11 +43,13 @@ export function readPorcupineOperations(pieces: Pieces, builder: HistoryBuilder)
       if (isTooDeep(json)) throw dataError('values are nested more than 200 deep');
       const record: unknown = isPlainEtcd(json)
         ? JSON.parse(json)
-        : parseExactly(json, (parsed) => [parsed]);
+        : parseJsonExactly(json, (parsed) => [parsed]);
       if (!watches.add(record)) intervals.push(intervalOf(record, line, builder));
     } catch (thrown) {
-      if (thrown instanceof SyntaxError) throw at(source, line, 'the record is not JSON');
-      throw thrown instanceof DspError ? at(source, line, thrown.message, thrown.hint) : thrown;
+      if (thrown instanceof SyntaxError) throw errorAtLine(source, line, 'the record is not JSON');
+      throw thrown instanceof DspError
+        ? errorAtLine(source, line, thrown.message, thrown.hint)
+        : thrown;
     }
   }
   // Attach to each etcd request with an unknown outcome the revisions at which it may have applied.
@@ -51,7 +58,7 @@ export function readPorcupineOperations(pieces: Pieces, builder: HistoryBuilder)
     if (watched !== undefined) Object.assign(input as object, { [watchedField]: watched });
   }
   // Versioned requests have been renamed already, so the builder must not rename them again.
-  if (intervals.some(isVersioned)) builder.rename = {};
+  if (intervals.some(isVersionedRequest)) builder.rename = {};
   addInOrder(intervals, builder);
 }
 
@@ -83,11 +90,12 @@ function* recordsIn(text: string, source: string): Generator<{ json: string; lin
     } else if (token === '}' && --depth <= 0)
       yield { json: text.slice(from, index + 1), line: firstLine };
   }
-  if (depth !== 0 || arrays !== 0) throw at(source, firstLine, 'the operations are cut off');
+  if (depth !== 0 || arrays !== 0)
+    throw errorAtLine(source, firstLine, 'the operations are cut off');
 }
 
 function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): Interval {
-  const record = fieldsOf(parsed);
+  const record = normalisedFieldsOf(parsed);
   const client = record.get('clientid') ?? 0;
   if (typeof client !== 'number' || !Number.isSafeInteger(client))
     throw dataError(`ClientId is ${shortJson(client)}: expected a whole number`);
@@ -97,7 +105,7 @@ function intervalOf(parsed: unknown, line: number, { rename }: HistoryBuilder): 
   // An operation that never returned has a Return that is missing, not positive, or the largest
   // int64.
   const isPending = returned < called || returned >= 2n ** 63n - 1n;
-  const request = requestOf(record.get('input'), record.get('output'), isPending, rename);
+  const request = porcupineRequestOf(record.get('input'), record.get('output'), isPending, rename);
   return { ...request, line, client, called, returned: isPending ? called : returned };
 }
 

@@ -8,7 +8,7 @@ import { dataError } from '../../core/errors.ts';
 import { shortJson } from './foreign.ts';
 import { renamed, type Renames } from './rename.ts';
 
-export interface Request {
+export interface PorcupineRequest {
   readonly f: string;
   readonly key?: unknown;
   readonly input: unknown;
@@ -23,7 +23,7 @@ type Fields = ReadonlyMap<string, unknown>;
  * The record's fields, with names in lower case and without underscores. A record that is not an
  * object becomes the field `value`.
  */
-export function fieldsOf(record: unknown): Fields {
+export function normalisedFieldsOf(record: unknown): Fields {
   if (typeof record !== 'object' || record === null || Array.isArray(record))
     return new Map([['value', record]]);
   return new Map(
@@ -32,14 +32,14 @@ export function fieldsOf(record: unknown): Fields {
 }
 
 /** Interprets one operation. Throws a `data` error, to which the caller adds file and line. */
-export function requestOf(
+export function porcupineRequestOf(
   input: unknown,
   output: unknown,
   isPending: boolean,
   renames: Renames,
-): Request {
-  const inputFields = fieldsOf(input);
-  const outputFields = fieldsOf(output);
+): PorcupineRequest {
+  const inputFields = normalisedFieldsOf(input);
+  const outputFields = normalisedFieldsOf(output);
   const error = errorNames
     .map((name) => outputFields.get(name))
     .find((each) => Boolean(each) && each !== 'OK');
@@ -106,7 +106,7 @@ function versionedRequest(
   inputFields: Fields,
   outputFields: Fields,
   isPending: boolean,
-): Request {
+): PorcupineRequest {
   rejectUnknownFields('Input', inputFields, [...functionNames, 'key', 'value', 'version']);
   rejectUnknownFields('Output', outputFields, ['err', 'value', 'version']);
   if (f !== 'get' && f !== 'put')
@@ -124,7 +124,8 @@ function versionedRequest(
 const versionedPrefix = 'versioned-';
 const putErrors = ['ErrVersion', 'ErrMaybe'];
 
-export const isVersioned = ({ f }: Request): boolean => f.startsWith(versionedPrefix);
+export const isVersionedRequest = ({ f }: PorcupineRequest): boolean =>
+  f.startsWith(versionedPrefix);
 
 const functionNames = ['op', 'operation', 'type', 'kind', 'f'];
 const errorNames = ['err', 'error', 'clienterror'];

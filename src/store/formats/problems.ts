@@ -7,7 +7,7 @@
  */
 import { dataError, type DspError } from '../../core/errors.ts';
 
-export type Effect = 'weakens' | 'misleads';
+export type ProblemEffect = 'weakens' | 'misleads';
 
 export interface Problems {
   readonly count: number;
@@ -20,7 +20,7 @@ export const noProblems: Problems = { count: 0, misleading: 0, first: [] };
 
 export interface ProblemLog {
   /** Throws `problem` if the reader is strict. */
-  note(problem: DspError, effect: Effect): void;
+  note(problem: DspError, effect: ProblemEffect): void;
   /** Notes a malformed operation; throws after too many of them. */
   unreadable(problem: DspError): void;
   /** Mentions a possible problem, without an effect and not counted. */
@@ -35,7 +35,7 @@ export function problemLog(strict: boolean): ProblemLog {
   let count = 0;
   let misleading = 0;
   let unreadable = 0;
-  const note = (problem: DspError, effect: Effect): void => {
+  const note = (problem: DspError, effect: ProblemEffect): void => {
     if (strict) throw problem;
     count++;
     if (effect === 'misleads') misleading++;

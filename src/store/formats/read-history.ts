@@ -7,7 +7,7 @@ import { detectFormat, lookedAtMax } from './detect.ts';
 import { detectUnpaired } from './detect-unpaired.ts';
 import {
   binaryRefusal,
-  candidatesIn,
+  historyCandidatesIn,
   historyAmong,
   isJepsenBinary,
   isOfEtcdClient,
@@ -133,7 +133,7 @@ const listRoomMax = 2 ** 26;
 /** The files to read, in order: the history in a folder, or the file itself. */
 function filesOf(path: string): readonly string[] {
   if (statSync(path).isDirectory()) {
-    const candidates = candidatesIn(path);
+    const candidates = historyCandidatesIn(path);
     if (candidates.length === 0) throw dataError(`${path}: is a folder, not a history file`);
     const headOf = (name: string): Buffer => headOfFile(join(path, name));
     return historyAmong(candidates, path, headOf).map((name) => join(path, name));

@@ -7,7 +7,7 @@
  * In the first form, transaction 0 of session 0 is dropped if it does nothing but write zeros: it
  * then only states that registers start at 0.
  */
-import { at, shortJson } from './foreign.ts';
+import { errorAtLine, shortJson } from './foreign.ts';
 import type { HistoryBuilder } from './history-builder.ts';
 import { eachLine } from './lines.ts';
 import type { Pieces } from './pieces.ts';
@@ -43,7 +43,9 @@ function transactionsIn(pieces: Pieces, { source, log }: HistoryBuilder): Sessio
     else if (/^-+$/.test(text)) transactionCount++;
     // Any other line is a problem, except for comments and a title before the first access.
     else if (!isComment(text) && (transactions.size > 0 || !isTitle(text)))
-      log.unreadable(at(source, line, `expected a read or a write, found ${shortJson(text)}`));
+      log.unreadable(
+        errorAtLine(source, line, `expected a read or a write, found ${shortJson(text)}`),
+      );
   };
   const last = eachLine(pieces, source, ({ text, line }) => read(text.trim(), line));
   read(last.rest.trim(), last.line);

@@ -3,24 +3,24 @@
  * is an excerpt or a list of bare transactions, and the builder reads them as such.
  */
 import { isClient } from '../../core/history/entry.ts';
-import type { Fields } from './foreign.ts';
+import type { OperationFields } from './foreign.ts';
 import type { InProgress } from './in-progress.ts';
 
-export interface Held {
-  readonly fields: Fields;
+export interface HeldCompletion {
+  readonly fields: OperationFields;
   readonly line: number;
 }
 
 export interface Uninvoked {
   /** Whether the operation is held back. */
-  holds(fields: Fields, line: number): boolean;
+  holds(fields: OperationFields, line: number): boolean;
   /** All completions of a file without invocations; none for any other file. */
-  release(): readonly Held[];
+  release(): readonly HeldCompletion[];
 }
 
 /** Once an invocation arrives, the held completions are noted as lacking their invocations. */
 export function uninvokedOf({ columns, admission }: InProgress): Uninvoked {
-  const held: Held[] = [];
+  const held: HeldCompletion[] = [];
   let scannedRows = 0;
   let isInvoked = false;
   // Whether a client has invoked anything. The parsers' fast path adds invocations without calling

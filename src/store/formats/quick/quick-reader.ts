@@ -14,9 +14,9 @@ import { leftOut } from '../admission.ts';
 import type { InProgress } from '../in-progress.ts';
 import { needsValue } from '../needed-values.ts';
 import { noTime } from '../times.ts';
-import { bits, noRecord, type QuickRecord, readRecord, tablesOf } from './record.ts';
+import { bits, noRecord, type QuickRecord, readQuickRecord, tablesOf } from './record.ts';
 import { textNumbers } from './text-numbers.ts';
-import { codes, type Cursor } from './values.ts';
+import { codes, type ByteCursor } from './values.ts';
 
 export interface QuickForm {
   readonly notation: 'edn' | 'json';
@@ -41,7 +41,7 @@ export interface QuickReader {
 export function quickReader(entries: InProgress | undefined, form: QuickForm): QuickReader {
   if (entries === undefined) return { line: 0, read: (_, from) => from };
   const { columns } = entries;
-  const cursor: Cursor = {
+  const cursor: ByteCursor = {
     bytes: Buffer.alloc(0),
     view: new DataView(new ArrayBuffer(0)),
     at: 0,
@@ -56,7 +56,7 @@ export function quickReader(entries: InProgress | undefined, form: QuickForm): Q
     const { length: listsLengthBefore } = columns.lists;
     const begin = beginList();
     const isRead =
-      readRecord(cursor, tables, record) &&
+      readQuickRecord(cursor, tables, record) &&
       (form.isByLine !== true || endsLine(cursor)) &&
       add(entries, form, record, line);
     if (isRead) return true;
@@ -87,7 +87,7 @@ export function quickReader(entries: InProgress | undefined, form: QuickForm): Q
 }
 
 /** Skips what may stand between operations, and returns how many lines end there. */
-function skipLines(cursor: Cursor, end: number): number {
+function skipLines(cursor: ByteCursor, end: number): number {
   const { bytes } = cursor;
   let lines = 0;
   for (; cursor.at < end && isSpace(bytes[cursor.at]!); cursor.at++)
@@ -96,7 +96,7 @@ function skipLines(cursor: Cursor, end: number): number {
 }
 
 /** Moves past the line break. False if anything else follows in the line. */
-function endsLine(cursor: Cursor): boolean {
+function endsLine(cursor: ByteCursor): boolean {
   if (cursor.bytes[cursor.at] === codes.carriageReturn) cursor.at++;
   return cursor.bytes[cursor.at++] === codes.newline;
 }

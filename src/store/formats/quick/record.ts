@@ -20,13 +20,13 @@ import { type TextNumbers, textNumbers } from './text-numbers.ts';
 import {
   closes,
   codes,
-  type Cursor,
-  skipSpace,
+  type ByteCursor,
+  skipInlineSpace,
   isConstant,
   isInKeyword,
   unusual,
   valueHere,
-  wholeNumber,
+  readWholeNumber,
   wordHere,
 } from './values.ts';
 
@@ -117,7 +117,7 @@ export const noRecord = (): QuickRecord => ({
 });
 
 /** Reads the record at the cursor and moves past it. Returns false if any of it is unusual. */
-export function readRecord(cursor: Cursor, tables: Tables, record: QuickRecord): boolean {
+export function readQuickRecord(cursor: ByteCursor, tables: Tables, record: QuickRecord): boolean {
   record.has = 0;
   for (let position = 0; ; position++) {
     const field = nextField(cursor, tables, record, position);
@@ -127,7 +127,12 @@ export function readRecord(cursor: Cursor, tables: Tables, record: QuickRecord):
 }
 
 /** Moves to the next value, and returns its field; `noField` at the end, or `unknownField`. */
-function nextField(cursor: Cursor, tables: Tables, record: QuickRecord, position: number): number {
+function nextField(
+  cursor: ByteCursor,
+  tables: Tables,
+  record: QuickRecord,
+  position: number,
+): number {
   const cachedLeads = (tables.leads[position] ??= []);
   for (let i = 0; i < cachedLeads.length; i++) {
     const lead = cachedLeads[i]!;
@@ -160,7 +165,12 @@ const leadsMax = 16;
 const unknownField = -2;
 
 /** Reads names, and the values of types and functions, up to the value of another field. */
-function findField(cursor: Cursor, tables: Tables, record: QuickRecord, isBegin: boolean): number {
+function findField(
+  cursor: ByteCursor,
+  tables: Tables,
+  record: QuickRecord,
+  isBegin: boolean,
+): number {
   if (isBegin) skipTag(cursor);
   if (isBegin && cursor.bytes[cursor.at++] !== codes.openBrace) return unknownField;
   for (let isFirst = isBegin; !closes(cursor, codes.closeBrace, isFirst); isFirst = false) {
@@ -181,7 +191,7 @@ const needsCompleteReader = (name: string): boolean =>
   name === finalFlag || isFieldInOtherCase(name);
 
 /** Jepsen's histories may have `#jepsen.history.Op` before each map. */
-function skipTag(cursor: Cursor): void {
+function skipTag(cursor: ByteCursor): void {
   const { bytes, at, isJson } = cursor;
   if (bytes[at] !== codes.hash || isJson || !isLetter(bytes[at + 1]!)) return;
   while (isInKeyword(bytes[cursor.at]!)) cursor.at++;
@@ -190,16 +200,21 @@ function skipTag(cursor: Cursor): void {
 /** Whether it is an ASCII letter. Setting bit 32 makes it lower case; 97 to 122 are a to z. */
 const isLetter = (code: number): boolean => (code | 32) >= 97 && (code | 32) <= 122;
 
-function skipToValue(cursor: Cursor): boolean {
-  skipSpace(cursor);
+function skipToValue(cursor: ByteCursor): boolean {
+  skipInlineSpace(cursor);
   if (!cursor.isJson) return true;
   if (cursor.bytes[cursor.at++] !== codes.colon) return false;
-  skipSpace(cursor);
+  skipInlineSpace(cursor);
   return true;
 }
 
 /** Reads the field's value into `record`. False if the value is too unusual for this reader. */
-function readField(cursor: Cursor, tables: Tables, record: QuickRecord, field: number): boolean {
+function readField(
+  cursor: ByteCursor,
+  tables: Tables,
+  record: QuickRecord,
+  field: number,
+): boolean {
   const name = fieldNames[field];
   if (name === undefined) return skipValue(cursor);
   switch (name) {
@@ -220,30 +235,32 @@ function readField(cursor: Cursor, tables: Tables, record: QuickRecord, field: n
       return record.error.length <= errorCharactersMax;
     }
     case 'index':
-      return !Number.isNaN((record.index = wholeNumber(cursor)));
+      return !Number.isNaN((record.index = readWholeNumber(cursor)));
     case 'timeNs':
-      return !Number.isNaN((record.timeNs = wholeNumber(cursor)));
+      return !Number.isNaN((record.timeNs = readWholeNumber(cursor)));
     case 'node':
       return (record.node = wordHere(cursor, tables.nodes)) >= 0;
     case 'time':
-      return !Number.isNaN((record.time = wholeNumber(cursor)));
+      return !Number.isNaN((record.time = readWholeNumber(cursor)));
   }
 }
 
 /** Skips a value that is not a list. */
-function skipValue(cursor: Cursor): boolean {
-  return wordHere(cursor) !== unusual || !Number.isNaN(wholeNumber(cursor)) || isConstant(cursor);
+function skipValue(cursor: ByteCursor): boolean {
+  return (
+    wordHere(cursor) !== unusual || !Number.isNaN(readWholeNumber(cursor)) || isConstant(cursor)
+  );
 }
 
 /** Reads a client's process. A name stands for a nemesis, and is `unusual`. */
-function readClient(cursor: Cursor): number {
-  const client = wholeNumber(cursor);
+function readClient(cursor: ByteCursor): number {
+  const client = readWholeNumber(cursor);
   return isSmall(client) ? numberOfSmall(cursor.columns.numberings.processes, client) : unusual;
 }
 
-function readKey(cursor: Cursor, keys: TextNumbers): number {
+function readKey(cursor: ByteCursor, keys: TextNumbers): number {
   const text = wordHere(cursor, keys);
   if (text !== unusual) return text;
-  const key = wholeNumber(cursor);
+  const key = readWholeNumber(cursor);
   return isSmall(key) ? numberOfSmall(cursor.columns.numberings.keys, key) : unusual;
 }

@@ -15,7 +15,7 @@ import { isDelimiter } from '../edn-tokens.ts';
 import { hashed, numberOfText, type TextNumbers } from './text-numbers.ts';
 
 /** A position in a buffer. There is a line break at or after it, which stops every loop. */
-export interface Cursor {
+export interface ByteCursor {
   bytes: Buffer;
   /** A view of `bytes`. */
   view: DataView;
@@ -57,14 +57,14 @@ for (let code = codes.space; code < 127; code++) {
 export const isInKeyword = (code: number): boolean => inKeyword[code] === 1;
 
 /** Reads the value at the cursor and moves past it. */
-export function valueHere(cursor: Cursor, depth = 0): number {
+export function valueHere(cursor: ByteCursor, depth = 0): number {
   const { bytes, at, columns } = cursor;
   const code = bytes[at]!;
   if (code === codes.openBracket) return depth === depthMax ? unusual : readList(cursor, depth);
   if (code === codes.quote || (code === codes.colon && !cursor.isJson))
     return wordHere(cursor, cursor.texts);
   if (code === codes.minus || isDigit(code)) {
-    const number = wholeNumber(cursor);
+    const number = readWholeNumber(cursor);
     if (Number.isNaN(number)) return unusual;
     return isSmall(number)
       ? numberOfSmall(columns.numberings.values, number)
@@ -80,7 +80,7 @@ const depthMax = 16;
  * Reads a string, or in EDN also a keyword, and returns its number in `table`. Returns `unusual` if
  * it is neither, or has no number. Without a table it is only skipped.
  */
-export function wordHere(cursor: Cursor, table?: TextNumbers): number {
+export function wordHere(cursor: ByteCursor, table?: TextNumbers): number {
   const { bytes, at } = cursor;
   const isQuoted = bytes[at] === codes.quote;
   if (!isQuoted && (cursor.isJson || bytes[at] !== codes.colon)) return unusual;
@@ -95,7 +95,7 @@ export function wordHere(cursor: Cursor, table?: TextNumbers): number {
 }
 
 /** Reads an exact whole number; NaN for anything else. */
-export function wholeNumber(cursor: Cursor): number {
+export function readWholeNumber(cursor: ByteCursor): number {
   const { bytes, at } = cursor;
   const isNegative = bytes[at] === codes.minus;
   const from = isNegative ? at + 1 : at;
@@ -121,16 +121,16 @@ const endsToken = (code: number): boolean =>
   code === codes.closeBracket ||
   code === codes.newline;
 
-function readConstant(cursor: Cursor): number {
+function readConstant(cursor: ByteCursor): number {
   const { values } = cursor.columns.numberings;
   if (takeWord(cursor, cursor.isJson ? 'null' : 'nil')) return numberOfPlain(values, null);
   if (takeWord(cursor, 'true')) return numberOfPlain(values, true);
   return takeWord(cursor, 'false') ? numberOfPlain(values, false) : unusual;
 }
 
-export const isConstant = (cursor: Cursor): boolean => readConstant(cursor) !== unusual;
+export const isConstant = (cursor: ByteCursor): boolean => readConstant(cursor) !== unusual;
 
-function takeWord(cursor: Cursor, text: string): boolean {
+function takeWord(cursor: ByteCursor, text: string): boolean {
   const { bytes, at } = cursor;
   for (let i = 0; i < text.length; i++) if (bytes[at + i] !== text.charCodeAt(i)) return false;
   if (!endsToken(bytes[at + text.length]!)) return false;
@@ -138,7 +138,7 @@ function takeWord(cursor: Cursor, text: string): boolean {
   return true;
 }
 
-function readList(cursor: Cursor, depth: number): number {
+function readList(cursor: ByteCursor, depth: number): number {
   cursor.at++;
   const begin = beginList();
   for (let isFirst = true; !closes(cursor, codes.closeBracket, isFirst); isFirst = false) {
@@ -153,8 +153,8 @@ function readList(cursor: Cursor, depth: number): number {
  * Moves past the closing bracket and returns true, or to the next item and returns false. If JSON
  * lacks a comma, the cursor moves to the line break, so that reading the next item fails.
  */
-export function closes(cursor: Cursor, close: number, isFirst: boolean): boolean {
-  skipSpace(cursor);
+export function closes(cursor: ByteCursor, close: number, isFirst: boolean): boolean {
+  skipInlineSpace(cursor);
   const { bytes, at, isJson } = cursor;
   if (bytes[at] === close) {
     cursor.at++;
@@ -166,12 +166,12 @@ export function closes(cursor: Cursor, close: number, isFirst: boolean): boolean
     return false;
   }
   cursor.at++;
-  skipSpace(cursor);
+  skipInlineSpace(cursor);
   return false;
 }
 
 /** Skips space within a line. Commas are space in EDN. */
-export function skipSpace(cursor: Cursor): void {
+export function skipInlineSpace(cursor: ByteCursor): void {
   const { bytes, isJson } = cursor;
   let { at } = cursor;
   for (; ; at++) {
