@@ -10,7 +10,7 @@ import type { Value } from '../src/core/seams/system.ts';
 import type { SwapCalls } from './register-calls.ts';
 
 /** The new value, and the result to return once it is written. */
-export interface Change<Result> {
+export interface ValueChange<Result> {
   readonly to: Value;
   readonly result: Result;
 }
@@ -20,7 +20,7 @@ export async function readModifyWrite<Result>(
   session: SwapCalls,
   key: string,
   signal: AbortSignal,
-  change: (value: Value) => Change<Result> | undefined,
+  change: (value: Value) => ValueChange<Result> | undefined,
 ): Promise<Result | undefined> {
   for (let tries = 0; tries < triesMax; tries++) {
     const from = await session.get(key, signal);

@@ -9,7 +9,7 @@ import type { MessageCalls } from '../../src/core/seams/stdio.ts';
 import type { Performs } from '../../src/core/seams/workload.ts';
 import { inOrder } from '../../src/core/generator/operations.ts';
 import { drawnFromPool, poolOptions, poolSizeOf } from './key-pool.ts';
-import { atTheEnd, call, forms, maelstromWorkload, mapOf } from './requests.ts';
+import { atTheEnd, call, forms, maelstromWorkload, objectValidator } from './requests.ts';
 
 type LogRecord = readonly [offset: number, message: unknown];
 
@@ -69,11 +69,14 @@ function readAll(all: readonly Key[]): Generator {
 // Validators for the fields of responses.
 const isRecord = (record: unknown): boolean =>
   Array.isArray(record) && record.length === 2 && Number.isSafeInteger(record[0]);
-const msgs = mapOf(
+const msgs = objectValidator(
   'an object with a list of [offset, message] for each key',
   (records) => records === null || (Array.isArray(records) && records.every(isRecord)),
 );
-const committed = mapOf('an object with a whole number for each key', Number.isSafeInteger);
+const committed = objectValidator(
+  'an object with a whole number for each key',
+  Number.isSafeInteger,
+);
 
 function consumerAndProducer(session: MessageCalls): Performs {
   /** By assigned key: the offset to read next. */

@@ -5,9 +5,9 @@
 import type { Random } from '../../src/core/random.ts';
 import type { Generator, OperationSpec } from '../../src/core/seams/generator.ts';
 import { fromFunction } from '../../src/core/generator/operations.ts';
-import { countOf, type Options } from './options.ts';
+import { countOf, type MaelstromOptions } from './options.ts';
 
-export const poolOptions: Options = {
+export const poolOptions: MaelstromOptions = {
   'key-count': 'how many keys are in use at a time [10]',
   'max-writes-per-key': 'the writes after which a key is replaced [16]',
 };
@@ -19,7 +19,7 @@ export interface KeyPool {
   write(): [key: number, value: number];
 }
 
-export const poolSizeOf = (options: Options): [keys: number, writesMax: number] => [
+export const poolSizeOf = (options: MaelstromOptions): [keys: number, writesMax: number] => [
   countOf(options, 'key-count', 10),
   countOf(options, 'max-writes-per-key', 16),
 ];
@@ -30,7 +30,7 @@ export const poolSizeOf = (options: Options): [keys: number, writesMax: number] 
  */
 export function drawnFromPool(
   random: Random,
-  options: Options,
+  options: MaelstromOptions,
   draw: (pool: KeyPool, random: Random) => OperationSpec,
 ): Generator {
   const [count, writesMax] = poolSizeOf(options);

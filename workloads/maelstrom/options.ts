@@ -2,10 +2,10 @@
 import { usageError } from '../../src/core/errors.ts';
 import { nearestHint } from '../../src/core/text/nearest.ts';
 
-export type Options = Readonly<Record<string, string>>;
+export type MaelstromOptions = Readonly<Record<string, string>>;
 
-export function numberOf(
-  options: Options,
+export function numberFromOptions(
+  options: MaelstromOptions,
   name: string,
   fallback: number,
   min: number,
@@ -18,15 +18,15 @@ export function numberOf(
   throw usageError(`${name} is "${text}": expected a number from ${min} to ${max}`);
 }
 
-export function countOf(options: Options, name: string, fallback: number): number {
-  const count = numberOf(options, name, fallback, 1, 100_000);
+export function countOf(options: MaelstromOptions, name: string, fallback: number): number {
+  const count = numberFromOptions(options, name, fallback, 1, 100_000);
   if (Number.isInteger(count)) return count;
   throw usageError(`${name} is "${options[name]}": expected a whole number`);
 }
 
 /** Reads an option that must be one of `words`. The first word is the default. */
 export function wordOf<Word extends string>(
-  options: Options,
+  options: MaelstromOptions,
   name: string,
   words: readonly Word[],
 ): Word {

@@ -16,7 +16,7 @@ import { sequence } from '../../src/core/generator/sequence.ts';
 import { nothing } from '../../src/core/generator/step.ts';
 import { sleep } from '../../src/core/generator/time-limit.ts';
 import { untilOk } from '../../src/core/generator/until.ts';
-import { numberOf, type Options } from './options.ts';
+import { numberFromOptions, type MaelstromOptions } from './options.ts';
 
 export type MaelstromWorkload = Workload<MessageCalls>;
 
@@ -32,11 +32,11 @@ interface Definition extends Pick<
   MaelstromWorkload,
   'description' | 'generator' | 'client' | 'keysOf'
 > {
-  readonly options?: Options;
+  readonly options?: MaelstromOptions;
   /** A short probe of whether a node works. No other probe gets the same `unique`. */
   trial(unique: number): Generator;
   readonly finalReads?: (keys: readonly Key[]) => Generator;
-  checks(options: Options): readonly CheckerSpec[];
+  checks(options: MaelstromOptions): readonly CheckerSpec[];
   /**
    * Its operations are those of a set, so the report can show how long each element took to become
    * stable.
@@ -64,7 +64,7 @@ export const maelstromWorkload = (
   finalReads: (_, keys) => definition.finalReads?.(keys) ?? nothing,
   checks(options) {
     const okShareMin =
-      options['availability'] === 'total' ? 1 : numberOf(options, 'availability', 0, 0, 1);
+      options['availability'] === 'total' ? 1 : numberFromOptions(options, 'availability', 0, 0, 1);
     return [
       ...definition.checks(options),
       {
@@ -138,7 +138,10 @@ export const forms = {
 } satisfies Record<string, ReturnType>;
 
 /** An object whose values all have this form, or null for an empty one. */
-export const mapOf = (description: string, accepts: (value: unknown) => boolean): ReturnType => ({
+export const objectValidator = (
+  description: string,
+  accepts: (value: unknown) => boolean,
+): ReturnType => ({
   description,
   accepts: (value) =>
     typeof value === 'object' && !Array.isArray(value) && Object.values(value ?? {}).every(accepts),

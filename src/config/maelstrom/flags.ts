@@ -1,16 +1,20 @@
 /**
  * Translates a command line of Maelstrom (Jepsen's workbench for toy distributed systems) into the
- * flags of `dsp test` or `dsp campaign`. `numberOf(flags, name, default, min, max)` reads one
+ * flags of `dsp test` or `dsp campaign`. `numberFromOptions(flags, name, default, min, max)` reads one
  * numeric flag.
  */
 import { existsSync } from 'node:fs';
 import { usageError } from '../../core/errors.ts';
 import { quoted } from '../../core/text/shell-quoting.ts';
-import { countOf, numberOf, type Options } from '../../../workloads/maelstrom/options.ts';
+import {
+  countOf,
+  numberFromOptions,
+  type MaelstromOptions,
+} from '../../../workloads/maelstrom/options.ts';
 import { maelstromWorkloads } from '../../../workloads/maelstrom/registry.ts';
 
 /** Maelstrom's flags by name, without the dashes. A switch has the value `'true'`. */
-export type MaelstromFlags = Options;
+export type MaelstromFlags = MaelstromOptions;
 
 /**
  * Flags that become options of the system. A workload's flags apply only to it, as in Maelstrom.
@@ -29,8 +33,8 @@ export function dspFlagsOf(flags: MaelstromFlags, programArgs: readonly string[]
   const { workload = '', bin = '', nemesis = 'none', concurrency = '1n' } = flags;
   const name = `maelstrom-${workload}`;
   const { count, first } = nodesOf(flags);
-  const timeLimitSeconds = numberOf(flags, 'time-limit', 60, 0.1, 86_400);
-  const interval = numberOf(flags, 'nemesis-interval', 10, 0.01, 86_400);
+  const timeLimitSeconds = numberFromOptions(flags, 'time-limit', 60, 0.1, 86_400);
+  const interval = numberFromOptions(flags, 'nemesis-interval', 10, 0.01, 86_400);
   const options = [...systemFlags, ...Object.keys(maelstromWorkloads[name]!.options)].flatMap(
     (each) => (flags[each] === undefined ? [] : [`${each}=${flags[each]}`]),
   );
@@ -49,7 +53,7 @@ export function dspFlagsOf(flags: MaelstromFlags, programArgs: readonly string[]
     nodes: count,
     concurrency,
     // dsp has no rate of 0, so it uses one at which a run has almost no load.
-    rate: numberOf(flags, 'rate', 5, 0, 1_000_000) || 0.001,
+    rate: numberFromOptions(flags, 'rate', 5, 0, 1_000_000) || 0.001,
     'time-limit': timeLimitSeconds,
     'calm-seconds': rangeOf(calmSeconds),
     'fault-seconds': rangeOf([interval / 2, 1.5 * interval]),

@@ -9,7 +9,11 @@ import type { StdioContext, StdioSettings } from '../../core/seams/stdio.ts';
 import type { System } from '../../core/seams/system.ts';
 import { shellWords } from '../../core/text/shell-words.ts';
 import { soleRole } from '../../core/model/topology.ts';
-import { numberOf, type Options, wordOf } from '../../../workloads/maelstrom/options.ts';
+import {
+  numberFromOptions,
+  type MaelstromOptions,
+  wordOf,
+} from '../../../workloads/maelstrom/options.ts';
 import { neighboursOf, topologyNames } from './topologies.ts';
 
 /** For each distribution, a random factor with a mean of 1. */
@@ -24,11 +28,11 @@ export const latencyNames = Object.keys(latencies) as readonly (keyof typeof lat
 /** For each logging option, the stream that it prints to the terminal. */
 const logs = { 'log-stderr': 'stderr', 'log-net-send': 'send', 'log-net-recv': 'recv' } as const;
 
-const isOn = (options: Options, name: string): boolean =>
+const isOn = (options: MaelstromOptions, name: string): boolean =>
   wordOf(options, name, ['false', 'true']) === 'true';
 
 /**
- * Reads and validates the options. `numberOf` takes a default, a minimum and a maximum; `wordOf`
+ * Reads and validates the options. `numberFromOptions` takes a default, a minimum and a maximum; `wordOf`
  * takes the valid words, of which the first is the default.
  */
 function settingsOf({ options, workload, nodes }: StdioContext): StdioSettings {
@@ -38,7 +42,7 @@ function settingsOf({ options, workload, nodes }: StdioContext): StdioSettings {
       'the system maelstrom needs the program of its nodes',
       'dsp maelstrom test -w echo --bin ./node',
     );
-  const meanMs = numberOf(options, 'latency', 0, 0, 3_600_000);
+  const meanMs = numberFromOptions(options, 'latency', 0, 0, 3_600_000);
   const shape = wordOf(options, 'latency-dist', latencyNames);
   const topology = neighboursOf(wordOf(options, 'topology', topologyNames), nodes);
   return {
